@@ -6,29 +6,28 @@ import remarkCjkFriendly from "remark-cjk-friendly";
 import { thirdPartyNotices } from "./scripts/pages/third-party-notices.ts";
 import { contentSecurityPolicy } from "./site/build/content-security-policy.ts";
 import { databaseFiles } from "./site/build/database/database-files.ts";
+import { disableZodJit } from "./site/build/disable-zod-jit.ts";
 import { feeds } from "./site/build/feeds.ts";
-import { noEvaluation } from "./site/build/no-evaluation.ts";
 import { searchIndex } from "./site/build/search-index.ts";
 import { socialCards } from "./site/build/social-cards.ts";
-import { withoutRemarks } from "./site/build/without-remarks.ts";
+import { stripLibraryComments } from "./site/build/strip-comments.ts";
 import { codeLanguages, codeTheme, codeTransformers } from "./site/highlight/code.ts";
 import { componentPositions } from "./site/markdown/component-positions.ts";
 import { figureOrigins } from "./site/markdown/figure-origins.ts";
+import { rejectHardCodedNumbers } from "./site/markdown/hard-coded-numbers.ts";
 import { readingTime } from "./site/markdown/reading-time.ts";
-import { receiptsAfterSentences } from "./site/markdown/receipts-after-sentences.ts";
+import { checkReceiptPlacement } from "./site/markdown/receipt-placement.ts";
 import { scrollableTables } from "./site/markdown/scrollable-tables.ts";
-import { typedFigures } from "./site/markdown/typed-figures.ts";
 
-// A build that is not told where it will live still has to write absolute addresses into the sitemap;
-// `.example` is reserved for exactly that.
+// The sitemap needs absolute URLs even if the deployment URL is unknown. `.example` is a reserved placeholder domain.
 const site = process.env.RECEIPTS_SITE ?? "https://receipts.example";
 const base = (process.env.RECEIPTS_BASE ?? "/").replace(/\/*$/, "/");
-const doors = ["", "404/", "en/hard-use/", "ja/hard-use/"].map(
+const unlistedPages = ["", "404/", "en/hard-use/", "ja/hard-use/"].map(
   (path) => new URL(`${base}${path}`, site).href,
 );
 
-/** What is done to scripts of ours and of others, for pages and for workers. */
-const forBrowsers = () => [noEvaluation(), withoutRemarks()];
+/** Creates the Vite plugins that transform our scripts and their dependencies, in pages and in workers. */
+const createBrowserPlugins = () => [disableZodJit(), stripLibraryComments()];
 
 export default defineConfig({
   srcDir: "./site",
@@ -44,8 +43,8 @@ export default defineConfig({
     mdx(),
     sitemap({
       i18n: { defaultLocale: "en", locales: { en: "en", ja: "ja" } },
-      // Pages that only lead elsewhere are not listed.
-      filter: (address) => !doors.includes(address),
+      // Redirect pages are not listed.
+      filter: (url) => !unlistedPages.includes(url),
     }),
     feeds(),
     searchIndex(),
@@ -58,9 +57,9 @@ export default defineConfig({
     processor: unified({
       remarkPlugins: [
         remarkCjkFriendly,
-        typedFigures,
+        rejectHardCodedNumbers,
         componentPositions,
-        receiptsAfterSentences,
+        checkReceiptPlacement,
         figureOrigins,
         readingTime,
       ],
@@ -77,5 +76,8 @@ export default defineConfig({
   image: { service: passthroughImageService() },
   build: { inlineStylesheets: "never" },
   devToolbar: { enabled: false },
-  vite: { plugins: forBrowsers(), worker: { format: "es", plugins: forBrowsers } },
+  vite: {
+    plugins: createBrowserPlugins(),
+    worker: { format: "es", plugins: createBrowserPlugins },
+  },
 });

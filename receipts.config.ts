@@ -1,4 +1,4 @@
 import { provided as ours } from "./scripts/programs/provided.ts";
 
-/** What `npx --no -- receipts` gives to the runs of this repository. */
+/** The programs and servers that `npx --no -- receipts` provides to this repository's runs. */
 export const provided = ours;

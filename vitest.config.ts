@@ -3,10 +3,10 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { forShortTests } from "./tests/support/v8-flags.ts";
+import { testV8Flags } from "./tests/support/v8-flags.ts";
 
-/** The files that take longest, the longest first. */
-const longest = [
+/** The slowest test files, slowest first. */
+const slowestFiles = [
   "tests/deploy/author.test.ts",
   "tests/site/pages.test.ts",
   "tests/packages/packages.test.ts",
@@ -30,7 +30,7 @@ const longest = [
   "engine/receipts.test.ts",
   "engine/observing/observed-runs.test.ts",
   "solver/race/engine.test.ts",
-  "tests/site/faults.test.ts",
+  "tests/site/authoring-errors.test.ts",
   "tests/site/races.test.ts",
   "tests/site/rerun.test.ts",
   "solver/bosatsu/conformance.test.ts",
@@ -39,7 +39,7 @@ const longest = [
   "tests/deploy/action.test.ts",
   "tests/fuzz/fuzz.test.ts",
   "bench/bench.test.ts",
-  "scripts/servers/left-behind.test.ts",
+  "scripts/servers/cleanup-on-signal.test.ts",
   "solver/race/race-task.test.ts",
   "tests/programs/schedules.test.ts",
 ];
@@ -51,49 +51,50 @@ const nightly = [
   "tests/deploy/author.test.ts",
   "tests/packages/application-quick-starts.test.ts",
   "tests/packages/from-git.test.ts",
-  "tests/site/faults.test.ts",
+  "tests/site/authoring-errors.test.ts",
   "tests/site/firefox.test.ts",
   "tests/site/zoom.test.ts",
 ];
-const leftOut = process.env["TEST_WITHOUT_NIGHTLY"] === "1" ? nightly : [];
+const excludedFiles = process.env["TEST_WITHOUT_NIGHTLY"] === "1" ? nightly : [];
 
-const gone = [...longest, ...nightly].filter(
+const missingFiles = [...slowestFiles, ...nightly].filter(
   (name) => !existsSync(path.join(import.meta.dirname, name)),
 );
-if (gone.length > 0) throw new Error(`vitest.config.ts: no such test: ${gone.join(", ")}`);
+if (missingFiles.length > 0)
+  throw new Error(`vitest.config.ts: no such test: ${missingFiles.join(", ")}`);
 
 /**
- * Begins with the files that take longest: one that starts last keeps one core busy and the others
- * waiting. A runner that has not seen them before would go by the size of a file.
+ * Starts the slowest files first, because a slow file that starts last keeps one core busy while the others are idle.
+ * Without earlier timings, Vitest would sort by file size.
  */
-class LongestFirst extends BaseSequencer {
+class SlowestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const place = ({ moduleId }: TestSpecification) => {
-      const at = longest.findIndex((name) => moduleId.endsWith(`/${name}`));
-      return at === -1 ? longest.length : at;
+    const getRank = ({ moduleId }: TestSpecification) => {
+      const index = slowestFiles.findIndex((name) => moduleId.endsWith(`/${name}`));
+      return index === -1 ? slowestFiles.length : index;
     };
-    return (await super.sort(files)).sort((left, right) => place(left) - place(right));
+    return (await super.sort(files)).sort((left, right) => getRank(left) - getRank(right));
   }
 }
 
 /**
- * Milliseconds: only what hangs may reach it. A test on a busy machine takes ten times as long as on a quiet
- * one, so that no test has a shorter limit of its own.
+ * Only a test that hangs should reach this timeout. A test takes ten times as long on a busy machine as on an idle
+ * one, so no test sets a shorter timeout.
  */
-const patience = 600_000;
+const timeoutMs = 600_000;
 
-/** Files that replace a module, which takes Vite. */
-const throughVite = ["solver/bosatsu/package-interface.test.ts"];
+/** Test files that mock a module, which requires Vite. */
+const viteOnlyFiles = ["solver/bosatsu/package-interface.test.ts"];
 
-// Everything runs in Node; browser tests drive real browsers by themselves. Files share one process for each
-// core, so a test puts back what it changes of its process. Node loads the sources itself, as it does for
-// users: Vite makes each import a getter, which slows the solver down.
+// Everything runs in Node, and the browser tests drive real browsers themselves. Files share one process per core, so
+// a test must restore any process state that it changes. Node loads the sources itself, as it does for users, because
+// Vite turns each import into a getter, which slows the solver down.
 export default defineConfig({
   test: {
     environment: "node",
     execArgv: [
-      ...forShortTests,
-      // A heap with room is seldom collected whole.
+      ...testV8Flags,
+      // A larger heap needs fewer full garbage collections.
       "--min-semi-space-size=32",
       "--initial-old-space-size=512",
       "--external-memory-accounted-in-global-limit",
@@ -102,28 +103,28 @@ export default defineConfig({
     ],
     setupFiles: ["tests/support/fixed-seed.ts"],
     isolate: false,
-    testTimeout: patience,
-    hookTimeout: patience,
-    expect: { poll: { timeout: patience / 5 } },
+    testTimeout: timeoutMs,
+    hookTimeout: timeoutMs,
+    expect: { poll: { timeout: timeoutMs / 5 } },
     maxWorkers: availableParallelism(),
-    sequence: { sequencer: LongestFirst },
-    // `scripts/test.ts` runs the first two beside the build, so they may not read what it writes.
+    sequence: { sequencer: SlowestFirstSequencer },
+    // `scripts/test.ts` runs the first two projects during the build, so they must not read its output.
     projects: [
-      inNode("programs", "{ledger,lib,solver}"),
-      { extends: true, test: { name: "vite", include: throughVite } },
-      inNode("others", "{bench,engine,integrations,scripts,site,tests}"),
+      createNodeProject("programs", "{ledger,lib,solver}"),
+      { extends: true, test: { name: "vite", include: viteOnlyFiles } },
+      createNodeProject("others", "{bench,engine,integrations,scripts,site,tests}"),
     ],
   },
 });
 
-/** Returns a project of the tests in these folders, which Node loads itself. */
-function inNode(name: string, folders: string): TestProjectInlineConfiguration {
+/** Returns a project for the tests in these directories, which Node loads without Vite. */
+function createNodeProject(name: string, directories: string): TestProjectInlineConfiguration {
   return {
     extends: true,
     test: {
       name,
-      include: [`${folders}/**/*.test.ts`],
-      exclude: ["**/node_modules/**", ...throughVite, ...leftOut],
+      include: [`${directories}/**/*.test.ts`],
+      exclude: ["**/node_modules/**", ...viteOnlyFiles, ...excludedFiles],
       experimental: { viteModuleRunner: false, nodeLoader: false },
     },
   };

@@ -3,29 +3,29 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import os from "node:os";
 import path from "node:path";
 import {
-  type Benchmark,
+  type BenchmarkReport,
   decodeBenchmark,
   encodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import { afterAll, describe, expect, test } from "vitest";
 
-const folder = mkdtempSync(path.join(os.tmpdir(), "receipts-bench-"));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
-const inFolder = (name: string) => path.join(folder, name);
+const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-bench-"));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
+const toTempPath = (name: string) => path.join(directory, name);
 
 /** Runs the command as npm does. */
-function bench(...args: readonly string[]) {
+function runBench(...args: readonly string[]) {
   const script = path.join(import.meta.dirname, "bench.ts");
   return spawnSync(process.execPath, [script, ...args], { encoding: "utf8" });
 }
 
-describe("the command", () => {
-  // The quickest part there is.
+describe("npm run bench", () => {
+  // This is the fastest benchmark.
   const part = ["language/starting", "--rounds", "1"];
-  const [now, slow, quick] = ["now.json", "slow.json", "quick.json"].map(inFolder);
+  const [now, slow, quick] = ["now.json", "slow.json", "quick.json"].map(toTempPath);
 
-  test("measures a part, shows it and writes it", () => {
-    const { status, stdout, stderr } = bench(...part, "--out", now ?? "");
+  test("runs one benchmark, prints its figures and writes them to --out", () => {
+    const { status, stdout, stderr } = runBench(...part, "--out", now ?? "");
     expect(stderr).toMatch(/^language\/starting {2}1 figure(, 1 target not met)?\n$/);
     expect(status).toBe(0);
     expect(stdout).toMatch(/`yichus admit`.* ms .*×.* {2}≤ 3×/);
@@ -37,16 +37,16 @@ describe("the command", () => {
     expect(machine.node).toBe(process.version);
   });
 
-  /** What was measured, as if everything had taken so many times as long. */
-  function written(file: string | undefined, times: number): string {
+  /** Writes a copy of the measured results with every ratio multiplied by `factor`, and returns its path. */
+  function writeScaledResults(file: string | undefined, factor: number): string {
     const measured = decodeBenchmark(readFileSync(now ?? "", "utf8"));
-    const scaled: Benchmark = {
+    const scaled: BenchmarkReport = {
       ...measured,
       figures: measured.figures.map((figure) => {
         const { outcome } = figure;
         if (outcome.status === "unavailable") return figure;
         const { low, median, high } = outcome.ratio;
-        const ratio = { low: low * times, median: median * times, high: high * times };
+        const ratio = { low: low * factor, median: median * factor, high: high * factor };
         return { ...figure, target: null, outcome: { ...outcome, ratio, met: null } };
       }),
     };
@@ -54,34 +54,34 @@ describe("the command", () => {
     return file ?? "";
   }
 
-  test("names what became slower, and fails then", () => {
-    const { status, stdout } = bench(...part, "--compare", written(quick, 0.001));
+  test("--compare reports a regression and exits with code 1", () => {
+    const { status, stdout } = runBench(...part, "--compare", writeScaledResults(quick, 0.001));
     expect(stdout).toContain("slower language/cold-start: was 0.00");
     expect(status).toBe(1);
   });
 
-  test("does not fail where it was slower before", () => {
-    const { status, stdout } = bench(...part, "--compare", written(slow, 1000));
+  test("--compare reports an improvement and exits with code 0", () => {
+    const { status, stdout } = runBench(...part, "--compare", writeScaledResults(slow, 1000));
     expect(stdout).toContain("faster language/cold-start");
     expect(status).toBe(0);
   });
 });
 
-describe("what means nothing is refused before anything is measured", () => {
-  writeFileSync(inFolder("old.json"), '{"schema": "receipts.benchmark/1"}');
+describe("invalid arguments", () => {
+  writeFileSync(toTempPath("old.json"), '{"schema": "receipts.benchmark/1"}');
   test.each([
     [["weather"], 'unknown subject "weather". Available subjects: language language/running'],
     [["--rounds", "many"], "--rounds must be a positive integer"],
     [["--rounds", "0"], 'not "0"'],
     [["--hasty"], "--hasty"],
-    [["--compare", inFolder("none.json")], "is not a benchmark result file"],
-    [["--compare", inFolder("old.json")], "is not a benchmark result file"],
-    [["--onto", inFolder("old.json")], "is not a benchmark result file"],
-    [["--out", inFolder("no/where.json")], "is not writable"],
-  ])("%j", (args, said) => {
-    const { status, stdout, stderr } = bench(...args);
-    expect(stderr).toContain(said);
+    [["--compare", toTempPath("none.json")], "is not a benchmark result file"],
+    [["--compare", toTempPath("old.json")], "is not a benchmark result file"],
+    [["--onto", toTempPath("old.json")], "is not a benchmark result file"],
+    [["--out", toTempPath("no/where.json")], "is not writable"],
+  ])("rejects %j with exit code 2 before measuring anything", (args, expectedError) => {
+    const { status, stdout, stderr } = runBench(...args);
+    expect(stderr).toContain(expectedError);
     expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
-    expect(existsSync(inFolder("no"))).toBe(false);
+    expect(existsSync(toTempPath("no"))).toBe(false);
   });
 });

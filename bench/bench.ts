@@ -2,21 +2,21 @@ import { access, constants, readFile, writeFile } from "node:fs/promises";
 import { loadavg } from "node:os";
 import path from "node:path";
 import { parseArgs } from "node:util";
-import { complain, say } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import {
-  type Benchmark,
+  type BenchmarkReport,
   benchmarkSubjects,
   decodeBenchmark,
   encodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import { commitOf, machine } from "receipts/runs/index.ts";
 import { listInstallations } from "../scripts/servers/postgres.ts";
-import { compare, comparisonText } from "./harness/compare.ts";
+import { compareResults, formatComparison } from "./harness/compare.ts";
 import { measureAll } from "./harness/measure.ts";
-import { onto } from "./harness/onto.ts";
-import { watcherOn } from "./harness/progress.ts";
-import { type Chosen, chosenBy } from "./harness/subjects.ts";
-import { figureTable, tally } from "./harness/table.ts";
+import { mergeResults } from "./harness/merge-results.ts";
+import { createProgressReporter } from "./harness/progress.ts";
+import { type SubjectSelection, selectBenchmarks } from "./harness/subjects.ts";
+import { formatFigureTable, formatTally } from "./harness/table.ts";
 
 const usage = `npm run bench [-- SUBJECT…] [--rounds N] [--quick] [--out FILE] [--onto OLD] [--compare OLD]
 
@@ -37,71 +37,71 @@ A part that needs a missing program, such as PostgreSQL, is reported as unavaila
 
 Exit codes: 0 measured; 1 a measurement failed, or --compare found a regression; 2 nothing was measured.`;
 
-type Options = {
+type BenchOptions = {
   readonly rounds: number;
   readonly quick: boolean;
   readonly out: string | undefined;
-  /** To compare with, and to take the new figures into. */
-  readonly before: Benchmark | undefined;
-  readonly earlier: Benchmark | undefined;
+  /** `before` is the result for `--compare`, and `earlier` is the result that `--onto` merges the new figures into. */
+  readonly before: BenchmarkReport | undefined;
+  readonly earlier: BenchmarkReport | undefined;
 };
 
 process.exitCode = await bench(process.argv.slice(2));
 
-async function bench(typed: readonly string[]): Promise<number> {
-  const read = readArguments(typed);
-  if (typeof read === "string") return refuse(read);
-  if (read.help) {
-    say(usage);
+async function bench(argv: readonly string[]): Promise<number> {
+  const args = readArguments(argv);
+  if (typeof args === "string") return fail(args);
+  if (args.help) {
+    printLine(usage);
     return 0;
   }
-  const rounds = Number(read.rounds);
+  const rounds = Number(args.rounds);
   if (!Number.isSafeInteger(rounds) || rounds < 1) {
-    return refuse(`--rounds must be a positive integer, such as --rounds 5, not "${read.rounds}"`);
+    return fail(`--rounds must be a positive integer, such as --rounds 5, not "${args.rounds}"`);
   }
-  const before = read.compare === undefined ? undefined : await readBefore(read.compare);
-  if (typeof before === "string") return refuse(before);
-  const earlier = read.onto === undefined ? undefined : await readBefore(read.onto);
-  if (typeof earlier === "string") return refuse(earlier);
-  if (read.out !== undefined && !(await canWrite(read.out))) {
-    return refuse(`--out ${read.out} is not writable`);
+  const before = args.compare === undefined ? undefined : await readResultFile(args.compare);
+  if (typeof before === "string") return fail(before);
+  const earlier = args.onto === undefined ? undefined : await readResultFile(args.onto);
+  if (typeof earlier === "string") return fail(earlier);
+  if (args.out !== undefined && !(await canWrite(args.out))) {
+    return fail(`--out ${args.out} is not writable`);
   }
-  // Last, since it loads all that can be measured.
-  const chosen = await chosenBy(read.names);
-  if (typeof chosen === "string") return refuse(chosen);
-  return measure(chosen, { rounds, quick: read.quick, out: read.out, before, earlier });
+  // This check comes last because it imports the benchmarks.
+  const selection = await selectBenchmarks(args.names);
+  if (typeof selection === "string") return fail(selection);
+  return measure(selection, { rounds, quick: args.quick, out: args.out, before, earlier });
 }
 
 async function measure(
-  chosen: readonly Chosen[],
-  { rounds, quick, out, before, earlier }: Options,
+  selection: readonly SubjectSelection[],
+  { rounds, quick, out, before, earlier }: BenchOptions,
 ): Promise<number> {
   const startedOn = new Date().toISOString();
-  const load = loadNow();
-  const parts = chosen.flatMap(({ subject, parts }) =>
+  const load = getLoadAverage();
+  const parts = selection.flatMap(({ subject, parts }) =>
     parts.map(({ name }) => `${subject}/${name}`),
   );
-  const found = await measureAll(chosen, { rounds, quick }, watcherOn(parts));
-  const benchmark: Benchmark = {
+  const results = await measureAll(selection, { rounds, quick }, createProgressReporter(parts));
+  const benchmark: BenchmarkReport = {
     schema: "receipts.benchmark/1",
     volatile: true,
     startedOn,
     finishedOn: new Date().toISOString(),
     commit: commitOf(),
-    machine: { ...machine(), node: process.version, postgres: await serverVersion() },
-    load: { before: load, after: loadNow() },
+    machine: { ...machine(), node: process.version, postgres: await getServerVersion() },
+    load: { before: load, after: getLoadAverage() },
     rounds,
     quick,
-    figures: [...found.figures],
-    curves: [...found.curves],
+    figures: [...results.figures],
+    curves: [...results.curves],
   };
-  const whole = earlier === undefined ? benchmark : onto(earlier, benchmark);
-  say(`${figureTable(benchmark.figures)}\n`);
-  say(tally(benchmark.figures));
-  if (typeof whole === "string") return refuse(`--onto: ${whole}`);
-  if (out !== undefined) await writeFile(out, encodeBenchmark(whole));
-  const comparison = before === undefined ? undefined : compare(before, benchmark);
-  if (comparison !== undefined) say(`\n${comparisonText(comparison)}`);
+  const merged = earlier === undefined ? benchmark : mergeResults(earlier, benchmark);
+  printLine(`${formatFigureTable(benchmark.figures)}\n`);
+  printLine(formatTally(benchmark.figures));
+  if (typeof merged === "string") return fail(`--onto: ${merged}`);
+  if (out !== undefined) await writeFile(out, encodeBenchmark(merged));
+  const comparison = before === undefined ? undefined : compareResults(before, benchmark);
+  if (comparison !== undefined) printLine(`\n${formatComparison(comparison)}`);
   const failed = benchmark.figures.filter(
     ({ outcome }) => outcome.status === "unavailable" && outcome.why === "failed",
   );
@@ -124,20 +124,20 @@ function readArguments(args: readonly string[]) {
     });
     return { ...values, names: positionals };
   } catch (error) {
-    return messageOf(error);
+    return getErrorMessage(error);
   }
 }
 
 /** Returns the earlier measurement, or a message that says what is wrong with the file. */
-async function readBefore(file: string): Promise<Benchmark | string> {
+async function readResultFile(file: string): Promise<BenchmarkReport | string> {
   try {
     return decodeBenchmark(await readFile(file, "utf8"));
   } catch (error) {
-    return `${file} is not a benchmark result file: ${messageOf(error)}`;
+    return `${file} is not a benchmark result file: ${getErrorMessage(error)}`;
   }
 }
 
-/** Tells whether a file can be written, so that a bad path is refused before minutes of measuring. */
+/** Checks that a file is writable, so that a bad path is rejected before minutes of measuring. */
 async function canWrite(file: string): Promise<boolean> {
   const target = await access(file).then(
     () => file,
@@ -149,21 +149,21 @@ async function canWrite(file: string): Promise<boolean> {
   );
 }
 
-async function serverVersion(): Promise<string | null> {
+async function getServerVersion(): Promise<string | null> {
   const [installation] = await listInstallations();
   return installation?.name ?? null;
 }
 
-/** Processes that wanted to run in the last minute, on average. */
-function loadNow(): number {
+/** Returns the one-minute load average. */
+function getLoadAverage(): number {
   return Number((loadavg()[0] ?? 0).toFixed(2));
 }
 
-function messageOf(error: unknown): string {
+function getErrorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-function refuse(message: string): number {
-  complain(`bench: ${message}`);
+function fail(message: string): number {
+  printError(`bench: ${message}`);
   return 2;
 }

@@ -1,4 +1,4 @@
-import { command, type Flags, type Program } from "@receipts/command-line/table.ts";
+import { command, type Flags, type Program } from "@receipts/command-line/command-table.ts";
 import self from "./package.json" with { type: "json" };
 
 // The command table of `receipts`. Each command's code is loaded only when it runs.
@@ -6,16 +6,17 @@ import self from "./package.json" with { type: "json" };
 
 const format = {
   format: {
-    takes: "format",
-    about: "output format",
+    valueName: "format",
+    description: "output format",
     choices: ["text", "json"],
-    otherwise: "text",
+    default: "text",
   },
 } as const satisfies Flags;
 
 const allowUnavailable = {
   "allow-unavailable": {
-    about: "use the accepted result of a run that cannot be executed here, instead of failing",
+    description:
+      "use the accepted result of a run that cannot be executed here, instead of failing",
   },
 } as const satisfies Flags;
 
@@ -25,13 +26,13 @@ const timeoutMax = 2_000_000;
 
 const init = command({
   name: "init",
-  about: "create a project in the current directory",
+  description: "create a project in the current directory",
   run: async () => (await import("./commands/init.ts")).init(),
 });
 
 const add = command({
   name: "add",
-  about: "run a command and add it to the manifest with its inputs, outputs and tools",
+  description: "run a command and add it to the manifest with its inputs, outputs and tools",
   notes: `
 Type the command after two dashes, from the directory where you normally run it:
 
@@ -42,63 +43,78 @@ reads and writes. It then runs it again in isolation with only those inputs, and
 adds it only if both results agree. Without strace, every file that git does not
 ignore is an input, unless you pass --reads.`,
   operands: {
-    id: { about: "the run's ID, such as cities/people" },
-    command: { about: "the program and its arguments", isMany: true },
+    id: { description: "the run's ID, such as cities/people" },
+    command: { description: "the program and its arguments", isMany: true },
   },
   flags: {
-    title: { takes: "text", about: "the title shown on pages" },
-    exit: { takes: "n", about: "the expected exit code", whole: [0, exitMax], otherwise: 0 },
+    title: { valueName: "text", description: "the title shown on pages" },
+    exit: {
+      valueName: "n",
+      description: "the expected exit code",
+      range: [0, exitMax],
+      default: 0,
+    },
     reads: {
-      takes: "path",
-      about: "a further input: a file, a directory or a glob",
+      valueName: "path",
+      description: "a further input: a file, a directory or a glob",
       many: "repeated",
     },
     writes: {
-      takes: "file",
-      about: "an output that the command skips when it exists already",
+      valueName: "file",
+      description: "an output that the command skips when it exists already",
       many: "repeated",
     },
     temporary: {
-      takes: "path",
-      about: "a file, directory or glob that the command writes, but that is not a result",
+      valueName: "path",
+      description: "a file, directory or glob that the command writes, but that is not a result",
       many: "repeated",
     },
     dependency: {
-      takes: "directory",
-      about: "a further directory of libraries: read-only and never published",
+      valueName: "directory",
+      description: "a further directory of libraries: read-only and never published",
       many: "repeated",
     },
     env: {
-      takes: "name",
-      about: "an environment variable to pass on, or NAME=VALUE for a fixed, public value",
+      valueName: "name",
+      description: "an environment variable to pass on, or NAME=VALUE for a fixed, public value",
       many: "repeated",
     },
     "secret-env": {
-      takes: "name",
-      about: "an environment variable to pass on, whose value is never recorded",
+      valueName: "name",
+      description: "an environment variable to pass on, whose value is never recorded",
       many: "repeated",
     },
     publish: {
-      takes: "file",
-      about: "an input to publish although git ignores it",
+      valueName: "file",
+      description: "an input to publish although git ignores it",
       many: "repeated",
     },
-    withhold: { takes: "file", about: "an input to pin, but never publish", many: "repeated" },
-    needs: { takes: "program", about: "another program that the command starts", many: "repeated" },
-    stderr: { about: "record standard error as a result too" },
+    withhold: {
+      valueName: "file",
+      description: "an input to pin, but never publish",
+      many: "repeated",
+    },
+    needs: {
+      valueName: "program",
+      description: "another program that the command starts",
+      many: "repeated",
+    },
+    stderr: { description: "record standard error as a result too" },
     normalize: {
-      takes: "regex",
-      about: "text that may vary, such as a timing; it is replaced by [varies] in the outputs",
+      valueName: "regex",
+      description:
+        "text that may vary, such as a timing; it is replaced by [varies] in the outputs",
       many: "repeated",
     },
     tolerance: {
-      takes: "number",
-      about: "the relative difference up to which decimal numbers count as equal, such as 1e-9",
+      valueName: "number",
+      description:
+        "the relative difference up to which decimal numbers count as equal, such as 1e-9",
     },
     timeout: {
-      takes: "seconds",
-      about: "the time limit of each execution, instead of 300",
-      whole: [1, timeoutMax],
+      valueName: "seconds",
+      description: "the time limit of each execution, instead of 300",
+      range: [1, timeoutMax],
     },
   },
   run: async ({ id, command: typed, ...options }) =>
@@ -114,7 +130,7 @@ Exit codes: 0 all runs match; 1 a run differs, fails or has no accepted result;
 2 the command could not run.`,
   flags: {
     twice: {
-      about:
+      description:
         "repeat each run with a different directory, time zone, locale and listing order; the outputs must match",
     },
   },
@@ -122,14 +138,18 @@ Exit codes: 0 all runs match; 1 a run differs, fails or has no accepted result;
 
 const rerun = command({
   name: rerunEntry.name,
-  about: rerunEntry.about,
+  description: rerunEntry.about,
   notes: `
 A run's cached result is used if its inputs, programs and libraries have not
 changed since it last ran on this machine. Runs execute after those whose outputs
 they read.
 ${rerunEntry.exitCodes}`,
-  operands: { id: { about: rerunEntry.selection, isOptional: true } },
-  flags: { all: { about: "ignore cached results, as in CI" }, ...rerunEntry.flags, ...format },
+  operands: { id: { description: rerunEntry.selection, isOptional: true } },
+  flags: {
+    all: { description: "ignore cached results, as in CI" },
+    ...rerunEntry.flags,
+    ...format,
+  },
   run: async ({ id, all, twice, format: as }) =>
     (await import("./commands/rerun-project.ts")).rerunProject(id, {
       all,
@@ -140,7 +160,7 @@ ${rerunEntry.exitCodes}`,
 
 export const accept = command({
   name: "accept",
-  about: "accept the current results, for you to review and commit",
+  description: "accept the current results, for you to review and commit",
   notes: `
 Writes digests to deploy-manifest.json, outputs to accepted/, and figures between
 the markers in Markdown files. accepted.html shows each change, and accepted.md has
@@ -152,32 +172,32 @@ versions, and resolves merge conflicts in the manifest.
 
 Exit codes: 0 success; 1 a run could not be accepted (the others were); 2 the
 command could not run.`,
-  operands: { ids: { about: "only these runs", isMany: true, isOptional: true } },
-  flags: { preview: { about: "write the two reports, but accept nothing" } },
+  operands: { ids: { description: "only these runs", isMany: true, isOptional: true } },
+  flags: { preview: { description: "write the two reports, but accept nothing" } },
   run: async ({ ids, preview }) =>
     (await import("./commands/accept-project.ts")).acceptProject(ids ?? [], preview),
 });
 
 const remove = command({
   name: "remove",
-  about: "remove runs from the manifest, and delete their accepted and cached outputs",
+  description: "remove runs from the manifest, and delete their accepted and cached outputs",
   notes: `
 Inputs, and files that receipts did not write, are never deleted. Remove the
 runs' markers from your Markdown files yourself.`,
-  operands: { ids: { about: "the IDs of the runs", isMany: true } },
+  operands: { ids: { description: "the IDs of the runs", isMany: true } },
   run: async ({ ids }) => (await import("./commands/remove.ts")).remove(ids),
 });
 
 const list = command({
   name: "list",
-  about: "list the runs and their commands",
+  description: "list the runs and their commands",
   flags: format,
   run: async ({ format: as }) => (await import("./commands/list.ts")).list({ json: as === "json" }),
 });
 
 const status = command({
   name: "status",
-  about: "show which runs are stale and why, without executing them",
+  description: "show which runs are stale and why, without executing them",
   notes: `
 Exit codes: 0 no run is known to be stale; 1 a run is stale; 2 the command could
 not run. Use \`rerun\` to verify results and the figures in Markdown files.`,
@@ -188,15 +208,15 @@ not run. Use \`rerun\` to verify results and the figures in Markdown files.`,
 
 const dev = command({
   name: "dev",
-  about: "watch the inputs and rerun the commands that read a changed file",
+  description: "watch the inputs and rerun the commands that read a changed file",
   run: async () => (await import("./commands/dev.ts")).dev(),
 });
 
 const publish = command({
   name: "publish",
-  about:
+  description:
     "rerun everything, then write the inputs, outputs and digests to a directory that anyone can audit",
-  operands: { folder: { takes: "directory", about: "a built site, or a new directory" } },
+  operands: { folder: { valueName: "directory", description: "a built site, or a new directory" } },
   flags: allowUnavailable,
   run: async ({ folder, "allow-unavailable": allowUnavailable }) =>
     (await import("./commands/publish.ts")).publish(folder, { allowUnavailable }),
@@ -204,26 +224,28 @@ const publish = command({
 
 export const auditEntry = {
   name: "audit",
-  about: "check every file of a published copy against its digest",
+  description: "check every file of a published copy against its digest",
   notes: `
 Exit codes: 0 clean; 1 problems were found; 2 the audit could not run or is
 incomplete. A rerun is incomplete if nothing was rerun, an input is withheld, or
 this machine lacks a program.`,
-  operands: { place: { takes: "location", about: "the directory or URL of the copy" } },
+  operands: { place: { valueName: "location", description: "the directory or URL of the copy" } },
   flags: {
     rerun: {
-      about: "also rerun every command on the published inputs, with this machine's programs",
+      description: "also rerun every command on the published inputs, with this machine's programs",
     },
     "allow-partial": {
-      about: "with --rerun, only list the runs that cannot be repeated, instead of exiting with 2",
+      description:
+        "with --rerun, only list the runs that cannot be repeated, instead of exiting with 2",
     },
     manifest: {
-      takes: "sha256",
-      about: "the expected digest of deploy-manifest.json; covers inputs and outputs, but no pages",
+      valueName: "sha256",
+      description:
+        "the expected digest of deploy-manifest.json; covers inputs and outputs, but no pages",
     },
     execution: {
-      takes: "sha256",
-      about: "the expected digest of execution.json; covers every file",
+      valueName: "sha256",
+      description: "the expected digest of execution.json; covers every file",
     },
   },
 } as const;
@@ -237,7 +259,7 @@ const audit = command({
 
 const pullRequest = command({
   name: "pull-request",
-  about: "in GitHub Actions, rerun everything and report the changes on the pull request",
+  description: "in GitHub Actions, rerun everything and report the changes on the pull request",
   notes: `
 The receipts GitHub Action runs this command. It posts a comment with
 GITHUB_TOKEN. If the token is read-only, the report is only in the job summary.`,
@@ -249,7 +271,7 @@ GITHUB_TOKEN. If the token is read-only, the report is only in the job summary.`
 export const receipts: Program = {
   name: "receipts",
   version: self.version,
-  about: "reruns the commands behind your published results and fails when one changes",
+  description: "reruns the commands behind your published results and fails when one changes",
   notes: `
 Exit codes: 0 success; 1 a result differs from the accepted one, or an audit
 found a problem; 2 the command could not run.`,

@@ -1,19 +1,23 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { readArguments } from "@receipts/command-line/read-arguments.ts";
+import { parseArguments } from "@receipts/command-line/parse-arguments.ts";
 import { expect, test } from "vitest";
 import { evenlyInShell as program } from "./shell-commands.ts";
 
-const page = (name: string) => readFileSync(`docs/evenly/${name}`, "utf8");
-const manual = readdirSync("docs/evenly").sort().map(page).join("\n");
-const rows = [...page("commands.md").matchAll(/^\| `([a-z-]+)[^|]*`/gm)].map(([, name]) => name);
+const readPage = (name: string) => readFileSync(`docs/evenly/${name}`, "utf8");
+const manual = readdirSync("docs/evenly").sort().map(readPage).join("\n");
+const documentedCommands = [...readPage("commands.md").matchAll(/^\| `([a-z-]+)[^|]*`/gm)].map(
+  ([, name]) => name,
+);
 
 test("the command overview lists exactly the commands of evenly", () => {
-  expect([...new Set(rows)].sort()).toEqual(program.commands.map(({ name }) => name).sort());
+  expect([...new Set(documentedCommands)].sort()).toEqual(
+    program.commands.map(({ name }) => name).sort(),
+  );
 });
 
 test.each([...manual.matchAll(/(?<=^npx --no -- )evenly [^&\n]+/gm)].map(([line]) => line.trim()))(
   "a command line from the manual parses: %s",
   (line) => {
-    expect(readArguments(program, line.split(" ").slice(1))).toMatchObject({ asks: "run" });
+    expect(parseArguments(program, line.split(" ").slice(1))).toMatchObject({ asks: "run" });
   },
 );

@@ -1,6 +1,7 @@
-import type { Program } from "@receipts/command-line/table.ts";
-import { parked, relay, status } from "./commands/tables/delivering.ts";
-import { exportBook, importFile } from "./commands/tables/exchanging.ts";
+import type { Program } from "@receipts/command-line/command-table.ts";
+import type { LedgerServices } from "./commands/context.ts";
+import { parked, relay, status } from "./commands/tables/delivery.ts";
+import { exportLedger, importFile } from "./commands/tables/import-export.ts";
 import {
   apply,
   attempt,
@@ -8,19 +9,18 @@ import {
   migrate,
   rebuildBalances,
   verifyLedger,
-} from "./commands/tables/keeping.ts";
-import { balances, feed, log, paid, settleUp, why } from "./commands/tables/reading.ts";
-import type { LedgerNeeds } from "./commands/world.ts";
+} from "./commands/tables/maintenance.ts";
+import { balances, feed, log, paid, settleUp, why } from "./commands/tables/reports.ts";
 import self from "./package.json" with { type: "json" };
 
-// `commands/tables/` declares each command's flags and files. Its code is in `commands/` and loads on demand.
-// Commands that need a shell are in `shell-commands.ts`.
+// `commands/tables/` declares each command's flags and files. The implementations are in `commands/` and load on
+// demand. Commands that need a shell are in `shell-commands.ts`.
 
-/** The commands of `evenly` that run both in a shell and on a page. */
-export const evenly: Program<LedgerNeeds> = {
+/** The `evenly` commands that run both in a shell and in the browser. */
+export const evenly: Program<LedgerServices> = {
   name: "evenly",
   version: self.version,
-  about: "Shared expenses as an append-only double-entry ledger on PostgreSQL.",
+  description: "Shared expenses as an append-only double-entry ledger on PostgreSQL.",
   notes: `
 Exit codes: 0 success, 1 problems found, 2 could not run, 3 internal error.`,
   commands: [
@@ -36,7 +36,7 @@ Exit codes: 0 success, 1 problems found, 2 could not run, 3 internal error.`,
     feed,
     log,
     why,
-    exportBook,
+    exportLedger,
     importFile,
     relay,
     status,

@@ -15,27 +15,27 @@ import {
   verify,
 } from "evenly";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { deletion, expense, id, story } from "./testing/story.ts";
+import { deletion, eventsFile, expense, id } from "./testing/event-fixtures.ts";
 
-// The door as others use it: by the package's name.
+// Tests the public API as users import it, by the package name.
 
 mkdirSync("build", { recursive: true });
-const folder = mkdtempSync("build/evenly-door-");
+const directory = mkdtempSync("build/evenly-door-");
 let ledger: Ledger;
 beforeAll(async () => {
   ledger = orThrow(await open({ memory: true }));
 });
 afterAll(async () => {
   await ledger.close();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 const stamp = { at: "2026-10-04T08:00:00.000Z", seed: "door" };
 
 test("the example in the library guide type-checks and prints the documented output", () => {
-  const readme = readFileSync("docs/evenly/library.md", "utf8");
-  const example = join(folder, "example.ts");
-  writeFileSync(example, /```ts\n([\s\S]*?)```/.exec(readme)?.[1] ?? "");
+  const guide = readFileSync("docs/evenly/library.md", "utf8");
+  const example = join(directory, "example.ts");
+  writeFileSync(example, /```ts\n([\s\S]*?)```/.exec(guide)?.[1] ?? "");
   const run = (...args: readonly string[]) =>
     spawnSync(process.execPath, args, { encoding: "utf8" });
   const flags =
@@ -48,26 +48,26 @@ test("the example in the library guide type-checks and prints the documented out
     example,
   );
   expect(stderr).toBe("");
-  const said = stdout.trimEnd().split("\n");
-  expect(said.sort()).toEqual(["Ann 6.25 EUR", "Bea -6.25 EUR"]);
-  for (const line of said) expect(readme).toContain(`\`${line}\``);
+  const lines = stdout.trimEnd().split("\n");
+  expect(lines.sort()).toEqual(["Ann 6.25 EUR", "Bea -6.25 EUR"]);
+  for (const line of lines) expect(guide).toContain(`\`${line}\``);
 });
 
-test("facts are recorded once, delivered, and add up", async () => {
+test("record is idempotent, and delivered events give balances that settle, verify and rebuild", async () => {
   const text = encodeEvents(
-    story(
+    eventsFile(
       expense({ event: id("e1"), expense: id("1"), minor: 900n }),
       expense({ event: id("e2"), expense: id("1"), minor: 1000n, version: 2 }),
       deletion(id("e3"), id("4"), 1),
     ),
   );
-  const facts = orThrow(readEvents(text));
-  expect(orThrow(await record(ledger, facts))).toMatchObject([
+  const batch = orThrow(readEvents(text));
+  expect(orThrow(await record(ledger, batch))).toMatchObject([
     { outcome: "recorded" },
     { outcome: "recorded" },
     { outcome: "refused", problem: { code: "version_conflict", place: id("e3") } },
   ]);
-  expect(orThrow(await record(ledger, facts))[0]).toEqual({ event: id("e1"), outcome: "known" });
+  expect(orThrow(await record(ledger, batch))[0]).toEqual({ event: id("e1"), outcome: "known" });
   expect(orThrow(await balances(ledger))).toEqual([]);
   expect(orThrow(await deliver(ledger, stamp))).toEqual({
     applied: 2,
@@ -75,8 +75,8 @@ test("facts are recorded once, delivered, and add up", async () => {
     waiting: 0,
     parked: 0,
   });
-  const owed = orThrow(await balances(ledger));
-  expect(owed.map(({ name, text: amount }) => `${name} ${amount}`)).toEqual([
+  const memberBalances = orThrow(await balances(ledger));
+  expect(memberBalances.map(({ name, text: amount }) => `${name} ${amount}`)).toEqual([
     "Ann 6.66 EUR",
     "Bea -3.33 EUR",
     "Cal -3.33 EUR",
@@ -90,19 +90,19 @@ test("facts are recorded once, delivered, and add up", async () => {
   expect(orThrow(await rebuild(ledger))).toEqual({ changed: [] });
 });
 
-test("what is not as it should be is said with code and place", async () => {
-  const bad = expense({ event: "e1", expense: id("1"), minor: 900n });
-  expect(await record(ledger, { events: [bad] })).toMatchObject({
+test("invalid input returns a problem with a code and a place", async () => {
+  const invalidEvent = expense({ event: "e1", expense: id("1"), minor: 900n });
+  expect(await record(ledger, { events: [invalidEvent] })).toMatchObject({
     ok: false,
     problem: { code: "shape", place: "$.events[0].id" },
   });
   expect(readEvents("{]")).toMatchObject({ ok: false, problem: { code: "json", place: "1:2" } });
-  const place = join(folder, "trip");
-  expect(await open({ folder: place })).toMatchObject({
+  const ledgerPath = join(directory, "trip");
+  expect(await open({ folder: ledgerPath })).toMatchObject({
     ok: false,
-    problem: { code: "no_ledger", place },
+    problem: { code: "no_ledger", place: ledgerPath },
   });
-  expect(await open({ server: `postgres://nobody@/none?host=${folder}` })).toMatchObject({
+  expect(await open({ server: `postgres://nobody@/none?host=${directory}` })).toMatchObject({
     ok: false,
     problem: { code: "unreachable", place: null },
   });

@@ -3,11 +3,11 @@ export type Outcome<Value, Problem> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: Problem };
 
-export function done<Value>(value: Value): { readonly ok: true; readonly value: Value } {
+export function success<Value>(value: Value): { readonly ok: true; readonly value: Value } {
   return { ok: true, value };
 }
 
-export function refused<Problem>(problem: Problem): {
+export function failure<Problem>(problem: Problem): {
   readonly ok: false;
   readonly problem: Problem;
 } {

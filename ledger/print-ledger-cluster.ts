@@ -1,11 +1,11 @@
 import { readFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
-import { databaseOn } from "./store/pglite.ts";
+import { createPgliteDatabase } from "./store/pglite.ts";
 import { startMigrated } from "./store/start-migrated.ts";
-import { ledgerOn } from "./worker.ts";
+import { wrapDatabase } from "./worker.ts";
 
 /** Statements that remove dead rows and old write-ahead log from the cluster. */
-const shrinking = [
+const shrinkStatements = [
   "set wal_recycle = off",
   "vacuum full",
   "vacuum freeze analyze",
@@ -17,26 +17,26 @@ const shrinking = [
 ];
 
 /**
- * Reads a PostgreSQL cluster as a tar from standard input and prints it with evenly's tables and the events of the
- * named file in it: a page that starts from this has neither migrations nor events to wait for.
+ * Reads a PostgreSQL cluster as a tar from standard input, adds evenly's tables and the events of the named file, and
+ * prints the result. A page that starts from it need not wait for migrations or events.
  */
 const [file = ""] = process.argv.slice(2);
 const events = await readFile(file, "utf8");
-const fileOf = (name: string) =>
+const readEngineFile = (name: string) =>
   readFile(new URL(name, import.meta.resolve("@electric-sql/pglite")));
 const engine = await startMigrated({
   from: {
-    engine: await WebAssembly.compile(await fileOf("pglite.wasm")),
-    bundle: new Blob([await fileOf("pglite.data")]),
+    engine: await WebAssembly.compile(await readEngineFile("pglite.wasm")),
+    bundle: new Blob([await readEngineFile("pglite.data")]),
     image: new Blob([new Uint8Array(await buffer(process.stdin))]),
   },
   progress: () => undefined,
 });
-const ledger = ledgerOn(databaseOn(engine));
+const ledger = wrapDatabase(createPgliteDatabase(engine));
 const applied = await ledger.apply(events);
 if (applied.status !== 0) throw new Error(`${file}: ${applied.text}`);
 // Advance the relay's checkpoint, so that it reads only the visitor's events.
 await ledger.relay({ at: "2026-10-20T12:00:00.000Z", seed: "start" });
-for (const statement of shrinking) await engine.exec(statement);
+for (const statement of shrinkStatements) await engine.exec(statement);
 const tar = await engine.dumpDataDir("none");
 process.stdout.write(new Uint8Array(await tar.arrayBuffer()), () => process.exit(0));

@@ -5,10 +5,10 @@ import { migrationSources } from "./migrations/sources.ts";
 import { migrate } from "./store/migrate.ts";
 import { openPglite } from "./store/pglite.ts";
 import { openPostgres } from "./store/postgres.ts";
-import { retrying } from "./store/retry.ts";
-import { disconnecting, stopping } from "./testing/fault.ts";
-import { ledgersOn } from "./testing/fresh-ledger.ts";
-import { wrongWithLedger } from "./testing/judge.ts";
+import { withRetries } from "./store/retry.ts";
+import { crashFault, disconnectFault } from "./testing/fault.ts";
+import { findLedgerViolations } from "./testing/final-checks.ts";
+import { createTestLedgers } from "./testing/fresh-ledger.ts";
 import { simulate, simulateGroup } from "./testing/simulate.ts";
 
 /** The nightly workflow runs many more, through `npm run simulate`. */
@@ -17,50 +17,55 @@ const [installation] = await listInstallations();
 const server = installation === undefined ? undefined : await startServer(installation);
 afterAll(() => server?.stop());
 
-/** Fifteen groups to a ledger: a new one for each would be most of the time. */
-const PER_LEDGER = 15;
+/** Fifteen groups share a ledger, because creating one for each would take most of the time. */
+const GROUPS_PER_LEDGER = 15;
 
 test.runIf(server !== undefined)(
-  `${SEEDS} made-up groups on a server whose clients die: nothing is lost or counted twice`,
+  `${SEEDS} simulated groups with killed connections lose no event and apply none twice`,
   async () => {
     const open = (database: string) => openPostgres(server?.url("postgres", database) ?? "");
     const template = await open("template1");
     expect((await migrate(template, migrationSources)).ok).toBe(true);
     await template.close();
-    const maker = new pg.Client(server?.url());
-    await maker.connect();
-    const fault = disconnecting();
-    for (let first = 1; first <= SEEDS; first += PER_LEDGER) {
-      await maker.query(`create database from_${first} strategy file_copy`);
-      const ledger = retrying(await open(`from_${first}`));
-      for (let seed = first; seed < first + PER_LEDGER; seed += 1) {
-        const { wrong } = await simulateGroup(ledger, `seed ${seed}`, fault);
-        expect(wrong, `npm run simulate -- --seed ${seed}`).toEqual([]);
+    const adminClient = new pg.Client(server?.url());
+    await adminClient.connect();
+    const fault = disconnectFault();
+    for (let first = 1; first <= SEEDS; first += GROUPS_PER_LEDGER) {
+      await adminClient.query(`create database from_${first} strategy file_copy`);
+      const ledger = withRetries(await open(`from_${first}`));
+      for (let seed = first; seed < first + GROUPS_PER_LEDGER; seed += 1) {
+        const { violations } = await simulateGroup(ledger, `seed ${seed}`, fault);
+        expect(violations, `npm run simulate -- --seed ${seed}`).toEqual([]);
       }
-      expect(await wrongWithLedger(ledger), `${PER_LEDGER} seeds from ${first} on`).toEqual([]);
+      expect(
+        await findLedgerViolations(ledger),
+        `${GROUPS_PER_LEDGER} seeds from ${first} on`,
+      ).toEqual([]);
       await ledger.close();
     }
-    expect(fault.struck?.()).toBeGreaterThan(SEEDS);
-    const killed = `select sum(sessions_killed) > ${SEEDS} as many from pg_stat_database`;
+    expect(fault.injectedCount?.()).toBeGreaterThan(SEEDS);
+    const killedSessionsQuery = `select sum(sessions_killed) > ${SEEDS} as many from pg_stat_database`;
     // The server updates its statistics asynchronously.
-    await expect.poll(async () => (await maker.query(killed)).rows).toEqual([{ many: true }]);
-    await maker.end();
+    await expect
+      .poll(async () => (await adminClient.query(killedSessionsQuery)).rows)
+      .toEqual([{ many: true }]);
+    await adminClient.end();
   },
 );
 
-test("in memory a seed makes the same run again, journal by journal", async () => {
+test("an in-memory simulation with the same seed produces the same journals", async () => {
   const engine = await openPglite();
-  const ledgers = ledgersOn(() => engine);
+  const ledgers = createTestLedgers(() => engine);
   const run = async () => {
     const ledger = await ledgers.fresh();
-    const result = await simulate(ledger, "again", stopping());
+    const result = await simulate(ledger, "again", crashFault());
     const journals = await ledger.transaction("snapshot", (session) =>
       session.query("select journal_id::text as id, sequence from journals order by sequence"),
     );
     return { result, journals };
   };
   const first = await run();
-  expect(first.result.wrong).toEqual([]);
+  expect(first.result.violations).toEqual([]);
   expect(first.result.failed).toBeGreaterThan(0);
   expect(await run()).toEqual(first);
   await engine.close();

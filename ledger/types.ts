@@ -1,27 +1,30 @@
-// The types of the library interface in `index.ts`.
+// The types of the public API in `index.ts`.
 
-/** An answer, or why there is none. */
+/** The result of a call: a value if `ok` is true, and otherwise a problem. */
 export type Result<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: Problem };
 
-/** A refusal or a finding. A refused call writes nothing. */
+/** The reason why a call failed, or a finding of `verify`. A rejected call writes nothing. */
 export type Problem = {
-  /** For a program, such as `no_ledger` or `version_conflict`. */
+  /** A machine-readable code, such as `no_ledger` or `version_conflict`. */
   readonly code: string;
-  /** For a person: what went wrong, with advice where there is any. */
+  /** A human-readable description of what went wrong, with advice if there is any. */
   readonly message: string;
-  /** Where: `$.events[0].total.minor`, the id of an event, a folder. Null when it is about the whole. */
+  /**
+   * The location of the problem: a JSON path such as `$.events[0].total.minor`, an event id or a directory. Null if
+   * the problem has no specific location.
+   */
   readonly place: string | null;
 };
 
-/** Where a ledger is kept: on a PostgreSQL server, in a folder, or in memory until it is closed. */
+/** Where a ledger is stored: on a PostgreSQL server, in a directory, or in memory until it is closed. */
 export type LedgerLocation =
   | { readonly server: string }
   | { readonly folder: string }
   | { readonly memory: true };
 
-/** A connection of the driver `pg`, or of a pool of it. */
+/** A client of the `pg` driver, either standalone or checked out of a pool. */
 export type Client = {
   query(config: {
     text: string;
@@ -31,26 +34,29 @@ export type Client = {
   }): Promise<{ rows: Record<string, unknown>[] }>;
 };
 
-/** A ledger that is open. Close it in the end: a folder is for one process at a time. */
+/** An open ledger. Close it when you are done, because only one process at a time can use a ledger directory. */
 export type Ledger = { readonly close: () => Promise<void> };
 
 /** An amount in the smallest unit of its currency: 12.34 EUR is `{ currency: "EUR", minor: 1234n }`. */
 export type Money = { readonly currency: string; readonly minor: bigint };
 
-/** A member's part of a total, in the total's currency. */
+/** A member's share of a total, in minor units of the total's currency. */
 export type Part = { readonly member: string; readonly minor: bigint };
 
-/** People who share expenses. Every id is a UUID in lower case, such as `crypto.randomUUID()` makes. */
+/** A group of members who share expenses. Every id is a lowercase UUID, such as `crypto.randomUUID()` returns. */
 export type Group = {
   readonly id: string;
   readonly name: string;
   readonly members: readonly { readonly id: string; readonly name: string }[];
 };
 
-/** Who gets the remainder of a split: members in turns, or by default always the same ones. */
+/**
+ * Who gets the leftover minor units of a split. With `in_turns`, this varies from expense to expense. By default, it
+ * is always the same members.
+ */
 type Turns = { readonly remainder?: "in_turns" | undefined };
 
-/** How a total is shared, to the smallest unit. */
+/** How a total is divided among members, exact to the minor unit. */
 export type Split =
   | (Turns & { readonly mode: "equal"; readonly among: readonly string[] })
   | { readonly mode: "exact"; readonly amounts: readonly Part[] }
@@ -68,14 +74,14 @@ export type Split =
       readonly adjustments: readonly Part[];
     });
 
-/** The fields of every event. An event that is recorded twice under one id counts once. */
+/** The fields of every event. Recording an event twice with the same id has no further effect. */
 type EventBase = { readonly id: string; readonly at: string; readonly group: string };
 
 type Expense = {
   readonly expense: string;
-  /** 1 for a new expense, and one more for each change. */
+  /** 1 for a new expense, incremented by each amendment. */
   readonly version: number;
-  /** The day on which it happened, such as `2026-10-03`. */
+  /** The date of the expense, such as `2026-10-03`. */
   readonly date: string;
   readonly title: string;
   /** Negative for a refund. */
@@ -84,11 +90,11 @@ type Expense = {
   readonly split: Split;
 };
 
-/** Something that happened in a group. */
+/** A change to a group's expenses, settlements, write-offs or exchanges. */
 export type Event = EventBase &
   (
     | (Expense & { readonly type: "expense.created" | "expense.amended" })
-    /** `version` is the one that is taken back: the newest. */
+    /** `version` is the version to reverse, which must be the latest. */
     | { readonly type: "expense.deleted"; readonly expense: string; readonly version: number }
     | {
         readonly type: "settlement.recorded";
@@ -108,7 +114,7 @@ export type Event = EventBase &
         readonly amount: Money;
       }
     | { readonly type: "write_off.reversed"; readonly writeOff: string }
-    /** `from` hands `amount` to `to`, and gets `rate` times as much of the currency `into` back. */
+    /** `from` gives `amount` to `to`, and receives `rate` times that amount in the currency `into`. */
     | {
         readonly type: "exchange.recorded";
         readonly exchange: string;
@@ -117,7 +123,7 @@ export type Event = EventBase &
         readonly date: string;
         readonly amount: Money;
         readonly into: string;
-        /** As text: 2,000 JPY at `"0.58"` are 1,160.00 INR. */
+        /** The exchange rate as decimal text: 2,000 JPY at `"0.58"` is 1,160.00 INR. */
         readonly rate: string;
       }
     | { readonly type: "exchange.reversed"; readonly exchange: string }
@@ -126,7 +132,7 @@ export type Event = EventBase &
 /** Groups to declare, and their events in order. */
 export type EventBatch = { readonly groups?: readonly Group[]; readonly events?: readonly Event[] };
 
-/** The outcome of recording an event. `known`: it was recorded before with the same content. */
+/** The outcome of recording an event. `known` means that it was recorded before with the same content. */
 export type Recorded =
   | { readonly event: string; readonly outcome: "recorded" | "known" }
   | { readonly event: string; readonly outcome: "refused"; readonly problem: Problem };
@@ -134,7 +140,7 @@ export type Recorded =
 /** The timestamp of new journals, and the seed of their ids. Use a new seed for each call. */
 export type Stamp = { readonly at: string; readonly seed: string };
 
-/** The number of events per outcome. Parked events need a person's attention. */
+/** The result of `deliver`: the number of events per outcome. Parked events need manual attention. */
 export type Delivered = {
   readonly applied: number;
   readonly known: number;
@@ -142,17 +148,17 @@ export type Delivered = {
   readonly parked: number;
 };
 
-/** What a group owes a member; negative where the member owes the group. */
+/** What a group owes a member. The amount is negative if the member owes the group. */
 export type Balance = Money & {
   readonly group: string;
   readonly groupName: string;
   readonly member: string;
   readonly name: string;
-  /** With its currency, as people write it: `1,234.50 EUR`. */
+  /** The formatted amount with its currency, such as `1,234.50 EUR`. */
   readonly text: string;
 };
 
-/** A payment that would bring balances to zero. */
+/** A payment that `settleUp` suggests to bring balances to zero. */
 export type Payment = Money & {
   readonly group: string;
   readonly from: string;
@@ -162,14 +168,17 @@ export type Payment = Money & {
   readonly text: string;
 };
 
-/** The result of `verify`. A sound ledger has no findings. */
+/** The result of `verify`. An intact ledger has no findings. */
 export type Verified = {
   readonly findings: readonly Problem[];
   readonly journals: number;
   readonly postings: number;
 };
 
-/** Balances that were not what their postings add up to. Null: there was none, or there is none now. */
+/**
+ * The result of `rebuild`: the balances that differed from their postings. `before` is null if the balance was
+ * missing, and `after` is null if it was removed.
+ */
 export type Rebuilt = {
   readonly changed: readonly {
     readonly group: string;
@@ -182,53 +191,53 @@ export type Rebuilt = {
 
 /** The timestamp, seed and options of a write. */
 export type WriteOptions = Stamp & {
-  /** Nothing is written: the answer says what would be. */
+  /** Returns what would be written, without writing anything. */
   readonly preview?: boolean;
-  /** Replaces an unknown name by the closest one, and reports that in `guesses`. */
+  /** Replaces an unknown name with the closest match, and reports it in `guesses`. */
   readonly guess?: boolean;
 };
 
-/** What was written down, or would be. */
+/** What a call wrote, or would write if it is a preview. */
 export type WriteResult = {
   readonly group: string;
-  /** In sentences, one a line. */
+  /** A description of the write, with one sentence per line. */
   readonly text: string;
   readonly entries: readonly Entry[];
   /** Likely mistakes that do not prevent the write, such as a change to the balance of a member who has left. */
   readonly warnings: readonly string[];
-  /** What was typed, and whose name was taken for it. */
+  /** Each name as it was typed, and the name that it was matched to. */
   readonly guesses: readonly { readonly typed: string; readonly name: string }[];
 };
 
-/** Something that happened in a group, as its log has it. */
+/** An entry in a group's log, such as an expense or a payment. */
 export type Entry = {
-  /** Counts within the group: by this number it can be edited, deleted and undone. */
+  /** The entry's number within its group. Use it to edit, delete or undo the entry. */
   readonly number: number;
   readonly date: string;
-  /** A sentence. */
+  /** A one-sentence description. */
   readonly text: string;
-  /** What each member gave, or used where it is negative. */
+  /** Each member's amount: positive for what they contributed, and negative for what they consumed. */
   readonly parts: readonly (Money & {
     readonly member: string;
     readonly name: string;
     readonly text: string;
   })[];
-  /** The number of the entry that this one took back or replaced. */
+  /** The number of the entry that this one reversed or replaced. */
   readonly undoes: number | null;
-  /** The number of the entry that took this one back or replaced it. */
+  /** The number of the entry that reversed or replaced this one. */
   readonly undoneBy: number | null;
-  /** Whether it counts: nothing took it back, and it takes nothing back itself. */
+  /** Whether the entry is in effect: it has not been reversed, and it is not itself a reversal. */
   readonly stands: boolean;
 };
 
-/** The entries of a group, the newest first. */
+/** The entries of a group, newest first. */
 export type Log = {
   readonly group: string;
   readonly groupName: string;
   readonly entries: readonly Entry[];
 };
 
-/** What a member's balance in a currency is made of, the newest first: `minor` is the sum of the parts. */
+/** A member's balance in one currency, with the entries that make it up, newest first. `minor` is the sum of the parts. */
 export type BalanceExplanation = Balance & {
   readonly parts: readonly {
     /** The number of the entry. */
@@ -239,20 +248,23 @@ export type BalanceExplanation = Balance & {
   }[];
 };
 
-/** What somebody paid for others. A ledger of one group needs no `group`; without a date it is the day of `at`. */
+/** An expense. `group` is optional if the ledger has one group. `date` defaults to the day of `at`. */
 export type AddInput = {
   readonly group?: string | undefined;
   readonly title: string;
-  /** `120.50 EUR` */
+  /** The total, such as `120.50 EUR`. */
   readonly amount: string;
-  /** `Asha`, or with several `Asha=100,Jonas`: payers without an amount paid the rest. */
+  /** Who paid, such as `Asha` or `Asha=100,Jonas`. Payers without an amount paid the rest. */
   readonly paid: string | readonly string[];
-  /** `Asha,Jonas`; `Asha=70,Jonas`; `Asha=+5,Jonas`; `Asha=2x,Jonas`; `Asha=60%,Jonas=40%`. All, unless given. */
+  /**
+   * Who shares the expense and how, such as `Asha,Jonas`, `Asha=70,Jonas`, `Asha=+5,Jonas`, `Asha=2x,Jonas` or
+   * `Asha=60%,Jonas=40%`. Defaults to all members.
+   */
   readonly for?: string | readonly string[] | undefined;
   readonly date?: string | undefined;
 };
 
-/** What a member paid another. */
+/** A payment from one member to another. */
 export type PayInput = {
   readonly group?: string | undefined;
   readonly from: string;
@@ -270,13 +282,13 @@ export type ForgiveInput = {
   readonly date?: string | undefined;
 };
 
-/** An entry of a group's log, by its number or, of an expense, by its title. */
+/** Selects an entry in a group's log by its number, or an expense by its title. */
 export type EntrySelector = {
   readonly group?: string | undefined;
   readonly entry?: string | undefined;
 };
 
-/** People who begin to share expenses, or join those who do. */
+/** The members of a new group, or the members to add to an existing one. */
 export type AddPeopleInput = { readonly group: string; readonly members: readonly string[] };
 
 /** A new name for a group, or for a member if one is given. */
@@ -286,10 +298,10 @@ export type RenameInput = {
   readonly to: string;
 };
 
-/** What is different in an entry. What is left out stays as it is. */
+/** The changes to an entry. Omitted fields keep their values. */
 export type EditInput = {
   readonly group?: string | undefined;
-  /** Its number in the log, or the title of an expense. */
+  /** The entry's number in the log, or the title of an expense. */
   readonly entry: string;
   readonly title?: string | undefined;
   readonly amount?: string | undefined;
@@ -298,20 +310,23 @@ export type EditInput = {
   readonly date?: string | undefined;
 };
 
-/** Whose balance is asked about. */
+/** The member whose balance `why` explains. */
 export type WhyQuery = { readonly group?: string | undefined; readonly member: string };
 
-/** Who leaves a group, and on which day: that of `at`, unless it is given. */
+/** The member who leaves a group. `date` defaults to the day of `at`. */
 export type LeaveInput = {
   readonly group?: string | undefined;
   readonly member: string;
   readonly date?: string | undefined;
 };
 
-/** What foreign money is worth: `{ into: "EUR", rates: ["JPY=0.0061"] }`. */
+/** Exchange rates into one currency, such as `{ into: "EUR", rates: ["JPY=0.0061"] }`. */
 export type Rates = { readonly into: string; readonly rates: readonly string[] };
 
-/** Which payments were made of those that `settleUp` finds: all, or those `by` some members. */
+/**
+ * Selects which of the payments suggested by `settleUp` to record: all of them, or only those made by the members in
+ * `by`.
+ */
 export type SettleInput = {
   readonly group?: string | undefined;
   readonly by?: string | readonly string[] | undefined;
@@ -319,11 +334,11 @@ export type SettleInput = {
   readonly date?: string | undefined;
 };
 
-/** An event as a consumer gets it. */
+/** An event as `consume` passes it to a consumer. */
 export type OutboxEvent = {
   readonly id: string;
   readonly group: string;
-  /** Such as `expense.created`. */
+  /** The event type, such as `expense.created`. */
   readonly type: string;
   /** The event as JSON, with amounts as strings of minor units. */
   readonly payload: Readonly<Record<string, unknown>>;

@@ -2,11 +2,11 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { databaseOn } from "./store/pglite.ts";
+import { createPgliteDatabase } from "./store/pglite.ts";
 import { startMigrated } from "./store/start-migrated.ts";
-import { id } from "./testing/story.ts";
+import { id } from "./testing/event-fixtures.ts";
 import type { OpenLedger } from "./worker.ts";
-import { ledgerOn } from "./worker.ts";
+import { wrapDatabase } from "./worker.ts";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const read = (path: string) => readFileSync(join(root, path), "utf8");
@@ -16,17 +16,17 @@ let ledger: OpenLedger;
 const steps: string[] = [];
 beforeAll(async () => {
   const engine = await startMigrated({ from: undefined, progress: (step) => steps.push(step) });
-  ledger = ledgerOn(databaseOn(engine));
+  ledger = wrapDatabase(createPgliteDatabase(engine));
 });
 afterAll(() => ledger.close());
 
-test("a page goes through the whole: apply, verify, break, find, rebuild", async () => {
+test("the browser ledger applies, verifies, detects tampering and rebuilds, with the same JSON as the commands", async () => {
   expect(steps).toEqual(["starting", "migrating"]);
   expect((await ledger.apply(events)).status).toBe(0);
-  const seen: string[] = [];
-  const clean = await ledger.verify((step) => seen.push(step));
-  expect(seen).toContain("balances");
-  // The bytes of the command are the bytes of the page.
+  const verifySteps: string[] = [];
+  const clean = await ledger.verify((step) => verifySteps.push(step));
+  expect(verifySteps).toContain("balances");
+  // The browser's output must equal the command's output byte for byte.
   expect(clean).toMatchObject({
     status: 0,
     json: read("accepted/ledger/verify-clean/verification.json"),
@@ -43,7 +43,7 @@ test("a page goes through the whole: apply, verify, break, find, rebuild", async
   expect(await ledger.verify()).toEqual(clean);
 });
 
-test("the console reads, and the database says why it does nothing else", async () => {
+test("the SQL console runs reads, and returns the SQLSTATE of writes and syntax errors", async () => {
   expect(await ledger.query("select 1::bigint as one, null as nothing")).toEqual({
     ok: true,
     rows: [{ one: "1", nothing: null }],
@@ -59,10 +59,10 @@ test("the console reads, and the database says why it does nothing else", async 
   expect(await ledger.query("selec")).toMatchObject({ ok: false, sqlstate: "42601" });
 });
 
-test("nothing of a console's statement stays, whatever it says", async () => {
-  const settled = `select current_user, session_user, current_setting('search_path') as path,
+test("no console statement has a lasting effect on the session or the data", async () => {
+  const sessionStateQuery = `select current_user, session_user, current_setting('search_path') as path,
     current_setting('transaction_read_only') as reading`;
-  const before = await ledger.query(settled);
+  const before = await ledger.query(sessionStateQuery);
   const feed = await ledger.feed("en");
   for (const [sql, state] of [
     ["reset role", ""],
@@ -83,18 +83,18 @@ test("nothing of a console's statement stays, whatever it says", async () => {
     ["copy balances to program 'cat'", "42501"],
     ["select pg_read_file('PG_VERSION')", "42501"],
   ] as const) {
-    const answer = await ledger.query(sql);
-    expect(answer.ok ? "" : answer.sqlstate, sql).toBe(state);
-    expect(await ledger.query(settled), sql).toEqual(before);
+    const response = await ledger.query(sql);
+    expect(response.ok ? "" : response.sqlstate, sql).toBe(state);
+    expect(await ledger.query(sessionStateQuery), sql).toEqual(before);
     expect(await ledger.feed("en"), sql).toBe(feed);
   }
-  // Who opened the ledger still owns it.
+  // The session still has the owner's privileges.
   expect(await ledger.tamper("update balances set amount_minor = amount_minor")).toMatchObject({
     ok: true,
   });
 });
 
-test("the application may append, and is refused the rest in the database's words", async () => {
+test("changes to history by the application or the owner return the database's error", async () => {
   expect(await ledger.asApplication("update postings set amount_minor = 1")).toEqual({
     ok: false,
     sqlstate: "42501",
@@ -106,11 +106,11 @@ test("the application may append, and is refused the rest in the database's word
   });
 });
 
-test("an event waits in the outbox until a round of the relay, which repeats with its seed", async () => {
+test("a recorded event stays in the outbox until a relay round delivers it with the given timestamp", async () => {
   const file = JSON.parse(events);
   const [first] = file.events;
-  const told = { ...first, id: id("e"), expense: id("1"), title: "<b>Tea</b>" };
-  const recorded = await ledger.record(JSON.stringify({ ...file, events: [told] }));
+  const newEvent = { ...first, id: id("e"), expense: id("1"), title: "<b>Tea</b>" };
+  const recorded = await ledger.record(JSON.stringify({ ...file, events: [newEvent] }));
   expect(recorded).toMatchObject({ ok: true, value: [{ outcome: "recorded", message: null }] });
   const before = await ledger.view("en");
   expect(before.outbox.at(-1)).toMatchObject({ state: "undelivered", journals: [] });
@@ -130,20 +130,22 @@ test("an event waits in the outbox until a round of the relay, which repeats wit
   });
   expect(present.settlements).toHaveLength(1);
   expect(currencies.find(({ currency }) => currency === "KWD")?.exponent).toBe(3);
-  expect(await ledger.record(JSON.stringify({ ...file, events: [told] }))).toMatchObject({
+  expect(await ledger.record(JSON.stringify({ ...file, events: [newEvent] }))).toMatchObject({
     value: [{ outcome: "replayed" }],
   });
-  const stranger = {
-    ...told,
+  const unknownPayerEvent = {
+    ...newEvent,
     id: id("f"),
     expense: id("2"),
-    paidBy: [{ ...told.paidBy[0], member: id("9") }],
+    paidBy: [{ ...newEvent.paidBy[0], member: id("9") }],
   };
-  expect(await ledger.record(JSON.stringify({ ...file, events: [stranger] }))).toMatchObject({
+  expect(
+    await ledger.record(JSON.stringify({ ...file, events: [unknownPayerEvent] })),
+  ).toMatchObject({
     value: [{ outcome: "refused", message: `${id("9")} is not a member of the group` }],
   });
 });
 
-test("a file that is none is said to be none", async () => {
+test("apply returns status 2 for invalid JSON", async () => {
   expect(await ledger.apply("{")).toMatchObject({ status: 2 });
 });

@@ -1,54 +1,58 @@
 import { encodeApplications } from "@receipts/formats/ledger/application.ts";
-import type { Book } from "@receipts/formats/ledger/book.ts";
-import { encodeBook } from "@receipts/formats/ledger/book.ts";
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import { encodeFeed } from "@receipts/formats/ledger/feed.ts";
-import type { Rebuild } from "@receipts/formats/ledger/rebuild.ts";
+import type { RebuildReport } from "@receipts/formats/ledger/rebuild.ts";
 import { encodeRebuild } from "@receipts/formats/ledger/rebuild.ts";
-import type { Status } from "@receipts/formats/ledger/status.ts";
+import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
+import { encodeLedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
+import type { RelayStatus } from "@receipts/formats/ledger/status.ts";
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
-import { encodeVerification, findingCount } from "@receipts/formats/ledger/verification.ts";
+import { countFindings, encodeVerification } from "@receipts/formats/ledger/verification.ts";
 import { rebuildBalances } from "./audit/rebuild.ts";
 import type { VerifyStep } from "./audit/verify.ts";
 import { verifyLedger } from "./audit/verify.ts";
-import { apply, declareGroups } from "./delivery/apply.ts";
+import { applyEventsFile, declareGroups } from "./delivery/apply.ts";
 import { decodeEvents } from "./delivery/decode-events.ts";
-import type { Recorded } from "./delivery/record.ts";
-import { record } from "./delivery/record.ts";
-import type { Round } from "./delivery/relay.ts";
+import type { RecordStatus } from "./delivery/record.ts";
+import { recordEvent } from "./delivery/record.ts";
+import type { RelayRoundCounts } from "./delivery/relay.ts";
 import { relayRound } from "./delivery/relay.ts";
+import type { IdsAndClock } from "./journal/ids-and-clock.ts";
+import { createIdsAndClock } from "./journal/ids-and-clock.ts";
 import { randomBits } from "./journal/random-bits.ts";
-import type { Stamps } from "./journal/stamps.ts";
-import { stampsFrom } from "./journal/stamps.ts";
 import { seededBits } from "./journal/uuidv7.ts";
-import { currencies } from "./money/currency.ts";
+import { listCurrencies } from "./money/currency.ts";
 import type { Outcome } from "./outcome.ts";
-import { done, refused } from "./outcome.ts";
-import { readBook } from "./reads/book.ts";
-import { feedOf } from "./reads/feed.ts";
+import { failure, success } from "./outcome.ts";
+import type { CurrentState, OutboxEntry } from "./reads/current-state.ts";
+import { readCurrentState, readOutbox } from "./reads/current-state.ts";
+import { buildFeed } from "./reads/feed.ts";
 import { readNames } from "./reads/names.ts";
-import type { OutboxEntry, Present } from "./reads/present.ts";
-import { readOutbox, readPresent } from "./reads/present.ts";
+import { readLedgerSnapshot } from "./reads/snapshot.ts";
 import { readStatus } from "./reads/status.ts";
-import { applicationsOf, applicationsText, rebuildText } from "./report/texts.ts";
-import { verificationText } from "./report/verification-text.ts";
-import { inWords } from "./report/words.ts";
-import { attempt } from "./store/attempt.ts";
+import {
+  formatApplications,
+  formatRebuild,
+  toApplicationsDocument,
+} from "./report/command-output.ts";
+import { formatLedgerProblem } from "./report/problem-messages.ts";
+import { formatVerification } from "./report/verification-text.ts";
 import type { Database, Row } from "./store/database.ts";
 import type { EngineFiles } from "./store/pglite.ts";
 import { openPglite } from "./store/pglite.ts";
-import { onlyRow, rowText, textOf } from "./store/row.ts";
-import { sqlStateOf } from "./store/sql-state.ts";
+import { getOnlyRow, getText, stringifyRow } from "./store/row.ts";
+import { getSqlState } from "./store/sql-state.ts";
+import { tryTransaction } from "./store/try-transaction.ts";
 
-/** What a command would print and write, and the status it would end with. */
-export type LedgerAnswer = {
+/** The text, JSON and exit code that the equivalent command would produce. */
+export type LedgerResponse = {
   readonly text: string;
   readonly json: string;
   readonly status: number;
 };
 
-/** What the database answered: rows as text, or its refusal in its own words. */
-export type ConsoleAnswer =
+/** The database's response: rows as text, or its error. */
+export type ConsoleResponse =
   | {
       readonly ok: true;
       readonly rows: readonly Readonly<Record<string, string | null>>[];
@@ -60,133 +64,139 @@ export type ConsoleAnswer =
       readonly hint?: string;
     };
 
-/** What happened to each event of a file: recorded, known before, or refused and why. */
-export type Recording = {
+/** The outcome of recording one event of a file: recorded, replayed, or rejected with a message. */
+export type EventRecordOutcome = {
   readonly event: string;
-  readonly outcome: Recorded | "refused";
+  readonly outcome: RecordStatus | "refused";
   readonly message: string | null;
 };
 
-/** One round of the relay. Its clock and its ids are given, so that the round can be repeated. */
-export type RelayCall = { readonly at: string; readonly seed: string };
+/** A request for one relay round. It supplies the time and the id seed, so that the round is reproducible. */
+export type RelayRequest = { readonly at: string; readonly seed: string };
 
-/** All there is to see of a ledger, as it stands now. */
+/** The complete current state of a ledger, for display. */
 export type LedgerView = {
-  readonly book: Book;
+  readonly book: LedgerSnapshot;
   readonly feed: Feed;
   readonly outbox: readonly OutboxEntry[];
-  readonly status: Status;
-  readonly present: Present;
-  /** Every currency there is, not only those in use. */
-  readonly currencies: Book["currencies"];
+  readonly status: RelayStatus;
+  readonly present: CurrentState;
+  /** All supported currencies, not only those that the ledger uses. */
+  readonly currencies: LedgerSnapshot["currencies"];
 };
 
-/** A ledger in this page or process. Its answers are those of the commands, byte for byte. */
+/** A ledger in this page or process. Its responses equal those of the commands, byte for byte. */
 export type OpenLedger = {
   /** Applies the text of an events file. An invalid file gives status 2 and a message. */
-  readonly apply: (events: string) => Promise<LedgerAnswer>;
+  readonly apply: (events: string) => Promise<LedgerResponse>;
   /** Declares the groups of an events file and records its events, and leaves them in the outbox. */
-  readonly record: (events: string) => Promise<Outcome<readonly Recording[], string>>;
-  /** Hands the outbox to the ledger. */
-  readonly relay: (call: RelayCall) => Promise<Round>;
+  readonly record: (events: string) => Promise<Outcome<readonly EventRecordOutcome[], string>>;
+  /** Delivers the outbox to the ledger. */
+  readonly relay: (call: RelayRequest) => Promise<RelayRoundCounts>;
   readonly view: (language: "en" | "ja") => Promise<LedgerView>;
   readonly verify: (
     progress?: (step: VerifyStep) => void,
-  ) => Promise<LedgerAnswer & { readonly verification: Verification }>;
-  readonly rebuild: (group?: string) => Promise<LedgerAnswer & { readonly rebuilt: Rebuild }>;
+  ) => Promise<LedgerResponse & { readonly verification: Verification }>;
+  readonly rebuild: (
+    group?: string,
+  ) => Promise<LedgerResponse & { readonly rebuilt: RebuildReport }>;
   readonly book: () => Promise<string>;
   readonly feed: (language: "en" | "ja") => Promise<string>;
   /** Runs statements as the owner in one transaction, so that a visitor can break the ledger. */
-  readonly tamper: (sql: string) => Promise<ConsoleAnswer>;
+  readonly tamper: (sql: string) => Promise<ConsoleResponse>;
   /** Like `tamper`, as the application role. */
-  readonly asApplication: (sql: string) => Promise<ConsoleAnswer>;
+  readonly asApplication: (sql: string) => Promise<ConsoleResponse>;
   /** Runs one read-only statement and rolls it back, settings included. */
-  readonly query: (sql: string) => Promise<ConsoleAnswer>;
+  readonly query: (sql: string) => Promise<ConsoleResponse>;
   readonly close: () => Promise<void>;
 };
 
 /** Opens a cluster that this version built, without checking its migrations. */
-export async function openStored(from: EngineFiles): Promise<OpenLedger> {
-  return ledgerOn(await openPglite(from));
+export async function openPrebuiltLedger(from: EngineFiles): Promise<OpenLedger> {
+  return wrapDatabase(await openPglite(from));
 }
 
 /** Wraps a migrated database. */
-export function ledgerOn(database: Database): OpenLedger {
-  const stamps = stampsFrom(Date.now, randomBits);
+export function wrapDatabase(database: Database): OpenLedger {
+  const stamps = createIdsAndClock(Date.now, randomBits);
   return {
     apply: (events) => applyText(database, events, stamps),
     record: (events) => recordText(database, events),
     relay: ({ at, seed }) =>
-      relayRound(database, { stamps: stampsFrom(() => Date.parse(at), seededBits(seed)) }),
+      relayRound(database, { stamps: createIdsAndClock(() => Date.parse(at), seededBits(seed)) }),
     view: async (language) => {
-      const book = await readBook(database);
+      const book = await readLedgerSnapshot(database);
       return {
         book,
-        feed: feedOf(book, language),
+        feed: buildFeed(book, language),
         outbox: await readOutbox(database),
         status: await readStatus(database),
-        present: await readPresent(database),
-        currencies: currencies().map(({ code, exponent }) => ({
+        present: await readCurrentState(database),
+        currencies: listCurrencies().map(({ code, exponent }) => ({
           currency: code,
           exponent: Number(exponent),
         })),
       };
     },
-    verify: async (steps) => {
-      const found = await verifyLedger(database, steps);
-      const text = verificationText(found, await readNames(database));
-      const status = findingCount(found) === 0 ? 0 : 1;
-      return { text, json: encodeVerification(found), status, verification: found };
+    verify: async (progress) => {
+      const result = await verifyLedger(database, progress);
+      const text = formatVerification(result, await readNames(database));
+      const status = countFindings(result) === 0 ? 0 : 1;
+      return { text, json: encodeVerification(result), status, verification: result };
     },
     rebuild: async (group) => {
       const rebuild = await rebuildBalances(database, group);
-      const text = rebuildText(rebuild, await readNames(database));
+      const text = formatRebuild(rebuild, await readNames(database));
       return { text, json: encodeRebuild(rebuild), status: 0, rebuilt: rebuild };
     },
-    book: async () => encodeBook(await readBook(database)),
-    feed: async (language) => encodeFeed(feedOf(await readBook(database), language)),
-    tamper: (sql) => answered(() => script(database, "owner", sql)),
-    asApplication: (sql) => answered(() => script(database, "append", sql)),
-    query: (sql) => answered(() => queryAndRollBack(database, sql)),
+    book: async () => encodeLedgerSnapshot(await readLedgerSnapshot(database)),
+    feed: async (language) => encodeFeed(buildFeed(await readLedgerSnapshot(database), language)),
+    tamper: (sql) => toConsoleResponse(() => runScript(database, "owner", sql)),
+    asApplication: (sql) => toConsoleResponse(() => runScript(database, "append", sql)),
+    query: (sql) => toConsoleResponse(() => queryAndRollBack(database, sql)),
     close: () => database.close(),
   };
 }
 
-async function applyText(database: Database, text: string, live: Stamps): Promise<LedgerAnswer> {
+async function applyText(
+  database: Database,
+  text: string,
+  live: IdsAndClock,
+): Promise<LedgerResponse> {
   const decoded = decodeEvents(text);
   if (!decoded.ok) return { text: JSON.stringify(decoded.problem), json: "", status: 2 };
-  const applied = await apply(database, decoded.value, { live });
+  const applied = await applyEventsFile(database, decoded.value, { live });
   if (!applied.ok) return { text: JSON.stringify(applied.problem), json: "", status: 2 };
-  const applications = applicationsOf(applied.value);
-  const all = applications.events.every(({ outcome }) => outcome === "applied");
+  const applications = toApplicationsDocument(applied.value);
+  const allApplied = applications.events.every(({ outcome }) => outcome === "applied");
   return {
-    text: applicationsText(applications),
+    text: formatApplications(applications),
     json: encodeApplications(applications),
-    status: all ? 0 : 1,
+    status: allApplied ? 0 : 1,
   };
 }
 
 async function recordText(
   database: Database,
   text: string,
-): Promise<Outcome<readonly Recording[], string>> {
+): Promise<Outcome<readonly EventRecordOutcome[], string>> {
   const decoded = decodeEvents(text);
-  if (!decoded.ok) return refused(JSON.stringify(decoded.problem));
+  if (!decoded.ok) return failure(JSON.stringify(decoded.problem));
   const declared = await declareGroups(database, decoded.value.groups);
-  if (!declared.ok) return refused(JSON.stringify(declared.problem));
-  const recordings: Recording[] = [];
+  if (!declared.ok) return failure(JSON.stringify(declared.problem));
+  const outcomes: EventRecordOutcome[] = [];
   for (const event of decoded.value.events) {
-    const recorded = await record(database, event);
-    recordings.push({
+    const recorded = await recordEvent(database, event);
+    outcomes.push({
       event: event.id,
       outcome: recorded.ok ? recorded.value : "refused",
-      message: recorded.ok ? null : inWords(recorded.problem),
+      message: recorded.ok ? null : formatLedgerProblem(recorded.problem),
     });
   }
-  return done(recordings);
+  return success(outcomes);
 }
 
-function script(
+function runScript(
   database: Database,
   mode: "owner" | "append",
   sql: string,
@@ -202,27 +212,29 @@ function script(
  * authorization, so that is restored explicitly.
  */
 async function queryAndRollBack(database: Database, sql: string): Promise<readonly Row[]> {
-  const opener = await database.transaction("owner", (session) =>
+  const sessionUserRows = await database.transaction("owner", (session) =>
     session.query("select quote_ident(session_user) as opener"),
   );
   try {
-    const seen = await attempt<never, readonly Row[]>(database, "snapshot", async (session) =>
-      refused(await session.query(sql)),
+    const rolledBack = await tryTransaction<never, readonly Row[]>(
+      database,
+      "snapshot",
+      async (session) => failure(await session.query(sql)),
     );
-    return seen.ok ? seen.value : seen.problem;
+    return rolledBack.ok ? rolledBack.value : rolledBack.problem;
   } finally {
     await database.transaction("owner", (session) =>
-      session.script(`set session authorization ${textOf(onlyRow(opener), "opener")}`),
+      session.script(`set session authorization ${getText(getOnlyRow(sessionUserRows), "opener")}`),
     );
   }
 }
 
-async function answered(work: () => Promise<readonly Row[]>): Promise<ConsoleAnswer> {
+async function toConsoleResponse(work: () => Promise<readonly Row[]>): Promise<ConsoleResponse> {
   try {
     const rows = await work();
-    return { ok: true, rows: rows.map(rowText) };
+    return { ok: true, rows: rows.map(stringifyRow) };
   } catch (error) {
-    const sqlstate = sqlStateOf(error);
+    const sqlstate = getSqlState(error);
     if (sqlstate === undefined || !(error instanceof Error)) throw error;
     const hint = "hint" in error && typeof error.hint === "string" ? { hint: error.hint } : {};
     return { ok: false, sqlstate, message: error.message, ...hint };

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import path from "node:path";
-import { say } from "@receipts/command-line/terminal.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
 import { programNamed } from "receipts/runs/starting/index.ts";
 import { hasMicromamba, installCondaPackage } from "./conda-packages.ts";
 import { inRoot } from "./paths.ts";
@@ -20,10 +20,11 @@ export function findActionlint(): string | undefined {
 /** Installs `actionlint` from conda-forge if it is missing and `micromamba` is available. */
 export async function installActionlint(): Promise<void> {
   if (findActionlint() === undefined && hasMicromamba()) {
-    say(`Installing ${actionlintPackage} from conda-forge into node_modules/.cache.`);
+    printLine(`Installing ${actionlintPackage} from conda-forge into node_modules/.cache.`);
     await installCondaPackage(actionlintPackage, prefix);
   }
-  if (findActionlint() === undefined) say("actionlint was not found: workflows are not linted.");
+  if (findActionlint() === undefined)
+    printLine("actionlint was not found: workflows are not linted.");
 }
 
 /** Lints workflow files. The optional shellcheck and pyflakes passes are off, so that all machines agree. */

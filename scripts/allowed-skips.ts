@@ -54,7 +54,7 @@ export const allowedSkips: readonly AllowedSkip[] = [
     when: ({ bubblewrap }: Machine) => bubblewrap.isInstalled && bubblewrap.problem !== undefined,
   })),
   {
-    file: "ledger/commands/folder-lock.test.ts",
+    file: "ledger/commands/directory-lock.test.ts",
     title: /^two containers on one volume: /,
     reason: "Creating a PID namespace needs CAP_SYS_ADMIN.",
     when: ({ hasSysAdmin }) => !hasSysAdmin,
@@ -68,7 +68,7 @@ export const allowedSkips: readonly AllowedSkip[] = [
 ];
 
 /** Returns the properties of the machine that this process runs on. */
-export function thisMachine(): Machine {
+export function detectMachine(): Machine {
   const statusFile = "/proc/self/status";
   const status = existsSync(statusFile) ? readFileSync(statusFile, "utf8") : "";
   const [, capabilities = "0"] = /^CapEff:\s*([0-9a-f]+)$/m.exec(status) ?? [];

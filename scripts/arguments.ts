@@ -1,9 +1,9 @@
 import { type ParseArgsConfig, parseArgs } from "node:util";
-import { complain } from "@receipts/command-line/terminal.ts";
+import { printError } from "@receipts/command-line/terminal.ts";
 
 /**
- * Returns the arguments of the npm script of this name. Ends the process with one sentence and status 2 when the
- * script does not take them.
+ * Parses the arguments of the named npm script. If they are invalid, prints a one-sentence error and exits with code
+ * 2.
  */
 export function readArguments<const Config extends ParseArgsConfig>(
   script: string,
@@ -12,12 +12,12 @@ export function readArguments<const Config extends ParseArgsConfig>(
   try {
     return parseArgs(config);
   } catch (error) {
-    const isUsers =
+    const isUsageError =
       error instanceof Error && "code" in error && /^ERR_PARSE_ARGS_/.test(`${error.code}`);
-    if (!isUsers) throw error;
-    // Node's further sentences are advice for programs that take any word.
-    const [fault] = error.message.split(/\.(?:\s|$)/);
-    complain(`${script}: ${fault}. Run \`npm run ${script} -- --help\` for usage.`);
+    if (!isUsageError) throw error;
+    // The rest of Node's message is advice for programs that accept arbitrary positionals.
+    const [message] = error.message.split(/\.(?:\s|$)/);
+    printError(`${script}: ${message}. Run \`npm run ${script} -- --help\` for usage.`);
     return process.exit(2);
   }
 }

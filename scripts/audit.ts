@@ -1,8 +1,8 @@
-import { command } from "@receipts/command-line/table.ts";
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { command } from "@receipts/command-line/command-table.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import { audit } from "receipts/audit/index.ts";
 import { auditEntry } from "receipts/command-line.ts";
-import { certificateCheck } from "./audit/certificates.ts";
+import { createCertificateCheck } from "./audit/certificates.ts";
 import { provided } from "./programs/provided.ts";
 import { runAsScript } from "./run-command.ts";
 
@@ -14,33 +14,33 @@ const deployer = { workflow: ".github/workflows/deploy.yml", ref: "refs/heads/ma
 await runAsScript(
   command({
     ...auditEntry,
-    about: `${auditEntry.about}, and verify the certificates inside its results`,
+    description: `${auditEntry.description}, and verify the certificates inside its results`,
     flags: {
       ...auditEntry.flags,
       repository: {
-        takes: "owner/name",
-        about: "require a signature from this repository's deploy workflow",
+        valueName: "owner/name",
+        description: "require a signature from this repository's deploy workflow",
       },
       bundle: {
-        takes: "file",
-        about: "verify this signature bundle instead of the published ones",
+        valueName: "file",
+        description: "verify this signature bundle instead of the published ones",
         many: "repeated",
       },
       trustedRoot: {
-        takes: "file",
-        about:
+        valueName: "file",
+        description:
           "trust the output of `gh attestation trusted-root` instead of Sigstore's roots; works offline, and is required for a private repository",
       },
       wait: {
-        takes: "minutes",
-        about: "after a deploy, bypass caches and retry until the copy is clean",
-        whole: [0, 999_999_999],
+        valueName: "minutes",
+        description: "after a deploy, bypass caches and retry until the copy is clean",
+        range: [0, 999_999_999],
       },
-      json: { about: "print the report as JSON" },
+      json: { description: "print the report as JSON" },
     },
     run: ({ place, repository, bundle: bundles, trustedRoot, ...options }) => {
       if (repository === undefined && bundles.length > 0) {
-        throw new CannotRun("--bundle needs --repository OWNER/NAME, to identify the signer.");
+        throw new CannotRunError("--bundle needs --repository OWNER/NAME, to identify the signer.");
       }
       const signatures =
         repository === undefined
@@ -49,7 +49,7 @@ await runAsScript(
       return audit(place, {
         ...options,
         signatures,
-        checks: [certificateCheck(provided)],
+        checks: [createCertificateCheck(provided)],
         annotate: true,
       });
     },

@@ -1,23 +1,23 @@
 import { spawnSync } from "node:child_process";
 import { accessSync, constants } from "node:fs";
 import path from "node:path";
-import { say } from "@receipts/command-line/terminal.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
 import { canInstallPackages, installPackages } from "./debian-packages.ts";
 
-/** A browser that the tests drive: what its program may be called, and how to have one. */
-type Kind = {
+/** A browser that the tests drive: its executable names and the packages that install it. */
+type BrowserSpec = {
   readonly name: string;
-  /** The variable of the environment that names the program. */
+  /** The environment variable that holds the path of the executable. */
   readonly variable: string;
   readonly programs: readonly string[];
-  /** Packages of Debian, the browser first. */
+  /** The Debian packages, starting with the browser. */
   readonly packages: readonly [browser: string, ...more: readonly string[]];
 };
 
-export const chromium: Kind = {
+export const chromium: BrowserSpec = {
   name: "Chromium",
   variable: "CHROME_PATH",
-  // The shell is Chromium without the windows and menus that nobody sees here: pages take half its time.
+  // The headless shell is Chromium without its user interface, and loads pages in half the time.
   programs: [
     "chromium-headless-shell",
     "chromium",
@@ -28,7 +28,7 @@ export const chromium: Kind = {
   packages: ["chromium-headless-shell"],
 };
 
-export const firefox: Kind = {
+export const firefox: BrowserSpec = {
   name: "Firefox",
   variable: "FIREFOX_PATH",
   programs: ["firefox-esr", "firefox"],
@@ -39,7 +39,8 @@ export const firefox: Kind = {
 export const japaneseFont = {
   name: "A Japanese font",
   packages: ["fontconfig", "fonts-noto-cjk"],
-  here: () => Boolean(spawnSync("fc-list", [":lang=ja", "family"], { encoding: "utf8" }).stdout),
+  isInstalled: () =>
+    Boolean(spawnSync("fc-list", [":lang=ja", "family"], { encoding: "utf8" }).stdout),
 } as const;
 
 /**
@@ -48,11 +49,11 @@ export const japaneseFont = {
  */
 export async function findOrInstallBrowser(): Promise<string> {
   if (findBrowser(chromium) === undefined) {
-    say(`No Chromium found: installing Debian's \`${chromium.packages[0]}\`.`);
+    printLine(`No Chromium found: installing Debian's \`${chromium.packages[0]}\`.`);
     await installPackages([chromium.packages]);
   }
-  if (!japaneseFont.here() && canInstallPackages()) {
-    say(`No Japanese font found: installing ${japaneseFont.packages.join(", ")}.`);
+  if (!japaneseFont.isInstalled() && canInstallPackages()) {
+    printLine(`No Japanese font found: installing ${japaneseFont.packages.join(", ")}.`);
     await installPackages([japaneseFont.packages]);
   }
   return requireChromium();
@@ -60,20 +61,20 @@ export async function findOrInstallBrowser(): Promise<string> {
 
 /** Returns the path of Chromium. Throws when there is none. */
 export function requireChromium(): string {
-  const found = findBrowser(chromium);
-  if (found === undefined) {
+  const executable = findBrowser(chromium);
+  if (executable === undefined) {
     throw new Error("Chromium was not found. Install it, or set CHROME_PATH to its executable.");
   }
-  return found;
+  return executable;
 }
 
 /** Returns the path of a browser, from its variable or the search path. */
-export function findBrowser({ variable, programs }: Kind): string | undefined {
-  const named = process.env[variable];
-  const folders = (process.env["PATH"] ?? "").split(path.delimiter);
+export function findBrowser({ variable, programs }: BrowserSpec): string | undefined {
+  const configuredPath = process.env[variable];
+  const directories = (process.env["PATH"] ?? "").split(path.delimiter);
   const candidates = [
-    ...(named === undefined ? [] : [named]),
-    ...folders.flatMap((folder) => programs.map((program) => path.join(folder, program))),
+    ...(configuredPath === undefined ? [] : [configuredPath]),
+    ...directories.flatMap((directory) => programs.map((program) => path.join(directory, program))),
   ];
   return candidates.find(isExecutable);
 }

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import * as core from "@actions/core";
-import { complain, say } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
 import { needsPostgres } from "@receipts/formats/site/run-requirements.ts";
@@ -35,20 +35,20 @@ import {
   writeAll,
 } from "receipts/runs/index.ts";
 import { readArguments } from "./arguments.ts";
-import { allPackages } from "./pack/all-packages.ts";
+import { buildAllPackages } from "./pack/all-packages.ts";
+import { readBuiltPages } from "./pages/built-pages.ts";
 import { checkSite, type SiteProblem } from "./pages/check-site.ts";
-import { type KeptFiles, keepFiles } from "./pages/kept-files.ts";
-import { renderUnlessUnchanged } from "./pages/last-rendering.ts";
-import { madePages } from "./pages/made-pages.ts";
-import { ownParts } from "./pages/own-parts.ts";
 import { pageKinds } from "./pages/page-kinds.ts";
+import { findExceededBudgets, measurePageSizes } from "./pages/page-sizes.ts";
 import { renderSite } from "./pages/render.ts";
-import { overweight, weigh } from "./pages/weights.ts";
+import { renderUnlessUnchanged } from "./pages/render-cache.ts";
+import { type RetainedAssets, retainAssets } from "./pages/retained-assets.ts";
+import { collectSiteExtras } from "./pages/site-extras.ts";
 import { provided } from "./programs/provided.ts";
-import { referencePages } from "./reference/reference-pages.ts";
+import { generateReferencePages } from "./reference/reference-pages.ts";
 import { withheldInputsProblem } from "./require-git.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
-import { takeHomeDigests, takeHomeFiles } from "./take-home/files.ts";
+import { buildTakeHomeFiles, hashTakeHomeFiles } from "./take-home/files.ts";
 
 const usage = `npm run build [-- --out DIR] [-- --all] [-- --twice] [-- --evidence]
 
@@ -83,7 +83,7 @@ Exit codes: 0 built; 1 a run is not good, or the site check failed; 2 could not 
 
 /** The path that the site is served under, as Astro reads it. */
 const base = (process.env["RECEIPTS_BASE"] ?? "/").replace(/\/*$/, "/");
-/** A workflow shows ten annotations a step; the log has them all. */
+/** GitHub shows at most ten annotations per step. The log lists every problem. */
 const annotationsMax = 9;
 
 const { values } = readArguments("build", {
@@ -100,10 +100,10 @@ const { values } = readArguments("build", {
   },
 });
 
-if (values.help) say(usage);
-else process.exitCode = await orUnreadable(() => build(values));
+if (values.help) printLine(usage);
+else process.exitCode = await catchInputErrors(() => build(values));
 
-type Options = {
+type BuildOptions = {
   readonly out: string;
   readonly all: boolean;
   readonly twice: boolean;
@@ -114,12 +114,12 @@ type Options = {
   readonly builder: readonly string[];
 };
 
-async function orUnreadable(work: () => Promise<number>): Promise<number> {
+async function catchInputErrors(work: () => Promise<number>): Promise<number> {
   try {
     return await work();
   } catch (error) {
     if (!(error instanceof UnusableFile || error instanceof NoAnswer)) throw error;
-    complain(`build: ${error.message}`);
+    printError(`build: ${error.message}`);
     return 2;
   }
 }
@@ -129,73 +129,76 @@ function requirePublicInputs(runs: readonly Judged["row"][]): void {
   if (problem !== undefined) throw new UnusableFile(problem);
 }
 
-/** Runs, compares, renders, publishes: the whole path. Returns the exit status. */
-async function build(options: Options): Promise<number> {
+/** Executes the runs, compares their outputs, renders the site and publishes it. Returns the exit code. */
+async function build(options: BuildOptions): Promise<number> {
   const { out, all, twice, elsewhere, evidence, joined } = options;
   const reuse = !all && !twice && !elsewhere && joined === undefined && mayReuse(process.env);
   const startedOn = new Date();
   const previous =
     options.previous === undefined
       ? undefined
-      : await readPrevious(options.previous, { tell: (said) => warn("Earlier deploys", said) });
+      : await readPrevious(options.previous, {
+          tell: (message) => warn("Earlier deploys", message),
+        });
   const { manifest } = await readManifest();
   requirePublicInputs(manifest.runs);
   if (joined === undefined) await installRequirements(manifest.runs);
-  const { started: onStarted, judged: onJudged } = followed(
-    manifest.runs.map(({ id }) => id),
-    say,
-  );
+  const ids = manifest.runs.map(({ id }) => id);
+  const { started: onStarted, judged: onJudged } = followed(ids, printLine);
   const rerun = await (joined === undefined
     ? rerunAll({ provided, only: () => true, twice, elsewhere, reuse, onStarted, onJudged })
-    : takenFrom(joined, onJudged));
+    : loadShardResults(joined, onJudged));
   await reportToWorkflow(rerun.judged);
   const failed = rerun.judged.filter(({ verdict }) => !["good", "unavailable"].includes(verdict));
-  for (const judged of failed) say(`\n${explanation(judged)}`);
+  for (const comparison of failed) printLine(`\n${explanation(comparison)}`);
   if (!canPublish(rerun.judged) || !rerun.sameText) {
     if (failed.length === 0) {
-      say("\ndeploy-manifest.json is not in canonical form. Run `npm run accept` to rewrite it.");
+      printLine(
+        "\ndeploy-manifest.json is not in canonical form. Run `npm run accept` to rewrite it.",
+      );
     }
     reportNotRerun(rerun);
-    say(`\n${tally(rerun.judged)}: nothing was rendered.`);
+    printLine(`\n${tally(rerun.judged)}: nothing was rendered.`);
     return 1;
   }
-  const since = await sinceDeploy(previous, rerun);
+  const deployChanges = await sinceDeploy(previous, rerun);
   const builders = await withOthers(thisBuilder(rerun), options.builder);
-  for (const sentence of disagreements(builders)) warn("Another builder", sentence);
-  const packages = await allPackages();
-  const takeHome = await takeHomeFiles(rerun, packages);
+  for (const message of disagreements(builders)) warn("Another builder", message);
+  const packages = await buildAllPackages();
+  const takeHome = await buildTakeHomeFiles(rerun, packages);
   await writeForPages({
-    "diff.json": encodeDeployDiff(since.diff),
+    "diff.json": encodeDeployDiff(deployChanges.diff),
     "builders.json": encodeBuilders(builders),
-    "reference.json": JSON.stringify(await referencePages(packages)),
-    "take-home.json": JSON.stringify(takeHomeDigests(takeHome)),
+    "reference.json": JSON.stringify(await generateReferencePages(packages)),
+    "take-home.json": JSON.stringify(hashTakeHomeFiles(takeHome)),
   });
-  const folder = path.resolve(inRoot(), out);
+  const directory = path.resolve(inRoot(), out);
   const render = () => renderSite(out);
   const rendered = await (reuse
-    ? renderUnlessUnchanged({ root: inRoot(), out: folder, environment: process.env, render })
+    ? renderUnlessUnchanged({ root: inRoot(), out: directory, environment: process.env, render })
     : render());
   if (rendered !== 0) return rendered;
-  const violations = (evidence ? await writeEvidence(folder) : 0) + (await writeWeights(folder));
-  const kept = await filesKept(previous, folder);
+  const violations =
+    (evidence ? await writeEvidence(directory) : 0) + (await writePageSizes(directory));
+  const retainedAssets = await retainPreviousAssets(previous, directory);
   const { files, bytes } = await publish(out, rerun, {
     startedOn,
-    since,
+    since: deployChanges,
     builders,
-    kept,
-    own: await ownParts(takeHome, packages),
+    kept: retainedAssets,
+    own: await collectSiteExtras(takeHome, packages),
   });
-  await writeAttestInputs(folder, rerun, workflowLog());
-  const problems = checkSite(folder, base, rerun.after.runs);
-  for (const { file, sentence } of problems) complain(`${out}/${file} ${sentence}`);
+  await writeAttestInputs(directory, rerun, workflowLog());
+  const problems = checkSite(directory, base, rerun.after.runs);
+  for (const { file, message } of problems) printError(`${out}/${file} ${message}`);
   annotate(problems);
   reportNotRerun(rerun);
-  say(["", tally(rerun.judged), ...sandboxLines(rerun.executions)].join("\n"));
+  printLine(["", tally(rerun.judged), ...sandboxLines(rerun.executions)].join("\n"));
   if (problems.length + violations > 0) {
-    complain(`build: the site check failed. Problems found: ${problems.length + violations}.`);
+    printError(`build: the site check failed. Problems found: ${problems.length + violations}.`);
     return 1;
   }
-  say(
+  printLine(
     `${files} files, ${Math.round(bytes / 1024)} kB in ${out}/. Preview it with: npm run preview`,
   );
   return 0;
@@ -206,73 +209,84 @@ async function installRequirements(runs: readonly Judged["row"][]): Promise<void
 }
 
 /** Lists the runs that this machine could not execute, with each reason once. */
-function reportNotRerun({ judged, unavailable }: Rerun): void {
-  const ids = judged.filter(({ verdict }) => verdict === "unavailable").map(({ row }) => row.id);
+function reportNotRerun({ judged: comparison, unavailable }: Rerun): void {
+  const ids = comparison
+    .filter(({ verdict }) => verdict === "unavailable")
+    .map(({ row }) => row.id);
   for (const [reason, group] of Map.groupBy(ids, (id) => unavailable.get(id)?.reason)) {
-    say(`\nNot rerun; the pages show the accepted results:\n  ${group.join("\n  ")}\n${reason}`);
+    printLine(
+      `\nNot rerun; the pages show the accepted results:\n  ${group.join("\n  ")}\n${reason}`,
+    );
   }
 }
 
 /** Joins the shards of other machines, compares their results again and writes `artifacts/`. */
-async function takenFrom(folder: string, onJudged: (judged: Judged) => void): Promise<Rerun> {
-  const rerun = await joinShards(folder, onJudged);
+async function loadShardResults(
+  directory: string,
+  onCompared: (comparison: Judged) => void,
+): Promise<Rerun> {
+  const rerun = await joinShards(directory, onCompared);
   await writeAll(rerun);
   return rerun;
 }
 
 /** Reports a problem that does not stop the build. */
-function warn(title: string, sentence: string): void {
-  if (process.env["GITHUB_ACTIONS"] === "true") core.warning(sentence, { title });
-  else complain(sentence);
+function warn(title: string, message: string): void {
+  if (process.env["GITHUB_ACTIONS"] === "true") core.warning(message, { title });
+  else printError(message);
 }
 
-async function filesKept(previous: Previous | undefined, folder: string): Promise<KeptFiles> {
+async function retainPreviousAssets(
+  previous: Previous | undefined,
+  directory: string,
+): Promise<RetainedAssets> {
   if (previous === undefined) return new Map();
-  const tell = (sentence: string) => warn("Earlier deploys", sentence);
-  return keepFiles(folder, previous.place, { now: new Date(), tell });
+  const onWarning = (message: string) => warn("Earlier deploys", message);
+  return retainAssets(directory, previous.place, { now: new Date(), tell: onWarning });
 }
 
 /** Writes this build's own documents where the pages read them. */
 async function writeForPages(texts: Readonly<Record<string, string>>): Promise<void> {
-  const folder = inRoot("build", "deploy");
-  await mkdir(folder, { recursive: true });
-  for (const [name, text] of Object.entries(texts)) await writeFile(path.join(folder, name), text);
+  const directory = inRoot("build", "deploy");
+  await mkdir(directory, { recursive: true });
+  for (const [name, text] of Object.entries(texts))
+    await writeFile(path.join(directory, name), text);
 }
 
-/** Publishes what axe says of the pages, before the digests are taken. Returns what it objects to. */
-async function writeEvidence(folder: string): Promise<number> {
-  const { accessibilityReport } = await import("./pages/accessibility-report.ts");
-  const report = await accessibilityReport(folder);
-  await publishEvidence(folder, "accessibility.json", report);
-  const objections = report.pages.flatMap(({ page, violations }) =>
+/** Publishes the axe accessibility report, before the digests are computed. Returns the number of violations. */
+async function writeEvidence(directory: string): Promise<number> {
+  const { createAccessibilityReport } = await import("./pages/accessibility-report.ts");
+  const report = await createAccessibilityReport(directory);
+  await publishEvidence(directory, "accessibility.json", report);
+  const violationMessages = report.pages.flatMap(({ page, violations }) =>
     violations.map(({ rule, elements }) => `${page}: ${rule}: ${elements.join(" ")}`),
   );
-  for (const objection of objections) complain(objection);
-  return objections.length;
+  for (const message of violationMessages) printError(message);
+  return violationMessages.length;
 }
 
-/** Publishes what one page of each kind weighs. Returns how many budgets are not kept. */
-async function writeWeights(folder: string): Promise<number> {
-  const kinds = madePages(folder, base).filter(({ address }) =>
-    pageKinds.includes(address.slice(base.length)),
+/** Publishes the size of one page of each kind. Returns the number of exceeded budgets. */
+async function writePageSizes(directory: string): Promise<number> {
+  const samplePages = readBuiltPages(directory, base).filter(({ url }) =>
+    pageKinds.includes(url.slice(base.length)),
   );
-  const weights = weigh(folder, base, kinds);
-  await publishEvidence(folder, "weights.json", weights);
-  const told = overweight(weights);
-  for (const sentence of told) complain(sentence);
-  return told.length;
+  const pageSizes = measurePageSizes(directory, base, samplePages);
+  await publishEvidence(directory, "weights.json", pageSizes);
+  const budgetErrors = findExceededBudgets(pageSizes);
+  for (const message of budgetErrors) printError(message);
+  return budgetErrors.length;
 }
 
-async function publishEvidence(folder: string, name: string, report: object): Promise<void> {
-  await mkdir(path.join(folder, "evidence"), { recursive: true });
-  const target = path.join(folder, "evidence", name);
+async function publishEvidence(directory: string, name: string, report: object): Promise<void> {
+  await mkdir(path.join(directory, "evidence"), { recursive: true });
+  const target = path.join(directory, "evidence", name);
   await writeFile(target, `${JSON.stringify(report, null, 2)}\n`);
 }
 
 /** Annotates the first few problems of the built site, when running in a workflow. */
 function annotate(problems: readonly SiteProblem[]): void {
   if (process.env["GITHUB_ACTIONS"] !== "true") return;
-  for (const { file, sentence } of problems.slice(0, annotationsMax)) {
-    core.error(`${file} ${sentence}`, { title: "Site check failed" });
+  for (const { file, message } of problems.slice(0, annotationsMax)) {
+    core.error(`${file} ${message}`, { title: "Site check failed" });
   }
 }

@@ -1,22 +1,23 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { cacheIn } from "@receipts/disk/cache.ts";
+import { openDiskCache } from "@receipts/disk/cache.ts";
 import { expect, onTestFinished, test } from "vitest";
-import { cachedFrom } from "./cache.ts";
+import { cacheWithStableInputs } from "./cache.ts";
 
-test("what was made while its source was saved anew is not kept for the old source", async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), "receipts-cache-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+test("a value whose source changed while it was computed is not cached under the old source", async () => {
+  const directory = mkdtempSync(path.join(tmpdir(), "receipts-cache-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
   let source = "old";
-  let made = 0;
-  const make = async () => {
-    made += 1;
-    if (made === 1) source = "new";
+  let computeCount = 0;
+  const compute = async () => {
+    computeCount += 1;
+    if (computeCount === 1) source = "new";
     return Buffer.from(source);
   };
-  const get = async () => String(await cachedFrom(() => [source], make, cacheIn(folder)));
+  const get = async () =>
+    String(await cacheWithStableInputs(() => [source], compute, openDiskCache(directory)));
   expect(await get()).toBe("new");
   source = "old";
-  expect([await get(), await get(), made]).toEqual(["old", "old", 3]);
+  expect([await get(), await get(), computeCount]).toEqual(["old", "old", 3]);
 });

@@ -1,12 +1,12 @@
 import { spawnSync } from "node:child_process";
-import { say } from "@receipts/command-line/terminal.ts";
-import { checks, programOf } from "./checks/list.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
+import { checks, resolveTool } from "./checks/list.ts";
 import { inRoot } from "./paths.ts";
 
-// One check after the other; the first that complains decides.
+// Runs the checks in order, and stops at the first failure.
 const failed = checks.find(([tool, ...args]) => {
-  say(`> ${[tool, ...args].join(" ")}`);
-  const { status } = spawnSync(programOf(tool), args, {
+  printLine(`> ${[tool, ...args].join(" ")}`);
+  const { status } = spawnSync(resolveTool(tool), args, {
     cwd: inRoot(),
     stdio: "inherit",
     env: { ...process.env, ASTRO_TELEMETRY_DISABLED: "1" },

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { rmSync } from "node:fs";
-import { complain } from "@receipts/command-line/terminal.ts";
+import { printError } from "@receipts/command-line/terminal.ts";
 import { programNamed } from "receipts/runs/starting/index.ts";
 
 /** Returns whether `micromamba` is on `PATH`. The project never downloads it. */
@@ -24,5 +24,5 @@ export async function installCondaPackage(spec: string, prefix: string): Promise
   });
   if (succeeded) return;
   rmSync(prefix, { recursive: true, force: true });
-  complain(`micromamba ${args.join(" ")} failed`);
+  printError(`micromamba ${args.join(" ")} failed`);
 }

@@ -1,7 +1,7 @@
 import { type SpawnOptions, spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import path from "node:path";
-import { complain } from "@receipts/command-line/terminal.ts";
+import { printError } from "@receipts/command-line/terminal.ts";
 
 /** Returns whether this process may run apt-get: as root, or through a `sudo` that needs no password. */
 export function canInstallPackages(): boolean {
@@ -10,8 +10,8 @@ export function canInstallPackages(): boolean {
 }
 
 /**
- * Installs groups of packages of Debian or Ubuntu with apt, as root or through a `sudo` that asks nothing. A
- * step that fails is named on standard error; callers check whether the program is there now.
+ * Installs groups of Debian or Ubuntu packages with apt, as root or through passwordless `sudo`. A failed step is
+ * reported on stderr. Callers check whether the program is available afterwards.
  */
 export async function installPackages(groups: readonly (readonly string[])[]): Promise<void> {
   if (groups.length === 0) return;
@@ -19,54 +19,57 @@ export async function installPackages(groups: readonly (readonly string[])[]): P
   const install = (packages: readonly string[]) =>
     runAsRoot("apt-get", "install", "-y", "-qq", "--no-install-recommends", ...packages);
   if ((await install(groups.flat())) || groups.length === 1) return;
-  // apt installs nothing when it does not know one name, as Ubuntu does not know Debian's browsers.
+  // apt installs nothing if any name is unknown, as Debian's browser packages are on Ubuntu.
   for (const packages of groups) await install(packages);
 }
 
 /**
- * Unpacks packages of Debian or Ubuntu into a folder, for a program that must not be installed: nothing of
- * the machine's changes, and no service starts. Callers check whether the program is there now.
+ * Unpacks Debian or Ubuntu packages into a directory, for a program that must not be installed. The system is not
+ * changed and no service starts. Callers check whether the program is available afterwards.
  */
-export async function unpackPackages(folder: string, packages: readonly string[]): Promise<void> {
-  mkdirSync(folder, { recursive: true });
+export async function unpackPackages(
+  directory: string,
+  packages: readonly string[],
+): Promise<void> {
+  mkdirSync(directory, { recursive: true });
   await updateLists();
-  const quiet = { cwd: folder, stdio: "ignore" } as const;
-  await succeeds(["apt-get", "download", "-qq", ...packages], quiet);
-  for (const name of readdirSync(folder).filter((each) => each.endsWith(".deb"))) {
-    await succeeds(["dpkg", "--extract", name, "."], quiet);
-    rmSync(path.join(folder, name));
+  const quiet = { cwd: directory, stdio: "ignore" } as const;
+  await tryCommand(["apt-get", "download", "-qq", ...packages], quiet);
+  for (const name of readdirSync(directory).filter((each) => each.endsWith(".deb"))) {
+    await tryCommand(["dpkg", "--extract", name, "."], quiet);
+    rmSync(path.join(directory, name));
   }
 }
 
-/** Ends a service that a package started when it was installed, now and for later, where there are services. */
-export async function endService(name: string): Promise<void> {
+/** Stops and disables a service that a package started on installation. Does nothing without systemd. */
+export async function disableService(name: string): Promise<void> {
   if (!existsSync("/run/systemd/system")) return;
   await runAsRoot("systemctl", "disable", "--quiet", "--now", name);
 }
 
 let updated: Promise<boolean> | undefined;
 
-/** Fetches the lists of packages, once for this process. */
+/** Updates the package lists, once per process. */
 function updateLists(): Promise<boolean> {
   updated ??= runAsRoot("apt-get", "update", "-qq");
   return updated;
 }
 
 async function runAsRoot(...args: readonly string[]): Promise<boolean> {
-  const words = asRoot(args);
-  const good = await succeeds(words, {
+  const commandLine = asRoot(args);
+  const succeeded = await tryCommand(commandLine, {
     stdio: ["ignore", "ignore", "inherit"],
     env: { ...process.env, DEBIAN_FRONTEND: "noninteractive" },
   });
-  if (!good) complain(`${words.join(" ")} failed`);
-  return good;
+  if (!succeeded) printError(`${commandLine.join(" ")} failed`);
+  return succeeded;
 }
 
 function asRoot(args: readonly string[]): readonly string[] {
   return process.getuid?.() === 0 ? args : ["sudo", "--non-interactive", ...args];
 }
 
-function succeeds(
+function tryCommand(
   [command = "", ...args]: readonly string[],
   options: SpawnOptions,
 ): Promise<boolean> {

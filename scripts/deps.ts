@@ -1,10 +1,15 @@
 import { spawnSync } from "node:child_process";
-import { complain, say } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { parsedJson } from "receipts/runs/index.ts";
 import * as z from "zod";
 import { readArguments } from "./arguments.ts";
-import { bytesIn, checkedIn, type Dependencies, dependencies } from "./dependencies/direct.ts";
-import { movingRequestsHere } from "./dependencies/moving-requests.ts";
+import {
+  type Dependencies,
+  listDependencies,
+  measurePackageSize,
+  readDependencyFiles,
+} from "./dependencies/direct.ts";
+import { findFloatingVersionsInRepository } from "./dependencies/floating-versions.ts";
 import { inRoot } from "./paths.ts";
 
 const usage = `npm run deps [-- --check]
@@ -29,43 +34,46 @@ const auditSchema = z.object({
 });
 
 if (values.help) {
-  say(usage);
+  printLine(usage);
 } else {
-  const all = dependencies(checkedIn());
-  process.exitCode = values.check ? faults(all) : printAll(all);
+  const all = listDependencies(readDependencyFiles());
+  process.exitCode = values.check ? reportProblems(all) : printAll(all);
 }
 
-function faults({ direct, unneeded }: Dependencies): number {
+function reportProblems({ direct, staleReasons }: Dependencies): number {
   const file = "scripts/dependencies/reasons.json";
   const unexplained = direct.filter(({ reason }) => reason === undefined);
-  const found = [
+  const problems = [
     ...unexplained.map(({ name }) => `${name} has no reason. Add one to ${file}.`),
-    ...unneeded.map((name) => `${name} is no longer a dependency. Remove it from ${file}.`),
-    ...movingRequestsHere().map((sentence) => `${sentence}: name a version`),
+    ...staleReasons.map((name) => `${name} is no longer a dependency. Remove it from ${file}.`),
+    ...findFloatingVersionsInRepository().map((message) => `${message}: name a version`),
   ];
-  for (const sentence of found) complain(`deps: ${sentence}.`);
-  return found.length > 0 ? 1 : 0;
+  for (const message of problems) printError(`deps: ${message}.`);
+  return problems.length > 0 ? 1 : 0;
 }
 
 function printAll(all: Dependencies): number {
-  for (const { name, version, licence, folder, reason } of all.direct) {
-    const bytes = bytesIn(inRoot(folder));
+  for (const { name, version, licence, directory, reason } of all.direct) {
+    const bytes = measurePackageSize(inRoot(directory));
     const size = bytes === undefined ? "not installed" : `${Math.ceil(bytes / 1024)} kB`;
     const cells = [`${name} ${version}`.padEnd(46), licence.padEnd(14), size.padStart(11)];
-    say(`${cells.join(" ")}  ${reason ?? "NO REASON"}`);
+    printLine(`${cells.join(" ")}  ${reason ?? "NO REASON"}`);
   }
-  say(`\n${all.direct.length} direct and ${all.transitive} transitive dependencies.`);
-  say(`Packages with install scripts: ${all.installing.join(", ")}.`);
-  const advisories = knownAdvisories();
-  say(advisories.text);
-  return Math.max(faults(all), advisories.count > 0 ? 1 : 0);
+  printLine(`\n${all.direct.length} direct and ${all.transitive} transitive dependencies.`);
+  printLine(`Packages with install scripts: ${all.withInstallScripts.join(", ")}.`);
+  const advisories = fetchAdvisories();
+  printLine(advisories.text);
+  return Math.max(reportProblems(all), advisories.count > 0 ? 1 : 0);
 }
 
-function knownAdvisories(): { readonly count: number; readonly text: string } {
+function fetchAdvisories(): { readonly count: number; readonly text: string } {
   const { stdout } = spawnSync("npm", ["audit", "--json"], { cwd: inRoot(), encoding: "utf8" });
-  const answer = auditSchema.safeParse(parsedJson(stdout));
-  if (!answer.success) return { count: 0, text: "Advisories: the registry did not respond." };
-  const found = Object.entries(answer.data.vulnerabilities);
-  const named = found.map(([name, { severity }]) => `${name} (${severity})`).join(", ");
-  return { count: found.length, text: `Advisories: ${found.length === 0 ? "none" : named}.` };
+  const parsed = auditSchema.safeParse(parsedJson(stdout));
+  if (!parsed.success) return { count: 0, text: "Advisories: the registry did not respond." };
+  const advisories = Object.entries(parsed.data.vulnerabilities);
+  const summary = advisories.map(([name, { severity }]) => `${name} (${severity})`).join(", ");
+  return {
+    count: advisories.length,
+    text: `Advisories: ${advisories.length === 0 ? "none" : summary}.`,
+  };
 }

@@ -1,4 +1,4 @@
-import { complain, say } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { dev } from "astro";
 import { inRoot, manifestPath } from "receipts/project.ts";
 import type { Judged } from "receipts/runs/index.ts";
@@ -10,8 +10,8 @@ import {
   watchFiles,
 } from "receipts/runs/index.ts";
 import { readArguments } from "./arguments.ts";
-import { livePages } from "./developing/live-pages.ts";
-import { openRunQueue } from "./developing/run-queue.ts";
+import { createLivePages } from "./dev-server/live-pages.ts";
+import { openRunQueue } from "./dev-server/run-queue.ts";
 import { provided } from "./programs/provided.ts";
 
 const usage = `npm run dev [-- --port PORT]
@@ -32,18 +32,18 @@ const { values } = readArguments("dev", {
   },
 });
 
-if (values.help) say(usage);
-else await develop(Number(values.port));
+if (values.help) printLine(usage);
+else await startDevServer(Number(values.port));
 
-async function develop(port: number): Promise<void> {
-  const pages = livePages();
+async function startDevServer(port: number): Promise<void> {
+  const pages = createLivePages();
   const queue = openRunQueue(pages);
   const { manifest } = await readManifest();
   const stale = await staleRuns(manifest, provided);
   const deferred = await showAcceptedResults(stale);
   const required = new Set([...stale].filter((id) => !deferred.has(id)));
   if (required.size > 0) {
-    say(`Executing ${required.size} of ${manifest.runs.length} runs first.`);
+    printLine(`Executing ${required.size} of ${manifest.runs.length} runs first.`);
     await queue.runNow(required);
   }
   process.env["ASTRO_TELEMETRY_DISABLED"] = "1";
@@ -54,40 +54,40 @@ async function develop(port: number): Promise<void> {
     vite: { plugins: [pages.plugin] },
   });
   const address = `http://127.0.0.1:${server.address.port}${pages.base()}`;
-  say(`Serving the site at ${address}`);
+  printLine(`Serving the site at ${address}`);
 
-  const reportError = (problem: unknown) => {
-    const message = problem instanceof Error ? problem.message : String(problem);
-    complain(message);
-    pages.showFault(message);
+  const reportError = (error: unknown) => {
+    const message = error instanceof Error ? error.message : String(error);
+    printError(message);
+    pages.showError(message);
   };
-  let rows = new Map(manifest.runs.map((run) => [run.id, run]));
+  let runsById = new Map(manifest.runs.map((run) => [run.id, run]));
   await watchFiles(
-    async () => [manifestPath, ...(await readManifest()).manifest.runs.flatMap(namesOf)],
+    async () => [manifestPath, ...(await readManifest()).manifest.runs.flatMap(getInputNames)],
     async (changed) => {
       try {
         const { runs } = (await readManifest()).manifest;
         const edited = runs.filter(
-          (run) => JSON.stringify(run) !== JSON.stringify(rows.get(run.id)),
+          (run) => JSON.stringify(run) !== JSON.stringify(runsById.get(run.id)),
         );
-        rows = new Map(runs.map((run) => [run.id, run]));
+        runsById = new Map(runs.map((run) => [run.id, run]));
         await queue.runNow(new Set([...readersOf(changed, runs), ...edited.map(({ id }) => id)]));
-      } catch (problem) {
-        reportError(problem);
+      } catch (error) {
+        reportError(error);
       }
     },
   );
   if (deferred.size === 0) return;
-  say(
+  printLine(
     `Executing ${deferred.size} of ${manifest.runs.length} runs in the background. Until then, pages show their accepted results as not run.`,
   );
   // The first page compiles the components, which would take longer beside the runs.
   await fetch(`${address}en/`).then((response) => response.arrayBuffer(), reportError);
   await queue
     .runInBackground(deferred)
-    .then(() => say("The background runs have finished."), reportError);
+    .then(() => printLine("The background runs have finished."), reportError);
 }
 
-function namesOf({ materials }: Judged["row"]): readonly string[] {
+function getInputNames({ materials }: Judged["row"]): readonly string[] {
   return materials.map(({ name }) => name);
 }

@@ -1,14 +1,20 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { madeFont, siteFonts } from "./fonts.ts";
+import { generateFont, siteFonts } from "./fonts.ts";
 import { inRoot } from "./paths.ts";
 
-test.each(siteFonts)("$name is what its package gives", async (font) => {
-  const kept = await readFile(inRoot("site", "fonts", font.name));
-  expect((await madeFont(font)).equals(kept), "node scripts/fonts.ts makes it anew").toBe(true);
-});
+test.each(siteFonts)(
+  "the committed font $name matches the subset generated from its package",
+  async (font) => {
+    const committed = await readFile(inRoot("site", "fonts", font.name));
+    expect(
+      (await generateFont(font)).equals(committed),
+      "node scripts/fonts.ts makes it anew",
+    ).toBe(true);
+  },
+);
 
-test("both together are light", async () => {
+test("both fonts together are at most 60 kB", async () => {
   const sizes = await Promise.all(
     siteFonts.map(async ({ name }) => (await readFile(inRoot("site", "fonts", name))).length),
   );

@@ -1,11 +1,11 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { say } from "@receipts/command-line/terminal.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
 import subsetFont from "subset-font";
 import { inRoot } from "./paths.ts";
 
-// Makes site/fonts/ from the fonts' npm packages: only the characters that Latin prose and code use,
-// so that both files together stay small. Japanese is set in the reader's own fonts.
+// Generates site/fonts/ from the fonts' npm packages. Only the characters that Latin prose and code use are kept, so
+// that both files stay small. Japanese text uses the reader's own fonts.
 
 /** A font file of the site, and how it is made. */
 export type SiteFont = {
@@ -26,19 +26,19 @@ export const siteFonts: readonly SiteFont[] = [
   },
 ];
 
-/** What is kept: ASCII, accented Latin letters, and the punctuation and signs of the prose. */
+/** The retained characters: ASCII, accented Latin letters, and the punctuation and symbols of the prose. */
 const characters = [
   ...range(0x20, 0x7e),
   ...range(0xc0, 0xff),
   ..."\u00a0©«°±·»×÷‐‑‒–—‘’“”•…′€£¥",
 ].join("");
 
-/** Returns a font of the site; the same packages give the same bytes. */
-export async function madeFont({ from, axes }: SiteFont): Promise<Buffer> {
-  const whole = await readFile(createRequire(import.meta.url).resolve(from));
-  // Ligatures would show code otherwise than it is typed.
+/** Generates a subset font. The same packages always produce the same bytes. */
+export async function generateFont({ from, axes }: SiteFont): Promise<Buffer> {
+  const fullFont = await readFile(createRequire(import.meta.url).resolve(from));
+  // Ligatures would display code differently from how it is typed.
   const options = { targetFormat: "woff2", noLayoutClosure: true } as const;
-  return subsetFont(whole, characters, axes ? { ...options, variationAxes: axes } : options);
+  return subsetFont(fullFont, characters, axes ? { ...options, variationAxes: axes } : options);
 }
 
 function range(first: number, last: number): readonly string[] {
@@ -49,8 +49,8 @@ function range(first: number, last: number): readonly string[] {
 
 if (process.argv[1] === import.meta.filename) {
   for (const font of siteFonts) {
-    const bytes = await madeFont(font);
+    const bytes = await generateFont(font);
     await writeFile(inRoot("site", "fonts", font.name), bytes);
-    say(`${font.name}: ${bytes.length} bytes`);
+    printLine(`${font.name}: ${bytes.length} bytes`);
   }
 }

@@ -6,7 +6,7 @@ import { inRoot } from "./paths.ts";
 export const generatedFile = "scripts/checks/import-rules.generated.json";
 
 /** Returns the import rules as a Biome configuration, with one override per line. */
-export function generatedText(): string {
+export function renderBiomeConfig(): string {
   const overrides = importRules.map(({ files, deny, message }) => {
     const rule = { level: "error", options: { patterns: [{ group: deny, message }] } };
     return JSON.stringify({
@@ -17,4 +17,5 @@ export function generatedText(): string {
   return `{"overrides": [\n${overrides.join(",\n")}\n]}\n`;
 }
 
-if (process.argv[1] === import.meta.filename) writeFileSync(inRoot(generatedFile), generatedText());
+if (process.argv[1] === import.meta.filename)
+  writeFileSync(inRoot(generatedFile), renderBiomeConfig());

@@ -3,22 +3,22 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /**
- * Puts the text of the language's own packages into a module, because the engine that compiles them
- * may not read a disk. Run it after a change to a library package.
+ * Embeds the Bosatsu standard library in a module, because the compiler may not access the file system. Run this
+ * script after changing a library package.
  */
 
-const folder = join(dirname(fileURLToPath(import.meta.url)), "../solver/bosatsu/library");
+const directory = join(dirname(fileURLToPath(import.meta.url)), "../solver/bosatsu/library");
 
-export const sourcesPath = join(folder, "sources.ts");
+export const sourcesPath = join(directory, "sources.ts");
 
 /** Returns the text of `sources.ts` for the library's packages, sorted by name. */
-export function librarySourcesText(): string {
-  const names = readdirSync(folder)
+export function renderLibrarySources(): string {
+  const names = readdirSync(directory)
     .filter((name) => name.endsWith(".bosatsu"))
     .sort();
   const entries = names.map((name) => {
-    const text = readFileSync(join(folder, name), "utf8");
-    return `  {\n    path: "library/${name}",\n    text: ${templateLiteral(text)},\n  },\n`;
+    const text = readFileSync(join(directory, name), "utf8");
+    return `  {\n    path: "library/${name}",\n    text: ${toTemplateLiteral(text)},\n  },\n`;
   });
   return [
     `import type { Source } from "../tree/source.ts";\n\n`,
@@ -28,10 +28,10 @@ export function librarySourcesText(): string {
 }
 
 /** Quotes a text as a template literal, which keeps its lines readable in a diff. */
-function templateLiteral(text: string): string {
+function toTemplateLiteral(text: string): string {
   return `\`${text.replaceAll(/[\\`]|\$\{/g, (special) => `\\${special}`)}\``;
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  writeFileSync(sourcesPath, librarySourcesText());
+  writeFileSync(sourcesPath, renderLibrarySources());
 }

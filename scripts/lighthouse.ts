@@ -2,11 +2,11 @@ import { execFile } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
-import { complain, say } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { z } from "zod";
 import { readArguments } from "./arguments.ts";
 import { findOrInstallBrowser } from "./browser.ts";
-import { installWhereUsed } from "./dependencies/install-where-used.ts";
+import { installOnDemand } from "./dependencies/install-on-demand.ts";
 import { pageKinds } from "./pages/page-kinds.ts";
 import { startPreview } from "./pages/preview.ts";
 import { inRoot } from "./paths.ts";
@@ -25,8 +25,8 @@ Exit codes: 0 every threshold is met; 1 a threshold is missed; 2 nothing could b
 const categories = ["performance", "accessibility", "best-practices", "seo"] as const;
 type Scores = Readonly<Record<(typeof categories)[number], number>>;
 
-/** The scores of one run, and what kept the exact ones from being whole. */
-type Round = { readonly scores: Scores; readonly faults: readonly string[] };
+/** The scores of one run, and the failed audits in the categories that must score 100. */
+type Measurement = { readonly scores: Scores; readonly faults: readonly string[] };
 
 /** The part of Lighthouse's report that is read here. */
 const reportSchema = z.object({
@@ -49,41 +49,43 @@ const { values } = readArguments("lighthouse", {
   },
 });
 
-if (values.help) say(usage);
+if (values.help) printLine(usage);
 else process.exitCode = await measureAll(Number(values.runs), values.only);
 
 async function measureAll(runs: number, only: string): Promise<number> {
   const pages = pageKinds.filter((it) => it.includes(only));
   if (!Number.isInteger(runs) || runs < 1) {
-    complain("lighthouse: --runs must be a positive integer, such as --runs 5");
+    printError("lighthouse: --runs must be a positive integer, such as --runs 5");
     return 2;
   }
   if (pages.length === 0) {
-    complain(`lighthouse: no page path contains ${only}. Available pages: ${pageKinds.join(" ")}`);
+    printError(
+      `lighthouse: no page path contains ${only}. Available pages: ${pageKinds.join(" ")}`,
+    );
     return 2;
   }
-  const packages = installWhereUsed("scripts/lighthouse", "Lighthouse");
+  const packages = installOnDemand("scripts/lighthouse", "Lighthouse");
   const lighthouse = path.join(packages, "lighthouse", "cli", "index.js");
   const preview = await startPreview("dist");
   try {
     const results = [];
     for (const page of pages) {
-      const rounds: Round[] = [];
+      const measurements: Measurement[] = [];
       for (let run = 0; run < runs; run++)
-        rounds.push(await measure(lighthouse, preview.address + page));
-      const scores = summaryOf(rounds.map((round) => round.scores));
-      const faults = [...new Set(rounds.flatMap((round) => round.faults))];
-      say(
-        `${isMet(scores) ? "met   " : "MISSED"}  ${categories.map((it) => `${it} ${scores[it]}`).join("  ")}  ${page}`,
+        measurements.push(await measure(lighthouse, preview.url + page));
+      const scores = summarizeScores(measurements.map((measurement) => measurement.scores));
+      const failedAudits = [...new Set(measurements.flatMap((measurement) => measurement.faults))];
+      printLine(
+        `${meetsThresholds(scores) ? "met   " : "MISSED"}  ${categories.map((it) => `${it} ${scores[it]}`).join("  ")}  ${page}`,
       );
-      for (const fault of faults) complain(`        ${fault}`);
-      results.push({ page, runs, scores, faults });
+      for (const failedAudit of failedAudits) printError(`        ${failedAudit}`);
+      results.push({ page, runs, scores, faults: failedAudits });
     }
     await mkdir(inRoot("build"), { recursive: true });
     await writeFile(inRoot("build", "lighthouse.json"), `${JSON.stringify(results, null, 2)}\n`);
-    return results.every(({ scores }) => isMet(scores)) ? 0 : 1;
-  } catch (problem) {
-    complain(`lighthouse: ${problem instanceof Error ? problem.message : String(problem)}`);
+    return results.every(({ scores }) => meetsThresholds(scores)) ? 0 : 1;
+  } catch (error) {
+    printError(`lighthouse: ${error instanceof Error ? error.message : String(error)}`);
     return 2;
   } finally {
     await preview.stop();
@@ -91,12 +93,16 @@ async function measureAll(runs: number, only: string): Promise<number> {
 }
 
 /** Measures a page in a new browser, so that no cache helps. Throws when there is no score. */
-async function measure(lighthouse: string, address: string): Promise<Round> {
-  const { categories: found, audits, runtimeError } = await reportOf(lighthouse, address);
+async function measure(lighthouse: string, url: string): Promise<Measurement> {
+  const {
+    categories: categoryResults,
+    audits,
+    runtimeError,
+  } = await runLighthouse(lighthouse, url);
   const score = (name: string) => {
-    const value = found[name]?.score;
+    const value = categoryResults[name]?.score;
     if (value === undefined || value === null)
-      throw new Error(`${address}: no score for ${name}. ${runtimeError?.message ?? ""}`.trim());
+      throw new Error(`${url}: no score for ${name}. ${runtimeError?.message ?? ""}`.trim());
     return Math.round(value * 100);
   };
   const scores = {
@@ -105,21 +111,23 @@ async function measure(lighthouse: string, address: string): Promise<Round> {
     "best-practices": score("best-practices"),
     seo: score("seo"),
   };
-  const exact = categories.slice(1).flatMap((name) => found[name]?.auditRefs ?? []);
-  const faults = exact.flatMap(({ id, weight }) => {
+  const strictAudits = categories
+    .slice(1)
+    .flatMap((name) => categoryResults[name]?.auditRefs ?? []);
+  const failedAudits = strictAudits.flatMap(({ id, weight }) => {
     const audit = audits[id];
-    const isFault = weight > 0 && typeof audit?.score === "number" && audit.score < 1;
-    return isFault ? [`${id}: ${audit.title}`] : [];
+    const hasFailed = weight > 0 && typeof audit?.score === "number" && audit.score < 1;
+    return hasFailed ? [`${id}: ${audit.title}`] : [];
   });
-  return { scores, faults };
+  return { scores, faults: failedAudits };
 }
 
-async function reportOf(
+async function runLighthouse(
   lighthouse: string,
-  address: string,
+  url: string,
 ): Promise<z.infer<typeof reportSchema>> {
   const args = [
-    address,
+    url,
     "--quiet",
     "--output=json",
     `--only-categories=${categories.join(",")}`,
@@ -134,9 +142,9 @@ async function reportOf(
 }
 
 /** Returns the median score for performance, which varies, and the worst for the other categories. */
-function summaryOf(rounds: readonly Scores[]): Scores {
-  const worst = (name: keyof Scores) => Math.min(...rounds.map((scores) => scores[name]));
-  const sorted = rounds.map(({ performance }) => performance).toSorted((a, b) => a - b);
+function summarizeScores(measurements: readonly Scores[]): Scores {
+  const worst = (name: keyof Scores) => Math.min(...measurements.map((scores) => scores[name]));
+  const sorted = measurements.map(({ performance }) => performance).toSorted((a, b) => a - b);
   return {
     performance: sorted[Math.floor(sorted.length / 2)] ?? 0,
     accessibility: worst("accessibility"),
@@ -145,7 +153,7 @@ function summaryOf(rounds: readonly Scores[]): Scores {
   };
 }
 
-function isMet(scores: Scores): boolean {
+function meetsThresholds(scores: Scores): boolean {
   return (
     scores.performance >= 99 &&
     scores.accessibility === 100 &&

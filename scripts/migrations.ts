@@ -3,22 +3,22 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /**
- * Puts the text of the ledger's migrations into a module, because the same ledger runs in a browser,
- * where there is no disk to read them from. Run it after adding a migration.
+ * Embeds the ledger's migrations in a module, because the ledger also runs in a browser, which has no file system. Run
+ * this script after adding a migration.
  */
 
-const folder = join(dirname(fileURLToPath(import.meta.url)), "../ledger/migrations");
+const directory = join(dirname(fileURLToPath(import.meta.url)), "../ledger/migrations");
 
-export const migrationSourcesPath = join(folder, "sources.ts");
+export const migrationSourcesPath = join(directory, "sources.ts");
 
 /** Returns the text of `sources.ts` for the migrations, sorted by name. */
-export function migrationSourcesText(): string {
-  const names = readdirSync(folder)
+export function renderMigrationSources(): string {
+  const names = readdirSync(directory)
     .filter((name) => name.endsWith(".sql"))
     .sort();
   const entries = names.map((name) => {
-    const text = readFileSync(join(folder, name), "utf8");
-    return `  {\n    name: "${name}",\n    text: ${templateLiteral(text)},\n  },\n`;
+    const text = readFileSync(join(directory, name), "utf8");
+    return `  {\n    name: "${name}",\n    text: ${toTemplateLiteral(text)},\n  },\n`;
   });
   return [
     `import type { Migration } from "../store/migrate.ts";\n\n`,
@@ -28,10 +28,10 @@ export function migrationSourcesText(): string {
 }
 
 /** Quotes a text as a template literal, which keeps its lines readable in a diff. */
-function templateLiteral(text: string): string {
+function toTemplateLiteral(text: string): string {
   return `\`${text.replaceAll(/[\\`]|\$\{/g, (special) => `\\${special}`)}\``;
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  writeFileSync(migrationSourcesPath, migrationSourcesText());
+  writeFileSync(migrationSourcesPath, renderMigrationSources());
 }

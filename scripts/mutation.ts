@@ -1,21 +1,21 @@
 import { spawn } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { complain, say } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { readArguments } from "./arguments.ts";
-import { type KernelOnDisk, kernels, readKernel } from "./mutation/kernels.ts";
+import { type LoadedTarget, loadTarget, mutationTargets } from "./mutation/kernels.ts";
 import {
-  type Outcome,
-  outcomeOf,
-  outcomeText,
-  problemsOf,
+  findUnknownTitles,
+  formatOutcome,
+  listOutcomeProblems,
+  type MutationOutcome,
   readReasons,
-  unknownTitles,
-  writeRow,
+  saveOutcome,
+  summarizeTrials,
 } from "./mutation/outcome.ts";
 import { readTrials } from "./mutation/trials.ts";
 import { inRoot } from "./paths.ts";
 
-const names = kernels.map(({ name }) => name);
+const names = mutationTargets.map(({ name }) => name);
 
 const usage = `npm run mutation [-- TARGET…]
 
@@ -33,50 +33,50 @@ const { values, positionals } = readArguments("mutation", {
   allowPositionals: true,
 });
 
-if (values.help) say(usage);
-else process.exitCode = await tryKernels(positionals);
+if (values.help) printLine(usage);
+else process.exitCode = await testTargets(positionals);
 
-async function tryKernels(asked: readonly string[]): Promise<number> {
-  const unknown = asked.filter((name) => !names.includes(name));
+async function testTargets(requested: readonly string[]): Promise<number> {
+  const unknown = requested.filter((name) => !names.includes(name));
   if (unknown.length > 0) {
-    complain(
+    printError(
       `mutation: unknown target ${unknown.join(", ")}. Available targets: ${names.join(", ")}.`,
     );
     return 2;
   }
   let status = 0;
-  for (const kernel of (asked.length === 0 ? names : asked).map(readKernel)) {
-    const outcome = await tryKernel(kernel);
+  for (const target of (requested.length === 0 ? names : requested).map(loadTarget)) {
+    const outcome = await testTarget(target);
     if (typeof outcome === "string") {
-      complain(`mutation: ${outcome}.`);
+      printError(`mutation: ${outcome}.`);
       return 2;
     }
-    say(outcomeText(outcome));
-    writeRow(outcome, names);
-    const problems = problemsOf(outcome);
-    for (const problem of problems) complain(problem);
+    printLine(formatOutcome(outcome));
+    saveOutcome(outcome, names);
+    const problems = listOutcomeProblems(outcome);
+    for (const problem of problems) printError(problem);
     if (problems.length > 0) status = 1;
   }
   return status;
 }
 
-/** Tries every mutant of a kernel. Returns a message when no count can be given. */
-async function tryKernel(kernel: KernelOnDisk): Promise<Outcome | string> {
-  const folder = inRoot("build", "mutation");
-  mkdirSync(folder, { recursive: true });
-  const trials = `${folder}/${kernel.name.replaceAll(" ", "-")}.jsonl`;
+/** Tests every mutant of a target. Returns an error message if the mutants cannot be counted. */
+async function testTarget(target: LoadedTarget): Promise<MutationOutcome | string> {
+  const directory = inRoot("build", "mutation");
+  mkdirSync(directory, { recursive: true });
+  const trials = `${directory}/${target.name.replaceAll(" ", "-")}.jsonl`;
   writeFileSync(trials, "");
   const status = await runTests({
-    MUTATION_KERNEL: kernel.name,
+    MUTATION_KERNEL: target.name,
     MUTATION_TRIALS: trials,
-    MUTATION_COUNT: String(kernel.mutants.length),
+    MUTATION_COUNT: String(target.mutants.length),
   });
   if (status !== 0)
-    return `the tests of ${kernel.name} fail on the instrumented files, with no mutant active`;
+    return `the tests of ${target.name} fail on the instrumented files, with no mutant active`;
   const log = readTrials(trials);
-  const unknown = unknownTitles(kernel.skipped, log).map((title) => JSON.stringify(title));
-  if (unknown.length === 0) return outcomeOf(kernel, log, readReasons());
-  return `${kernel.name} has no test called ${unknown.join(" or ")}: update scripts/mutation/kernels.ts`;
+  const unknown = findUnknownTitles(target.skipped, log).map((title) => JSON.stringify(title));
+  if (unknown.length === 0) return summarizeTrials(target, log, readReasons());
+  return `${target.name} has no test called ${unknown.join(" or ")}: update scripts/mutation/kernels.ts`;
 }
 
 function runTests(env: Readonly<Record<string, string>>): Promise<number> {

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { complain, say } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest, type Manifest } from "@receipts/formats/engine/manifest.ts";
 import { inRoot, manifestPath } from "receipts/project.ts";
 import { readManifest } from "receipts/runs/index.ts";
 import { readArguments } from "./arguments.ts";
-import { demoPlan, type Plan, postPlan } from "./new/plan.ts";
+import { createDemoPlan, createPostPlan, type ScaffoldPlan } from "./new/plan.ts";
 
 const usage = `npm run new -- post NAME [--run ID]
 npm run new -- demo NAME
@@ -22,35 +22,35 @@ lowercase words joined by hyphens, and becomes part of the URL.
 
 Exit codes: 0 created; 2 nothing was created.`;
 
-process.exitCode = await makeNew();
+process.exitCode = await scaffold();
 
-async function makeNew(): Promise<number> {
+async function scaffold(): Promise<number> {
   const { values, positionals } = readArguments("new", {
     allowPositionals: true,
     options: { run: { type: "string" }, help: { type: "boolean", short: "h", default: false } },
   });
   const [kind, name = "", ...rest] = positionals;
   if (values.help) {
-    say(usage);
+    printLine(usage);
     return 0;
   }
-  if ((kind !== "post" && kind !== "demo") || rest.length > 0) return refuse(usage);
+  if ((kind !== "post" && kind !== "demo") || rest.length > 0) return fail(usage);
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) {
-    return refuse(
+    return fail(
       `new: "${name}" is not a valid name. Use lowercase words joined by hyphens, such as fruit-shelf.`,
     );
   }
   const { manifest } = await readManifest();
   const plan =
     kind === "post" ? await planPost(name, values.run, manifest) : await planDemo(name, manifest);
-  if (typeof plan === "string") return refuse(plan);
-  const taken = [...plan.files.keys()].filter((file) => existsSync(inRoot(file)));
-  if (taken.length > 0)
-    return refuse(
-      `new: ${taken.join(", ")} already exists. Choose another name. Nothing was created.`,
+  if (typeof plan === "string") return fail(plan);
+  const existingFiles = [...plan.files.keys()].filter((file) => existsSync(inRoot(file)));
+  if (existingFiles.length > 0)
+    return fail(
+      `new: ${existingFiles.join(", ")} already exists. Choose another name. Nothing was created.`,
     );
   await write(plan);
-  say(kind === "post" ? postNext(name) : demoNext(name));
+  printLine(kind === "post" ? formatPostNextSteps(name) : formatDemoNextSteps(name));
   return 0;
 }
 
@@ -58,54 +58,56 @@ async function planPost(
   name: string,
   id: string | undefined,
   manifest: Manifest,
-): Promise<Plan | string> {
+): Promise<ScaffoldPlan | string> {
   const run = manifest.runs.find((each) => id === undefined || each.id === id);
   if (run === undefined)
     return `new: unknown run ${id ?? ""}. See ${manifestPath} for the run IDs.`;
-  return postPlan(name, { run, date: new Date().toISOString().slice(0, 10) }, manifest);
+  return createPostPlan(name, { run, date: new Date().toISOString().slice(0, 10) }, manifest);
 }
 
-async function planDemo(name: string, manifest: Manifest): Promise<Plan | string> {
+async function planDemo(name: string, manifest: Manifest): Promise<ScaffoldPlan | string> {
   if (manifest.runs.some(({ id }) => id.startsWith(`${name}/`))) {
     return `new: ${manifestPath} already has runs under ${name}. Choose another name. Nothing was created.`;
   }
-  return demoPlan(name, (await lastOrder()) + 1, manifest);
+  return createDemoPlan(name, (await findLastOrder()) + 1, manifest);
 }
 
 /** Returns the highest `order` among the demos. */
-async function lastOrder(): Promise<number> {
-  const folder = inRoot("content", "notes", "en");
-  const files = (await readdir(folder)).sort();
-  const texts = await Promise.all(files.map((file) => readFile(path.join(folder, file), "utf8")));
+async function findLastOrder(): Promise<number> {
+  const directory = inRoot("content", "notes", "en");
+  const files = (await readdir(directory)).sort();
+  const texts = await Promise.all(
+    files.map((file) => readFile(path.join(directory, file), "utf8")),
+  );
   const orders = texts
     .filter((text) => /^kind: demo$/m.test(text))
     .map((text) => Number(/^order: (\d+)$/m.exec(text)?.[1] ?? 0));
   return Math.max(0, ...orders);
 }
 
-async function write({ files, manifest }: Plan): Promise<void> {
+async function write({ files, manifest }: ScaffoldPlan): Promise<void> {
   for (const [file, text] of files) {
     await mkdir(path.dirname(inRoot(file)), { recursive: true });
     await writeFile(inRoot(file), text);
-    say(`made     ${file}`);
+    printLine(`made     ${file}`);
   }
   await writeFile(inRoot(manifestPath), encodeManifest(manifest));
-  say(`changed  ${manifestPath}`);
+  printLine(`changed  ${manifestPath}`);
 }
 
-function postNext(name: string): string {
+function formatPostNextSteps(name: string): string {
   return `
 Write the post in both languages. \`npm run dev\` previews it at /en/blog/${name}/.`;
 }
 
-function demoNext(name: string): string {
+function formatDemoNextSteps(name: string): string {
   return `
 1. \`npm run dev\` previews the demo at /en/demos/${name}/ and reruns it when a source changes.
 2. \`npm run accept -- ${name}/sample\` accepts its result.
 3. \`npm run build\` builds the site with it.`;
 }
 
-function refuse(message: string): number {
-  complain(message);
+function fail(message: string): number {
+  printError(message);
   return 2;
 }

@@ -1,9 +1,9 @@
 import { mkdir, writeFile } from "node:fs/promises";
-import { say } from "@receipts/command-line/terminal.ts";
-import { packageFile } from "@receipts/formats/site/take-home.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
+import { getPackageFileName } from "@receipts/formats/site/take-home.ts";
 import project from "../package.json" with { type: "json" };
 import { readArguments } from "./arguments.ts";
-import { allPackages } from "./pack/all-packages.ts";
+import { buildAllPackages } from "./pack/all-packages.ts";
 import { inRoot } from "./paths.ts";
 
 const usage = `npm run pack
@@ -12,7 +12,7 @@ Builds four npm packages into build/packages/: yichus, evenly, receipts and rece
 integration). Each is bundled as JavaScript and includes a README assembled from docs/ and the licences of
 the bundled code. yichus and evenly also include an example and a man page.
 
-To install one: npm install ./build/packages/${packageFile("yichus", project.version)}
+To install one: npm install ./build/packages/${getPackageFileName("yichus", project.version)}
 
 The packages link to the repository if RECEIPTS_REPOSITORY or GitHub Actions provides its URL.
 
@@ -22,12 +22,12 @@ const { values } = readArguments("pack", {
   options: { help: { type: "boolean", short: "h", default: false } },
 });
 if (values.help) {
-  say(usage);
+  printLine(usage);
 } else {
   await mkdir(inRoot("build", "packages"), { recursive: true });
-  for (const { name, version, bytes } of await allPackages()) {
-    const file = packageFile(name, version);
+  for (const { name, version, bytes } of await buildAllPackages()) {
+    const file = getPackageFileName(name, version);
     await writeFile(inRoot("build", "packages", file), bytes);
-    say(`build/packages/${file}`);
+    printLine(`build/packages/${file}`);
   }
 }

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** The repository's top folder, wherever it was cloned. */
+/** The absolute path of the repository root. */
 export const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), "..");
 
 /** Returns the absolute path for a repository-relative one. */

@@ -1,5 +1,5 @@
+import type { Command } from "@receipts/command-line/command-table.ts";
 import { runInShell } from "@receipts/command-line/run-in-shell.ts";
-import type { Command } from "@receipts/command-line/table.ts";
 import { receipts } from "receipts/command-line.ts";
 
 /** Runs a command of the engine's table as the npm script of the same name. */

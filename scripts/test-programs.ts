@@ -1,16 +1,16 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { say } from "@receipts/command-line/terminal.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
 import { chromium, findBrowser, firefox, japaneseFont } from "./browser.ts";
-import { endService, installPackages, unpackPackages } from "./debian-packages.ts";
+import { disableService, installPackages, unpackPackages } from "./debian-packages.ts";
 import { findNginx, unpackedNginx } from "./servers/nginx.ts";
 import { findPgbouncer } from "./servers/pgbouncer.ts";
 
 export type TestProgram = {
   readonly name: string;
   readonly packages: readonly string[];
-  readonly here: () => boolean;
-  readonly tests: string;
+  readonly isInstalled: () => boolean;
+  readonly usedToTest: string;
   /** The nightly test files that need it, if no other file does. */
   readonly onlyFor?: readonly string[];
 };
@@ -20,45 +20,45 @@ const moreApplications = "tests/clients/more-applications.test.ts";
 export const psql: TestProgram = {
   name: "psql",
   packages: ["postgresql-client"],
-  here: () => spawnSync("psql", ["--version"]).status === 0,
-  tests: "a race of its commands",
+  isInstalled: () => spawnSync("psql", ["--version"]).status === 0,
+  usedToTest: "a race of its commands",
 };
 
 export const django: TestProgram = {
   name: "Debian's Django",
   packages: ["python3-django", "python3-psycopg2", "gunicorn"],
-  here: () => hasPythonPackages("django", "psycopg2", "gunicorn"),
-  tests: "a race of a Django application",
+  isInstalled: () => hasPythonPackages("django", "psycopg2", "gunicorn"),
+  usedToTest: "a race of a Django application",
 };
 
 export const sqlAlchemy: TestProgram = {
   name: "Debian's SQLAlchemy",
   packages: ["python3-sqlalchemy", "python3-flask", "python3-psycopg2", "gunicorn"],
-  here: () => hasPythonPackages("sqlalchemy", "flask", "psycopg2", "gunicorn"),
-  tests: "a race of a SQLAlchemy application",
+  isInstalled: () => hasPythonPackages("sqlalchemy", "flask", "psycopg2", "gunicorn"),
+  usedToTest: "a race of a SQLAlchemy application",
   onlyFor: [moreApplications],
 };
 
 export const rails: TestProgram = {
   name: "Debian's Rails",
   packages: ["ruby-railties", "ruby-activerecord", "ruby-bundler", "ruby-pg", "puma"],
-  here: () =>
+  isInstalled: () =>
     spawnSync("/usr/bin/ruby", ["-e", "%w[railties activerecord bundler pg puma].each { gem _1 }"])
       .status === 0,
-  tests: "a race of a Rails application",
+  usedToTest: "a race of a Rails application",
   onlyFor: [moreApplications, "tests/packages/application-quick-starts.test.ts"],
 };
 
 export const jdbc: TestProgram = {
   name: "A JDK with Debian's JDBC driver",
   packages: ["default-jdk-headless", "libpostgresql-jdbc-java"],
-  here: () =>
+  isInstalled: () =>
     existsSync("/usr/share/java/postgresql.jar") && spawnSync("javac", ["-version"]).status === 0,
-  tests: "a race of a JDBC application",
+  usedToTest: "a race of a JDBC application",
   onlyFor: [moreApplications],
 };
 
-/** Programs of others that the tests use, with their Debian packages. */
+/** The third-party programs that the tests use, with their Debian packages. */
 const programs: readonly TestProgram[] = [
   psql,
   django,
@@ -67,85 +67,88 @@ const programs: readonly TestProgram[] = [
   jdbc,
   ...[chromium, firefox].map((browser) => ({
     ...browser,
-    here: () => findBrowser(browser) !== undefined,
-    tests: "the site in that browser",
+    isInstalled: () => findBrowser(browser) !== undefined,
+    usedToTest: "the site in that browser",
   })),
-  { ...japaneseFont, tests: "the layout of Japanese text" },
+  { ...japaneseFont, usedToTest: "the layout of Japanese text" },
   {
     name: "hledger",
     packages: ["hledger"],
-    here: () => spawnSync("hledger", ["--version"]).status === 0,
-    tests: "evenly's export to it",
+    isInstalled: () => spawnSync("hledger", ["--version"]).status === 0,
+    usedToTest: "evenly's export to it",
   },
   {
     name: "Beancount",
     packages: ["beancount"],
-    here: () => spawnSync("bean-check", ["--version"]).status === 0,
-    tests: "evenly's Beancount export",
+    isInstalled: () => spawnSync("bean-check", ["--version"]).status === 0,
+    usedToTest: "evenly's Beancount export",
   },
   {
     name: "bubblewrap",
     packages: ["bubblewrap"],
-    here: () => spawnSync("bwrap", ["--version"]).status === 0,
-    tests: "the sandbox of runs",
+    isInstalled: () => spawnSync("bwrap", ["--version"]).status === 0,
+    usedToTest: "the sandbox of runs",
   },
   {
     name: "strace",
     packages: ["strace"],
-    here: () => spawnSync("strace", ["--version"]).status === 0,
-    tests: "the observation of commands",
+    isInstalled: () => spawnSync("strace", ["--version"]).status === 0,
+    usedToTest: "the observation of commands",
   },
   {
     name: "Debian's pandas, matplotlib and venv",
     packages: ["python3-pandas", "python3-matplotlib", "python3-venv"],
-    here: () => hasPythonPackages("pandas", "matplotlib", "ensurepip"),
-    tests: "a plot from a virtualenv",
+    isInstalled: () => hasPythonPackages("pandas", "matplotlib", "ensurepip"),
+    usedToTest: "a plot from a virtualenv",
   },
   {
     name: "make and a C compiler",
     packages: ["make", "gcc", "libc6-dev"],
-    here: () => ["make", "cc"].every((name) => spawnSync(name, ["--version"]).status === 0),
-    tests: "a Makefile and a compiled program",
+    isInstalled: () => ["make", "cc"].every((name) => spawnSync(name, ["--version"]).status === 0),
+    usedToTest: "a Makefile and a compiled program",
   },
   {
     name: "jq",
     packages: ["jq"],
-    here: () => spawnSync("jq", ["--version"]).status === 0,
-    tests: "the workflow step that uses it",
+    isInstalled: () => spawnSync("jq", ["--version"]).status === 0,
+    usedToTest: "the workflow step that uses it",
   },
   {
     name: "OpenSSL",
     packages: ["openssl"],
-    here: () => spawnSync("openssl", ["version"]).status === 0,
-    tests: "a TLS connection to a ledger",
+    isInstalled: () => spawnSync("openssl", ["version"]).status === 0,
+    usedToTest: "a TLS connection to a ledger",
   },
   {
     name: "PgBouncer",
     packages: ["pgbouncer"],
-    here: () => findPgbouncer() !== undefined,
-    tests: "a ledger behind it",
+    isInstalled: () => findPgbouncer() !== undefined,
+    usedToTest: "a ledger behind it",
   },
 ];
 
-/** Installs these programs and nginx on Debian and Ubuntu, where they are missing, and names those it could not. */
+/**
+ * Installs any of these programs that are missing, and nginx, on Debian and Ubuntu. Reports those that could not be
+ * installed.
+ */
 export async function installTestPrograms(
   willRun: (nightlyFile: string) => boolean,
 ): Promise<void> {
   const missing = programs.filter(
-    ({ here, onlyFor }) => (onlyFor?.some(willRun) ?? true) && !here(),
+    ({ isInstalled, onlyFor }) => (onlyFor?.some(willRun) ?? true) && !isInstalled(),
   );
   const groups = missing.map(({ packages }) => packages);
-  if (missing.length > 0) say(`Installing test dependencies: ${groups.flat().join(", ")}.`);
+  if (missing.length > 0) printLine(`Installing test dependencies: ${groups.flat().join(", ")}.`);
   await installPackages(groups);
-  // A test starts one of its own; Debian starts one for the whole machine.
-  if (groups.flat().includes("pgbouncer")) await endService("pgbouncer");
-  for (const each of missing.filter(({ here }) => !here())) {
-    say(`${each.name} was not found, so ${each.tests} is not tested.`);
+  // The test starts its own PgBouncer, so stop the system-wide one that Debian starts.
+  if (groups.flat().includes("pgbouncer")) await disableService("pgbouncer");
+  for (const each of missing.filter(({ isInstalled }) => !isInstalled())) {
+    printLine(`${each.name} was not found, so ${each.usedToTest} is not tested.`);
   }
   if (findNginx() !== undefined) return;
-  say("Unpacking nginx into build/debian to test the site on it.");
+  printLine("Unpacking nginx into build/debian to test the site on it.");
   await unpackPackages(unpackedNginx, ["nginx", "nginx-common"]);
-  if (findNginx() === undefined) say("nginx was not found, so the site is not tested on it.");
+  if (findNginx() === undefined) printLine("nginx was not found, so the site is not tested on it.");
 }
 
 /** Finding the packages is much faster than importing them. */

@@ -10,9 +10,15 @@ import {
 import os from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { allowedSkips, type Machine, thisMachine } from "./allowed-skips.ts";
+import { allowedSkips, detectMachine, type Machine } from "./allowed-skips.ts";
 import { inRoot, root } from "./paths.ts";
-import { bubblewrapHint, forbidsSkips, type Report, reportSchema, tally } from "./test-report.ts";
+import {
+  bubblewrapHint,
+  forbidsSkips,
+  reportSchema,
+  summarizeTests,
+  type VitestReport,
+} from "./test-report.ts";
 
 const debianRoot: Machine = {
   isRoot: true,
@@ -30,10 +36,10 @@ const withoutPrograms: Machine = {
 };
 
 test("in a real Vitest report, every failure is named and every skip fails in CI only", () => {
-  const folder = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-skips-")));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const directory = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-skips-")));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
   writeFileSync(
-    path.join(folder, "some.test.js"),
+    path.join(directory, "some.test.js"),
     `test("passes", () => {});
     test("fails", () => expect.fail("wrong sum"));
     test.runIf(false)("by condition", () => {});
@@ -41,26 +47,26 @@ test("in a real Vitest report, every failure is named and every skip fails in CI
     test.todo("todo");
     describe.skip("block", () => test("inside", () => {}));`,
   );
-  writeFileSync(path.join(folder, "none.test.js"), 'describe.skip("empty", () => {});');
-  writeFileSync(path.join(folder, "broken.test.js"), 'throw new Error("cannot load");');
+  writeFileSync(path.join(directory, "none.test.js"), 'describe.skip("empty", () => {});');
+  writeFileSync(path.join(directory, "broken.test.js"), 'throw new Error("cannot load");');
   writeFileSync(
-    path.join(folder, "hook.test.js"),
+    path.join(directory, "hook.test.js"),
     'test("passes", () => {}); afterAll(() => { throw new Error("cannot clean up"); });',
   );
   const args = ["run", "--globals", "--no-isolate", "--maxWorkers=1", "--reporter=json"];
   const vitest = inRoot("node_modules", "vitest", "vitest.mjs");
-  spawnSync(process.execPath, [vitest, ...args, "--outputFile=report.json"], { cwd: folder });
-  const text = readFileSync(path.join(folder, "report.json"), "utf8");
+  spawnSync(process.execPath, [vitest, ...args, "--outputFile=report.json"], { cwd: directory });
+  const text = readFileSync(path.join(directory, "report.json"), "utf8");
   const reports = [reportSchema.parse(JSON.parse(text))];
 
-  const { failures, ...counted } = tally(reports, folder);
-  expect(counted).toEqual({ unlistedSkips: [], line: "2 passed, 3 failed, 5 skipped" });
+  const { failures, ...counts } = summarizeTests(reports, directory);
+  expect(counts).toEqual({ unlistedSkips: [], line: "2 passed, 3 failed, 5 skipped" });
   expect(failures.map((message) => message.split("\n", 2)).sort()).toEqual([
     ["FAIL broken.test.js: the whole file", "  cannot load"],
     ["FAIL hook.test.js: the whole file", "  cannot clean up"],
     ["FAIL some.test.js: fails", "  AssertionError: wrong sum"],
   ]);
-  const { unlistedSkips, line } = tally(reports, folder, thisMachine());
+  const { unlistedSkips, line } = summarizeTests(reports, directory, detectMachine());
   expect(line).toBe("2 passed, 8 failed");
   expect(unlistedSkips.map((message) => message.split(" was skipped")[0]).sort()).toEqual([
     'none.test.js: "the whole file"',
@@ -71,22 +77,32 @@ test("in a real Vitest report, every failure is named and every skip fails in CI
   ]);
 });
 
-function lineFor(file: string, fullName: string, machine: Machine, status = "skipped"): string {
+function getSummaryLine(
+  file: string,
+  fullName: string,
+  machine: Machine,
+  status = "skipped",
+): string {
   const testResults = [
     { name: inRoot(file), status: "passed", assertionResults: [{ fullName, status }] },
   ];
-  const report: Report = { success: true, testResults };
-  return tally([report], root, machine).line;
+  const report: VitestReport = { success: true, testResults };
+  return summarizeTests([report], root, machine).line;
 }
 
 const allowed = "0 passed, 0 failed, 1 skipped";
-const refused = "0 passed, 1 failed";
+const rejected = "0 passed, 1 failed";
 
 test.for([
   ["tests/deploy/action.test.ts", "actionlint accepts it", withoutPrograms, githubRunner],
   ["tests/faults/faults.test.ts", "disk: nothing is lost", container, githubRunner],
   ["tests/faults/faults.test.ts", "disk: without sudo", withoutPrograms, githubRunner],
-  ["ledger/commands/folder-lock.test.ts", "two containers on one volume: x", container, debianRoot],
+  [
+    "ledger/commands/directory-lock.test.ts",
+    "two containers on one volume: x",
+    container,
+    debianRoot,
+  ],
   [
     "engine/runs/starting/starting.test.ts",
     "where the system has bubblewrap x",
@@ -102,8 +118,11 @@ test.for([
   ],
 ] as const)(
   "%s may skip %j only on a machine that cannot run it",
-  ([file, title, unable, able]) => {
-    expect([lineFor(file, title, unable), lineFor(file, title, able)]).toEqual([allowed, refused]);
+  ([file, title, incapableMachine, capableMachine]) => {
+    expect([
+      getSummaryLine(file, title, incapableMachine),
+      getSummaryLine(file, title, capableMachine),
+    ]).toEqual([allowed, rejected]);
   },
 );
 
@@ -122,16 +141,16 @@ test.for([
   expect(bubblewrapHint([report], root, machine) ?? "no hint").toMatch(hint);
 });
 
-test("an entry does not cover another file, another title or a todo", () => {
+test("an allowed skip does not cover another file, another title or a todo", () => {
   const file = "solver/race/race.test.ts";
   const title = "another PostgreSQL of this machine gives the same bytes";
-  expect(lineFor(file, title, debianRoot)).toBe(allowed);
-  expect(lineFor("tests/faults/faults.test.ts", title, debianRoot)).toBe(refused);
-  expect(lineFor(file, "another test", debianRoot)).toBe(refused);
-  expect(lineFor(file, title, debianRoot, "todo")).toBe(refused);
+  expect(getSummaryLine(file, title, debianRoot)).toBe(allowed);
+  expect(getSummaryLine("tests/faults/faults.test.ts", title, debianRoot)).toBe(rejected);
+  expect(getSummaryLine(file, "another test", debianRoot)).toBe(rejected);
+  expect(getSummaryLine(file, title, debianRoot, "todo")).toBe(rejected);
 });
 
-test("every entry names an existing file", () => {
+test("every allowed skip names an existing file", () => {
   expect(allowedSkips.filter(({ file }) => !existsSync(inRoot(file)))).toEqual([]);
 });
 
@@ -141,6 +160,9 @@ test.for([
   [{ CI: "true" }, ["ledger/store"], true],
   [{ CI: "true" }, ["-t", "one test"], false],
   [{ CI: "true" }, ["tests/faults/faults.test.ts:12"], false],
-] as const)("with environment %j and arguments %j, skips are forbidden: %s", ([env, args, is]) => {
-  expect(forbidsSkips(env, args)).toBe(is);
-});
+] as const)(
+  "with environment %j and arguments %j, skips are forbidden: %s",
+  ([env, args, expected]) => {
+    expect(forbidsSkips(env, args)).toBe(expected);
+  },
+);

@@ -23,9 +23,9 @@ export const reportSchema = z.object({
   ),
 });
 
-export type Report = z.output<typeof reportSchema>;
+export type VitestReport = z.output<typeof reportSchema>;
 
-export type Tally = {
+export type TestSummary = {
   /** One message for each failed test, with the start of its error. */
   readonly failures: readonly string[];
   /** One message for each skip that counts as a failure. */
@@ -44,8 +44,12 @@ export function forbidsSkips(environment: NodeJS.ProcessEnv, args: readonly stri
 }
 
 /** Counts the tests of all reports. Given a machine, counts each skip that is not allowed on it as a failure. */
-export function tally(reports: readonly Report[], root: string, strictOn?: Machine): Tally {
-  const tests = reports.flatMap((report) => testsOf(report, root));
+export function summarizeTests(
+  reports: readonly VitestReport[],
+  root: string,
+  strictOn?: Machine,
+): TestSummary {
+  const tests = reports.flatMap((report) => listTests(report, root));
   const count = (status: string) => tests.filter((test) => test.status === status).length;
   const skipped = tests.filter(({ status }) => status !== "passed" && status !== "failed");
   const unlisted = skipped.filter((test) => strictOn !== undefined && !isAllowed(test, strictOn));
@@ -63,12 +67,12 @@ export function tally(reports: readonly Report[], root: string, strictOn?: Machi
 
 /** Returns one line that says how to enable the tests that were skipped for lack of bubblewrap, if any were. */
 export function bubblewrapHint(
-  reports: readonly Report[],
+  reports: readonly VitestReport[],
   root: string,
   { bubblewrap: { isInstalled, problem } }: Machine,
 ): string | undefined {
   const { length } = reports
-    .flatMap((report) => testsOf(report, root))
+    .flatMap((report) => listTests(report, root))
     .filter(({ status }) => status === "skipped")
     .filter((test) =>
       bubblewrapTests.some(({ file, title }) => file === test.file && title.test(test.title)),
@@ -91,11 +95,11 @@ const errorLinesMax = 8;
 
 function describeFailure({ file, title, error = "" }: Test): string {
   const lines = error.split("\n").filter((line) => line.trim() !== "");
-  const shown = lines.slice(0, errorLinesMax).map((line) => `  ${line}`);
-  return [`FAIL ${file}: ${title}`, ...shown].join("\n");
+  const excerpt = lines.slice(0, errorLinesMax).map((line) => `  ${line}`);
+  return [`FAIL ${file}: ${title}`, ...excerpt].join("\n");
 }
 
-function testsOf({ testResults }: Report, root: string): readonly Test[] {
+function listTests({ testResults }: VitestReport, root: string): readonly Test[] {
   return testResults.flatMap(({ name, status, message, assertionResults }) => {
     const file = path.relative(root, name);
     const tests = assertionResults.map((test) => ({
@@ -104,13 +108,13 @@ function testsOf({ testResults }: Report, root: string): readonly Test[] {
       status: test.status,
       error: test.failureMessages?.[0],
     }));
-    const whole = { file, title: "the whole file", error: message };
+    const fileResult = { file, title: "the whole file", error: message };
     // The file could not be loaded, or a hook failed.
     if (status === "failed" && !tests.some((test) => test.status === "failed")) {
-      return [...tests, { ...whole, status }];
+      return [...tests, { ...fileResult, status }];
     }
     // A file without tests skipped a block before declaring any.
-    return tests.length > 0 ? tests : [{ ...whole, status: "skipped" }];
+    return tests.length > 0 ? tests : [{ ...fileResult, status: "skipped" }];
   });
 }
 

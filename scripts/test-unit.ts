@@ -2,8 +2,8 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { complain, say } from "@receipts/command-line/terminal.ts";
-import { endAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
+import { killOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import { readArguments } from "./arguments.ts";
 import { chromium, findBrowser } from "./browser.ts";
 import { inRoot } from "./paths.ts";
@@ -30,7 +30,7 @@ const { values, positionals } = readArguments("test:unit", {
   },
 });
 
-if (values.help) say(usage);
+if (values.help) printLine(usage);
 else process.exitCode = await runUnitTests(positionals, values.title);
 
 async function runUnitTests(paths: readonly string[], title: string | undefined): Promise<number> {
@@ -40,7 +40,7 @@ async function runUnitTests(paths: readonly string[], title: string | undefined)
     const filter = toFilter(given);
     const matches = files.filter((file) => file.includes(filter));
     if (matches.every(needsBuiltSite)) {
-      complain(
+      printError(
         matches.length === 0
           ? `test:unit: no test file has "${given}" in its path.`
           : `test:unit: the tests in ${given} need the built site. Run \`npm test -- ${filter}\`.`,
@@ -56,7 +56,7 @@ async function runUnitTests(paths: readonly string[], title: string | undefined)
     paths.length === 0 && process.env["TEST_ALL"] === undefined,
   );
   const omitted = selected.size - runnable.length;
-  if (omitted > 0) say(`Test files left out because they need the built site: ${omitted}.`);
+  if (omitted > 0) printLine(`Test files left out because they need the built site: ${omitted}.`);
   return status;
 }
 
@@ -83,7 +83,7 @@ async function runVitest(args: readonly string[], withoutNightly: boolean): Prom
       TEST_WITHOUT_NIGHTLY: withoutNightly ? "1" : "",
     },
   });
-  endAfterUs(child, "TERM");
+  killOnExit(child, "TERM");
   const [code] = await once(child, "close");
   return code ?? 1;
 }

@@ -2,36 +2,42 @@ import { spawn } from "node:child_process";
 import { readFile, rm } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import path from "node:path";
-import { complain, say } from "@receipts/command-line/terminal.ts";
-import { endAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
+import { killOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import { notFoundMessage } from "@receipts/postgres/installations.ts";
 import { installActionlint } from "./actionlint.ts";
-import { thisMachine } from "./allowed-skips.ts";
+import { detectMachine } from "./allowed-skips.ts";
 import { findBrowser, firefox, requireChromium } from "./browser.ts";
 import { inRoot } from "./paths.ts";
 import { cloneProblem } from "./require-git.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { testEnvironment } from "./test-environment.ts";
 import { installTestPrograms } from "./test-programs.ts";
-import { bubblewrapHint, forbidsSkips, type Report, reportSchema, tally } from "./test-report.ts";
+import {
+  bubblewrapHint,
+  forbidsSkips,
+  reportSchema,
+  summarizeTests,
+  type VitestReport,
+} from "./test-report.ts";
 
-// Everything a change must pass: the site is built from scratch under a base path, then the test
-// runner runs every suite, the linters and the browser tests among them. The tests of solver and ledger need no
-// site, so a second runner begins them beside the build. Arguments go to a single runner, after the build.
+// Runs everything that a change must pass. The site is built from scratch under a base path, and then Vitest runs
+// every suite, including the linters and the browser tests. The solver and ledger tests need no site, so a second
+// runner starts them during the build. With arguments, a single runner starts after the build and receives them.
 
 const out = "build/site";
 const vitest = "node_modules/vitest/vitest.mjs";
 
 const environment = { ...testEnvironment, RECEIPTS_DIST: out };
 
-type Ended = { readonly status: number; readonly output: string };
+type ProcessResult = { readonly status: number; readonly output: string };
 
 /** A runner that has crashed leaves no report. */
-type Tested = Ended & { readonly report: Report | undefined };
+type RunnerResult = ProcessResult & { readonly report: VitestReport | undefined };
 
 type RunOptions = {
   readonly env?: Readonly<Record<string, string>>;
-  /** Collects the output for the caller, since two programs would draw over each other on a terminal. */
+  /** Collects the output for the caller, since two programs would garble each other's output on a terminal. */
   readonly quietly?: boolean;
   readonly signal?: AbortSignal;
 };
@@ -39,16 +45,16 @@ type RunOptions = {
 process.exitCode = await testEverything(process.argv.slice(2));
 
 async function testEverything(args: readonly string[]): Promise<number> {
-  const isWhole = args.length === 0;
-  const gitProblem = isWhole ? cloneProblem(inRoot()) : undefined;
+  const isFullRun = args.length === 0;
+  const gitProblem = isFullRun ? cloneProblem(inRoot()) : undefined;
   if (gitProblem !== undefined) {
-    complain(`test: ${gitProblem}`);
+    printError(`test: ${gitProblem}`);
     return 2;
   }
-  const stop = new AbortController();
+  const controller = new AbortController();
   const postgres = await findOrInstallPostgres();
   if (postgres === undefined) {
-    complain(`test: ${notFoundMessage()}`);
+    printError(`test: ${notFoundMessage()}`);
     return 2;
   }
   // Tests also start programs outside the checkout, where its cache is not searched.
@@ -59,24 +65,27 @@ async function testEverything(args: readonly string[]): Promise<number> {
     (file) => process.env["TEST_ALL"] !== undefined || args.some((arg) => file.includes(arg)),
   );
   await installActionlint();
-  const early = isWhole ? [testPrograms(stop.signal)] : [];
+  const earlyRunners = isFullRun ? [runProgramTests(controller.signal)] : [];
   const built = await building;
   if (built.status !== 0) {
-    stop.abort();
-    complain("test: the site could not be built, so the tests were stopped.");
+    controller.abort();
+    printError("test: the site could not be built, so the tests were stopped.");
     return built.status;
   }
   const env = {
     CHROME_PATH: requireChromium(),
     FIREFOX_PATH: findBrowser(firefox) ?? "",
-    TEST_WITHOUT_NIGHTLY: isWhole && process.env["TEST_ALL"] === undefined ? "1" : "",
+    TEST_WITHOUT_NIGHTLY: isFullRun && process.env["TEST_ALL"] === undefined ? "1" : "",
   };
-  const late = runTests("test-report", isWhole ? ["--project=others"] : args, { env });
-  return summarise(await Promise.all([...early, late]), forbidsSkips(process.env, args));
+  const mainRunner = runTests("test-report", isFullRun ? ["--project=others"] : args, { env });
+  return printSummary(
+    await Promise.all([...earlyRunners, mainRunner]),
+    forbidsSkips(process.env, args),
+  );
 }
 
-/** Runs the tests of solver and ledger, which fill the time in which the build and the other tests wait. */
-function testPrograms(signal: AbortSignal): Promise<Tested> {
+/** Runs the solver and ledger tests, which use the CPU time that the build and the other tests leave idle. */
+function runProgramTests(signal: AbortSignal): Promise<RunnerResult> {
   const workers = Math.ceil(availableParallelism() / 2);
   const args = ["--project=!others", `--maxWorkers=${workers}`];
   return runTests("programs-test-report", args, { quietly: true, signal });
@@ -87,35 +96,35 @@ async function runTests(
   name: string,
   args: readonly string[],
   options: RunOptions,
-): Promise<Tested> {
+): Promise<RunnerResult> {
   const file = inRoot("build", `${name}.json`);
   await rm(file, { force: true });
   const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${file}`];
-  const ended = await run([vitest, "run", ...reporters, ...args], options);
+  const result = await run([vitest, "run", ...reporters, ...args], options);
   const text = await readFile(file, "utf8").catch(() => undefined);
-  return { ...ended, report: text === undefined ? text : reportSchema.parse(JSON.parse(text)) };
+  return { ...result, report: text === undefined ? text : reportSchema.parse(JSON.parse(text)) };
 }
 
-/** Prints what was collected, the failed tests and the counts of all runners. Returns the exit status. */
-function summarise(runners: readonly Tested[], skipsFail: boolean): number {
+/** Prints the collected output, the failed tests and the totals of all runners. Returns the exit code. */
+function printSummary(runners: readonly RunnerResult[], skipsFail: boolean): number {
   for (const { output, report, status } of runners) {
-    if (output !== "") say(output);
+    if (output !== "") printLine(output);
     if (report === undefined)
-      complain(`test: a test runner exited with code ${status} and wrote no report.`);
+      printError(`test: a test runner exited with code ${status} and wrote no report.`);
   }
   const reports = runners.flatMap(({ report }) => report ?? []);
-  const machine = thisMachine();
-  const { failures, unlistedSkips, line } = tally(
+  const machine = detectMachine();
+  const { failures, unlistedSkips, line } = summarizeTests(
     reports,
     inRoot(),
     skipsFail ? machine : undefined,
   );
   // One runner's failures are thousands of lines up by now, and log viewers often show only the end.
-  for (const message of failures) say(message);
-  for (const message of unlistedSkips) complain(message);
+  for (const message of failures) printLine(message);
+  for (const message of unlistedSkips) printError(message);
   const hint = bubblewrapHint(reports, inRoot(), machine);
-  if (hint !== undefined) say(hint);
-  say(line);
+  if (hint !== undefined) printLine(hint);
+  printLine(line);
   if (unlistedSkips.length > 0) return 1;
   return runners.every(({ status, report }) => status === 0 && report?.success) ? 0 : 1;
 }
@@ -123,22 +132,22 @@ function summarise(runners: readonly Tested[], skipsFail: boolean): number {
 function run(
   args: readonly string[],
   { env = {}, quietly = false, signal }: RunOptions = {},
-): Promise<Ended> {
+): Promise<ProcessResult> {
   const child = spawn(process.execPath, args, {
     cwd: inRoot(),
     env: { ...process.env, ...environment, ...env },
     stdio: quietly ? ["ignore", "pipe", "pipe"] : "inherit",
   });
-  endAfterUs(child, "TERM");
+  killOnExit(child, "TERM");
   signal?.addEventListener("abort", () => child.kill());
-  const parts: Buffer[] = [];
+  const chunks: Buffer[] = [];
   for (const stream of [child.stdout, child.stderr]) {
-    stream?.on("data", (part: Buffer) => parts.push(part));
+    stream?.on("data", (chunk: Buffer) => chunks.push(chunk));
   }
   return new Promise((resolve, reject) => {
     child.on("error", reject);
     child.on("close", (code) =>
-      resolve({ status: code ?? 1, output: Buffer.concat(parts).toString() }),
+      resolve({ status: code ?? 1, output: Buffer.concat(chunks).toString() }),
     );
   });
 }

@@ -1,11 +1,11 @@
 import { chmodSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { complain, say } from "@receipts/command-line/terminal.ts";
-import { removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
+import { removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import { readArguments } from "./arguments.ts";
 import { dryRun } from "./workflow/dry-run.ts";
-import { workflowNames } from "./workflow/workflow-file.ts";
+import { listWorkflows } from "./workflow/workflow-file.ts";
 
 const usage = `npm run workflow [-- NAME.yml] [-- --job JOB] [--shards LIST] [--live URL|DIR] [--keep]
 
@@ -32,10 +32,10 @@ const { values, positionals } = readArguments("workflow", {
 const [name = "deploy.yml"] = positionals;
 
 if (values.help) {
-  say(usage);
-} else if (positionals.length > 1 || !workflowNames().includes(name)) {
-  complain(
-    `workflow: unknown workflow ${name}. Available workflows: ${workflowNames().join(", ")}.`,
+  printLine(usage);
+} else if (positionals.length > 1 || !listWorkflows().includes(name)) {
+  printError(
+    `workflow: unknown workflow ${name}. Available workflows: ${listWorkflows().join(", ")}.`,
   );
   process.exitCode = 2;
 } else {
@@ -44,27 +44,27 @@ if (values.help) {
 
 function run(file: string): number {
   const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-workflow-"));
-  if (!values.keep) removeAfterUs(scratch);
+  if (!values.keep) removeOnExit(scratch);
   // Under root, PostgreSQL runs as another user, who must be able to reach the clone.
   chmodSync(scratch, 0o755);
-  const nothing = path.join(scratch, "nothing");
-  mkdirSync(nothing);
+  const emptySite = path.join(scratch, "nothing");
+  mkdirSync(emptySite);
   try {
     const results = dryRun(file, {
       scratch,
       // The path must be absolute, because each job runs in a separate clone.
       live: /^https?:/.test(values.live ?? "")
         ? String(values.live)
-        : path.resolve(values.live ?? nothing),
+        : path.resolve(values.live ?? emptySite),
       variables: { RECEIPTS_SHARDS: values.shards },
       only: values.job,
-      tell: say,
+      log: printLine,
     });
-    say("");
-    for (const [job, result] of results) say(`${result.padEnd(14)} ${job}`);
+    printLine("");
+    for (const [job, result] of results) printLine(`${result.padEnd(14)} ${job}`);
     return [...results.values()].includes("failure") ? 1 : 0;
   } finally {
-    if (values.keep) say(`The clones and artifacts are in ${scratch}`);
+    if (values.keep) printLine(`The clones and artifacts are in ${scratch}`);
     else rmSync(scratch, { recursive: true, force: true });
   }
 }

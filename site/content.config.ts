@@ -5,8 +5,8 @@ import { z } from "astro/zod";
 const date = z.string().regex(/^\d{4}-\d{2}-\d{2}$/, "a date like 2026-11-30, in quotes");
 
 /**
- * Values that title, description and standfirst name in braces, such as `{orders}`: a run, `#` and an RFC 6901
- * pointer into what it wrote; or `manifest#/PAGE` for how many runs a page shows.
+ * Values that the title, description and standfirst refer to in braces, such as `{orders}`. Each is a run id, `#` and
+ * an RFC 6901 pointer into the run's output, or `manifest#/PAGE` for the number of runs that a page shows.
  */
 const figures = z.record(z.string(), z.string().regex(/^[^#]+#\//)).default({});
 
@@ -17,9 +17,9 @@ const posts = defineCollection({
     title: z.string(),
     /** Precedes a title that does not name its topic, in the browser's tab, in lists and in feeds. */
     subject: z.string().optional(),
-    /** What the article says, in one sentence for lists and search. */
+    /** A one-sentence summary for lists and search. */
     description: z.string(),
-    /** What a reader sees below the title. */
+    /** The introduction below the title. */
     standfirst: z.string(),
     date,
     /** The reading order among articles of the same date. */
@@ -40,7 +40,7 @@ const notes = defineCollection({
     figures,
     /** Which part of the site it belongs to. */
     kind: z.enum(["demo", "design"]),
-    /** Its place in the list of its kind. */
+    /** Its position in the list of its kind. */
     order: z.int().min(1),
     /** Whether to show a table of contents. Turn it off on pages with an interactive opening. */
     contents: z.boolean().default(true),

@@ -1,76 +1,94 @@
-import { command, type Flags, type Operand, type Program } from "@receipts/command-line/table.ts";
+import {
+  command,
+  type Flags,
+  type Operand,
+  type Program,
+} from "@receipts/command-line/command-table.ts";
 import { boundDefault, searchBoundDefault, searchBoundMax } from "./limits.ts";
 import self from "./package.json" with { type: "json" };
 
-// The commands of `yichus`, each with all that it takes, reads and writes. What a command does is in
-// `tasks/`, and is loaded when it is asked for. Those that no page has are in `shell-commands.ts`.
+// The command table of `yichus`: each command's arguments, inputs and outputs. The implementations are in `tasks/` and
+// load on demand. Commands that cannot run in a browser are in `shell-commands.ts`.
 
 export const countMax = 999_999_999;
 
 export const paths = {
-  takes: "path",
-  about: "Bosatsu files, or directories to search recursively",
+  valueName: "path",
+  description: "Bosatsu files, or directories to search recursively",
   isMany: true,
   reads: true,
   ending: ".bosatsu",
 } as const satisfies Operand;
 
-const value = { about: "PACKAGE::name, or PACKAGE for its last value" } as const satisfies Operand;
+const value = {
+  description: "PACKAGE::name, or PACKAGE for its last value",
+} as const satisfies Operand;
 
-const warn = { warn: { about: "report lint warnings without failing" } } as const satisfies Flags;
+const warn = {
+  warn: { description: "report lint warnings without failing" },
+} as const satisfies Flags;
 
 export const format = {
   format: {
-    takes: "format",
-    about: "output format",
+    valueName: "format",
+    description: "output format",
     choices: ["text", "json"],
-    otherwise: "text",
+    default: "text",
   },
 } as const satisfies Flags;
 
 export const batch = {
-  batch: { takes: "file", about: "the operations, as JSON", isRequired: true, reads: true },
+  batch: {
+    valueName: "file",
+    description: "the operations, as JSON",
+    isRequired: true,
+    reads: true,
+  },
 } as const satisfies Flags;
 
 export const result = {
-  result: { takes: "file", about: "write the result to this file, as JSON", writes: true },
+  result: {
+    valueName: "file",
+    description: "write the result to this file, as JSON",
+    writes: true,
+  },
 } as const satisfies Flags;
 
 export const admitFlags = {
   ...batch,
   ...result,
   carry: {
-    takes: "file",
-    about: "queue of operations left over from earlier batches; created if missing",
+    valueName: "file",
+    description: "queue of operations left over from earlier batches; created if missing",
     reads: true,
     writes: true,
   },
   mode: {
-    takes: "mode",
-    about: "admit in arrival order, or admit as many as possible",
+    valueName: "mode",
+    description: "admit in arrival order, or admit as many as possible",
     choices: ["greedy", "maximum"],
-    otherwise: "greedy",
+    default: "greedy",
   },
   replay: {
-    takes: "orders",
-    about: "replay only the write order, or adversarial orders too",
+    valueName: "orders",
+    description: "replay only the write order, or adversarial orders too",
     choices: ["witness", "all"],
-    otherwise: "all",
+    default: "all",
   },
   searchBound: {
-    takes: "n",
-    about: "largest group of operations to search together (2^n states)",
-    whole: [0, searchBoundMax],
-    otherwise: searchBoundDefault,
+    valueName: "n",
+    description: "largest group of operations to search together (2^n states)",
+    range: [0, searchBoundMax],
+    default: searchBoundDefault,
   },
   ...format,
-  explain: { about: "print why each operation was not admitted" },
+  explain: { description: "print why each operation was not admitted" },
   ...warn,
 } as const satisfies Flags;
 
 const admit = command({
   name: "admit",
-  about: "decide which operations of a batch are safe to apply as one write",
+  description: "decide which operations of a batch are safe to apply as one write",
   notes: `
 The sources are a specification (Yichus/Spec), its handlers (Yichus/IO) and their imports. The batch is a
 JSON array of {"id", "operation", "input"} in arrival order.
@@ -88,12 +106,12 @@ the handlers drift from the specification; 2 could not run, and no result was wr
 (the solver contradicts its own replay).`,
   operands: { paths },
   flags: admitFlags,
-  run: async (given, world) => (await import("./tasks/admit.ts")).admitBatch(given, world),
+  run: async (args, context) => (await import("./tasks/admit.ts")).admitBatch(args, context),
 });
 
 const check = command({
   name: "check",
-  about: "report errors in Bosatsu packages without running them",
+  description: "report errors in Bosatsu packages without running them",
   notes: `
 Diagnostics go to standard error, or to standard output with --format json. Lint warnings count as errors
 unless you pass --warn. The library packages are always available; a source package with the same name
@@ -102,12 +120,12 @@ replaces the library's.
 Exit codes: 0 the packages compile; 2 compilation failed, or a file could not be read.`,
   operands: { paths },
   flags: { ...warn, ...format },
-  run: async (given, world) => (await import("./tasks/check.ts")).check(given, world),
+  run: async (args, context) => (await import("./tasks/check.ts")).runCheckCommand(args, context),
 });
 
 const evaluate = command({
   name: "eval",
-  about: "print the value of a Bosatsu definition or expression",
+  description: "print the value of a Bosatsu definition or expression",
   notes: `
 The value goes to standard output; traces and diagnostics go to standard error. An expression can use every
 name in the last file. A library name is imported automatically if exactly one package exports it.
@@ -120,25 +138,25 @@ Examples:
 
 Exit codes: 0 the value was printed; 2 compilation failed, or the value does not exist.`,
   operands: {
-    value: { about: "PACKAGE::name, PACKAGE for its last value, or an expression" },
+    value: { description: "PACKAGE::name, PACKAGE for its last value, or an expression" },
     paths: { ...paths, isOptional: true },
   },
   flags: {
     ...warn,
-    numbers: { about: "with --format json, write an Int as a number instead of a string" },
+    numbers: { description: "with --format json, write an Int as a number instead of a string" },
     steps: {
-      takes: "n",
-      about: "stop after this many steps (calls and loop iterations)",
-      whole: [1, countMax],
+      valueName: "n",
+      description: "stop after this many steps (calls and loop iterations)",
+      range: [1, countMax],
     },
-    format: { ...format.format, about: "print a Bosatsu literal, or JSON" },
+    format: { ...format.format, description: "print a Bosatsu literal, or JSON" },
   },
-  run: async (given, world) => (await import("./tasks/eval.ts")).evalValue(given, world),
+  run: async (args, context) => (await import("./tasks/eval.ts")).evalValue(args, context),
 });
 
 const interleave = command({
   name: "interleave",
-  about: "check properties under every interleaving of concurrent operations",
+  description: "check properties under every interleaving of concurrent operations",
   notes: `
 The sources are handlers (Yichus/IO), properties (Yichus/Interleaving) and their imports. The scenario is
 a JSON object: "schema" is "yichus.scenario/1", "operations" is an array of {"id", "operation", "input"}
@@ -155,28 +173,33 @@ result was written.`,
   operands: { paths },
   flags: {
     scenario: {
-      takes: "file",
-      about: "the concurrent operations, as JSON",
+      valueName: "file",
+      description: "the concurrent operations, as JSON",
       isRequired: true,
       reads: true,
     },
     ...result,
-    replay: { takes: "file", about: "replay one schedule instead of exploring all", reads: true },
+    replay: {
+      valueName: "file",
+      description: "replay one schedule instead of exploring all",
+      reads: true,
+    },
     bound: {
-      takes: "n",
-      about: "explore at most this many steps",
-      whole: [1, countMax],
-      otherwise: boundDefault,
+      valueName: "n",
+      description: "explore at most this many steps",
+      range: [1, countMax],
+      default: boundDefault,
     },
     ...format,
     ...warn,
   },
-  run: async (given, world) => (await import("./tasks/interleave.ts")).interleave(given, world),
+  run: async (args, context) =>
+    (await import("./tasks/interleave.ts")).runInterleaveCommand(args, context),
 });
 
 const test = command({
   name: "test",
-  about: "run the tests of Bosatsu packages",
+  description: "run the tests of Bosatsu packages",
   notes: `
 Runs the last value of type ProgTest in each package or, if there is none, the last value of type Test.
 Tests that this value does not include are not run. Packages with neither are only counted. Test traces
@@ -188,15 +211,18 @@ or there are no tests. No result is written on exit code 2.`,
   flags: {
     ...warn,
     ...format,
-    result: { ...result.result, about: "write the suites and their counts to this file, as JSON" },
-    filter: { takes: "text", about: "run only packages whose name contains this text" },
+    result: {
+      ...result.result,
+      description: "write the suites and their counts to this file, as JSON",
+    },
+    filter: { valueName: "text", description: "run only packages whose name contains this text" },
   },
-  run: async (given, world) => (await import("./tasks/test.ts")).runTests(given, world),
+  run: async (args, context) => (await import("./tasks/test.ts")).runTests(args, context),
 });
 
 const fmt = command({
   name: "fmt",
-  about: "format Bosatsu source files",
+  description: "format Bosatsu source files",
   notes: `
 Indents by two spaces, normalizes spacing and collapses consecutive blank lines. Line breaks, comments and
 meaning are preserved. Prints the name of each file that changes.
@@ -204,13 +230,13 @@ meaning are preserved. Prints the name of each file that changes.
 Exit codes: 0 the files are formatted; 1 with --check, a file needs formatting; 2 a file could not be read
 or parsed, and no file was written.`,
   operands: { paths },
-  flags: { check: { about: "list the files that need formatting, without changing them" } },
-  run: async (given, world) => (await import("./tasks/fmt.ts")).formatSources(given, world),
+  flags: { check: { description: "list the files that need formatting, without changing them" } },
+  run: async (args, context) => (await import("./tasks/fmt.ts")).formatSources(args, context),
 });
 
 const doc = command({
   name: "doc",
-  about: "generate Markdown reference documentation from Bosatsu comments",
+  description: "generate Markdown reference documentation from Bosatsu comments",
   notes: `
 Examples:
   yichus doc Yichus/Spec Yichus/IO
@@ -218,18 +244,18 @@ Examples:
 
 Exit codes: 0 success; 2 the package does not exist or does not compile.`,
   operands: {
-    what: { ...paths, about: "library packages, files or directories", takes: "what" },
+    what: { ...paths, description: "library packages, files or directories", valueName: "what" },
   },
   flags: {
-    result: { ...result.result, about: "output file (default: standard output)" },
-    format: { ...format.format, about: "print Markdown or JSON" },
+    result: { ...result.result, description: "output file (default: standard output)" },
+    format: { ...format.format, description: "print Markdown or JSON" },
   },
-  run: async (given, world) => (await import("./tasks/doc.ts")).documentPackages(given, world),
+  run: async (args, context) => (await import("./tasks/doc.ts")).documentPackages(args, context),
 });
 
 const run = command({
   name: "run",
-  about: "run a Bosatsu program",
+  description: "run a Bosatsu program",
   notes: `
 The value must have type Main from Bosatsu/Prog. The program can read standard input and write to standard
 output and standard error. It has no access to files, processes, the clock or environment variables.
@@ -241,31 +267,31 @@ Examples:
 Exit codes: the program's own, from 0 to 255; also 2 if it does not compile or cannot run.`,
   operands: { value, paths },
   flags: {
-    args: { takes: "arg", about: "arguments to pass to the program", many: "in a row" },
+    args: { valueName: "arg", description: "arguments to pass to the program", many: "in a row" },
     ...warn,
   },
-  run: async (given, world) => (await import("./tasks/run.ts")).runProgram(given, world),
+  run: async (args, context) => (await import("./tasks/run.ts")).runProgram(args, context),
 });
 
 const verifyCertificate = command({
   name: "verify-certificate",
-  about: "verify an admission result independently of the solver",
+  description: "verify an admission result independently of the solver",
   notes: `
 Recomputes the sums, intervals, deferral reasons, orders and counts in an admission result. The checker
 uses neither the solver nor the Bosatsu evaluator, and lists the claims that only a rerun can verify.
 
 Exit codes: 0 every claim holds; 1 a claim is false, and its location is printed; 2 the file is not an
 admission result, or was written with --compact.`,
-  operands: { file: { about: "a result file from `yichus admit --result`", reads: true } },
-  run: async (given, world) =>
-    (await import("./tasks/verify-certificate.ts")).verifyCertificate(given, world),
+  operands: { file: { description: "a result file from `yichus admit --result`", reads: true } },
+  run: async (args, context) =>
+    (await import("./tasks/verify-certificate.ts")).runVerifyCommand(args, context),
 });
 
 /** The commands of `yichus` that work both in a shell and on a page. */
 export const yichus: Program = {
   name: "yichus",
   version: self.version,
-  about:
+  description:
     "Decides which operations of a batch are safe to apply as one write, finds races, and runs Bosatsu programs.",
   notes: `
 Exit codes: 0 success; 1 a check failed or was inconclusive; 2 could not run; 3 internal error.`,

@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { expect, test } from "vitest";
 import { admit, check, evaluate, inspect, interleave, verifyCertificate } from "yichus";
 
-// The door as others use it: by the package's name.
+// Tests the public API as users import it: by package name.
 
 const demo = new URL("../content/demos/admission/", import.meta.url);
 const read = (path: string) => ({ path, text: readFileSync(new URL(path, demo), "utf8") });
@@ -15,32 +15,39 @@ const transfer = (id: string, amount: number | bigint | string) => ({
   input: { source: "A", target: "B", amount },
 });
 
-// tests/packages/packages.test.ts checks its types, against those that the package ships.
+// tests/packages/packages.test.ts type-checks this example against the published types.
 test("the example in docs/admit/library.md prints the documented output", () => {
   mkdirSync("build", { recursive: true });
-  const folder = mkdtempSync("build/yichus-door-");
+  const directory = mkdtempSync("build/yichus-door-");
   try {
     const readme = readFileSync("docs/admit/library.md", "utf8");
-    const example = join(folder, "example.ts");
+    const example = join(directory, "example.ts");
     writeFileSync(example, /```ts\n([\s\S]*?)```/.exec(readme)?.[1] ?? "");
     const { stdout, stderr } = spawnSync(process.execPath, [resolve(example)], {
       cwd: "content/demos/admission",
       encoding: "utf8",
     });
     expect(stderr).toBe("");
-    const said = stdout.split("\n");
-    expect(said).toEqual(["rent admitted ", expect.stringMatching(/^gift deferred gift is /), ""]);
+    const outputLines = stdout.split("\n");
+    expect(outputLines).toEqual([
+      "rent admitted ",
+      expect.stringMatching(/^gift deferred gift is /),
+      "",
+    ]);
     for (const line of ["rent admitted", "gift deferred"]) expect(readme).toContain(`\`${line}\``);
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 });
 
-const sound = { path: "a.bosatsu", text: "package A\nexport x\nx = 1\n" };
-const faulty = { path: "b.bosatsu", text: "package B\nfrom A import x\ny = (\n  z = x\n  1)\n" };
+const validSource = { path: "a.bosatsu", text: "package A\nexport x\nx = 1\n" };
+const sourceWithLint = {
+  path: "b.bosatsu",
+  text: "package B\nfrom A import x\ny = (\n  z = x\n  1)\n",
+};
 
-test("problems are data, with what a lint counts for", async () => {
-  const { ok, problems } = await check([sound, faulty]);
+test("check returns problems as data, and fails on a lint unless lints are warnings", async () => {
+  const { ok, problems } = await check([validSource, sourceWithLint]);
   expect(problems).toMatchObject([
     {
       code: "UnusedLet",
@@ -49,8 +56,8 @@ test("problems are data, with what a lint counts for", async () => {
     },
   ]);
   expect(ok).toBe(false);
-  expect((await check([sound, faulty], { lints: "warn" })).ok).toBe(true);
-  expect(await check([sound])).toEqual({ ok: true, problems: [] });
+  expect((await check([validSource, sourceWithLint], { lints: "warn" })).ok).toBe(true);
+  expect(await check([validSource])).toEqual({ ok: true, problems: [] });
 });
 
 test.each([
@@ -62,15 +69,15 @@ test.each([
   ["x = range(10000).foldl_List(0, add)", { ok: false, problems: [{ code: "NoValue" }] }],
 ])("evaluate: %s", async (text, outcome) => {
   const source = { path: "a.bosatsu", text: `package A\n\n${text}\n` };
-  const found = await evaluate([source], "A::x", { lints: "warn", stepsMax: 5000 });
-  expect(found).toMatchObject(outcome);
+  const result = await evaluate([source], "A::x", { lints: "warn", stepsMax: 5000 });
+  expect(result).toMatchObject(outcome);
 });
 
-test("evaluate: an expression knows the names of the last source", async () => {
-  expect(await evaluate([sound], "x.add(2)")).toMatchObject({ ok: true, text: "3" });
+test("evaluate: an expression can use the names of the last source", async () => {
+  expect(await evaluate([validSource], "x.add(2)")).toMatchObject({ ok: true, text: "3" });
 });
 
-test("a batch as data: what is written, why the rest waits, and what it would add up to", async () => {
+test("admit returns the admitted ids, the reasons, the deferred queue and a verifiable result", async () => {
   const stages: string[] = [];
   const result = await admit({
     sources,
@@ -97,7 +104,7 @@ test("a batch as data: what is written, why the rest waits, and what it would ad
   }
 });
 
-test("a fault is found at its place, in a source or in the batch", async () => {
+test("admit reports the location of an error in a source or in the batch", async () => {
   const edited = sources.map(({ path, text }) => ({
     path,
     text: text.replace("pure(True)", "pure(Tru)"),
@@ -108,20 +115,20 @@ test("a fault is found at its place, in a source or in the batch", async () => {
     place: { path: "ledger_handlers.bosatsu" },
   });
   const batch = read("batch-sample.json");
-  for (const [from, to, found] of [
+  for (const [from, to, expectedText] of [
     ['"amount": "30"', '"amount": "x"', '"x"'],
     ['"id": "t2"', '"id": "t1"', '"t1"'],
     ['"source": "A"', '"source" "A"', '"'],
   ] as const) {
     const text = batch.text.replace(from, to);
-    const refused = await admit({ sources, batch: { ...batch, text } });
-    const [{ place } = { place: undefined }] = refused.problems;
-    expect([refused.ok, place?.path]).toEqual([false, batch.path]);
-    expect(text.slice(place?.start, place?.end)).toBe(found);
+    const failure = await admit({ sources, batch: { ...batch, text } });
+    const [{ place } = { place: undefined }] = failure.problems;
+    expect([failure.ok, place?.path]).toEqual([false, batch.path]);
+    expect(text.slice(place?.start, place?.end)).toBe(expectedText);
   }
 });
 
-const slow = {
+const slowSource = {
   path: "slow.bosatsu",
   text: `package Slow
 from Yichus/IO import IO, bind, cell, pure, read, write
@@ -134,27 +141,30 @@ properties: List[Property] = [Sometimes("it moves", n.read().bind(x -> pure(x.eq
 `,
 };
 
-test("a scenario as data; a program that takes too many steps, or a reader who has had enough", async () => {
+test("interleave accepts a scenario as data, and stops at the step limit or on cancellation", async () => {
   const scenario = { operations: [{ id: "a", operation: "slow", input: "20000" }] };
-  const asked = { sources: [slow], scenario };
-  const found = await interleave(asked);
-  expect(found).toMatchObject({
+  const request = { sources: [slowSource], scenario };
+  const result = await interleave(request);
+  expect(result).toMatchObject({
     ok: true,
     properties: [{ name: "it moves", verdict: "holds", schedule: ["a"] }],
     problems: [],
   });
-  for (const [limits, why] of [
+  for (const [limits, message] of [
     [{ stepsMax: 5000 }, "more than 5000 steps"],
     [{ cancelled: () => true }, "cancelled"],
   ] as const) {
-    const { ok, problems } = await interleave({ ...asked, ...limits });
+    const { ok, problems } = await interleave({ ...request, ...limits });
     expect([ok, problems[0]?.code]).toEqual([false, "TooLarge"]);
-    expect(problems[0]?.message).toContain(why);
+    expect(problems[0]?.message).toContain(message);
   }
 });
 
-test("the type of a name, around errors too", async () => {
-  expect(await inspect([sound, faulty], "b.bosatsu", 38)).toMatchObject({ name: "x", type: "Int" });
+test("inspect returns the type of a name, even in a file with problems", async () => {
+  expect(await inspect([validSource, sourceWithLint], "b.bosatsu", 38)).toMatchObject({
+    name: "x",
+    type: "Int",
+  });
 });
 
 test("admit takes JSON rules, and returns their errors as problems", async () => {

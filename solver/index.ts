@@ -1,35 +1,35 @@
 import { boundDefault, searchBoundDefault } from "./limits.ts";
 
-// The library interface of `yichus`: data in, data out, no disk or clock. Each function loads its engine
-// on first use. The work blocks the thread, so pages call these in a worker.
+// The public API of `yichus`. The functions take and return plain data, and use no file system or clock. Each loads
+// its implementation on first use. They block the thread, so call them in a worker in the browser.
 
 /** An input file. Problems and results refer to it by `path`. */
 export type Source = { readonly path: string; readonly text: string };
 
 /** An error or lint in the sources or another input. */
 export type Problem = {
-  /** The same in every release, such as `VarNotInScope`. */
+  /** An identifier that is stable across releases, such as `VarNotInScope`. */
   readonly code: string;
   readonly severity: "error" | "lint";
-  /** What is wrong and what was expected, in sentences. */
+  /** A description of what is wrong and what was expected. */
   readonly message: string;
   /** How to fix it. */
   readonly hint: string | undefined;
-  /** Undefined when the problem concerns the sources as a whole. */
+  /** The location of the problem. Undefined if it concerns the sources as a whole. */
   readonly place: TextPlace | undefined;
 };
 
 export type TextPlace = {
   readonly path: string;
-  /** These count from 1. */
+  /** The line and column are 1-based. */
   readonly line: number;
   readonly column: number;
-  /** Offsets in the text. Like columns they count UTF-16 code units, as JavaScript's strings do. */
+  /** Offsets into the text. Offsets and columns count UTF-16 code units, as JavaScript strings do. */
   readonly start: number;
   readonly end: number;
 };
 
-/** Why there is no answer. */
+/** The result of a call that failed, with the problems that caused the failure. */
 export type Refused = {
   readonly ok: false;
   readonly problems: readonly Problem[];
@@ -37,7 +37,7 @@ export type Refused = {
   readonly printed: string;
 };
 
-/** What a JSON file can hold; whole numbers of any size may be `bigint`. */
+/** A JSON value. Integers of any size may be passed as `bigint`. */
 export type Json =
   | string
   | number
@@ -47,13 +47,13 @@ export type Json =
   | readonly Json[]
   | { readonly [name: string]: Json };
 
-/** A call of a handler of the program. */
+/** A call to one of the program's handlers. */
 export type Operation = { readonly id: string; readonly operation: string; readonly input: Json };
 
-type Limits = {
+type EvaluationOptions = {
   /** Whether lints are errors (the default) or warnings. */
   readonly lints?: "error" | "warn";
-  /** Steps that one call of the program may take: calls of functions, and turns of loops. */
+  /** The maximum number of steps (function calls and loop iterations) in one call into the program. */
   readonly stepsMax?: number;
   /** Polled during evaluation; return true to stop. */
   readonly cancelled?: () => boolean;
@@ -68,31 +68,30 @@ export type Checked = { readonly ok: boolean; readonly problems: readonly Proble
  */
 export async function check(
   sources: readonly Source[],
-  { lints = "error" }: Pick<Limits, "lints"> = {},
+  { lints = "error" }: Pick<EvaluationOptions, "lints"> = {},
 ): Promise<Checked> {
-  const [{ compile }, { compilerDiagnostics }] = await Promise.all([
+  const [{ compile }, { getCompilerDiagnostics }] = await Promise.all([
     import("./bosatsu/compile.ts"),
     import("./program/diagnostics.ts"),
   ]);
   const compilation = compile(sources, { lints });
-  return { ok: !compilation.failed, problems: compilerDiagnostics(compilation) };
+  return { ok: !compilation.failed, problems: getCompilerDiagnostics(compilation) };
 }
 
 export type Evaluated =
   | {
       readonly ok: true;
-      /** The value as one writes it in Bosatsu. */
+      /** The value in Bosatsu syntax. */
       readonly text: string;
       /** The value as JSON text; undefined if it contains a function. */
       readonly json: string | undefined;
-      /** What the program traced meanwhile. */
+      /** The trace messages that the program emitted during evaluation. */
       readonly traced: readonly string[];
     }
   | Refused;
 
 /**
- * Evaluates a top-level value: `PACKAGE::name`, `PACKAGE` for its last one, or an expression over the names
- * of the last source.
+ * Evaluates `PACKAGE::name`, `PACKAGE` for the package's last value, or an expression in the scope of the last source.
  *
  *     const total = await evaluate(sources, "Shop/Ledger::total");
  *     if (total.ok) console.log(total.text);
@@ -100,26 +99,26 @@ export type Evaluated =
 export async function evaluate(
   sources: readonly Source[],
   value: string,
-  { lints = "error", stepsMax }: Pick<Limits, "lints" | "stepsMax"> = {},
+  { lints = "error", stepsMax }: Pick<EvaluationOptions, "lints" | "stepsMax"> = {},
 ): Promise<Evaluated> {
   const { evaluateSources } = await import("./tasks/evaluate-sources.ts");
   return evaluateSources(sources, value, { lints, stepsMax });
 }
 
-export type Batch = Limits & {
-  /** A specification, its handlers and all that they import; or one file of JSON rules (`*.json`). */
+export type Batch = EvaluationOptions & {
+  /** A specification, its handlers and their imports, or one file of JSON rules (`*.json`). */
   readonly sources: readonly Source[];
-  /** In the order of arrival: as data, or as a file of JSON. */
+  /** The operations in arrival order, as an array or a JSON file. */
   readonly batch: readonly Operation[] | Source;
-  /** What an earlier batch has left out: its `waiting`. */
+  /** The operations that an earlier batch deferred: the `waiting` of its result. */
   readonly carried?: Source;
-  /** The balances to start from, as a file of CSV or JSON, in place of those of the specification. */
+  /** The initial balances, as a CSV or JSON file. They replace the specification's initial state. */
   readonly state?: Source;
   /** A file name for the balances after the write. Its extension chooses CSV or JSON. */
   readonly nextState?: string;
   /** Accepts a state that changed after the write that `carried` records. */
   readonly acceptState?: boolean;
-  /** How the batch and the state are written. Each field is the flag of `yichus admit` with that name. */
+  /** The layout of the batch and state files. Each field corresponds to the `yichus admit` flag of the same name. */
   readonly layout?: {
     readonly keyColumn?: string;
     readonly balanceColumn?: string;
@@ -130,9 +129,9 @@ export type Batch = Limits & {
   };
   /** Admit in arrival order (`greedy`, the default), or as many as possible. */
   readonly mode?: "greedy" | "maximum";
-  /** Replay only the order of the write, or also adversarial orders (`all`, the default). */
+  /** Replay only the write order (`witness`), or adversarial orders too (`all`, the default). */
   readonly replay?: "witness" | "all";
-  /** The most operations that are searched together. */
+  /** The maximum number of operations to search together. */
   readonly searchBound?: number;
   /** Set to false to skip `reasons`, which saves time in a large batch. */
   readonly explain?: boolean;
@@ -141,25 +140,25 @@ export type Batch = Limits & {
 };
 
 export type Decision = Pick<Operation, "id" | "operation"> & {
-  /** `refused`: by a rule of the domain itself, whatever the balances are. */
+  /** `refused` means that a domain rule rejects the operation, regardless of the balances. */
   readonly verdict: "admitted" | "deferred" | "inconclusive" | "refused";
-  /** Why it was not admitted, in sentences. */
+  /** Messages that explain why the operation was not admitted. */
   readonly reasons: readonly string[];
 };
 
 export type Admission = {
   readonly ok: true;
-  /** Whether every operation is decided and the handlers do as the specification says. */
+  /** Whether every operation was decided and the handlers match the specification. */
   readonly isClean: boolean;
-  /** The ids of what can be applied as one write, in an order that is safe. */
+  /** The ids of the operations that can be applied as one write, in a safe order. */
   readonly admitted: readonly string[];
-  /** One for each operation of the batch, in its order. */
+  /** One decision per operation, in batch order. */
   readonly decisions: readonly Decision[];
   /** The deferred operations, as a file for the next batch's `carried`. Undefined unless `carried` was given. */
   readonly waiting: string | undefined;
-  /** The balances after the write, as a file's text, where they were asked for. */
+  /** The contents of a file with the balances after the write, if requested. */
   readonly nextState: string | undefined;
-  /** The result file, of schema `yichus.admission/1` or `/2`, with everything that was found out. */
+  /** The contents of the full result file, with schema `yichus.admission/1` or `/2`. */
   readonly document: string;
   /** Lints that were reported as warnings. */
   readonly problems: readonly Problem[];
@@ -167,7 +166,7 @@ export type Admission = {
 };
 
 /**
- * Decides which operations of a batch can be applied as one write, and why not the others.
+ * Decides which operations of a batch can be applied as one write, and explains why the others cannot.
  *
  *     const result = await admit({ sources, batch: [{ id: "t1", operation: "transfer", input }] });
  *     if (result.ok) console.log(result.admitted, result.decisions);
@@ -183,64 +182,64 @@ export async function admit({
   explain = true,
   ...options
 }: Batch): Promise<Admission | Refused> {
-  const [engine, { encodeAdmission }, words] = await Promise.all([
+  const [engine, { encodeAdmission }, messages] = await Promise.all([
     import("./admission/admit.ts"),
-    import("@receipts/formats/solver/admission-text.ts"),
-    explain ? import("@receipts/formats/solver/admission-sentences.ts") : undefined,
+    import("@receipts/formats/solver/encode-admission.ts"),
+    explain ? import("@receipts/formats/solver/admission-messages.ts") : undefined,
   ]);
-  const given = { lints: "error", searchBound: searchBoundDefault, ...options } as const;
+  const resolvedOptions = { lints: "error", searchBound: searchBoundDefault, ...options } as const;
   const declared = sources.some(({ path }) => path.toLowerCase().endsWith(".json"))
     ? await (await import("./admission/tables.ts")).tables.programsOf(sources, layout)
     : { sources };
   if (typeof declared === "string") {
-    const { oneFinding } = await import("./program/findings.ts");
-    const { diagnostics, problems } = oneFinding("UnfitProgram", declared);
+    const { createErrorFinding } = await import("./program/findings.ts");
+    const { diagnostics, problems } = createErrorFinding("UnfitProgram", declared);
     return { ok: false, problems: diagnostics, printed: problems };
   }
-  const admitted = await engine.admit({
+  const outcome = await engine.admit({
     ...declared,
-    batch: fileOf(batch, "batch.json"),
+    batch: toJsonSource(batch, "batch.json"),
     carried,
     state,
     nextState: nextPath,
     acceptState,
     layout,
     tables: () => import("./admission/tables.ts"),
-    options: given,
+    options: resolvedOptions,
   });
-  const found = { problems: admitted.diagnostics, printed: admitted.problems };
-  if (admitted.admission === undefined) return { ok: false, ...found };
-  const { admission, deferred, nextState, status } = admitted;
+  const report = { problems: outcome.diagnostics, printed: outcome.problems };
+  if (outcome.admission === undefined) return { ok: false, ...report };
+  const { admission, deferred, nextState, status } = outcome;
   return {
     ok: true,
     isClean: status === 0,
     admitted: admission.order === "any" ? admission.admitted : admission.order,
-    decisions: Array.from(admission.operations, (each) => ({
-      id: each.id,
-      operation: each.operation,
-      verdict: each.verdict,
-      reasons: words?.sentencesOf(each, admission) ?? [],
+    decisions: Array.from(admission.operations, (operation) => ({
+      id: operation.id,
+      operation: operation.operation,
+      verdict: operation.verdict,
+      reasons: messages?.explainOperation(operation, admission) ?? [],
     })),
     waiting: deferred,
     nextState,
     document: encodeAdmission(admission),
-    ...found,
+    ...report,
   };
 }
 
-export type Scenario = Limits & {
-  /** Handlers, properties and all that they import. */
+export type Scenario = EvaluationOptions & {
+  /** The handlers, the properties and their imports. */
   readonly sources: readonly Source[];
-  /** What runs at the same time, and what cells start with: as data, or as a file of JSON. */
+  /** The concurrent operations and the initial values of cells, as an object or a JSON file. */
   readonly scenario:
     | {
         readonly operations: readonly Operation[];
         readonly initial?: Readonly<Record<string, Json>>;
       }
     | Source;
-  /** One schedule to follow in place of all: the ids in the order of their steps, or an earlier result. */
+  /** A single schedule to replay instead of exploring all: one operation id per step, or an earlier result file. */
   readonly replay?: readonly string[] | Source;
-  /** The most steps to explore. */
+  /** The maximum number of steps to explore. */
   readonly bound?: number;
   /** Called as each stage begins. */
   readonly onStage?: (stage: "compile" | "unfold" | "explore" | "judge") => void;
@@ -251,17 +250,17 @@ export type Interleavings = {
   readonly properties: readonly {
     readonly name: string;
     readonly verdict: "holds" | "violated" | "inconclusive";
-    /** The ids, step by step, of the clearest schedule that shows it. */
+    /** The simplest counterexample or witness, as one operation id per step. */
     readonly schedule: readonly string[] | undefined;
   }[];
-  /** The result file, of schema `yichus.interleaving/1`, with every step of each schedule. */
+  /** The contents of the result file, with schema `yichus.interleaving/1`. It lists every step of each schedule. */
   readonly document: string;
   readonly problems: readonly Problem[];
   readonly printed: string;
 };
 
 /**
- * Checks whether properties hold however the steps of concurrent operations interleave.
+ * Checks whether properties hold under every interleaving of concurrent operations.
  *
  *     const result = await interleave({ sources, scenario: { operations } });
  *     if (result.ok) console.log(result.properties);
@@ -274,16 +273,16 @@ export async function interleave({
   bound = boundDefault,
   ...limits
 }: Scenario): Promise<Interleavings | Refused> {
-  const { answerInquiry } = await import("./interleaving/answer.ts");
-  const asked = "text" in scenario ? scenario : { schema: "yichus.scenario/1", ...scenario };
-  const { interleaving, result, diagnostics, problems } = await answerInquiry({
+  const { runInterleavingCheck } = await import("./interleaving/run-check.ts");
+  const scenarioData = "text" in scenario ? scenario : { schema: "yichus.scenario/1", ...scenario };
+  const { interleaving, result, diagnostics, problems } = await runInterleavingCheck({
     sources,
-    scenario: fileOf(asked, "scenario.json"),
-    replay: replay && fileOf(replay, "schedule.json"),
+    scenario: toJsonSource(scenarioData, "scenario.json"),
+    replay: replay && toJsonSource(replay, "schedule.json"),
     options: { ...limits, lints, bound },
   });
-  const found = { problems: diagnostics, printed: problems };
-  if (interleaving === undefined || result === undefined) return { ok: false, ...found };
+  const report = { problems: diagnostics, printed: problems };
+  if (interleaving === undefined || result === undefined) return { ok: false, ...report };
   const { properties, schedules } = interleaving;
   return {
     ok: true,
@@ -293,7 +292,7 @@ export async function interleave({
       schedule: schedules[schedule ?? -1]?.steps.map(({ operation }) => operation),
     })),
     document: result,
-    ...found,
+    ...report,
   };
 }
 
@@ -314,39 +313,39 @@ export type Certificate =
     };
 
 /**
- * Adds up the `document` of an admission again, with none of the code that made it.
+ * Verifies the `document` of an admission result by recomputing its claims, without using any of the solver's code.
  *
  *     const certificate = await verifyCertificate(await readFile("admission.json", "utf8"));
  */
 export async function verifyCertificate(document: string): Promise<Certificate> {
-  const { certifiedIn } = await import("./certificate/read.ts");
-  const certified = certifiedIn(document);
-  if (typeof certified === "string") {
-    return { ok: false, pointer: "", found: certified, expected: "an admission result" };
+  const { tryVerifyCertificate } = await import("./certificate/try-verify.ts");
+  const verification = tryVerifyCertificate(document);
+  if (typeof verification === "string") {
+    return { ok: false, pointer: "", found: verification, expected: "an admission result" };
   }
-  if (certified.ok) return certified;
-  const { pointer, found, expected } = certified.claim;
-  return { ok: false, pointer, found: String(found), expected: String(expected) };
+  if (verification.ok) return verification;
+  const { pointer, found: actual, expected } = verification.claim;
+  return { ok: false, pointer, found: String(actual), expected: String(expected) };
 }
 
 export type Inspection = {
   /** Empty for a literal, a list or a pattern without a name. */
   readonly name: string;
-  /** What is looked at, as offsets in the text. */
+  /** The start and end offsets of the inspected text. */
   readonly region: { readonly start: number; readonly end: number };
-  /** The type as one would write it. */
+  /** The type in Bosatsu syntax. */
   readonly type: string;
   /** The type at this use if it is more specific, otherwise null. */
   readonly here: string | null;
-  /** The type without aliases, where it has any; else null. */
+  /** The type with its aliases expanded, or null if it contains none. */
   readonly expanded: string | null;
 };
 
 /**
- * Returns the name and type at an offset of a source, also around errors; `undefined` where
- * nothing is known.
+ * Returns the name and type at an offset in a source, or `undefined` if nothing is known there. Also works on sources
+ * with errors.
  *
- *     const found = await inspect(sources, "a.bosatsu", 38);
+ *     const inspection = await inspect(sources, "a.bosatsu", 38);
  */
 export async function inspect(
   sources: readonly Source[],
@@ -358,14 +357,14 @@ export async function inspect(
 }
 
 /** Encodes data as a JSON file; a file is returned unchanged. */
-function fileOf(asked: object, path: string): Source {
-  if (isSource(asked)) return asked;
-  const text = JSON.stringify(asked, (_, value: unknown) =>
+function toJsonSource(data: object, path: string): Source {
+  if (isSource(data)) return data;
+  const text = JSON.stringify(data, (_, value: unknown) =>
     typeof value === "bigint" ? String(value) : value,
   );
   return { path, text };
 }
 
-function isSource(asked: object): asked is Source {
-  return "path" in asked && "text" in asked;
+function isSource(data: object): data is Source {
+  return "path" in data && "text" in data;
 }

@@ -1,10 +1,10 @@
-// They stand apart from the engines, so that the table of commands names them and loads no engine.
+// These limits are in their own module so that the command table can use them without loading the solvers.
 
-/** The default for the most operations that are searched together. */
+/** The default maximum number of operations to search together. */
 export const searchBoundDefault = 8;
 
-/** The search makes a table of 2^n states: one of this size is still small, and a larger bound is refused. */
+/** The largest allowed search bound. The search builds a table of 2^n states, which is still small at this size. */
 export const searchBoundMax = 20;
 
-/** The default for the most steps that are explored. */
+/** The default maximum number of steps to explore. */
 export const boundDefault = 1_000_000;

@@ -1,5 +1,5 @@
 import { runInShell } from "@receipts/command-line/run-in-shell.ts";
-import { yichusInShell } from "./shell-commands.ts";
+import { shellProgram } from "./shell-commands.ts";
 
 // Not awaited: this file is also bundled as CommonJS, which has no top-level `await`.
-void runInShell(yichusInShell, {});
+void runInShell(shellProgram, {});

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
-import { command, type Flags } from "@receipts/command-line/table.ts";
-import { whyNot } from "@receipts/disk/why.ts";
+import { command, type Flags } from "@receipts/command-line/command-table.ts";
+import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { countMax, format, result } from "./command-line.ts";
 import { runsMaxDefault } from "./race/limits.ts";
-import type { Level, RaceWorld } from "./race/race-task.ts";
+import type { IsolationLevel, RaceCommandContext } from "./race/race-task.ts";
 
-const levels: Readonly<Record<string, readonly Level[]>> = {
+const levels: Readonly<Record<string, readonly IsolationLevel[]>> = {
   "read-committed": ["read committed"],
   "repeatable-read": ["repeatable read"],
   serializable: ["serializable"],
@@ -17,34 +17,39 @@ const widthDefault = 100;
 
 const applicationFlags = {
   setup: {
-    takes: "command",
-    about: "shell command that creates the application's tables and rows",
+    valueName: "command",
+    description: "shell command that creates the application's tables and rows",
   },
-  serve: { takes: "command", about: "shell command that starts the application on the port $PORT" },
+  serve: {
+    valueName: "command",
+    description: "shell command that starts the application on the port $PORT",
+  },
   call: {
-    takes: "call",
-    about: "a concurrent call: 'NAME: METHOD /path [BODY]' or 'NAME: $ COMMAND'",
+    valueName: "call",
+    description: "a concurrent call: 'NAME: METHOD /path [BODY]' or 'NAME: $ COMMAND'",
     many: "repeated",
   },
   header: {
-    takes: "header",
-    about: "'Header: value' for all requests, or 'NAME: Header: value' for one",
+    valueName: "header",
+    description: "'Header: value' for all requests, or 'NAME: Header: value' for one",
     many: "repeated",
   },
   rule: {
-    takes: "sql",
-    about: "a query that must return true after every interleaving",
+    valueName: "sql",
+    description: "a query that must return true after every interleaving",
     many: "repeated",
   },
-  restart: { about: "start the application again for every interleaving, to clear its memory" },
+  restart: {
+    description: "start the application again for every interleaving, to clear its memory",
+  },
   noSandbox: {
-    about: "run the application without bubblewrap; it can then reach your real database",
+    description: "run the application without bubblewrap; it can then reach your real database",
   },
 } as const satisfies Flags;
 
-export const race = command({
+export const raceCommand = command({
   name: "race",
-  about:
+  description:
     "run every interleaving of SQL transactions, or of an application's requests, on a temporary PostgreSQL server",
   notes: `
 The file is plain SQL, which psql can also run. Marker comments divide it into sections:
@@ -88,7 +93,7 @@ Exit codes: 0 no interleaving breaks a rule, or the counts match --expect; 1 an 
 and no result was written.`,
   operands: {
     file: {
-      about:
+      description:
         "SQL file with the setup, transactions and rules, or a .json file with an application's settings",
       reads: true,
       isOptional: true,
@@ -96,48 +101,50 @@ and no result was written.`,
   },
   flags: {
     level: {
-      takes: "level",
-      about: "isolation level of the transactions",
+      valueName: "level",
+      description: "isolation level of the transactions",
       choices: Object.keys(levels),
-      otherwise: "read-committed",
+      default: "read-committed",
     },
     ...result,
     report: {
-      takes: "file",
-      about: "write a self-contained HTML page that replays the interleavings",
+      valueName: "file",
+      description: "write a self-contained HTML page that replays the interleavings",
       writes: true,
     },
     expect: {
-      takes: "file",
-      about: "an earlier result whose counts must match",
+      valueName: "file",
+      description: "an earlier result whose counts must match",
       reads: true,
     },
-    strict: { about: "also fail when a transaction ends in a database error, such as a deadlock" },
+    strict: {
+      description: "also fail when a transaction ends in a database error, such as a deadlock",
+    },
     runs: {
-      takes: "n",
-      about: "run at most this many interleavings per isolation level",
-      whole: [1, countMax],
-      otherwise: runsMaxDefault,
+      valueName: "n",
+      description: "run at most this many interleavings per isolation level",
+      range: [1, countMax],
+      default: runsMaxDefault,
     },
     first: {
-      about: "stop at the first interleaving that breaks a rule, without counting the others",
+      description: "stop at the first interleaving that breaks a rule, without counting the others",
     },
     logs: {
-      takes: "tables",
-      about:
+      valueName: "tables",
+      description:
         "comma-separated tables in which the order, serial ids and times of inserted rows do not matter",
     },
     ...applicationFlags,
     ...format,
   },
   run: async ({ file, level, ...options }, { out, error, write, progress }) => {
-    const { raceTask } = await import("./race/race-task.ts");
+    const { runRaceCommand } = await import("./race/race-task.ts");
     const { stdout } = process;
-    return raceTask(
+    return runRaceCommand(
       file,
       { ...options, levels: levels[level] ?? [] },
       {
-        read: readOctets,
+        read: readBytes,
         write,
         out,
         error,
@@ -148,10 +155,10 @@ and no result was written.`,
   },
 });
 
-const readOctets: RaceWorld["read"] = (path) => {
+const readBytes: RaceCommandContext["read"] = (path) => {
   try {
-    return { ok: true, octets: readFileSync(path) };
+    return { ok: true, bytes: readFileSync(path) };
   } catch (error) {
-    return { ok: false, why: whyNot(error) };
+    return { ok: false, why: describeFsError(error) };
   }
 };

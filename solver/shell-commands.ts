@@ -1,60 +1,66 @@
-import { command, type Program } from "@receipts/command-line/table.ts";
+import { command, type Program } from "@receipts/command-line/command-table.ts";
 import { admitFlags, batch, countMax, paths, yichus } from "./command-line.ts";
 import { templateNames } from "./init/templates.ts";
 import self from "./package.json" with { type: "json" };
-import { race } from "./race-command.ts";
+import { raceCommand } from "./race-command.ts";
 
-// The commands of `yichus` that no page has: they ask for a server or an editor, or would make every page
-// with the solver heavier.
+// The `yichus` commands that are not available in a browser: they need a server or an editor, or would enlarge every
+// page that bundles the solver.
 
 const state = {
-  takes: "file",
-  about: "the initial balances, as CSV or JSON",
+  valueName: "file",
+  description: "the initial balances, as CSV or JSON",
   reads: true,
 } as const;
 
 /** Flags that describe the user's tables. */
 const layout = {
-  keyColumn: { takes: "name", about: "the column that contains the keys of the balances" },
-  balanceColumn: { takes: "name", about: "the column that contains the balances" },
+  keyColumn: {
+    valueName: "name",
+    description: "the column that contains the keys of the balances",
+  },
+  balanceColumn: { valueName: "name", description: "the column that contains the balances" },
   ignoreColumn: {
-    takes: "name",
-    about: 'a CSV column that is not read; "*" is every unknown column of the batch',
+    valueName: "name",
+    description: 'a CSV column that is not read; "*" is every unknown column of the batch',
     many: "repeated",
   },
   scale: {
-    takes: "n",
-    about: "decimal places of amounts and balances: with 2, 12.50 is 1250 units",
-    whole: [0, 18],
+    valueName: "n",
+    description: "decimal places of amounts and balances: with 2, 12.50 is 1250 units",
+    range: [0, 18],
   },
   amountField: {
-    takes: "name",
-    about: "a field that --scale applies to, if an input has several numbers",
+    valueName: "name",
+    description: "a field that --scale applies to, if an input has several numbers",
     many: "repeated",
   },
   decimalMark: {
-    takes: "mark",
-    about: "the decimal mark of CSV files, for numbers such as 12.000",
+    valueName: "mark",
+    description: "the decimal mark of CSV files, for numbers such as 12.000",
     choices: [".", ","],
   },
 } as const;
 
 const database = {
-  database: { takes: "url", about: "commit the admitted operations to this PostgreSQL database" },
-  table: { takes: "name", about: "the table of balances, as NAME or SCHEMA.NAME" },
-  idsTable: {
-    takes: "name",
-    about: "the table of applied ids (default: yichus_applied_TABLE_COLUMN)",
+  database: {
+    valueName: "url",
+    description: "commit the admitted operations to this PostgreSQL database",
   },
-  dryRun: { about: "with --database, decide without writing to the database or the queue" },
+  table: { valueName: "name", description: "the table of balances, as NAME or SCHEMA.NAME" },
+  idsTable: {
+    valueName: "name",
+    description: "the table of applied ids (default: yichus_applied_TABLE_COLUMN)",
+  },
+  dryRun: { description: "with --database, decide without writing to the database or the queue" },
 } as const;
 
 const tables = () => import("./admission/tables.ts");
 
-/** Extends the pages' `admit` with tables, states and compact results. */
+/** Extends the browser's `admit` command with tables, state files and compact results. */
 const admit = command({
   name: "admit",
-  about: "decide which operations of a batch are safe to apply as one write",
+  description: "decide which operations of a batch are safe to apply as one write",
   notes: `
 The sources are a specification (Yichus/Spec), its handlers (Yichus/IO) and their imports. The batch lists
 operations in arrival order: a JSON array of {"id", "operation", "input"}, the same objects as JSON Lines,
@@ -100,24 +106,26 @@ the handlers drift from the specification; 2 could not run, and no result was wr
     ...admitFlags,
     state,
     nextState: {
-      takes: "file",
-      about: "save the balances after the write to this file",
+      valueName: "file",
+      description: "save the balances after the write to this file",
       writes: true,
     },
-    acceptState: { about: "with --carry, accept balances that changed after the previous write" },
+    acceptState: {
+      description: "with --carry, accept balances that changed after the previous write",
+    },
     ...layout,
     ...database,
-    compact: { about: "write a compact result, about the size of the batch" },
+    compact: { description: "write a compact result, about the size of the batch" },
   },
-  run: async (given, world) =>
-    (given.database ?? given.table ?? given.idsTable) === undefined && !given.dryRun
-      ? (await import("./tasks/admit.ts")).admitBatch({ ...given, tables }, world)
-      : (await import("./postgres/command.ts")).admitToDatabase({ ...given, tables }, world),
+  run: async (args, context) =>
+    (args.database ?? args.table ?? args.idsTable) === undefined && !args.dryRun
+      ? (await import("./tasks/admit.ts")).admitBatch({ ...args, tables }, context)
+      : (await import("./postgres/command.ts")).admitToDatabase({ ...args, tables }, context),
 });
 
 const explain = command({
   name: "explain",
-  about: "explain the verdicts of operations in an earlier result",
+  description: "explain the verdicts of operations in an earlier result",
   notes: `
 Accepts a full result or a --compact one. For a compact result, the reasons are recomputed.
 
@@ -126,16 +134,16 @@ Example:
 
 Exit codes: 0 success; 2 the operation does not exist, or the file is not an admission result.`,
   operands: {
-    result: { about: "a result file from `yichus admit --result`", reads: true },
-    ids: { takes: "id", about: "ids of the operations to explain", isMany: true },
+    result: { description: "a result file from `yichus admit --result`", reads: true },
+    ids: { valueName: "id", description: "ids of the operations to explain", isMany: true },
   },
-  run: async ({ result: file, ids }, world) =>
-    (await import("./tasks/explain.ts")).explain({ result: file, ids }, world),
+  run: async ({ result: file, ids }, context) =>
+    (await import("./tasks/explain.ts")).runExplainCommand({ result: file, ids }, context),
 });
 
 const init = command({
   name: "init",
-  about: "create a project directory from a template",
+  description: "create a project directory from a template",
   notes: `
 Each template has a program, a test, a batch, initial balances and a README that suggests three first edits.
 Existing files are never overwritten.
@@ -146,22 +154,22 @@ Example:
   yichus admit . --batch batch.csv --state balances.csv --explain
 
 Exit codes: 0 created; 2 could not create the project, and nothing was written.`,
-  operands: { template: { about: templateNames.join(", ") } },
+  operands: { template: { description: templateNames.join(", ") } },
   flags: {
-    folder: { takes: "dir", about: "directory to create (default: the template name)" },
+    folder: { valueName: "dir", description: "directory to create (default: the template name)" },
   },
-  run: async ({ template, folder }, world) => {
-    const { init: make } = await import("./init/init.ts");
+  run: async ({ template, folder }, context) => {
+    const { init: createProject } = await import("./init/init.ts");
     const known = templateNames.find((name) => name === template);
-    if (known !== undefined) return make({ template: known, folder }, world);
-    world.error(`Unknown template "${template}". Choose one of: ${templateNames.join(", ")}.\n`);
+    if (known !== undefined) return createProject({ template: known, folder }, context);
+    context.error(`Unknown template "${template}". Choose one of: ${templateNames.join(", ")}.\n`);
     return 2;
   },
 });
 
 const watch = command({
   name: "watch",
-  about: "rerun admit whenever an input file changes",
+  description: "rerun admit whenever an input file changes",
   notes: `
 Takes the same inputs as \`yichus admit\` and explains each operation that is not admitted. Writes no files.
 Press Ctrl-C to stop.`,
@@ -173,24 +181,28 @@ Press Ctrl-C to stop.`,
     mode: admitFlags.mode,
     searchBound: admitFlags.searchBound,
   },
-  run: async (given, world) => {
-    const [{ watching }, { admitBatch }] = await Promise.all([
+  run: async (args, context) => {
+    const [{ watchAndRun }, { admitBatch }] = await Promise.all([
       import("./init/watch.ts"),
       import("./tasks/admit.ts"),
     ]);
-    const shown = { format: "text", explain: true, warn: true, replay: "all" } as const;
-    const nowhere = { result: undefined, carry: undefined };
-    const all = [...given.paths, given.batch, ...(given.state === undefined ? [] : [given.state])];
-    return watching(all, world, async () => {
-      world.out(process.stdout.isTTY ? "\u001b[2J\u001b[H" : "");
-      await admitBatch({ ...given, ...shown, ...nowhere, tables }, world);
+    const displayOptions = { format: "text", explain: true, warn: true, replay: "all" } as const;
+    const noOutputs = { result: undefined, carry: undefined };
+    const watchedPaths = [
+      ...args.paths,
+      args.batch,
+      ...(args.state === undefined ? [] : [args.state]),
+    ];
+    return watchAndRun(watchedPaths, context, async () => {
+      context.out(process.stdout.isTTY ? "\u001b[2J\u001b[H" : "");
+      await admitBatch({ ...args, ...displayOptions, ...noOutputs, tables }, context);
     });
   },
 });
 
 const exportBatch = command({
   name: "export",
-  about: "export a decided batch for another tool to check",
+  description: "export a decided batch for another tool to check",
   notes: `
 Exports a decided batch of at most 20 operations, together with the expected outcome. The output is either
 a TLA+ module (save it as Admission.tla), or TigerBeetle-style accounts and transfers with the result code
@@ -201,23 +213,23 @@ Exit codes: 0 exported; 2 the batch cannot be expressed for that tool, or could 
   flags: {
     ...batch,
     to: {
-      takes: "tool",
-      about: "target tool",
+      valueName: "tool",
+      description: "target tool",
       choices: ["tla", "tigerbeetle"],
       isRequired: true,
     },
     out: {
-      takes: "file",
-      about: "output file (default: standard output)",
+      valueName: "file",
+      description: "output file (default: standard output)",
       writes: true,
     },
   },
-  run: async (given, world) => (await import("./tasks/export.ts")).exportBatch(given, world),
+  run: async (args, context) => (await import("./tasks/export.ts")).exportBatch(args, context),
 });
 
 const hunt = command({
   name: "hunt",
-  about: "search for a batch on which the handlers drift from the specification",
+  description: "search for a batch on which the handlers drift from the specification",
   notes: `
 Runs generated batches through the handlers. It starts with single operations on edge cases: equal keys,
 zero, negative amounts, the exact headroom and one more, and numbers above 2^31, 2^53 and 2^63. It then tries
@@ -227,57 +239,62 @@ for \`yichus admit\`.
 Exit codes: 0 no drift was found, which does not prove there is none; 1 drift was found; 2 could not run.`,
   operands: { paths },
   flags: {
-    runs: { takes: "n", about: "number of batches to try", whole: [0, countMax], otherwise: 2000 },
+    runs: {
+      valueName: "n",
+      description: "number of batches to try",
+      range: [0, countMax],
+      default: 2000,
+    },
     seed: {
-      takes: "n",
-      about: "seed for the random batches",
-      whole: [0, countMax],
-      otherwise: 1,
+      valueName: "n",
+      description: "seed for the random batches",
+      range: [0, countMax],
+      default: 1,
     },
     batch: {
-      takes: "file",
-      about: "write the minimized batch to this file",
+      valueName: "file",
+      description: "write the minimized batch to this file",
       writes: true,
     },
   },
-  run: async (given, world) => (await import("./tasks/hunt.ts")).huntDrift(given, world),
+  run: async (args, context) => (await import("./tasks/hunt.ts")).huntDrift(args, context),
 });
 
 const lsp = command({
   name: "lsp",
-  about: "start the Bosatsu language server",
+  description: "start the Bosatsu language server",
   notes: `
 An editor starts this command and communicates with it over standard input and output. The server provides
 diagnostics, hover, go to definition, references, rename, completion with auto-import, and formatting.
 For VS Code, use the extension in integrations/vscode. In other editors, configure \`yichus lsp\` as the
 language server for *.bosatsu files.`,
   flags: {
-    stdio: { about: "accepted because some editors pass it; has no effect" },
+    stdio: { description: "accepted because some editors pass it; has no effect" },
     "--clientProcessId": {
-      takes: "pid",
-      about: "exit when this process exits (passed by VS Code)",
-      whole: [1, 2 ** 31 - 1],
+      valueName: "pid",
+      description: "exit when this process exits (passed by VS Code)",
+      range: [1, 2 ** 31 - 1],
     },
   },
   run: async (_, { files }) => {
-    const { serve } = await import("./language-server/server.ts");
-    serve(files, self.version);
+    const { startLanguageServer } = await import("./language-server/server.ts");
+    startLanguageServer(files, self.version);
     return 0;
   },
 });
 
 const repl = command({
   name: "repl",
-  about: "evaluate Bosatsu expressions interactively",
+  description: "evaluate Bosatsu expressions interactively",
   notes: `
 If you pass files, every name in the last one is in scope. Definitions stay in scope for later input. A line
 that ends with : or an open bracket continues until an empty line. :type EXPRESSION prints a type.`,
   operands: { paths: { ...paths, isOptional: true } },
-  run: async (given, world) => (await import("./repl/repl.ts")).repl(given, world),
+  run: async (args, context) => (await import("./repl/repl.ts")).runRepl(args, context),
 });
 
 /** All commands of `yichus` in a shell. */
-export const yichusInShell: Program = {
+export const shellProgram: Program = {
   ...yichus,
   commands: [
     admit,
@@ -287,7 +304,7 @@ export const yichusInShell: Program = {
     watch,
     exportBatch,
     hunt,
-    race,
+    raceCommand,
     lsp,
     repl,
   ],

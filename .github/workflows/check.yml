@@ -4,7 +4,7 @@ on:
   workflow_call:
 permissions: {}
 concurrency:
-  # A deploy calls this too, and is never cancelled half-way.
+  # Deploys also call this workflow, and must never be cancelled midway.
   group: check-${{ github.event_name }}-${{ github.event.pull_request.number || github.run_id }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:

@@ -8,7 +8,7 @@ concurrency:
   group: pages
   cancel-in-progress: false
 jobs:
-  # Where the site lies: at a domain of its own, at OWNER.github.io, or below it.
+  # Finds the site's URL: a custom domain, OWNER.github.io, or a path below it.
   address:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
@@ -27,8 +27,8 @@ jobs:
     permissions:
       contents: read
 
-  # Off unless the repository has a variable such as ["1/3", "2/3", "3/3"]: then the rows are spread over
-  # so many machines, and build joins them. Without it, build executes them all.
+  # Disabled unless the repository has a variable such as ["1/3", "2/3", "3/3"]. The runs are then sharded over that
+  # many machines, and the build job joins them. Otherwise the build job executes them all.
   runs:
     needs: check
     if: vars.RECEIPTS_SHARDS != ''
@@ -114,7 +114,7 @@ jobs:
         with:
           pattern: shard-*
           path: build/shards
-      # A second builder that has said nothing holds up no deploy.
+      # A missing report from the second builder does not block the deploy.
       - continue-on-error: true
         uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
@@ -128,10 +128,10 @@ jobs:
         env:
           LIVE: ${{ needs.address.outputs.url }}/
           RECEIPTS_BASE: ${{ needs.address.outputs.path }}/
-          # A run that this machine cannot do is a failure here, not a gap.
+          # An unavailable run fails the deploy.
           RECEIPTS_DEPLOY: "1"
           RECEIPTS_SITE: ${{ needs.address.outputs.origin }}
-      # What is published, added up again by a program that shares nothing with those that made it.
+      # Recomputes the published results with a program that shares no code with those that produced them.
       - run: python3 dist/second_opinion.py dist
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
@@ -146,7 +146,7 @@ jobs:
           if-no-files-found: error
           retention-days: 7
 
-  # Signs what was built and runs nothing of the repository. Without a signature nothing is deployed.
+  # Signs the build without running any code from the repository. Nothing is deployed without a signature.
   attest:
     needs: build
     # A skipped shard job would skip this one too.
@@ -183,8 +183,8 @@ jobs:
         env:
           PROVENANCE: ${{ steps.provenance.outputs.bundle-path }}
           TEST_RESULT: ${{ steps.test-result.outputs.bundle-path }}
-      # As the action for pages packs it. That one leaves a second artifact of the name when all jobs are
-      # run again, and no site is deployed from two.
+      # Packs the site as the Pages upload action does. That action leaves a second artifact with the same name when
+      # all jobs are rerun, and the deploy fails if there are two.
       - run: tar --dereference --hard-dereference --directory site --create --file artifact.tar .
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
@@ -206,11 +206,11 @@ jobs:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
-      # It waits for 10 minutes, which is the most it can be asked for.
+      # The action waits for 10 minutes, which is its maximum.
       - id: deploy
         uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
 
-  # Also after a deploy that was reported as failed: what is live decides, not what was reported.
+  # Also runs after a deploy that was reported as failed, because only the live site shows what was deployed.
   verify:
     needs: [address, attest, deploy]
     if: ${{ !cancelled() && needs.attest.result == 'success' }}

@@ -1,5 +1,5 @@
-# GitHub does not run this in forks, and no longer after 60 days without a commit: it is then switched on
-# again under Actions.
+# GitHub does not run this workflow in forks, and disables it after 60 days without a commit. Enable it again under
+# Actions.
 name: nightly
 on:
   schedule:
@@ -32,7 +32,7 @@ jobs:
       - run: if [ -z "$UNSIGNED" ]; then gh attestation trusted-root > "$RUNNER_TEMP/trusted-root.jsonl"; fi
         env:
           GH_TOKEN: ${{ github.token }}
-      # What stands for the site on a machine of one's own has been signed by nobody.
+      # A local stand-in for the site is unsigned.
       - run: |
           options=(--rerun)
           if [ -z "$UNSIGNED" ]; then
@@ -161,7 +161,7 @@ jobs:
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
       - run: npm run fuzz -- --seed "$GITHUB_RUN_NUMBER"
-      - run: TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run law.test
+      - run: TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run property.test
       - run: RACE_PROGRAMS=60 TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run race/explore/reduction.test
       - run: npm run simulate -- --seeds 1000
       - run: npm run simulate -- --faults line,client,server,disk,clock,post --seeds 50
@@ -182,10 +182,10 @@ jobs:
       - run: npm ci --cache "$RUNNER_TEMP/npm"
       - run: npm run mutation -- money postings verify escrow search certificate manifest
 
-  # Runs nothing of the repository: it may write issues.
+  # This job may write issues, so it runs no code from the repository.
   report:
     needs: [live, ledger, newest-node, oldest-node, postgres, simulation, mutation]
-    # A job that ran out of time is cancelled and has not failed; a run that somebody cancelled is no news.
+    # A job that times out counts as cancelled, not failed. A manually cancelled run is not reported.
     if: >-
       !cancelled() &&
       (needs.live.result != 'success' || needs.ledger.result != 'success' ||

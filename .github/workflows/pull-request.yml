@@ -1,4 +1,4 @@
-# What a pull request changes of the results, as this repository's own action tells it.
+# Reports how a pull request changes the results, using this repository's own action.
 name: results
 on:
   pull_request:
@@ -38,8 +38,8 @@ jobs:
           overwrite: true
           retention-days: 1
 
-  # Writes the text and runs nothing of the pull request. GitHub lets those of forks and of Dependabot only
-  # read: there, the summary has it.
+  # Posts the comment without running any code from the pull request. Pull requests from forks and Dependabot get
+  # read-only access, so for them the report is only in the job summary.
   comment:
     needs: results
     if: >-

@@ -2,19 +2,19 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { bundlePrograms } from "../../scripts/programs/kept-bundles.ts";
-import { type Found, type Part, paired } from "../harness/part.ts";
-import { inTurnsByClock } from "../harness/timing.ts";
-import { batchOf, sourcesWith } from "./ledger.ts";
+import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
+import { type BenchmarkDefinition, type Measurements, pairSamples } from "../harness/definition.ts";
+import { timeAlternatingWallClock } from "../harness/timing.ts";
+import { createLedgerSources, generateBatch } from "./workload.ts";
 
 const operations = 80_000;
 const accounts = 10_000;
 
-/** Initial balances: one that leaves a third of the transfers out, and one that is enough for all. */
+/** Initial balances: `contested` defers a third of the transfers, and `plenty` admits all of them. */
 const balances = { contested: 60, plenty: 1000 };
 
 /** Measures the bundled command on a batch that requests more than the accounts hold. */
-export const contestedPart: Part = {
+export const contestedBenchmark: BenchmarkDefinition = {
   name: "contested",
   slow: true,
   roundsMax: 3,
@@ -31,28 +31,32 @@ export const contestedPart: Part = {
       target: { of: "value", limit: 6 },
     },
   ],
-  async measure(rounds): Promise<Found> {
+  async measure(rounds): Promise<Measurements> {
     const bundle = (await bundlePrograms(["yichus"])).get("yichus");
     if (bundle === undefined) throw new Error("there is no bundle of yichus");
-    const folder = mkdtempSync(join(tmpdir(), "contested-"));
+    const directory = mkdtempSync(join(tmpdir(), "contested-"));
     try {
-      const batch = join(folder, "batch.json");
-      writeFileSync(batch, batchOf(operations, accounts));
-      const admitting = (name: keyof typeof balances) => {
-        const files = sourcesWith(accounts, { balance: balances[name] }).map(({ path, text }) => {
-          const file = join(folder, `${name}-${path}`);
-          writeFileSync(file, text);
-          return file;
-        });
-        const words = [bundle, "admit", ...files, "--batch", batch];
-        return () => execFileSync(process.execPath, words, { stdio: ["ignore", "ignore", "pipe"] });
+      const batch = join(directory, "batch.json");
+      writeFileSync(batch, generateBatch(operations, accounts));
+      const createAdmitTask = (name: keyof typeof balances) => {
+        const files = createLedgerSources(accounts, { balance: balances[name] }).map(
+          ({ path, text }) => {
+            const file = join(directory, `${name}-${path}`);
+            writeFileSync(file, text);
+            return file;
+          },
+        );
+        const args = [bundle, "admit", ...files, "--batch", batch];
+        return () => execFileSync(process.execPath, args, { stdio: ["ignore", "ignore", "pipe"] });
       };
-      const turns = [admitting("contested"), admitting("plenty")];
-      const [contested, plenty] = await inTurnsByClock(turns, rounds);
-      const seconds = (times: readonly number[] | undefined) => times?.map((ms) => ms / 1000);
-      return { figures: { "admission/contested": paired(seconds(contested), seconds(plenty)) } };
+      const tasks = [createAdmitTask("contested"), createAdmitTask("plenty")];
+      const [contested, plenty] = await timeAlternatingWallClock(tasks, rounds);
+      const toSeconds = (times: readonly number[] | undefined) => times?.map((ms) => ms / 1000);
+      return {
+        figures: { "admission/contested": pairSamples(toSeconds(contested), toSeconds(plenty)) },
+      };
     } finally {
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     }
   },
 };

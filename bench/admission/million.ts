@@ -4,17 +4,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import * as z from "zod";
-import type { Found, Part } from "../harness/part.ts";
-import { greedy } from "./batch.ts";
-import { batchOf, programWith } from "./ledger.ts";
-import { costOfWhole } from "./whole.ts";
+import type { BenchmarkDefinition, Measurements } from "../harness/definition.ts";
+import { greedyBaselineTitle } from "./batch.ts";
+import { measureAdmission } from "./measure-admission.ts";
+import { generateBatch, loadLedgerProgram } from "./workload.ts";
 
 const operations = 1_000_000;
 const accounts = 10_000;
 
 /** The measurements that the child process prints. */
 const costSchema = z.strictObject({
-  /** Milliseconds of its thread, and of the greedy loop over the same numbers. */
+  /** The thread's CPU time for the admission and for the greedy baseline, in milliseconds. */
   thread: z.number(),
   reference: z.number(),
   /** Peak memory and the size of the batch's text, in bytes. */
@@ -23,7 +23,7 @@ const costSchema = z.strictObject({
 });
 
 /** Measures a million transfers in a separate process, so that its peak memory is theirs alone. */
-export const millionPart: Part = {
+export const millionBenchmark: BenchmarkDefinition = {
   name: "million",
   slow: true,
   roundsMax: 1,
@@ -36,7 +36,7 @@ export const millionPart: Part = {
       },
       unit: "s",
       better: "less",
-      reference: greedy,
+      reference: greedyBaselineTitle,
       target: { of: "value", limit: 15 },
     },
     {
@@ -48,8 +48,8 @@ export const millionPart: Part = {
       target: { of: "value", limit: 3000 },
     },
   ],
-  measure(rounds): Found {
-    const costs = Array.from({ length: rounds }, costInProcess);
+  measure(rounds): Measurements {
+    const costs = Array.from({ length: rounds }, measureInChildProcess);
     return {
       figures: {
         "admission/million": costs.map((cost) => ({
@@ -65,7 +65,7 @@ export const millionPart: Part = {
   },
 };
 
-function costInProcess() {
+function measureInChildProcess() {
   const child = spawnSync(process.execPath, [fileURLToPath(import.meta.url), "run"], {
     encoding: "utf8",
   });
@@ -74,16 +74,19 @@ function costInProcess() {
 }
 
 function run(): z.infer<typeof costSchema> {
-  const folder = mkdtempSync(join(tmpdir(), "million-"));
+  const directory = mkdtempSync(join(tmpdir(), "million-"));
   try {
-    const problem = { loaded: programWith(accounts), batch: batchOf(operations, accounts) };
-    const result = openSync(join(folder, "admission.json"), "w");
-    const { value, reference } = costOfWhole(problem, (piece) => writeFileSync(result, piece));
+    const problem = {
+      loaded: loadLedgerProgram(accounts),
+      batch: generateBatch(operations, accounts),
+    };
+    const result = openSync(join(directory, "admission.json"), "w");
+    const { value, reference } = measureAdmission(problem, (piece) => writeFileSync(result, piece));
     closeSync(result);
     const peak = process.resourceUsage().maxRSS * 1024;
     return { thread: value, reference, peak, text: Buffer.byteLength(problem.batch) };
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 }
 

@@ -1,15 +1,15 @@
-import type { Part } from "../harness/part.ts";
-import { batchPart } from "./batch.ts";
-import { contestedPart } from "./contested.ts";
-import { millionPart } from "./million.ts";
-import { postgresParts } from "./postgres.ts";
-import { searchPart } from "./search.ts";
+import type { BenchmarkDefinition } from "../harness/definition.ts";
+import { batchBenchmark } from "./batch.ts";
+import { contestedBenchmark } from "./contested.ts";
+import { millionBenchmark } from "./million.ts";
+import { postgresBenchmarks } from "./postgres.ts";
+import { searchBenchmark } from "./search.ts";
 
-/** What an admission costs, from the batch's text to the result's. */
-export const parts: readonly Part[] = [
-  batchPart,
-  searchPart,
-  contestedPart,
-  millionPart,
-  ...postgresParts,
+/** The admission benchmarks, which measure everything from parsing a batch to serializing the result. */
+export const parts: readonly BenchmarkDefinition[] = [
+  batchBenchmark,
+  searchBenchmark,
+  contestedBenchmark,
+  millionBenchmark,
+  ...postgresBenchmarks,
 ];

@@ -1,14 +1,20 @@
 import pg from "pg";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
-import { filesOf } from "../../solver/init/templates.ts";
+import { getTemplateFiles } from "../../solver/init/templates.ts";
 import { type Admitter, openAdmitter } from "../../solver/postgres/index.ts";
-import { type FigurePlan, type Found, Missing, type Part, type Sample } from "../harness/part.ts";
+import {
+  type BenchmarkDefinition,
+  type FigurePlan,
+  type Measurements,
+  MissingRequirementError,
+  type Sample,
+} from "../harness/definition.ts";
 
 const accounts = 10_000;
 const inFlightCounts = [1, 16, 100, 1000] as const;
 /** The baseline's connections. More of them lower its throughput. */
 const connections = 16;
-const turnSeconds = 0.8;
+const trialSeconds = 0.8;
 
 type Workload = {
   readonly name: string;
@@ -35,19 +41,19 @@ const workloads: readonly Workload[] = [
 ];
 
 /** Measures transfers through `submit`, with durable commits and full replay, beside one tuned statement each. */
-export const postgresParts: readonly Part[] = workloads.map((workload) => ({
+export const postgresBenchmarks: readonly BenchmarkDefinition[] = workloads.map((workload) => ({
   name: `postgres-${workload.name}`,
   slow: true,
   roundsMax: 5,
-  figures: inFlightCounts.flatMap((inFlight) => plansOf(workload, inFlight)),
+  figures: inFlightCounts.flatMap((inFlight) => createFigurePlans(workload, inFlight)),
   measure: (rounds) => measure(workload, rounds),
 }));
 
-function idOf({ name }: Workload, inFlight: number, what: keyof Turn): string {
-  return `admission/postgres-${name}-${inFlight}${what === "rate" ? "" : `-${what}`}`;
+function toFigureId({ name }: Workload, inFlight: number, metric: keyof TrialResult): string {
+  return `admission/postgres-${name}-${inFlight}${metric === "rate" ? "" : `-${metric}`}`;
 }
 
-function plansOf(workload: Workload, inFlight: number): readonly FigurePlan[] {
+function createFigurePlans(workload: Workload, inFlight: number): readonly FigurePlan[] {
   const count = inFlight.toLocaleString("en-US");
   const en = `${workload.title.en}, ${count} in flight`;
   const ja = `（${workload.title.ja}、同時 ${count} 件）`;
@@ -58,7 +64,7 @@ function plansOf(workload: Workload, inFlight: number): readonly FigurePlan[] {
   };
   const limit = workload.targets[inFlight];
   const latency = (percentile: "p50" | "p99"): FigurePlan => ({
-    id: idOf(workload, inFlight, percentile),
+    id: toFigureId(workload, inFlight, percentile),
     title: {
       en: `${percentile} latency of submit, ${en}`,
       ja: `submit の ${percentile} レイテンシ${ja}`,
@@ -70,7 +76,7 @@ function plansOf(workload: Workload, inFlight: number): readonly FigurePlan[] {
   });
   return [
     {
-      id: idOf(workload, inFlight, "rate"),
+      id: toFigureId(workload, inFlight, "rate"),
       title: {
         en: `transfers committed to PostgreSQL, ${en}`,
         ja: `PostgreSQL への振替のコミット${ja}`,
@@ -94,16 +100,16 @@ insert into plain_accounts table accounts;
 analyze accounts, plain_accounts`;
 
 /** One round trip: locks both rows in key order, records the id and moves the amount. */
-const plainTransfer = `
+const baselineTransfer = `
 with locked as (select account from plain_accounts where account in ($1, $2) order by account for update),
 recorded as (insert into plain_applied values ($4))
 update plain_accounts a
 set balance = balance + case when a.account = $1 then -$3::bigint else $3::bigint end
 from locked where a.account = locked.account`;
 
-async function measure(workload: Workload, rounds: number): Promise<Found> {
+async function measure(workload: Workload, rounds: number): Promise<Measurements> {
   const [installation] = await listInstallations();
-  if (installation === undefined) throw new Missing("no-server");
+  if (installation === undefined) throw new MissingRequirementError("no-server");
   const durable = { fsync: "on", full_page_writes: "on", min_wal_size: "1GB", max_wal_size: "4GB" };
   const server = await startServer(installation, { settings: durable });
   const pool = new pg.Pool({ connectionString: server.url(), max: connections });
@@ -114,7 +120,7 @@ async function measure(workload: Workload, rounds: number): Promise<Found> {
     await pool.query(schema);
     const path = "transfer.bosatsu";
     admitter = await openAdmitter({
-      sources: [{ path, text: filesOf("transfer").get(path) ?? "" }],
+      sources: [{ path, text: getTemplateFiles("transfer").get(path) ?? "" }],
       database: server.url(),
       table: "accounts",
       keyColumn: "account",
@@ -133,12 +139,12 @@ async function compare(
   workload: Workload,
   { pool, admitter }: { readonly pool: pg.Pool; readonly admitter: Admitter },
   rounds: number,
-): Promise<Found["figures"]> {
-  const next = transfers(workload.hotShare);
-  const plain = () => {
+): Promise<Measurements["figures"]> {
+  const next = createTransferGenerator(workload.hotShare);
+  const runBaseline = () => {
     const { id, input } = next();
     const values = [input.source, input.target, input.amount, id];
-    return pool.query({ name: "transfer", text: plainTransfer, values });
+    return pool.query({ name: "transfer", text: baselineTransfer, values });
   };
   const submit = async () => {
     const { verdict, reasons } = await admitter.submit(next());
@@ -148,10 +154,16 @@ async function compare(
   for (const inFlight of inFlightCounts.toReversed()) {
     // The first round opens connections and warms up the code.
     for (let round = 0; round <= rounds; round += 1) {
-      const [reference, value] = [await turnOf(plain, inFlight), await turnOf(submit, inFlight)];
-      for (const what of round === 0 ? [] : (["rate", "p50", "p99"] as const)) {
-        const id = idOf(workload, inFlight, what);
-        figures[id] = [...(figures[id] ?? []), { value: value[what], reference: reference[what] }];
+      const [reference, value] = [
+        await runTrial(runBaseline, inFlight),
+        await runTrial(submit, inFlight),
+      ];
+      for (const metric of round === 0 ? [] : (["rate", "p50", "p99"] as const)) {
+        const id = toFigureId(workload, inFlight, metric);
+        figures[id] = [
+          ...(figures[id] ?? []),
+          { value: value[metric], reference: reference[metric] },
+        ];
       }
     }
   }
@@ -159,7 +171,7 @@ async function compare(
 }
 
 /** Returns a generator of transfers between different accounts, from a fixed seed. */
-function transfers(hotShare: number) {
+function createTransferGenerator(hotShare: number) {
   let seed = 1;
   let count = 0;
   const random = (): number => {
@@ -178,14 +190,14 @@ function transfers(hotShare: number) {
 }
 
 /** Transfers per second, and latencies in milliseconds that include waiting for a connection or a batch. */
-type Turn = { readonly rate: number; readonly p50: number; readonly p99: number };
+type TrialResult = { readonly rate: number; readonly p50: number; readonly p99: number };
 
 /** Keeps `inFlight` transfers pending: each caller starts its next one when the last is committed. */
-async function turnOf(transfer: () => Promise<unknown>, inFlight: number): Promise<Turn> {
+async function runTrial(transfer: () => Promise<unknown>, inFlight: number): Promise<TrialResult> {
   const latencies: number[] = [];
   const start = performance.now();
   const caller = async (): Promise<void> => {
-    for (let sent = performance.now(); sent < start + turnSeconds * 1000; ) {
+    for (let sent = performance.now(); sent < start + trialSeconds * 1000; ) {
       await transfer();
       const done = performance.now();
       latencies.push(done - sent);

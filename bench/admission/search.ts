@@ -1,19 +1,19 @@
 import { decide } from "../../solver/admission/decide/decide.ts";
 import { readRequests } from "../../solver/admission/program/requests.ts";
-import { type Found, type Part, paired } from "../harness/part.ts";
-import { inTurns } from "../harness/timing.ts";
-import { programWith } from "./ledger.ts";
-import { ordersByHand } from "./table-by-hand.ts";
+import { type BenchmarkDefinition, type Measurements, pairSamples } from "../harness/definition.ts";
+import { timeAlternating } from "../harness/timing.ts";
+import { createOrderCounter } from "./search-baseline.ts";
+import { loadLedgerProgram } from "./workload.ts";
 
 const sizes = [10, 12, 14, 16, 18, 20];
 
-const byHand = {
+const baselineTitle = {
   en: "a specialized counting loop over typed arrays",
   ja: "型付き配列で順序を数える手書きコード",
 };
 
 /** Measures the search over all subsets of one component. */
-export const searchPart: Part = {
+export const searchBenchmark: BenchmarkDefinition = {
   name: "search",
   figures: [
     {
@@ -24,7 +24,7 @@ export const searchPart: Part = {
       },
       unit: "ms",
       better: "less",
-      reference: byHand,
+      reference: baselineTitle,
       target: { of: "value", limit: 150 },
     },
   ],
@@ -34,50 +34,50 @@ export const searchPart: Part = {
       title: { en: "Witness search", ja: "成分の探索" },
       along: { en: "operations in the component", ja: "成分の操作の数" },
       unit: "ms",
-      series: [{ en: "yichus", ja: "探索" }, byHand],
+      series: [{ en: "yichus", ja: "探索" }, baselineTitle],
     },
   ],
-  measure(rounds): Found {
-    const taken = sizes.map((size) => inTurns(searching(size), rounds));
-    const line = (way: number) =>
-      sizes.map((at, size) => ({ at, values: taken[size]?.[way] ?? [] }));
-    const largest = taken.at(-1);
+  measure(rounds): Measurements {
+    const timings = sizes.map((size) => timeAlternating(createSearchTasks(size), rounds));
+    const toSeries = (taskIndex: number) =>
+      sizes.map((at, size) => ({ at, values: timings[size]?.[taskIndex] ?? [] }));
+    const largest = timings.at(-1);
     return {
-      figures: { "admission/component-table": paired(largest?.[0], largest?.[1]) },
-      curves: { "admission/component-size": [line(0), line(1)] },
+      figures: { "admission/component-table": pairSamples(largest?.[0], largest?.[1]) },
+      curves: { "admission/component-size": [toSeries(0), toSeries(1)] },
     };
   },
 };
 
 /** Returns two ways to count the safe orders: the solver's whole search, and the hand-written reference. */
-function searching(size: number): readonly (() => void)[] {
-  const { program, ask } = programWith(4, "parity");
-  const { requests } = readRequests(component(size), program);
-  const question = ask(requests, size);
-  const counting = ordersByHand(question, "a3");
-  const expected = counting();
+function createSearchTasks(size: number): readonly (() => void)[] {
+  const { program, buildProblem } = loadLedgerProgram(4, "parity");
+  const { requests } = readRequests(generateComponent(size), program);
+  const problem = buildProblem(requests, size);
+  const countOrders = createOrderCounter(problem, "a3");
+  const expected = countOrders();
   return [
     () => {
-      const orders = decide(question).components[0]?.witness?.safeOrders;
+      const orders = decide(problem).components[0]?.witness?.safeOrders;
       if (Number(orders) !== expected) {
         throw new Error(`${String(orders)} orders of ${size}, by hand ${expected}`);
       }
     },
-    counting,
+    countOrders,
   ];
 }
 
 /** Returns transfers that all touch `a3`, whose balance a policy keeps even; all amounts but two are even. */
-function component(size: number): string {
-  const rows = Array.from({ length: size }, (_, at) => {
-    const other = `a${at % 3}`;
-    const [source, target] = at % 2 === 0 ? [other, "a3"] : ["a3", other];
+function generateComponent(size: number): string {
+  const rows = Array.from({ length: size }, (_, index) => {
+    const other = `a${index % 3}`;
+    const [source, target] = index % 2 === 0 ? [other, "a3"] : ["a3", other];
     const input = {
       source,
       target,
-      amount: String(2 + 2 * ((at * 5) % 7) - (at % 9 === 4 ? 1 : 0)),
+      amount: String(2 + 2 * ((index * 5) % 7) - (index % 9 === 4 ? 1 : 0)),
     };
-    return { id: `t${at}`, operation: "transfer", input };
+    return { id: `t${index}`, operation: "transfer", input };
   });
   return JSON.stringify(rows);
 }

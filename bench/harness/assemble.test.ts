@@ -1,13 +1,17 @@
 import { expect, test } from "vitest";
-import { onServer } from "../ledger/server.ts";
-import { curvesOf, figuresOf, outcomeOf } from "./assemble.ts";
-import { type Found, Missing, type Part } from "./part.ts";
+import { withLedgerServer } from "../ledger/server.ts";
+import { buildCurves, buildFigures, runBenchmark } from "./assemble.ts";
+import {
+  type BenchmarkDefinition,
+  type Measurements,
+  MissingRequirementError,
+} from "./definition.ts";
 
-const words = { en: "one", ja: "一" };
+const label = { en: "one", ja: "一" };
 
-/** A part of two figures, the first of which may take twice as long as its reference, and a curve. */
-function partThat(measure: Part["measure"]): Part {
-  const plan = { title: words, unit: "ms", better: "less", reference: words } as const;
+/** Creates a benchmark with one curve and two figures. The first figure's target is twice its baseline. */
+function createBenchmark(measure: BenchmarkDefinition["measure"]): BenchmarkDefinition {
+  const plan = { title: label, unit: "ms", better: "less", reference: label } as const;
   return {
     name: "part",
     roundsMax: 3,
@@ -15,12 +19,12 @@ function partThat(measure: Part["measure"]): Part {
       { id: "ledger/one", ...plan, target: { of: "ratio", limit: 2 } },
       { id: "ledger/two", ...plan, target: null },
     ],
-    curves: [{ id: "ledger/curve", title: words, along: words, unit: "ms", series: [words] }],
+    curves: [{ id: "ledger/curve", title: label, along: label, unit: "ms", series: [label] }],
     measure,
   };
 }
 
-const found = (value: number): Found => ({
+const measurements = (value: number): Measurements => ({
   figures: {
     "ledger/one": [1, 2, 4].map((reference) => ({ value: value * reference, reference })),
     "ledger/two": { why: "no-pgbench", detail: null },
@@ -35,11 +39,11 @@ const found = (value: number): Found => ({
   },
 });
 
-test("rounds become one figure, whose ratio is that of each round by itself", () => {
-  const [one, two] = figuresOf(
+test("summarizes the rounds in one figure, computing the ratio within each round", () => {
+  const [one, two] = buildFigures(
     "ledger",
-    partThat(() => found(1.5)),
-    found(1.5),
+    createBenchmark(() => measurements(1.5)),
+    measurements(1.5),
   );
   expect(one).toMatchObject({
     id: "ledger/one",
@@ -56,77 +60,80 @@ test("rounds become one figure, whose ratio is that of each round by itself", ()
   expect(two?.outcome).toEqual({ status: "unavailable", why: "no-pgbench", detail: null });
 });
 
-test("a target that is not reached is not met", () => {
-  const [one] = figuresOf(
+test("marks a figure that exceeds its limit as not meeting the target", () => {
+  const [one] = buildFigures(
     "ledger",
-    partThat(() => found(2.5)),
-    found(2.5),
+    createBenchmark(() => measurements(2.5)),
+    measurements(2.5),
   );
   expect(one?.outcome).toMatchObject({ met: false });
 });
 
-test("a curve knows how it grows", () => {
-  const [curve] = curvesOf(
+test("computes the growth exponent of a curve", () => {
+  const [curve] = buildCurves(
     "ledger",
-    partThat(() => found(1)),
-    found(1),
+    createBenchmark(() => measurements(1)),
+    measurements(1),
   );
   expect(curve?.series[0]).toMatchObject({ exponent: 1, points: [{ at: 1 }, { at: 10 }] });
 });
 
-test("a figure that was not measured is a fault of the part", () => {
-  const part = partThat(() => ({ figures: {} }));
-  expect(() => figuresOf("ledger", part, { figures: {} })).toThrow("did not measure ledger/one");
+test("throws if a benchmark omits a planned figure", () => {
+  const part = createBenchmark(() => ({ figures: {} }));
+  expect(() => buildFigures("ledger", part, { figures: {} })).toThrow("did not measure ledger/one");
 });
 
-const failures: readonly (readonly [string, Part["measure"], unknown])[] = [
+const failures: readonly (readonly [string, BenchmarkDefinition["measure"], unknown])[] = [
   [
-    "no server",
+    "PostgreSQL is missing",
     () =>
-      onServer(
-        () => Promise.resolve(found(1)),
+      withLedgerServer(
+        () => Promise.resolve(measurements(1)),
         () => Promise.resolve([]),
       ),
     { why: "no-server", detail: null },
   ],
   [
-    "no browser",
+    "the browser is missing",
     () => {
-      throw new Missing("no-browser");
+      throw new MissingRequirementError("no-browser");
     },
     { why: "no-browser", detail: null },
   ],
   [
-    "a clock that stood still",
-    () => found(0),
+    "a round measures zero",
+    () => measurements(0),
     { why: "failed", detail: "a round measured 0: use more rounds or a quieter machine" },
   ],
   [
-    "anything else",
+    "the benchmark throws",
     () => Promise.reject(new Error("the handler drifts")),
     { why: "failed", detail: "the handler drifts" },
   ],
 ];
 
-test.each(failures)("%s leaves all figures of the part unavailable", async (_, measure, reason) => {
-  const part = partThat(measure);
-  const outcome = await outcomeOf(part, 5);
-  expect(outcome).toEqual(reason);
-  const figures = figuresOf("ledger", part, outcome);
-  expect(figures.map((figure) => figure.outcome)).toEqual([
-    { status: "unavailable", ...outcome },
-    { status: "unavailable", ...outcome },
-  ]);
-  expect(curvesOf("ledger", part, outcome)).toEqual([]);
-});
+test.each(failures)(
+  "marks all of a benchmark's figures unavailable when %s",
+  async (_, measure, reason) => {
+    const part = createBenchmark(measure);
+    const outcome = await runBenchmark(part, 5);
+    expect(outcome).toEqual(reason);
+    const figures = buildFigures("ledger", part, outcome);
+    expect(figures.map((figure) => figure.outcome)).toEqual([
+      { status: "unavailable", ...outcome },
+      { status: "unavailable", ...outcome },
+    ]);
+    expect(buildCurves("ledger", part, outcome)).toEqual([]);
+  },
+);
 
-test("what takes long has fewer rounds", async () => {
-  const asked: number[] = [];
-  const part = partThat((rounds) => {
-    asked.push(rounds);
-    return found(1);
+test("limits the requested rounds to the benchmark's roundsMax", async () => {
+  const requestedRounds: number[] = [];
+  const part = createBenchmark((rounds) => {
+    requestedRounds.push(rounds);
+    return measurements(1);
   });
-  await outcomeOf(part, 5);
-  await outcomeOf(part, 2);
-  expect(asked).toEqual([3, 2]);
+  await runBenchmark(part, 5);
+  await runBenchmark(part, 2);
+  expect(requestedRounds).toEqual([3, 2]);
 });

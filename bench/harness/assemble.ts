@@ -2,54 +2,64 @@ import {
   type BenchmarkCurve,
   type BenchmarkFigure,
   type BenchmarkSubject,
-  isMet,
+  isTargetMet,
 } from "@receipts/formats/site/benchmark.ts";
-import { type Absence, type Found, Missing, type Part, type Sample } from "./part.ts";
-import { exponentOf, median, rounded, spreadOf } from "./statistics.ts";
+import {
+  type BenchmarkDefinition,
+  type Measurements,
+  MissingRequirementError,
+  type Sample,
+  type UnavailableReason,
+} from "./definition.ts";
+import { computeSpread, fitExponent, median, roundSignificant } from "./statistics.ts";
 
-/** What became of a part: what it found, or why all of it is missing. */
-export type PartOutcome = Found | Absence;
+/** A benchmark's measurements, or the reason why none are available. */
+export type BenchmarkOutcome = Measurements | UnavailableReason;
 
-/** Measures a part in as many rounds as were asked for, or fewer. Rejects never. */
-export async function outcomeOf(part: Part, asked: number): Promise<PartOutcome> {
+/** Runs a benchmark for the requested number of rounds, up to its `roundsMax`. Never rejects. */
+export async function runBenchmark(
+  part: BenchmarkDefinition,
+  requestedRounds: number,
+): Promise<BenchmarkOutcome> {
   try {
-    const found = await part.measure(Math.min(asked, part.roundsMax ?? asked));
-    const amounts = amountsOf(found);
-    // A clock that stood still, or noise that is larger than what is measured.
-    const wrong = amounts.find((amount) => !(amount > 0 && Number.isFinite(amount)));
-    if (wrong === undefined) return found;
+    const result = await part.measure(Math.min(requestedRounds, part.roundsMax ?? requestedRounds));
+    const amounts = listAmounts(result);
+    // An amount is invalid if the clock did not advance, or if the noise exceeds the measured value.
+    const invalid = amounts.find((amount) => !(amount > 0 && Number.isFinite(amount)));
+    if (invalid === undefined) return result;
     return {
       why: "failed",
-      detail: `a round measured ${wrong}: use more rounds or a quieter machine`,
+      detail: `a round measured ${invalid}: use more rounds or a quieter machine`,
     };
   } catch (error) {
-    if (error instanceof Missing) return { why: error.why, detail: null };
+    if (error instanceof MissingRequirementError) return { why: error.why, detail: null };
     return { why: "failed", detail: error instanceof Error ? error.message : String(error) };
   }
 }
 
-function amountsOf({ figures, curves = {} }: Found): readonly number[] {
-  const samples = Object.values(figures).map((found) => ("why" in found ? undefined : found));
+function listAmounts({ figures, curves = {} }: Measurements): readonly number[] {
+  const samples = Object.values(figures).map((result) => ("why" in result ? undefined : result));
   const points = Object.values(curves).flat(2);
   const lists = [
     ...samples.map((rounds) => rounds?.flatMap(({ value, reference }) => [value, reference])),
     ...points.map(({ values }) => values),
   ];
-  // No round at all is no better than one without a number.
+  // An empty list of rounds counts as an invalid amount.
   return lists.flatMap((list) => (list?.length === 0 ? [Number.NaN] : (list ?? [])));
 }
 
 /** Returns a part's figures in the published format. Throws when the part left a planned figure out. */
-export function figuresOf(
+export function buildFigures(
   subject: BenchmarkSubject,
-  part: Part,
-  outcome: PartOutcome,
+  part: BenchmarkDefinition,
+  outcome: BenchmarkOutcome,
 ): readonly BenchmarkFigure[] {
   return part.figures.map((plan) => {
-    const found = "why" in outcome ? outcome : outcome.figures[plan.id];
-    if (found === undefined) throw new Error(`${subject}/${part.name} did not measure ${plan.id}`);
+    const result = "why" in outcome ? outcome : outcome.figures[plan.id];
+    if (result === undefined) throw new Error(`${subject}/${part.name} did not measure ${plan.id}`);
     const { id, title, unit, better, reference, target } = plan;
-    const settled = "why" in found ? { status: "unavailable" as const, ...found } : measured(found);
+    const summary =
+      "why" in result ? { status: "unavailable" as const, ...result } : summarizeSamples(result);
     return {
       id,
       subject,
@@ -59,28 +69,28 @@ export function figuresOf(
       reference,
       target,
       outcome:
-        settled.status === "unavailable"
-          ? settled
-          : { ...settled, met: isMet(settled, better, target) },
+        summary.status === "unavailable"
+          ? summary
+          : { ...summary, met: isTargetMet(summary, better, target) },
     };
   });
 }
 
-function measured(samples: readonly Sample[]) {
+function summarizeSamples(samples: readonly Sample[]) {
   return {
     status: "measured" as const,
     rounds: samples.length,
-    value: spreadOf(samples.map(({ value }) => value)),
-    reference: spreadOf(samples.map(({ reference }) => reference)),
-    ratio: spreadOf(samples.map(({ value, reference }) => value / reference)),
+    value: computeSpread(samples.map(({ value }) => value)),
+    reference: computeSpread(samples.map(({ reference }) => reference)),
+    ratio: computeSpread(samples.map(({ value, reference }) => value / reference)),
   };
 }
 
 /** Returns a part's curves; none where the part could not be measured. */
-export function curvesOf(
+export function buildCurves(
   subject: BenchmarkSubject,
-  { name, curves = [] }: Part,
-  outcome: PartOutcome,
+  { name, curves = [] }: BenchmarkDefinition,
+  outcome: BenchmarkOutcome,
 ): readonly BenchmarkCurve[] {
   if ("why" in outcome) return [];
   return curves.map(({ id, title, along, unit, series }) => {
@@ -94,11 +104,11 @@ export function curvesOf(
       title,
       along,
       unit,
-      series: lines.map((line, at) => ({
-        title: series[at] ?? title,
-        points: line.map((point) => ({ at: point.at, value: spreadOf(point.values) })),
-        exponent: rounded(
-          exponentOf(line.map((point) => ({ at: point.at, value: median(point.values) }))),
+      series: lines.map((line, index) => ({
+        title: series[index] ?? title,
+        points: line.map((point) => ({ at: point.at, value: computeSpread(point.values) })),
+        exponent: roundSignificant(
+          fitExponent(line.map((point) => ({ at: point.at, value: median(point.values) }))),
         ),
       })),
     };

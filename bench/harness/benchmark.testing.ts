@@ -1,6 +1,6 @@
-import type { Benchmark, BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
+import type { BenchmarkFigure, BenchmarkReport } from "@receipts/formats/site/benchmark.ts";
 
-const words = { en: "a figure", ja: "図" };
+const label = { en: "a figure", ja: "図" };
 
 type Ratios = { readonly median: number; readonly low?: number; readonly high?: number };
 
@@ -8,17 +8,17 @@ type Ratios = { readonly median: number; readonly low?: number; readonly high?: 
 export function figure(
   id: string,
   { median, low = median, high = median }: Ratios,
-  further: Partial<BenchmarkFigure> & { readonly rounds?: number } = {},
+  overrides: Partial<BenchmarkFigure> & { readonly rounds?: number } = {},
 ): BenchmarkFigure {
-  const { rounds = 5, ...fields } = further;
+  const { rounds = 5, ...fields } = overrides;
   const spread = { median, low, high };
   return {
     id,
     subject: "language",
-    title: words,
+    title: label,
     unit: "ms",
     better: "less",
-    reference: words,
+    reference: label,
     target: null,
     outcome: {
       status: "measured",
@@ -32,8 +32,8 @@ export function figure(
   };
 }
 
-/** Returns a measurement on a made-up machine. */
-export function benchmark(...figures: readonly BenchmarkFigure[]): Benchmark {
+/** Returns a benchmark result from a fictitious machine. */
+export function benchmark(...figures: readonly BenchmarkFigure[]): BenchmarkReport {
   return {
     schema: "receipts.benchmark/1",
     volatile: true,

@@ -1,26 +1,46 @@
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
 import { benchmark, figure } from "./benchmark.testing.ts";
-import { compare, comparisonText } from "./compare.ts";
+import { compareResults, formatComparison } from "./compare.ts";
 
 const unavailable = (id: string, why: "failed" | "quick") =>
   figure(id, { median: 1 }, { outcome: { status: "unavailable", why, detail: null } });
 
-// Before: median 10, half of the rounds from 8 to 12: 1.5 times as much is allowed by this one alone.
+// The earlier result has median 10 and quartiles 8 and 12, so its spread alone allows a factor of 1.5.
 const before = { median: 10, low: 8, high: 12 };
-const rows: readonly (readonly [string, BenchmarkFigure, BenchmarkFigure, string])[] = [
-  ["the same", figure("language/a", before), figure("language/a", before), ""],
-  ["a little slower", figure("language/a", before), figure("language/a", { median: 14.9 }), ""],
-  ["slower", figure("language/a", before), figure("language/a", { median: 15.1 }), "slower"],
+const cases: readonly (readonly [string, BenchmarkFigure, BenchmarkFigure, string])[] = [
   [
-    "slower, but the rounds lie apart now",
+    "reports no change for an identical figure",
+    figure("language/a", before),
+    figure("language/a", before),
+    "",
+  ],
+  [
+    "ignores a slowdown within the spread",
+    figure("language/a", before),
+    figure("language/a", { median: 14.9 }),
+    "",
+  ],
+  [
+    "reports a slowdown beyond the spread",
+    figure("language/a", before),
+    figure("language/a", { median: 15.1 }),
+    "slower",
+  ],
+  [
+    "ignores a slowdown within the combined spread of both results",
     figure("language/a", before),
     figure("language/a", { median: 16, low: 14, high: 18 }),
     "",
   ],
-  ["faster", figure("language/a", before), figure("language/a", { median: 6.6 }), "faster"],
   [
-    "less of what should be more",
+    "reports a speedup beyond the spread",
+    figure("language/a", before),
+    figure("language/a", { median: 6.6 }),
+    "faster",
+  ],
+  [
+    "reports a drop in a higher-is-better figure as slower",
     figure("language/a", before, { better: "more" }),
     figure("language/a", { median: 6.6 }, { better: "more" }),
     "slower",
@@ -32,38 +52,53 @@ const rows: readonly (readonly [string, BenchmarkFigure, BenchmarkFigure, string
     "faster",
   ],
   [
-    "measured once, and as far away as two rounds may lie apart",
+    "ignores a single-round slowdown within the assumed spread",
     figure("language/a", { median: 10 }, { rounds: 1 }),
     figure("language/a", { median: 15.6 }, { rounds: 1 }),
     "",
   ],
   [
-    "measured once, and further away",
+    "reports a single-round slowdown beyond the assumed spread",
     figure("language/a", { median: 10 }, { rounds: 1 }),
     figure("language/a", { median: 15.7 }, { rounds: 1 }),
     "slower",
   ],
-  ["failed now", figure("language/a", before), unavailable("language/a", "failed"), "missing"],
-  ["left out now", figure("language/a", before), unavailable("language/a", "quick"), ""],
-  ["new", figure("language/b", before), figure("language/a", { median: 99 }), ""],
+  [
+    "reports a figure whose measurement now fails as missing",
+    figure("language/a", before),
+    unavailable("language/a", "failed"),
+    "missing",
+  ],
+  [
+    "ignores a figure that --quick skipped",
+    figure("language/a", before),
+    unavailable("language/a", "quick"),
+    "",
+  ],
+  [
+    "ignores a figure that the earlier result lacks",
+    figure("language/b", before),
+    figure("language/a", { median: 99 }),
+    "",
+  ],
 ];
 
-test.each(rows)("%s", (_, old, now, said) => {
-  const { worse, better, lost } = compare(benchmark(old), benchmark(now));
-  const told = [
+test.each(cases)("%s", (_, old, now, expected) => {
+  const { worse, better, lost } = compareResults(benchmark(old), benchmark(now));
+  const changes = [
     ...worse.map(({ id }) => `slower ${id}`),
     ...better.map(({ id }) => `faster ${id}`),
     ...lost.map((id) => `missing ${id}`),
   ];
-  expect(told).toEqual(said === "" ? [] : [`${said} language/a`]);
+  expect(changes).toEqual(expected === "" ? [] : [`${expected} language/a`]);
 });
 
-test("what is slower is named with both ratios", () => {
-  const compared = compare(
+test("prints a regression with its old and new ratios", () => {
+  const compared = compareResults(
     benchmark(figure("language/a", before), figure("language/b", before)),
     benchmark(figure("language/a", { median: 20 }), figure("language/b", before)),
   );
-  expect(comparisonText(compared).split("\n")).toEqual([
+  expect(formatComparison(compared).split("\n")).toEqual([
     "slower language/a: was 10×, now 20× (a figure; a factor of up to 1.5 is within the spread)",
     "2 compared: 1 slower by more than the spread, 0 faster",
   ]);

@@ -1,42 +1,48 @@
 import type {
-  Benchmark,
   BenchmarkFigure,
   BenchmarkMeasured,
+  BenchmarkReport,
 } from "@receipts/formats/site/benchmark.ts";
-import { amountText, ratioText } from "@receipts/formats/site/benchmark-texts.ts";
+import { formatMeasurement, formatRatio } from "@receipts/formats/site/benchmark-format.ts";
 
-/** A figure that two measurements have, by its ratios: they bear another machine, values do not. */
-type Change = {
+/**
+ * A figure that is present in both results. It compares ratios, which unlike raw values are comparable across
+ * machines.
+ */
+type FigureChange = {
   readonly id: string;
   readonly title: string;
   readonly before: number;
   readonly after: number;
-  /** So many times as much or as little is within the spread. */
+  /** The largest factor of change, in either direction, that is within the spread. */
   readonly allowed: number;
 };
 
-export type Comparison = {
+export type BenchmarkComparison = {
   readonly compared: number;
-  readonly worse: readonly Change[];
-  readonly better: readonly Change[];
-  /** Figures that were measured before, were wanted now, and are unavailable. */
+  readonly worse: readonly FigureChange[];
+  readonly better: readonly FigureChange[];
+  /** Figures that were measured before and requested again, but are now unavailable. */
   readonly lost: readonly string[];
 };
 
-/** Fewer rounds than this do not show how far they spread. */
-const roundsLeast = 3;
-/** What is taken for the spread then. */
-const spreadAssumed = 1.25;
+/** Fewer rounds than this are not enough to estimate the spread. */
+const minRounds = 3;
+/** The spread to use when there are too few rounds. */
+const assumedSpread = 1.25;
 
 /**
  * Returns the figures that became worse or better by more than both measurements' spreads together. A spread
  * is the upper quartile divided by the lower. Figures that only one measurement has are left out.
  */
-export function compare(before: Benchmark, after: Benchmark): Comparison {
+export function compareResults(
+  before: BenchmarkReport,
+  after: BenchmarkReport,
+): BenchmarkComparison {
   const old = new Map(before.figures.map((figure) => [figure.id, figure]));
   const changes = after.figures.flatMap((figure) => {
-    const known = old.get(figure.id);
-    return known === undefined ? [] : changeOf(known, figure);
+    const previous = old.get(figure.id);
+    return previous === undefined ? [] : computeChange(previous, figure);
   });
   const lost = after.figures.filter(
     ({ id, outcome }) =>
@@ -46,19 +52,21 @@ export function compare(before: Benchmark, after: Benchmark): Comparison {
   );
   return {
     compared: changes.length,
-    worse: changes.filter(({ change, harm }) => harm > change.allowed).map(({ change }) => change),
+    worse: changes
+      .filter(({ change, slowdown }) => slowdown > change.allowed)
+      .map(({ change }) => change),
     better: changes
-      .filter(({ change, harm }) => harm < 1 / change.allowed)
+      .filter(({ change, slowdown }) => slowdown < 1 / change.allowed)
       .map(({ change }) => change),
     lost: lost.map(({ id }) => id),
   };
 }
 
 /** Formats a comparison for a terminal. */
-export function comparisonText({ compared, worse, better, lost }: Comparison): string {
-  const line = (word: string) => (change: Change) => {
+export function formatComparison({ compared, worse, better, lost }: BenchmarkComparison): string {
+  const line = (word: string) => (change: FigureChange) => {
     const { id, title, before, after, allowed } = change;
-    return `${word} ${id}: was ${ratioText(before)}, now ${ratioText(after)} (${title}; a factor of up to ${amountText(allowed)} is within the spread)`;
+    return `${word} ${id}: was ${formatRatio(before)}, now ${formatRatio(after)} (${title}; a factor of up to ${formatMeasurement(allowed)} is within the spread)`;
   };
   return [
     ...worse.map(line("slower")),
@@ -68,20 +76,20 @@ export function comparisonText({ compared, worse, better, lost }: Comparison): s
   ].join("\n");
 }
 
-function changeOf(before: BenchmarkFigure, after: BenchmarkFigure) {
+function computeChange(before: BenchmarkFigure, after: BenchmarkFigure) {
   const [old, now] = [before.outcome, after.outcome];
   if (old.status === "unavailable" || now.status === "unavailable") return [];
-  const grown = now.ratio.median / old.ratio.median;
+  const growth = now.ratio.median / old.ratio.median;
   const change = {
     id: after.id,
     title: after.title.en,
     before: old.ratio.median,
     after: now.ratio.median,
-    allowed: spreadOf(old) * spreadOf(now),
+    allowed: getSpreadFactor(old) * getSpreadFactor(now),
   };
-  return [{ change, harm: after.better === "less" ? grown : 1 / grown }];
+  return [{ change, slowdown: after.better === "less" ? growth : 1 / growth }];
 }
 
-function spreadOf({ rounds, ratio }: BenchmarkMeasured) {
-  return rounds < roundsLeast ? spreadAssumed : ratio.high / ratio.low;
+function getSpreadFactor({ rounds, ratio }: BenchmarkMeasured) {
+  return rounds < minRounds ? assumedSpread : ratio.high / ratio.low;
 }

@@ -7,82 +7,85 @@ import {
   type BenchmarkSubject,
 } from "@receipts/formats/site/benchmark.ts";
 import * as z from "zod";
-import { curvesOf, figuresOf, type PartOutcome } from "./assemble.ts";
-import type { Part } from "./part.ts";
-import type { Chosen } from "./subjects.ts";
+import { type BenchmarkOutcome, buildCurves, buildFigures } from "./assemble.ts";
+import type { BenchmarkDefinition } from "./definition.ts";
+import type { SubjectSelection } from "./subjects.ts";
 
-/** A part as it begins and ends, for whoever watches. */
-export type Watcher = {
+/** Is notified when each benchmark starts and ends. */
+export type ProgressListener = {
   readonly started: (name: string) => void;
   readonly ended: (name: string, figures: readonly BenchmarkFigure[]) => void;
 };
 
-export type Measured = {
+export type MeasuredResults = {
   readonly figures: readonly BenchmarkFigure[];
   readonly curves: readonly BenchmarkCurve[];
 };
 
 /**
- * Measures what was chosen, one subject after the other, each in a process of its own. What a machine
- * lacks, what `quick` leaves out and what fails is `unavailable` and stops nothing else.
+ * Runs the selected benchmarks, one subject at a time, each subject in its own process. A benchmark that lacks a
+ * requirement, is skipped by `quick` or fails is marked `unavailable`, and the others still run.
  */
 export async function measureAll(
-  chosen: readonly Chosen[],
+  selection: readonly SubjectSelection[],
   { rounds, quick }: { readonly rounds: number; readonly quick: boolean },
-  watcher: Watcher,
-): Promise<Measured> {
+  listener: ProgressListener,
+): Promise<MeasuredResults> {
   const figures: BenchmarkFigure[] = [];
   const curves: BenchmarkCurve[] = [];
-  for (const { subject, parts } of chosen) {
-    const wanted = parts.filter(({ slow = false }) => !(slow && quick));
-    const outcomes = await outcomesOf(subject, wanted, { rounds, watcher });
+  for (const { subject, parts } of selection) {
+    const enabled = parts.filter(({ slow = false }) => !(slow && quick));
+    const outcomes = await measureSubject(subject, enabled, { rounds, watcher: listener });
     for (const part of parts) {
-      const outcome = wanted.includes(part)
+      const outcome = enabled.includes(part)
         ? (outcomes.get(part.name) ?? {
             why: "failed" as const,
             detail: "the measurement did not finish",
           })
         : { why: "quick" as const, detail: null };
-      figures.push(...figuresOf(subject, part, outcome));
-      curves.push(...curvesOf(subject, part, outcome));
+      figures.push(...buildFigures(subject, part, outcome));
+      curves.push(...buildCurves(subject, part, outcome));
     }
   }
   return { figures, curves };
 }
 
-// What the other process sends.
-const absence = absenceSchema.omit({ status: true });
-const sample = z.strictObject({ value: z.number(), reference: z.number() });
-const rounds = z.strictObject({ at: z.number(), values: z.array(z.number()) });
-const found = z.strictObject({
-  figures: z.record(z.string(), z.union([z.array(sample), absence])),
-  curves: z.record(z.string(), z.array(z.array(rounds))).default({}),
+// The schemas of the child process's messages.
+const unavailableSchema = absenceSchema.omit({ status: true });
+const sampleSchema = z.strictObject({ value: z.number(), reference: z.number() });
+const curvePointSchema = z.strictObject({ at: z.number(), values: z.array(z.number()) });
+const measurementsSchema = z.strictObject({
+  figures: z.record(z.string(), z.union([z.array(sampleSchema), unavailableSchema])),
+  curves: z.record(z.string(), z.array(z.array(curvePointSchema))).default({}),
 });
-const message = z.union([
+const messageSchema = z.union([
   z.strictObject({ started: z.string() }),
-  z.strictObject({ ended: z.string(), outcome: z.union([found, absence]) }),
+  z.strictObject({ ended: z.string(), outcome: z.union([measurementsSchema, unavailableSchema]) }),
 ]);
 
-async function outcomesOf(
+async function measureSubject(
   subject: BenchmarkSubject,
-  parts: readonly Part[],
-  { rounds: asked, watcher }: { readonly rounds: number; readonly watcher: Watcher },
-): Promise<ReadonlyMap<string, PartOutcome>> {
-  const outcomes = new Map<string, PartOutcome>();
+  parts: readonly BenchmarkDefinition[],
+  {
+    rounds: roundCount,
+    watcher: listener,
+  }: { readonly rounds: number; readonly watcher: ProgressListener },
+): Promise<ReadonlyMap<string, BenchmarkOutcome>> {
+  const outcomes = new Map<string, BenchmarkOutcome>();
   if (parts.length === 0) return outcomes;
   const script = new URL("subject-process.ts", import.meta.url);
   const names = parts.map(({ name }) => name);
-  // Standard output is for the table at the end: what a measurement prints goes beside it.
-  const child = fork(script, [subject, String(asked), ...names], {
+  // Standard output is reserved for the final table, so the child prints to standard error.
+  const child = fork(script, [subject, String(roundCount), ...names], {
     stdio: ["ignore", 2, 2, "ipc"],
   });
-  child.on("message", (sent) => {
-    const told = message.parse(sent);
-    if ("started" in told) return watcher.started(`${subject}/${told.started}`);
-    outcomes.set(told.ended, told.outcome);
-    const part = parts.find(({ name }) => name === told.ended);
-    if (part === undefined) throw new Error(`${subject} has no part ${told.ended}`);
-    watcher.ended(`${subject}/${told.ended}`, figuresOf(subject, part, told.outcome));
+  child.on("message", (raw) => {
+    const event = messageSchema.parse(raw);
+    if ("started" in event) return listener.started(`${subject}/${event.started}`);
+    outcomes.set(event.ended, event.outcome);
+    const part = parts.find(({ name }) => name === event.ended);
+    if (part === undefined) throw new Error(`${subject} has no part ${event.ended}`);
+    listener.ended(`${subject}/${event.ended}`, buildFigures(subject, part, event.outcome));
   });
   await once(child, "close");
   return outcomes;

@@ -1,20 +1,20 @@
-import { complain } from "@receipts/command-line/terminal.ts";
+import { printError } from "@receipts/command-line/terminal.ts";
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
-import type { Watcher } from "./measure.ts";
+import type { ProgressListener } from "./measure.ts";
 
 type Terminal = { readonly isTTY?: boolean; readonly write: (text: string) => unknown };
 
 const eraseLine = "\r\u001b[K";
 
 /**
- * Says what each part found as it ends, on standard error. On a terminal one more line, which stays the
- * last, tells what is being measured; elsewhere there is no such line.
+ * Creates a listener that prints a summary to standard error when each benchmark ends. On a terminal, it also keeps a
+ * final status line that names the running benchmark.
  */
-export function watcherOn(
+export function createProgressReporter(
   parts: readonly string[],
-  tell: (line: string) => void = complain,
+  print: (line: string) => void = printError,
   terminal: Terminal = process.stderr,
-): Watcher {
+): ProgressListener {
   const width = Math.max(0, ...parts.map((part) => part.length));
   let ended = 0;
   const draw = (text: string) => {
@@ -25,13 +25,13 @@ export function watcherOn(
     ended(name, figures) {
       ended += 1;
       draw("");
-      tell(`${name.padEnd(width)}  ${partText(figures)}`);
+      print(`${name.padEnd(width)}  ${formatSummary(figures)}`);
     },
   };
 }
 
 /** Returns `7 figures, 1 target not met`, or the reason why there are none. */
-function partText(figures: readonly BenchmarkFigure[]): string {
+function formatSummary(figures: readonly BenchmarkFigure[]): string {
   const outcomes = figures.map(({ outcome }) => outcome);
   const missed = outcomes.filter((it) => it.status === "measured" && it.met === false).length;
   const reasons = outcomes.flatMap((it) =>

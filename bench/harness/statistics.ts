@@ -6,11 +6,11 @@ import type { BenchmarkSpread } from "@receipts/formats/site/benchmark.ts";
  */
 export function quantile(values: readonly number[], share: number): number {
   const sorted = values.toSorted((left, right) => left - right);
-  const at = (sorted.length - 1) * share;
-  const below = sorted[Math.floor(at)];
-  const above = sorted[Math.ceil(at)];
+  const position = (sorted.length - 1) * share;
+  const below = sorted[Math.floor(position)];
+  const above = sorted[Math.ceil(position)];
   if (below === undefined || above === undefined) throw new RangeError("there are no values");
-  return below + (above - below) * (at - Math.floor(at));
+  return below + (above - below) * (position - Math.floor(position));
 }
 
 export function median(values: readonly number[]): number {
@@ -18,13 +18,15 @@ export function median(values: readonly number[]): number {
 }
 
 /** Returns the median and the quartiles, to four digits: more would be noise. */
-export function spreadOf(values: readonly number[]): BenchmarkSpread {
-  const [low, middle, high] = [0.25, 0.5, 0.75].map((share) => rounded(quantile(values, share)));
+export function computeSpread(values: readonly number[]): BenchmarkSpread {
+  const [low, middle, high] = [0.25, 0.5, 0.75].map((share) =>
+    roundSignificant(quantile(values, share)),
+  );
   return { median: middle ?? Number.NaN, low: low ?? Number.NaN, high: high ?? Number.NaN };
 }
 
 /** Rounds to four significant digits. */
-export function rounded(value: number): number {
+export function roundSignificant(value: number): number {
   return Number(value.toPrecision(4));
 }
 
@@ -34,7 +36,7 @@ export function geometricMean(values: readonly number[]): number {
 }
 
 /** Returns the slope of the least-squares line through the logarithms of the points. */
-export function exponentOf(points: readonly { readonly at: number; readonly value: number }[]) {
+export function fitExponent(points: readonly { readonly at: number; readonly value: number }[]) {
   const logs = points.map(({ at, value }) => ({ x: Math.log(at), y: Math.log(value) }));
   const mean = (of: "x" | "y") => logs.reduce((sum, each) => sum + each[of], 0) / logs.length;
   const [x, y] = [mean("x"), mean("y")];

@@ -1,25 +1,26 @@
 import { benchmarkSubjects } from "@receipts/formats/site/benchmark.ts";
-import { outcomeOf } from "./assemble.ts";
-import { partsOf } from "./subjects.ts";
+import { runBenchmark } from "./assemble.ts";
+import { loadBenchmarks } from "./subjects.ts";
 
 /**
- * Measures parts of one subject in a process of its own, so that what the compiler learned from one
- * subject helps or hinders no other. Arguments: the subject, the rounds, the names of the parts. Tells
- * its parent as each part begins and ends.
+ * Runs the benchmarks of one subject in a separate process, so that JIT optimizations for one subject cannot affect
+ * another. The arguments are the subject, the number of rounds and the benchmark names. Notifies the parent when each
+ * benchmark starts and ends.
  */
 
-const [wanted, rounds, ...names] = process.argv.slice(2);
-const subject = benchmarkSubjects.find((each) => each === wanted);
+const [subjectName, rounds, ...names] = process.argv.slice(2);
+const subject = benchmarkSubjects.find((each) => each === subjectName);
 if (subject === undefined || process.send === undefined) {
   throw new Error("this module must be started by bench.ts");
 }
-// Nobody would hear the rest.
+// Exit when the parent disconnects.
 process.once("disconnect", () => process.exit(1));
 const send = process.send.bind(process);
-const tell = (message: object) => new Promise<void>((resolve) => send(message, () => resolve()));
-for (const part of await partsOf(subject)) {
+const notifyParent = (message: object) =>
+  new Promise<void>((resolve) => send(message, () => resolve()));
+for (const part of await loadBenchmarks(subject)) {
   if (!names.includes(part.name)) continue;
-  await tell({ started: part.name });
-  await tell({ ended: part.name, outcome: await outcomeOf(part, Number(rounds)) });
+  await notifyParent({ started: part.name });
+  await notifyParent({ ended: part.name, outcome: await runBenchmark(part, Number(rounds)) });
 }
 process.exit(0);

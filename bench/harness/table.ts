@@ -1,11 +1,15 @@
-import { type BenchmarkFigure, targetTally } from "@receipts/formats/site/benchmark.ts";
-import { amountIn, ratioText, targetText } from "@receipts/formats/site/benchmark-texts.ts";
+import { type BenchmarkFigure, countTargets } from "@receipts/formats/site/benchmark.ts";
+import {
+  formatRatio,
+  formatTarget,
+  formatWithUnit,
+} from "@receipts/formats/site/benchmark-format.ts";
 
 /** Formats the figures as a table for a terminal. */
-export function figureTable(figures: readonly BenchmarkFigure[]): string {
+export function formatFigureTable(figures: readonly BenchmarkFigure[]): string {
   const lines = [
     ["figure", "measured", "baseline", "ratio", "target", ""],
-    ...figures.map((figure) => [figure.title.en, ...cellsOf(figure)]),
+    ...figures.map((figure) => [figure.title.en, ...formatCells(figure)]),
   ];
   const widths = (lines[0] ?? []).map((_, column) =>
     Math.max(...lines.map((line) => line[column]?.length ?? 0)),
@@ -21,20 +25,26 @@ export function figureTable(figures: readonly BenchmarkFigure[]): string {
 }
 
 /** Returns a line such as `35 of 40 targets met, 3 not met, 2 not measured`. */
-export function tally(figures: readonly BenchmarkFigure[]): string {
-  const { met, missed, absent } = targetTally(figures);
+export function formatTally(figures: readonly BenchmarkFigure[]): string {
+  const { met, missed, absent } = countTargets(figures);
   const all = met + missed + absent;
   return `${met} of ${all} targets met, ${missed} not met, ${absent} not measured`;
 }
 
-function cellsOf({ unit, outcome, better, target }: BenchmarkFigure): readonly string[] {
-  const goal = target === null ? "" : targetText(target, { better, unit });
+function formatCells({ unit, outcome, better, target }: BenchmarkFigure): readonly string[] {
+  const goal = target === null ? "" : formatTarget(target, { better, unit });
   if (outcome.status === "unavailable") {
     const { why, detail } = outcome;
     return ["unavailable", detail === null ? why : `${why}: ${detail}`, "", goal, ""];
   }
   const { value, reference, ratio, met } = outcome;
-  const spread = `${ratioText(ratio.median)} (${ratioText(ratio.low)} to ${ratioText(ratio.high)})`;
+  const spread = `${formatRatio(ratio.median)} (${formatRatio(ratio.low)} to ${formatRatio(ratio.high)})`;
   const verdict = { true: "met", false: "NOT MET", null: "" }[`${met}`] ?? "";
-  return [amountIn(unit, value.median), amountIn(unit, reference.median), spread, goal, verdict];
+  return [
+    formatWithUnit(unit, value.median),
+    formatWithUnit(unit, reference.median),
+    spread,
+    goal,
+    verdict,
+  ];
 }

@@ -1,79 +1,79 @@
 import { execFileSync } from "node:child_process";
 
-/** Some kernels count a thread's time in steps of several milliseconds: a few steps say nothing. */
-const stepsMs = 40;
+/** Some kernels count a thread's CPU time in ticks of several milliseconds, so a shorter reading is unreliable. */
+const minCpuTimeMs = 40;
 
 /**
- * Returns the milliseconds of processor time that this thread spends on the work. Very short work is timed by
- * the clock.
+ * Returns the CPU time that this thread spends on the work, in milliseconds. Very short work is measured in wall-clock
+ * time.
  */
-export function threadTime(work: () => unknown): number {
+export function measureThreadTime(work: () => unknown): number {
   const start = performance.now();
   const before = process.threadCpuUsage();
   work();
   const { user, system } = process.threadCpuUsage(before);
-  const computed = (user + system) / 1000;
-  return computed < stepsMs ? performance.now() - start : computed;
+  const cpuMs = (user + system) / 1000;
+  return cpuMs < minCpuTimeMs ? performance.now() - start : cpuMs;
 }
 
-/** Returns the milliseconds that the work takes by the clock. */
-export async function clockTime(work: () => unknown): Promise<number> {
+/** Returns the wall-clock time of the work, in milliseconds. */
+export async function measureWallTime(work: () => unknown): Promise<number> {
   const start = performance.now();
   await work();
   return performance.now() - start;
 }
 
 /** Returns the user and system milliseconds of a command and its children, which Node cannot measure itself. */
-export function processorTime(command: readonly string[], cwd: string): number {
+export function measureCommandCpuTime(command: readonly string[], cwd: string): number {
   const script = 'TIMEFORMAT="%3U %3S"; { time "$@" >/dev/null 2>&3; } 3>&2 2>&1';
-  const printed = execFileSync("bash", ["-c", script, "bash", ...command], {
+  const output = execFileSync("bash", ["-c", script, "bash", ...command], {
     cwd,
     encoding: "utf8",
   });
   // Seconds with three decimals are milliseconds without the separator, in any locale.
-  return printed.split(" ").reduce((sum, time) => sum + Number(time.replace(/\D/g, "")), 0);
+  return output.split(" ").reduce((sum, time) => sum + Number(time.replace(/\D/g, "")), 0);
 }
 
-/** A thread's time moves in steps of some milliseconds, so what is shorter is repeated within its turn. */
-const turnLeastMs = 60;
+/** Thread CPU time advances in ticks of several milliseconds, so a shorter task is repeated to fill this duration. */
+const minTrialMs = 60;
 
 /**
- * Runs every way once a round, in an order that changes, by the time of this thread. A list of rounds for
- * each way, in milliseconds for one run. Each way runs twice before, for the compiler.
+ * Measures the thread CPU time of each task once per round, rotating their order. Returns one list per task, with the
+ * milliseconds for one run in each round. Each task first runs twice to warm up the JIT compiler.
  */
-export function inTurns(
-  ways: readonly (() => unknown)[],
+export function timeAlternating(
+  tasks: readonly (() => unknown)[],
   rounds: number,
 ): readonly (readonly number[])[] {
-  const repeats = ways.map((run) => {
+  const repeats = tasks.map((run) => {
     run();
-    return Math.max(1, Math.ceil(turnLeastMs / Math.max(threadTime(run), 0.01)));
+    return Math.max(1, Math.ceil(minTrialMs / Math.max(measureThreadTime(run), 0.01)));
   });
-  const taken = ways.map((): number[] => []);
-  for (const at of turns(ways.length, rounds)) {
-    const [run, count = 1] = [ways[at], repeats[at]];
-    const time = threadTime(() => {
+  const timings = tasks.map((): number[] => []);
+  for (const index of rotateTasks(tasks.length, rounds)) {
+    const [run, count = 1] = [tasks[index], repeats[index]];
+    const time = measureThreadTime(() => {
       for (let left = count; left > 0; left -= 1) run?.();
     });
-    taken[at]?.push(time / count);
+    timings[index]?.push(time / count);
   }
-  return taken;
+  return timings;
 }
 
-/** Times each way once a round by the clock, without warming up: for work in other processes. */
-export async function inTurnsByClock(
-  ways: readonly (() => unknown)[],
+/** Measures the wall-clock time of each task once per round, without a warm-up. Use it for work in other processes. */
+export async function timeAlternatingWallClock(
+  tasks: readonly (() => unknown)[],
   rounds: number,
 ): Promise<readonly (readonly number[])[]> {
-  const taken = ways.map((): number[] => []);
-  for (const at of turns(ways.length, rounds)) {
-    taken[at]?.push(await clockTime(() => ways[at]?.()));
+  const timings = tasks.map((): number[] => []);
+  for (const index of rotateTasks(tasks.length, rounds)) {
+    timings[index]?.push(await measureWallTime(() => tasks[index]?.()));
   }
-  return taken;
+  return timings;
 }
 
-function* turns(ways: number, rounds: number): Generator<number> {
+function* rotateTasks(taskCount: number, rounds: number): Generator<number> {
   for (let round = 0; round < rounds; round += 1) {
-    for (let turn = 0; turn < ways; turn += 1) yield (round + turn) % ways;
+    for (let offset = 0; offset < taskCount; offset += 1) yield (round + offset) % taskCount;
   }
 }

@@ -2,11 +2,11 @@ import { readFileSync } from "node:fs";
 import type { Source } from "../../solver/bosatsu/tree/source.ts";
 import { factorial } from "../../solver/orders/subset-table.ts";
 
-/** One model, written for the solver and for SPIN. Every property of it holds. */
-export type Case = {
+/** One model, written both for the solver and for SPIN. All of its properties hold. */
+export type ModelCase = {
   readonly sources: readonly Source[];
   readonly scenario: string;
-  /** The Promela file in this folder, and its N. */
+  /** The Promela file in this directory. `size` is its parameter N. */
   readonly promela: string;
   readonly size: number;
   readonly interleavings: bigint;
@@ -15,7 +15,7 @@ export type Case = {
 };
 
 /** Returns the demo's outbox with `size` writers and the relay that stays below the watermark. */
-export function outbox(size: number): Case {
+export function createOutboxCase(size: number): ModelCase {
   const demo = new URL("../../content/demos/interleaving/outbox/", import.meta.url);
   const handlers = [...Array.from({ length: size }, () => "record"), "relay_below_watermark"];
   return {
@@ -23,37 +23,37 @@ export function outbox(size: number): Case {
       path,
       text: readFileSync(new URL(path, demo), "utf8"),
     })),
-    scenario: scenarioOf(handlers, ["no event is skipped", "both events are delivered"]),
+    scenario: buildScenario(handlers, ["no event is skipped", "both events are delivered"]),
     promela: "outbox.pml",
     size,
-    interleavings: interleavingsOf(size + 1, 2),
+    interleavings: countInterleavings(size + 1, 2),
     isReduced: false,
   };
 }
 
 /** Returns `size` operations that add different amounts to one counter. */
-export function counter(size: number): Case {
+export function createCounterCase(size: number): ModelCase {
   return {
     sources: [counterSource],
-    scenario: scenarioOf(Array.from({ length: size }, () => "add_computed")),
+    scenario: buildScenario(Array.from({ length: size }, () => "add_computed")),
     promela: "counter.pml",
     size,
-    interleavings: interleavingsOf(size, 3),
+    interleavings: countInterleavings(size, 3),
     isReduced: true,
   };
 }
 
 /** Gives operation n the input 2^n, so that no two sets of amounts have the same sum. */
-function scenarioOf(handlers: readonly string[], properties?: readonly string[]): string {
-  const operations = handlers.map((operation, at) => ({
-    id: `o${at}`,
+function buildScenario(handlers: readonly string[], properties?: readonly string[]): string {
+  const operations = handlers.map((operation, index) => ({
+    id: `o${index}`,
     operation,
-    input: String(2 ** at),
+    input: String(2 ** index),
   }));
   return JSON.stringify({ schema: "yichus.scenario/1", operations, properties });
 }
 
-function interleavingsOf(operations: number, steps: number): bigint {
+function countInterleavings(operations: number, steps: number): bigint {
   return factorial(operations * steps) / factorial(steps) ** BigInt(operations);
 }
 

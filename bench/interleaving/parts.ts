@@ -1,14 +1,14 @@
-import type { Part } from "../harness/part.ts";
-import { exploringPart } from "./exploring.ts";
-import { raceProxyPart } from "./race-proxy.ts";
-import { isolationTesterPart, raceSizePart } from "./race-size.ts";
-import { racingPart } from "./racing.ts";
+import type { BenchmarkDefinition } from "../harness/definition.ts";
+import { explorationBenchmark } from "./exploration.ts";
+import { raceFileBenchmark } from "./race-files.ts";
+import { raceProxyBenchmark } from "./race-proxy.ts";
+import { isolationTesterBenchmark, raceSizeBenchmark } from "./race-size.ts";
 
-/** What it costs to explore interleavings: of a model, and of transactions on a server. */
-export const parts: readonly Part[] = [
-  exploringPart,
-  racingPart,
-  raceSizePart,
-  raceProxyPart,
-  isolationTesterPart,
+/** The benchmarks for exploring interleavings, both in a model and between transactions on a server. */
+export const parts: readonly BenchmarkDefinition[] = [
+  explorationBenchmark,
+  raceFileBenchmark,
+  raceSizeBenchmark,
+  raceProxyBenchmark,
+  isolationTesterBenchmark,
 ];

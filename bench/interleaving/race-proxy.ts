@@ -4,35 +4,41 @@ import { raceCalls } from "../../solver/race/library/race-calls.ts";
 import { openRaceDatabase } from "../../solver/race/library/race-database.ts";
 import type { RaceOfCalls } from "../../solver/race/library/types.ts";
 import { startServer } from "../../solver/race/server/start-server.ts";
-import { type Found, Missing, type Part, paired, type Sample } from "../harness/part.ts";
+import {
+  type BenchmarkDefinition,
+  type Measurements,
+  MissingRequirementError,
+  pairSamples,
+  type Sample,
+} from "../harness/definition.ts";
 
-const numbers = (count: number) => [...Array(count).keys()];
+const range = (count: number) => [...Array(count).keys()];
 
 /** Returns a sale in one transaction. `lookups` reads and `logs` inserts come before it, and as many after it. */
-function checkout(lookups: number, logs: number): RaceOfCalls {
+function createCheckoutRace(lookups: number, logs: number): RaceOfCalls {
   const call = (buyer: string) => async (pool: pg.Pool) => {
     const db = await pool.connect();
-    const others = async (firstLog: number) => {
-      for (const at of numbers(lookups)) {
-        await db.query(`select name from lookup${at} order by id limit 1`);
-        if (at < logs)
-          await db.query(`insert into log${firstLog + at} (name) values ($1)`, [buyer]);
+    const runExtraStatements = async (firstLog: number) => {
+      for (const index of range(lookups)) {
+        await db.query(`select name from lookup${index} order by id limit 1`);
+        if (index < logs)
+          await db.query(`insert into log${firstLog + index} (name) values ($1)`, [buyer]);
       }
     };
     await db.query("begin");
-    await others(0);
+    await runExtraStatements(0);
     const { rows } = await db.query("select stock from products where id = 1");
     if (rows[0].stock > 0) {
       await db.query("update products set stock = $1 where id = 1", [rows[0].stock - 1]);
       await db.query("insert into orders (product, buyer) values (1, $1)", [buyer]);
     }
-    await others(logs);
+    await runExtraStatements(logs);
     await db.query("commit");
     db.release();
   };
   const names = [
-    ...numbers(lookups).map((at) => `lookup${at}`),
-    ...numbers(2 * logs).map((at) => `log${at}`),
+    ...range(lookups).map((index) => `lookup${index}`),
+    ...range(2 * logs).map((index) => `log${index}`),
   ];
   return {
     schema: `create table products (id int primary key, stock int); insert into products values (1, 1);
@@ -43,17 +49,17 @@ function checkout(lookups: number, logs: number): RaceOfCalls {
   };
 }
 
-/** The serial runs with which a race through the proxy begins. They wait for silence after each statement. */
-const warmUps = 3;
+/** The number of serial runs that start a proxied race. They wait for the connection to go idle after each statement. */
+const warmUpRuns = 3;
 
 /** A race has only a few runs of some milliseconds each, so a few rounds do not settle the ratio. */
-const roundsMin = 45;
+const minRounds = 45;
 
 /** Measures races whose statements go through the wire-protocol proxy. */
-export const raceProxyPart: Part = {
+export const raceProxyBenchmark: BenchmarkDefinition = {
   name: "race-proxy",
   slow: true,
-  roundsMax: roundsMin,
+  roundsMax: minRounds,
   figures: [
     {
       id: "interleaving/race-proxy",
@@ -78,26 +84,30 @@ export const raceProxyPart: Part = {
       target: { of: "value", limit: 20 },
     },
   ],
-  async measure(rounds): Promise<Found> {
-    if (findInstallation() === undefined) throw new Missing("no-server");
-    const { directory: folder, stop } = await startServer();
+  async measure(rounds): Promise<Measurements> {
+    if (findInstallation() === undefined) throw new MissingRequirementError("no-server");
+    const { directory, stop } = await startServer();
     try {
-      const database = await openRaceDatabase(folder);
-      const ticket = checkout(0, 0);
+      const database = await openRaceDatabase(directory);
+      const ticket = createCheckoutRace(0, 0);
       const samples: Sample[] = [];
       // The first round compiles the code.
-      for (let round = 0; round <= Math.max(rounds, roundsMin); round += 1) {
-        const value = await runTime(folder, { ...ticket, database }, warmUps);
-        const reference = await runTime(folder, ticket, 0);
+      for (let round = 0; round <= Math.max(rounds, minRounds); round += 1) {
+        const value = await measureRunTime(directory, { ...ticket, database }, warmUpRuns);
+        const reference = await measureRunTime(directory, ticket, 0);
         if (round > 0) samples.push({ value, reference });
       }
-      const runsOf = async (first: boolean) => {
-        const { race, runs } = await raceCalls(folder, { ...checkout(8, 3), database, first });
+      const countRuns = async (first: boolean) => {
+        const { race, runs } = await raceCalls(directory, {
+          ...createCheckoutRace(8, 3),
+          database,
+          first,
+        });
         if (race.levels[0]?.outcomes[0]?.broken.length !== 1)
           throw new Error("the double sale was not found");
-        return runs + warmUps;
+        return runs + warmUpRuns;
       };
-      const long = paired([await runsOf(true)], [await runsOf(false)]);
+      const long = pairSamples([await countRuns(true)], [await countRuns(false)]);
       return {
         figures: { "interleaving/race-proxy": samples, "interleaving/race-proxy-long": long },
       };
@@ -108,10 +118,14 @@ export const raceProxyPart: Part = {
 };
 
 /** Returns the mean milliseconds from the start of one run to that of the next, after the first `skipped` runs. */
-async function runTime(folder: string, asked: RaceOfCalls, skipped: number): Promise<number> {
+async function measureRunTime(
+  directory: string,
+  options: RaceOfCalls,
+  skipped: number,
+): Promise<number> {
   const starts: number[] = [];
-  const { race } = await raceCalls(folder, {
-    ...asked,
+  const { race } = await raceCalls(directory, {
+    ...options,
     before: () => starts.push(performance.now()),
   });
   const { broken, orders } = race.levels[0] ?? {};

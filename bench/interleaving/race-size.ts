@@ -3,29 +3,38 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { findInstallation } from "@receipts/postgres/installations.ts";
 import type pg from "pg";
-import { bundlePrograms } from "../../scripts/programs/kept-bundles.ts";
+import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import { raceCalls } from "../../solver/race/library/race-calls.ts";
 import type { RaceOfCalls } from "../../solver/race/library/types.ts";
 import { startServer } from "../../solver/race/server/start-server.ts";
-import { type Found, Missing, type Part, paired, type Sample } from "../harness/part.ts";
-import { inTurnsByClock } from "../harness/timing.ts";
+import {
+  type BenchmarkDefinition,
+  type Measurements,
+  MissingRequirementError,
+  pairSamples,
+  type Sample,
+} from "../harness/definition.ts";
+import { timeAlternatingWallClock } from "../harness/timing.ts";
 
-const tables = (count: number) =>
+const createTablesSql = (count: number) =>
   Array.from(
     { length: count },
-    (_, at) => `create table t${at} (id serial primary key, name text, n int default 0);
-      insert into t${at} (name) values ('x');`,
+    (_, index) => `create table t${index} (id serial primary key, name text, n int default 0);
+      insert into t${index} (name) values ('x');`,
   ).join("");
 
 /** Returns two calls that read a counter, send `between` statements, and write the counter. */
-function counting(between: number, next: (read: number) => string): Omit<RaceOfCalls, "schema"> {
-  const call = (who: string) => async (pool: pg.Pool) => {
+function createCounterRace(
+  between: number,
+  next: (read: number) => string,
+): Omit<RaceOfCalls, "schema"> {
+  const call = (name: string) => async (pool: pg.Pool) => {
     const db = await pool.connect();
     await db.query("begin");
     const { rows } = await db.query("select n from t0 where id = 1");
-    for (let at = 1; at <= between; at += 1) {
-      const read = `select name from t${at} where id = 1`;
-      await db.query(at % 3 === 0 ? `insert into t${at} (name) values ('${who}')` : read);
+    for (let index = 1; index <= between; index += 1) {
+      const read = `select name from t${index} where id = 1`;
+      await db.query(index % 3 === 0 ? `insert into t${index} (name) values ('${name}')` : read);
     }
     await db.query(`update t0 set n = ${next(rows[0].n)} where id = 1`);
     await db.query("commit");
@@ -38,7 +47,7 @@ function counting(between: number, next: (read: number) => string): Omit<RaceOfC
 }
 
 /** Measures how the cost of `expectNoRace` grows with the calls and with the schema. */
-export const raceSizePart: Part = {
+export const raceSizeBenchmark: BenchmarkDefinition = {
   name: "race-size",
   slow: true,
   roundsMax: 5,
@@ -77,23 +86,32 @@ export const raceSizePart: Part = {
       target: { of: "ratio", limit: 1.5 },
     },
   ],
-  async measure(rounds): Promise<Found> {
-    if (findInstallation() === undefined) throw new Missing("no-server");
-    const { directory: folder, stop } = await startServer();
+  async measure(rounds): Promise<Measurements> {
+    if (findInstallation() === undefined) throw new MissingRequirementError("no-server");
+    const { directory, stop } = await startServer();
     try {
-      const ten = (next: (read: number) => string, first = false) =>
-        raceCalls(folder, { schema: tables(10), ...counting(8, next), first });
-      const lost = (read: number) => String(read + 1);
-      const correct = await ten(() => "n + 1");
-      const [found, counted] = [await ten(lost, true), await ten(lost)];
+      const raceTenStatements = (next: (read: number) => string, first = false) =>
+        raceCalls(directory, { schema: createTablesSql(10), ...createCounterRace(8, next), first });
+      const staleIncrement = (read: number) => String(read + 1);
+      const correct = await raceTenStatements(() => "n + 1");
+      const [firstFailure, allFailures] = [
+        await raceTenStatements(staleIncrement, true),
+        await raceTenStatements(staleIncrement),
+      ];
       const samples: Sample[] = [];
       for (let round = 0; round < rounds; round += 1) {
-        samples.push({ value: await runTime(folder, 100), reference: await runTime(folder, 2) });
+        samples.push({
+          value: await measureRunTime(directory, 100),
+          reference: await measureRunTime(directory, 2),
+        });
       }
       return {
         figures: {
-          "interleaving/race-ten": paired([correct.runs], [Number(correct.race.levels[0]?.orders)]),
-          "interleaving/race-ten-lost": paired([found.runs], [counted.runs]),
+          "interleaving/race-ten": pairSamples(
+            [correct.runs],
+            [Number(correct.race.levels[0]?.orders)],
+          ),
+          "interleaving/race-ten-lost": pairSamples([firstFailure.runs], [allFailures.runs]),
           "interleaving/race-tables": samples,
         },
       };
@@ -104,19 +122,19 @@ export const raceSizePart: Part = {
 };
 
 /** Returns the median milliseconds from the start of one run to that of the next. */
-async function runTime(folder: string, untouched: number): Promise<number> {
+async function measureRunTime(directory: string, untouched: number): Promise<number> {
   const starts: number[] = [];
-  await raceCalls(folder, {
-    schema: tables(untouched + 1),
-    ...counting(0, () => "n + 1"),
+  await raceCalls(directory, {
+    schema: createTablesSql(untouched + 1),
+    ...createCounterRace(0, () => "n + 1"),
     before: () => starts.push(performance.now()),
   });
-  const times = starts.slice(1).map((start, at) => start - (starts[at] ?? 0));
+  const times = starts.slice(1).map((start, index) => start - (starts[index] ?? 0));
   return times.sort((one, other) => one - other)[times.length >> 1] ?? 0;
 }
 
 /** Measures the bundled command, which starts its own server, beside PostgreSQL's tester on a running one. */
-export const isolationTesterPart: Part = {
+export const isolationTesterBenchmark: BenchmarkDefinition = {
   name: "isolationtester",
   slow: true,
   roundsMax: 3,
@@ -133,15 +151,15 @@ export const isolationTesterPart: Part = {
       target: { of: "ratio", limit: 0.15 },
     },
   ],
-  async measure(rounds): Promise<Found> {
+  async measure(rounds): Promise<Measurements> {
     const installation = findInstallation();
-    if (installation === undefined) throw new Missing("no-server");
+    if (installation === undefined) throw new MissingRequirementError("no-server");
     const tester = ["lib/pgxs", "lib/postgresql/pgxs"]
       .map((pgxs) =>
         path.join(installation.postgres, "../..", pgxs, "src/test/isolation/isolationtester"),
       )
       .find(existsSync);
-    if (tester === undefined) throw new Missing("no-isolationtester");
+    if (tester === undefined) throw new MissingRequirementError("no-isolationtester");
     const bundle = (await bundlePrograms(["yichus"])).get("yichus") ?? "";
     const file = (kind: string) => path.join(import.meta.dirname, `doctors3.${kind}`);
     const server = await startServer(installation);
@@ -159,8 +177,8 @@ export const isolationTesterPart: Part = {
         env: {},
       });
     try {
-      const [values, references] = await inTurnsByClock([ours, theirs], rounds);
-      return { figures: { "interleaving/race-doctors": paired(values, references) } };
+      const [values, references] = await timeAlternatingWallClock([ours, theirs], rounds);
+      return { figures: { "interleaving/race-doctors": pairSamples(values, references) } };
     } finally {
       await server.stop();
     }

@@ -1,14 +1,14 @@
-import type { Part } from "../harness/part.ts";
-import { compilingPart } from "./compiling.ts";
-import { runningPart } from "./running.ts";
-import { checkoutPart, startingPart } from "./starting.ts";
-import { typingPart } from "./typing.ts";
+import type { BenchmarkDefinition } from "../harness/definition.ts";
+import { compilerBenchmark } from "./compiler.ts";
+import { editorBenchmark } from "./editor.ts";
+import { evaluatorBenchmark } from "./evaluator.ts";
+import { checkoutBenchmark, startupBenchmark } from "./startup.ts";
 
-/** What the language costs: its programs, its front end, and the command from its start. */
-export const parts: readonly Part[] = [
-  runningPart,
-  compilingPart,
-  startingPart,
-  checkoutPart,
-  typingPart,
+/** The language benchmarks: evaluation, the compiler front end and command startup. */
+export const parts: readonly BenchmarkDefinition[] = [
+  evaluatorBenchmark,
+  compilerBenchmark,
+  startupBenchmark,
+  checkoutBenchmark,
+  editorBenchmark,
 ];

@@ -1,16 +1,16 @@
 import type { JournalDraft } from "../../ledger/journal/draft.ts";
-import { stampsFrom } from "../../ledger/journal/stamps.ts";
-import { seededBits, uuidv7Maker } from "../../ledger/journal/uuidv7.ts";
+import { createIdsAndClock } from "../../ledger/journal/ids-and-clock.ts";
+import { createUuidv7Generator, seededBits } from "../../ledger/journal/uuidv7.ts";
 import type { Group as EventGroup } from "../../lib/formats/ledger/events.ts";
 import { toMinor } from "../../lib/formats/ledger/minor.ts";
 
 const bits = seededBits("bench");
 
-export const stamps = stampsFrom(Date.now, bits);
-export const newId = uuidv7Maker(Date.now, bits);
+export const idsAndClock = createIdsAndClock(Date.now, bits);
+export const newId = createUuidv7Generator(Date.now, bits);
 
 /** Returns a random whole number below `count`. */
-export function below(count: number): number {
+export function randomBelow(count: number): number {
   return Number(bits(32)) % count;
 }
 
@@ -23,25 +23,25 @@ function newGroup(): Group {
 }
 
 /** Returns a journal in a random group: one member paid for all three. */
-export function drafted(): JournalDraft {
-  return draftOf(groups[below(groups.length)] ?? newGroup());
+export function createRandomDraft(): JournalDraft {
+  return createDraft(groups[randomBelow(groups.length)] ?? newGroup());
 }
 
 /** Returns the groups as a file declares them. */
-export function groupNames(): EventGroup[] {
-  return groups.map(({ group, members }, at) => ({
+export function listEventGroups(): EventGroup[] {
+  return groups.map(({ group, members }, groupIndex) => ({
     id: group,
-    name: `Group ${at}`,
+    name: `Group ${groupIndex}`,
     members: members.map((id, index) => ({ id, name: `Member ${index}` })),
   }));
 }
 
 /** Returns a first journal for every group, after which each has its balances. */
-export function openings(): readonly JournalDraft[] {
-  return groups.map(draftOf);
+export function createOpeningDrafts(): readonly JournalDraft[] {
+  return groups.map(createDraft);
 }
 
-function draftOf({ group, members: [payer, second, third] }: Group): JournalDraft {
+function createDraft({ group, members: [payer, second, third] }: Group): JournalDraft {
   const euros = (minor: bigint) => ({ currency: "EUR", amount: toMinor(minor) });
   return {
     group,
@@ -58,7 +58,7 @@ function draftOf({ group, members: [payer, second, third] }: Group): JournalDraf
   };
 }
 
-/** Throws when an append was refused. */
-export async function must(outcome: Promise<{ readonly ok: boolean }>): Promise<void> {
+/** Throws if an append was rejected. */
+export async function assertOk(outcome: Promise<{ readonly ok: boolean }>): Promise<void> {
   if (!(await outcome).ok) throw new Error("an append was refused");
 }

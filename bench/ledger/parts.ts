@@ -1,15 +1,15 @@
-import type { Part } from "../harness/part.ts";
-import { addingPart } from "./adding.ts";
-import { appendingPart } from "./appending.ts";
-import { auditingPart } from "./auditing.ts";
-import { handingPart } from "./handing.ts";
-import { relayingPart } from "./relaying.ts";
+import type { BenchmarkDefinition } from "../harness/definition.ts";
+import { addCommandBenchmark } from "./add-command.ts";
+import { appendBenchmark } from "./append.ts";
+import { auditBenchmark } from "./audit.ts";
+import { deliveryBenchmark } from "./delivery.ts";
+import { relayBenchmark } from "./relay.ts";
 
-/** What the ledger costs on a server with durable commits. Each part but the last starts a new server. */
-export const parts: readonly Part[] = [
-  appendingPart,
-  handingPart,
-  relayingPart,
-  auditingPart,
-  addingPart,
+/** The ledger benchmarks, on a server with durable commits. Each one but the last starts a new server. */
+export const parts: readonly BenchmarkDefinition[] = [
+  appendBenchmark,
+  deliveryBenchmark,
+  relayBenchmark,
+  auditBenchmark,
+  addCommandBenchmark,
 ];

@@ -3,33 +3,33 @@ import type { Database } from "../../ledger/store/database.ts";
 import { migrate } from "../../ledger/store/migrate.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
-import { type Found, Missing } from "../harness/part.ts";
+import { type Measurements, MissingRequirementError } from "../harness/definition.ts";
 
 export type BenchServer = { readonly ledger: Database; readonly url: string };
 
 /**
- * Measures on a new server, with commits that reach the disk and an empty ledger on it. Throws
- * `Missing` without PostgreSQL.
+ * Runs a measurement on a new server with durable commits and an empty ledger. Throws `MissingRequirementError` if
+ * PostgreSQL is not installed.
  */
-export async function onServer(
-  measure: (server: BenchServer) => Promise<Found>,
+export async function withLedgerServer(
+  measure: (server: BenchServer) => Promise<Measurements>,
   find: typeof listInstallations = listInstallations,
-): Promise<Found> {
+): Promise<Measurements> {
   const [installation] = await find();
-  if (installation === undefined) throw new Missing("no-server");
+  if (installation === undefined) throw new MissingRequirementError("no-server");
   const server = await startServer(installation, {
     settings: {
       fsync: "on",
       full_page_writes: "on",
       shared_buffers: "1GB",
-      // Segments are made once and used again, as on a server that has run for a while.
+      // WAL segments are created once and recycled, as on a server that has been running for a while.
       min_wal_size: "1GB",
       max_wal_size: "4GB",
     },
   });
   const ledger = await openPostgres(server.url());
   try {
-    await mustMigrate(ledger);
+    await migrateOrThrow(ledger);
     return await measure({ ledger, url: server.url() });
   } finally {
     await ledger.close();
@@ -37,8 +37,8 @@ export async function onServer(
   }
 }
 
-/** Makes an empty ledger. Throws when it cannot. */
-async function mustMigrate(database: Database): Promise<void> {
+/** Creates an empty ledger. Throws if the migration fails. */
+async function migrateOrThrow(database: Database): Promise<void> {
   const migrated = await migrate(database, migrationSources);
   if (!migrated.ok) throw new Error(migrated.problem.code);
 }

@@ -1,6 +1,11 @@
-import type { Part } from "../harness/part.ts";
-import { largeInputPart, stepsPart } from "./projects.ts";
-import { overheadPart, passesPart } from "./rows.ts";
+import type { BenchmarkDefinition } from "../harness/definition.ts";
+import { largeInputBenchmark, stepsBenchmark } from "./projects.ts";
+import { fullRerunBenchmark, overheadBenchmark } from "./runs.ts";
 
-/** What it costs to execute the manifest, and what executing a row adds to the program itself. */
-export const parts: readonly Part[] = [overheadPart, passesPart, stepsPart, largeInputPart];
+/** The manifest benchmarks: the cost of executing the whole manifest, and the engine's overhead for one run. */
+export const parts: readonly BenchmarkDefinition[] = [
+  overheadBenchmark,
+  fullRerunBenchmark,
+  stepsBenchmark,
+  largeInputBenchmark,
+];

@@ -4,10 +4,16 @@ import os from "node:os";
 import path from "node:path";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { bundleEngine } from "../../scripts/pack/engine-bundle.ts";
-import { type Found, Missing, type Part, paired, type Sample } from "../harness/part.ts";
-import { inTurnsByClock } from "../harness/timing.ts";
+import {
+  type BenchmarkDefinition,
+  type Measurements,
+  MissingRequirementError,
+  pairSamples,
+  type Sample,
+} from "../harness/definition.ts";
+import { timeAlternatingWallClock } from "../harness/timing.ts";
 
-// The packaged `receipts` command in projects of a user's size.
+// Benchmarks the packaged `receipts` command in projects of a realistic size.
 
 const steps = 200;
 const largeBytes = 2 * 2 ** 30;
@@ -15,7 +21,7 @@ const largeBytes = 2 * 2 ** 30;
 const dvcRepro = { en: "`dvc repro` on the same steps", ja: "同じステップでの `dvc repro`" };
 
 /** `receipts rerun` beside `dvc repro`, on independent steps that each turn one file into another. */
-export const stepsPart: Part = {
+export const stepsBenchmark: BenchmarkDefinition = {
   name: "steps",
   slow: true,
   roundsMax: 3,
@@ -37,35 +43,35 @@ export const stepsPart: Part = {
       target: { of: "ratio", limit: 0.15 },
     },
   ],
-  async measure(rounds): Promise<Found> {
-    if (spawnSync("dvc", ["--version"]).status !== 0) throw new Missing("no-dvc");
-    return inScratch(async (top) => {
-      const program = await receiptsProgram(top);
-      const [ours, theirs] = [stepsProject(top, "ours"), stepsProject(top, "theirs")];
+  async measure(rounds): Promise<Measurements> {
+    if (spawnSync("dvc", ["--version"]).status !== 0) throw new MissingRequirementError("no-dvc");
+    return withTempDirectory(async (root) => {
+      const program = await writeReceiptsBundle(root);
+      const [ours, theirs] = [createStepsProject(root, "ours"), createStepsProject(root, "theirs")];
       const receipts = (status: number, ...args: readonly string[]) =>
-        start([process.execPath, program, ...args], ours, status);
-      const dvc = (...args: readonly string[]) => start(["dvc", ...args], theirs, 0);
+        runCommand([process.execPath, program, ...args], ours, status);
+      const dvc = (...args: readonly string[]) => runCommand(["dvc", ...args], theirs, 0);
       receipts(0, "accept");
       dvc("init", "--no-scm");
       // Recording existing outputs gives the same state as a first `dvc repro`, in a fraction of its time.
-      start(["sh", "-c", allSteps.map(({ script }) => script).join(";")], theirs, 0);
+      runCommand(["sh", "-c", allSteps.map(({ script }) => script).join(";")], theirs, 0);
       dvc("commit", "--force");
       const repro = () => dvc("repro");
       repro();
-      const still = await inTurnsByClock([() => receipts(0, "rerun"), repro], rounds);
+      const unchanged = await timeAlternatingWallClock([() => receipts(0, "rerun"), repro], rounds);
       let edits = 0;
       const afterEdit = (project: string, work: () => void) => () => {
         edits += 1;
         fs.writeFileSync(path.join(project, "data/7.txt"), `edit ${edits}\n`);
         work();
       };
-      const changed = await inTurnsByClock(
+      const changed = await timeAlternatingWallClock(
         [afterEdit(ours, () => receipts(1, "rerun")), afterEdit(theirs, repro)],
         rounds,
       );
       const figures = {
-        "manifest/no-change": paired(still[0], still[1]),
-        "manifest/one-change": paired(changed[0], changed[1]),
+        "manifest/no-change": pairSamples(unchanged[0], unchanged[1]),
+        "manifest/one-change": pairSamples(changed[0], changed[1]),
       };
       return { figures };
     });
@@ -73,7 +79,7 @@ export const stepsPart: Part = {
 };
 
 /** The peak memory of `receipts rerun --all`, which hashes a sparse file and executes a run on it. */
-export const largeInputPart: Part = {
+export const largeInputBenchmark: BenchmarkDefinition = {
   name: "large-input",
   slow: true,
   roundsMax: 2,
@@ -87,45 +93,45 @@ export const largeInputPart: Part = {
       target: { of: "value", limit: 300 },
     },
   ],
-  async measure(rounds): Promise<Found> {
-    return inScratch(async (top) => {
-      const program = await receiptsProgram(top);
+  async measure(rounds): Promise<Measurements> {
+    return withTempDirectory(async (root) => {
+      const program = await writeReceiptsBundle(root);
       const report =
         "data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))";
-      const peakWith = (bytes: number) => {
-        fs.writeFileSync(path.join(top, "large.bin"), "");
-        fs.truncateSync(path.join(top, "large.bin"), bytes);
+      const measurePeak = (bytes: number) => {
+        fs.writeFileSync(path.join(root, "large.bin"), "");
+        fs.truncateSync(path.join(root, "large.bin"), bytes);
         // The run has no accepted result, which makes no difference to its execution.
-        const printed = start(
+        const output = runCommand(
           [process.execPath, `--import=${report}`, program, "rerun", "--all"],
-          top,
+          root,
           1,
         );
         const size = fs.readFileSync(
-          path.join(top, ".receipts/artifacts/large/size/stdout.txt"),
+          path.join(root, ".receipts/artifacts/large/size/stdout.txt"),
           "utf8",
         );
         if (Number(size) !== bytes) throw new Error(`the run saw ${size} bytes, not ${bytes}`);
-        return Number(printed.trim().split("\n").at(-1)) / 1000;
+        return Number(output.trim().split("\n").at(-1)) / 1000;
       };
-      writeProject(top, [runOf("large/size", "wc -c < large.bin", "large.bin")]);
+      writeProject(root, [createRun("large/size", "wc -c < large.bin", "large.bin")]);
       const samples = Array.from(
         { length: rounds },
-        (): Sample => ({ value: peakWith(largeBytes), reference: peakWith(0) }),
+        (): Sample => ({ value: measurePeak(largeBytes), reference: measurePeak(0) }),
       );
       return { figures: { "manifest/large-input": samples } };
     });
   },
 };
 
-const allSteps = Array.from({ length: steps }, (_, at) => {
-  const [input, output] = [`data/${at}.txt`, `out/${at}.txt`];
-  return { name: `step-${at}`, input, output, script: `sort ${input} > ${output}` };
+const allSteps = Array.from({ length: steps }, (_, index) => {
+  const [input, output] = [`data/${index}.txt`, `out/${index}.txt`];
+  return { name: `step-${index}`, input, output, script: `sort ${input} > ${output}` };
 });
 
 /** Creates a project that both tools can run. */
-function stepsProject(top: string, name: string): string {
-  const project = path.join(top, name);
+function createStepsProject(root: string, name: string): string {
+  const project = path.join(root, name);
   for (const each of ["data", "out"]) fs.mkdirSync(path.join(project, each), { recursive: true });
   for (const { input } of allSteps) fs.writeFileSync(path.join(project, input), `${input}\nb\na\n`);
   const stages = allSteps.map(({ name, input, output, script }) => [
@@ -137,7 +143,7 @@ function stepsProject(top: string, name: string): string {
     JSON.stringify({ stages: Object.fromEntries(stages) }),
   );
   const runs = allSteps.map(({ name, input, output, script }) => ({
-    ...runOf(`steps/${name}`, script, input),
+    ...createRun(`steps/${name}`, script, input),
     products: [{ name: output, mediaType: "text/plain" }],
     directories: ["out"],
   }));
@@ -146,7 +152,7 @@ function stepsProject(top: string, name: string): string {
 }
 
 /** Returns the entry that `receipts add` writes for a script with one input. */
-function runOf(id: string, script: string, input: string): Run {
+function createRun(id: string, script: string, input: string): Run {
   return {
     id,
     title: { en: id },
@@ -169,7 +175,7 @@ function writeProject(project: string, runs: Run[]): void {
 }
 
 /** Runs a command and returns its output. Throws unless it exits with `status`. */
-function start([file = "", ...args]: readonly string[], cwd: string, status: number): string {
+function runCommand([file = "", ...args]: readonly string[], cwd: string, status: number): string {
   const { CI: _ci, GITHUB_ACTIONS: _actions, RECEIPTS_DEPLOY: _deploy, ...inherited } = process.env;
   const env = {
     ...inherited,
@@ -177,24 +183,28 @@ function start([file = "", ...args]: readonly string[], cwd: string, status: num
     DVC_TEST: "1",
     DVC_SITE_CACHE_DIR: path.join(cwd, "../dvc-cache"),
   };
-  const ran = spawnSync(file, args, { cwd, env, encoding: "utf8" });
-  if (ran.status === status) return ran.stdout;
-  throw new Error(`${args.join(" ")} exited with code ${ran.status}: ${ran.stdout}${ran.stderr}`);
+  const result = spawnSync(file, args, { cwd, env, encoding: "utf8" });
+  if (result.status === status) return result.stdout;
+  throw new Error(
+    `${args.join(" ")} exited with code ${result.status}: ${result.stdout}${result.stderr}`,
+  );
 }
 
 /** Writes the program as it is packaged, and returns its path. */
-async function receiptsProgram(top: string): Promise<string> {
-  fs.mkdirSync(path.join(top, "bin"));
+async function writeReceiptsBundle(root: string): Promise<string> {
+  fs.mkdirSync(path.join(root, "bin"));
   for (const [name, bytes] of (await bundleEngine()).files)
-    fs.writeFileSync(path.join(top, "bin", name), bytes);
-  return path.join(top, "bin", "receipts.mjs");
+    fs.writeFileSync(path.join(root, "bin", name), bytes);
+  return path.join(root, "bin", "receipts.mjs");
 }
 
-async function inScratch(work: (top: string) => Promise<Found>): Promise<Found> {
-  const top = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), "receipts-bench-")));
+async function withTempDirectory(
+  work: (root: string) => Promise<Measurements>,
+): Promise<Measurements> {
+  const root = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), "receipts-bench-")));
   try {
-    return await work(top);
+    return await work(root);
   } finally {
-    fs.rmSync(top, { recursive: true, force: true });
+    fs.rmSync(root, { recursive: true, force: true });
   }
 }

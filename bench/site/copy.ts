@@ -1,27 +1,27 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { type Copy, copyOfRepository } from "../../tests/support/copy-of-repository.ts";
+import { copyRepository, type RepositoryCopy } from "../../tests/support/repository-copy.ts";
 
-let copy: Copy | undefined;
+let copy: RepositoryCopy | undefined;
 
 /** Returns the copy of the repository that all parts of this process measure. It is removed at the end. */
-export function sharedCopy(): Copy {
+export function getSharedCopy(): RepositoryCopy {
   if (copy === undefined) {
-    copy = copyOfRepository("receipts", { ASTRO_TELEMETRY_DISABLED: "1" });
+    copy = copyRepository("receipts", { ASTRO_TELEMETRY_DISABLED: "1" });
     process.once("exit", copy.remove);
   }
   return copy;
 }
 
 /** Runs a script in the copy. Throws with its output when it fails. */
-export function run(script: string, ...args: readonly string[]): void {
-  const { status, output } = sharedCopy().run(script, ...args);
+export function runInCopy(script: string, ...args: readonly string[]): void {
+  const { status, output } = getSharedCopy().run(script, ...args);
   if (status !== 0) throw new Error(output);
 }
 
-/** Returns the folder of the copy's site, and builds it first where no part has. */
-export function builtSite(): string {
-  const site = path.join(sharedCopy().folder, "dist");
-  if (!existsSync(site)) run("build.ts");
+/** Returns the directory of the copy's built site, and builds it first if necessary. */
+export function ensureSiteBuilt(): string {
+  const site = path.join(getSharedCopy().directory, "dist");
+  if (!existsSync(site)) runInCopy("build.ts");
   return site;
 }

@@ -1,8 +1,13 @@
-import type { Part } from "../harness/part.ts";
-import { buildingPart } from "./building.ts";
-import { openingPart } from "./opening.ts";
-import { usingPart } from "./using.ts";
-import { weighingPart } from "./weighing.ts";
+import type { BenchmarkDefinition } from "../harness/definition.ts";
+import { buildTimeBenchmark } from "./build-time.ts";
+import { interactionBenchmark } from "./interaction.ts";
+import { liveLedgerBenchmark } from "./live-ledger.ts";
+import { pageSizeBenchmark } from "./page-size.ts";
 
-/** What it costs to make the site, to check it, to load it and to use it. */
-export const parts: readonly Part[] = [buildingPart, weighingPart, usingPart, openingPart];
+/** The site benchmarks: building, checking, loading and interaction. */
+export const parts: readonly BenchmarkDefinition[] = [
+  buildTimeBenchmark,
+  pageSizeBenchmark,
+  interactionBenchmark,
+  liveLedgerBenchmark,
+];

@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
-import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
+import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { withheldInputs } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { acceptedPath, filesOf, readAccepted } from "../runs/accepted.ts";
@@ -141,7 +141,7 @@ function placesOf(
   other: unknown,
 ): readonly ValueChange[] {
   const [linesBefore, linesAfter] = [pointerLines(old), pointerLines(now)];
-  return jsonDifferences(one, other).map(({ pointer, before, after }) => ({
+  return findJsonDifferences(one, other).map(({ pointer, before, after }) => ({
     pointer,
     name: nameOf(after === undefined ? one : other, pointer),
     kind: kindOf(pointer),

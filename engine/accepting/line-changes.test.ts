@@ -22,7 +22,7 @@ test.each(rows)("%s / %s", (before, after, expected) => {
   expect(told(before, after)).toBe(expected);
 });
 
-test("law: no fewer lines could tell it", () => {
+test("property: no fewer lines could tell it", () => {
   const lines = fc.array(fc.constantFrom("a", "b", "c"), { minLength: 1, maxLength: 6 });
   fc.assert(
     fc.property(lines, lines, (left, right) => {

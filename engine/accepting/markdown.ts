@@ -1,4 +1,4 @@
-import { titleOf } from "@receipts/formats/engine/manifest.ts";
+import { getRunTitle } from "@receipts/formats/engine/manifest.ts";
 import { reportsFolder } from "../project.ts";
 import type { FileChange, RunChange, ValueChange } from "./changes.ts";
 import { headings, headlines, placesOfKind, tallyOf } from "./headlines.ts";
@@ -23,7 +23,7 @@ export function runMarkdown(change: RunChange, more: string): string {
   const rest = (count: number) =>
     count > placesMax ? [`- and ${count - placesMax} more ${more}`.trimEnd()] : [];
   const { run, sources, results } = change;
-  const parts = [`### ${code(run.id)}: ${text(titleOf(run))}`, code(run.command.join(" "))];
+  const parts = [`### ${code(run.id)}: ${text(getRunTitle(run))}`, code(run.command.join(" "))];
   for (const kind of headlines) {
     const held = placesOfKind(change, kind);
     if (held.length === 0) continue;

@@ -1,4 +1,4 @@
-import { titleOf } from "@receipts/formats/engine/manifest.ts";
+import { getRunTitle } from "@receipts/formats/engine/manifest.ts";
 import { htmlText } from "../runs/html-text.ts";
 import type { FileChange, RunChange, ValueChange } from "./changes.ts";
 import { headings, headlines, placesOfKind, tallyOf } from "./headlines.ts";
@@ -45,7 +45,7 @@ function runSection(change: RunChange): string {
     return held.length === 0 ? [] : [`<h3>${headings[kind]}</h3>`, placeTable(held)];
   });
   return [
-    `<section><h2>${htmlText(titleOf(run))}</h2>`,
+    `<section><h2>${htmlText(getRunTitle(run))}</h2>`,
     `<p><code>${htmlText(run.id)}</code> · ${verdict === "unknown" ? "new" : "changed"}<br>`,
     `<code>${htmlText(run.command.join(" "))}</code></p>`,
     ...kinds,

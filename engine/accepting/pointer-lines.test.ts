@@ -1,4 +1,4 @@
-import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
+import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { pointerLines } from "./pointer-lines.ts";
@@ -16,7 +16,7 @@ test("each value is on the line where it, or its key, begins", () => {
   });
 });
 
-test("law: a leaf of an indented document stands on its line", () => {
+test("property: a leaf of an indented document stands on its line", () => {
   fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 3 }), (document) => {
       const lines = JSON.stringify(document, null, 2).split("\n");
@@ -30,7 +30,7 @@ test("law: a leaf of an indented document stands on its line", () => {
 });
 
 function leavesOf(document: unknown): readonly { pointer: string; after: string }[] {
-  return jsonDifferences(emptied(document), document).flatMap(({ pointer, after }) => {
+  return findJsonDifferences(emptied(document), document).flatMap(({ pointer, after }) => {
     const isLeaf = after !== undefined && !/^[[{]/.test(after);
     return isLeaf ? [{ pointer, after }] : [];
   });

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import { type Run, runSchema } from "@receipts/formats/engine/manifest.ts";
 import { withLists } from "../observing/declare.ts";
 import { mediaTypeOf } from "../observing/media-type.ts";
@@ -39,7 +39,7 @@ const flags: Readonly<Record<string, string>> = {
   title: "--title",
 };
 
-/** Returns the manifest entry that the arguments describe, before any observation. Throws `CannotRun`. */
+/** Returns the manifest entry that the arguments describe, before any observation. Throws `CannotRunError`. */
 export function askedRun(
   id: string,
   command: Run["command"],
@@ -78,15 +78,17 @@ export function askedRun(
   const [issue] = runSchema.safeParse(run).error?.issues ?? [];
   if (issue === undefined) return run;
   const field = String(issue.path[0]);
-  throw new CannotRun(`add: invalid ${flags[field] ?? `--${field}`}. Expected: ${issue.message}.`);
+  throw new CannotRunError(
+    `add: invalid ${flags[field] ?? `--${field}`}. Expected: ${issue.message}.`,
+  );
 }
 
-/** Returns the choices of `--publish` and `--withhold` as paths in the project. Throws `CannotRun`. */
+/** Returns the choices of `--publish` and `--withhold` as paths in the project. Throws `CannotRunError`. */
 export function inputChoices({ publish, withhold }: InputChoices): InputChoices {
   const fileNamed = (typed: string) => {
     const name = inProject(typed, "--publish and --withhold");
     if (kindOnDisk(name) === "file") return name;
-    throw new CannotRun(
+    throw new CannotRunError(
       `add: ${name} is not a file in the project. Pass --publish and --withhold the relative path of an input.`,
     );
   };
@@ -106,10 +108,12 @@ function withReads(run: Run, options: AddOptions, runs: readonly Run[]): Run {
       globs.push(path.posix.join(name, "**"));
       if (name !== ".") directories.push(name);
     } else if (isGlob(name)) globs.push(name);
-    else throw new CannotRun(`add: --reads ${name}: no such file or directory in the project.`);
+    else
+      throw new CannotRunError(`add: --reads ${name}: no such file or directory in the project.`);
   }
   const own = [...files].find(isNeverInput);
-  if (own !== undefined) throw new CannotRun(`add: ${own} cannot be an input. Read a copy of it.`);
+  if (own !== undefined)
+    throw new CannotRunError(`add: ${own} cannot be an input. Read a copy of it.`);
   const materials = [...files].sort().map((name) => ({ name }));
   return withLists({ ...run, materials }, { globs, directories });
 }
@@ -118,7 +122,9 @@ function withReads(run: Run, options: AddOptions, runs: readonly Run[]): Run {
 function inProject(typed: string, flag: string): string {
   const name = path.relative(root, path.resolve(typed)).split(path.sep).join("/") || ".";
   if (!isWithin(name, "..")) return name;
-  throw new CannotRun(`add: ${typed} is not a file in the project. Pass ${flag} a path inside it.`);
+  throw new CannotRunError(
+    `add: ${typed} is not a file in the project. Pass ${flag} a path inside it.`,
+  );
 }
 
 function dependencyNamed(typed: string): string {
@@ -126,7 +132,7 @@ function dependencyNamed(typed: string): string {
   const isInHome = !isWithin(file, root) && file.startsWith(`${os.homedir()}/`);
   const name = isInHome ? `~${file.slice(os.homedir().length)}` : inProject(typed, "--dependency");
   if (name !== "." && existsSync(`${dependencyPath(name)}/.`)) return name;
-  throw new CannotRun(
+  throw new CannotRunError(
     `add: --dependency ${typed}: not a directory below the project or your home directory.`,
   );
 }
@@ -136,7 +142,7 @@ function variablesOf(options: AddOptions): Variable[] {
     const value = process.env[name];
     if (value !== undefined) return value;
     // The argument may be a misplaced secret.
-    throw new CannotRun(
+    throw new CannotRunError(
       `add: the variable ${name.split("=")[0]} is not set. Export it, then pass its name.`,
     );
   };
@@ -159,7 +165,7 @@ function toolsOf(program: string, needs: readonly string[]): NonNullable<Run["to
     if (!needs.includes(name)) return [];
     if (!name.includes("/") && programNamed(name) !== undefined)
       return [{ name, version: anyVersion }];
-    throw new CannotRun(`add: --needs ${name}: no program of that name is on PATH.`);
+    throw new CannotRunError(`add: --needs ${name}: no program of that name is on PATH.`);
   });
 }
 

@@ -1,7 +1,7 @@
 import { rm } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
-import { temporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import {
   decodeManifest,
   isInexact,
@@ -71,7 +71,7 @@ export async function auditFurther(
     const problems = [...report.problems, manifest];
     return { ...report, problems, status: statusOf(problems) };
   }
-  const scratch = temporaryDirectory(path.join(os.tmpdir(), "receipts-audit-"));
+  const scratch = createTemporaryDirectory(path.join(os.tmpdir(), "receipts-audit-"));
   try {
     const findings = await auditRuns({ place, manifest, scratch }, options);
     const shortfall = rerun && !allowPartial ? findRerunShortfall(findings) : [];

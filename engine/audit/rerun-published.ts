@@ -1,5 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
+import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { parsedJson, sha256 } from "../runs/differences.ts";
 import { type Execution, execute, plainSurroundings } from "../runs/execute.ts";
 import { homeLibraries } from "../runs/inputs/dependencies.ts";
@@ -128,7 +128,7 @@ function difference(id: string, artifact: string, compared: Compared): string | 
 function pointers(published: Uint8Array, actual: Buffer): string {
   const [before, after] = [Buffer.from(published), actual].map(String).map(parsedJson);
   if (before === undefined || after === undefined) return "";
-  const all = jsonDifferences(before, after);
+  const all = findJsonDifferences(before, after);
   const shown = all
     .slice(0, pointersShown)
     .map((each) => `${each.pointer}: ${each.before ?? "nothing"} → ${each.after ?? "nothing"}`);

@@ -1,5 +1,5 @@
-import { say } from "@receipts/command-line/terminal.ts";
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
 import { resolveManifest } from "../merging/resolve-manifest.ts";
 import { acceptedFolder, manifestPath } from "../project.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
@@ -9,13 +9,13 @@ import { projectManifest } from "./project-manifest.ts";
 /** Accepts the current results of a project's runs, and returns the exit status. */
 export async function acceptProject(ids: readonly string[], previewOnly: boolean): Promise<number> {
   if (!previewOnly && !isWorkflow(process.env) && (await resolveManifest())) {
-    say(
+    printLine(
       `Merged the runs of both branches in ${manifestPath}. After accepting, run: git add ${manifestPath} ${acceptedFolder}`,
     );
   }
   await projectManifest();
   if (isWorkflow(process.env)) {
-    throw new CannotRun(
+    throw new CannotRunError(
       "results cannot be accepted in CI. Run this command locally and commit the changes.",
     );
   }

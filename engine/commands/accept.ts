@@ -1,4 +1,4 @@
-import { complain, say } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { acceptable } from "../accepting/acceptable.ts";
 import { changesOf } from "../accepting/changes.ts";
@@ -41,11 +41,11 @@ export async function accept(
     provided,
     only: (id) => ids.length === 0 || ids.includes(id),
     twice: true,
-    onJudged: (each) => say(progressLine(each)),
+    onJudged: (each) => printLine(progressLine(each)),
   });
   const unknown = ids.filter((id) => !done.judged.some(({ row }) => row.id === id));
   if (unknown.length > 0) {
-    complain(`accept: unknown run ${unknown.join(", ")}. See ${manifestPath} for the run IDs.`);
+    printError(`accept: unknown run ${unknown.join(", ")}. See ${manifestPath} for the run IDs.`);
     return 2;
   }
   const { rejected, accepted } = acceptable(done);
@@ -53,12 +53,12 @@ export async function accept(
   const changes = await changesOf(judged, executions, before.runs);
   writeAcceptReports(changesPage(changes), changesMarkdown(changes));
   if (previewOnly) {
-    say(`\nNothing was accepted. See ${pagePath} for the changes.`);
+    printLine(`\nNothing was accepted. See ${pagePath} for the changes.`);
     return reportRejected(rejected);
   }
   for (const { row, verdict, findings } of judged) {
-    if (verdict === "unknown") say(`new: ${row.id}`);
-    else if (verdict !== "good") say(`\n${findingsReport({ row, verdict, findings })}`);
+    if (verdict === "unknown") printLine(`new: ${row.id}`);
+    else if (verdict !== "good") printLine(`\n${findingsReport({ row, verdict, findings })}`);
   }
   const results = judged.flatMap(({ row }) => {
     const execution = executions.get(row.id);
@@ -68,26 +68,26 @@ export async function accept(
   writeAccepted(results, before.runs);
   saveEdited(manifestPath, encodeManifest(after));
   for (const [row] of results) {
-    for (const change of toolChanges(row)) say(`${row.id}: recorded ${change}`);
+    for (const change of toolChanges(row)) printLine(`${row.id}: recorded ${change}`);
   }
   const { stale, errors } = await checkMarkedFiles(accepted, { write: true });
-  for (const sentence of stale) say(sentence);
+  for (const sentence of stale) printLine(sentence);
   const changed = judged.filter(
     ({ row, verdict }) => verdict !== "good" && executions.has(row.id),
   ).length;
-  say(
+  printLine(
     `\n${changed} of ${done.judged.length} results accepted. Review the changes in ${pagePath}, or with: git diff ${manifestPath} ${acceptedFolder}`,
   );
-  for (const sentence of errors) complain(sentence);
+  for (const sentence of errors) printError(sentence);
   return Math.max(reportRejected(rejected), errors.length > 0 ? 1 : 0);
 }
 
 /** Explains why runs cannot be accepted, and returns the exit status. */
 function reportRejected(rejected: readonly Judged[]): number {
   if (rejected.length === 0) return 0;
-  for (const each of rejected) say(`\n${explanation(each)}`);
+  for (const each of rejected) printLine(`\n${explanation(each)}`);
   const ids = rejected.map(({ row }) => row.id).join(", ");
-  complain(
+  printError(
     `\naccept: ${ids} cannot be accepted, and stayed unchanged. Fix the errors above, then accept again.`,
   );
   return 1;

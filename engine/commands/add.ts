@@ -1,5 +1,5 @@
-import { say } from "@receipts/command-line/terminal.ts";
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { type AddOptions, askedRun, inputChoices } from "../adding/asked-run.ts";
 import { type Proposal, proposeRun } from "../adding/propose-run.ts";
@@ -18,7 +18,7 @@ import type { Provided } from "../runs/starting/provided.ts";
 import { projectManifest } from "./project-manifest.ts";
 
 /**
- * Adds a command to the manifest, after observing its inputs and outputs and verifying them. Throws `CannotRun`, and
+ * Adds a command to the manifest, after observing its inputs and outputs and verifying them. Throws `CannotRunError`, and
  * changes nothing, when that fails.
  */
 export async function add(
@@ -30,14 +30,14 @@ export async function add(
   const checkUnedited = guardAgainstEdits(manifestPath);
   const [program, ...args] = command;
   if (program === undefined || program === "")
-    throw new CannotRun("add: the command is missing. Usage: receipts add ID -- COMMAND …");
+    throw new CannotRunError("add: the command is missing. Usage: receipts add ID -- COMMAND …");
   if (!/^[a-z0-9-]+(\/[a-z0-9-]+)+$/.test(id)) {
-    throw new CannotRun(
+    throw new CannotRunError(
       `add: invalid ID "${id}". Use lower-case words joined by / and -, such as cities/people.`,
     );
   }
   if (manifest.runs.some((run) => run.id === id)) {
-    throw new CannotRun(`add: ${manifestPath} already has a run ${id}. Choose another ID.`);
+    throw new CannotRunError(`add: ${manifestPath} already has a run ${id}. Choose another ID.`);
   }
   const asked = askedRun(id, [program, ...args], options, manifest.runs);
   const provided = await providedByProject();
@@ -49,10 +49,10 @@ export async function add(
   checkUnedited();
   checkArtifacts([run], runs);
   saveEdited(manifestPath, encodeManifest({ ...manifest, runs }));
-  for (const line of summaryOf(run, proposal.observation, runs)) say(line);
+  for (const line of summaryOf(run, proposal.observation, runs)) printLine(line);
   const readers = manifest.runs.filter((other) => pipeline.producersOf(other.id).includes(id));
   for (const reader of readers)
-    say(`${reader.id} now reads an output of this run. Accept it again.`);
+    printLine(`${reader.id} now reads an output of this run. Accept it again.`);
   await rerunAll({
     provided,
     only: (each) => each === id,
@@ -61,7 +61,9 @@ export async function add(
     known: [run, proposal.execution],
     onJudged: () => undefined,
   });
-  say(`\nReview its results in ${artifactsFolder}/${id}/. Then accept them: receipts accept ${id}`);
+  printLine(
+    `\nReview its results in ${artifactsFolder}/${id}/. Then accept them: receipts accept ${id}`,
+  );
   return 0;
 }
 
@@ -78,6 +80,8 @@ async function proposed(
   } catch (error) {
     const isKnown = [CannotRecord, Unavailable, TimedOut].some((kind) => error instanceof kind);
     if (!(error instanceof Error && (isKnown || "syscall" in error))) throw error;
-    throw new CannotRun(`add: ${asked.command.join(" ")}: ${error.message}\nNothing was added.`);
+    throw new CannotRunError(
+      `add: ${asked.command.join(" ")}: ${error.message}\nNothing was added.`,
+    );
   }
 }

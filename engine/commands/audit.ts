@@ -1,5 +1,5 @@
-import { complain } from "@receipts/command-line/terminal.ts";
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import { printError } from "@receipts/command-line/terminal.ts";
 import { auditFurther, type ResultCheck } from "../audit/audit-further.ts";
 import { reportAudit, uncachedPlace, waitForClean } from "../audit/live.ts";
 import type { SignatureOptions } from "../audit/signatures.ts";
@@ -28,12 +28,14 @@ export async function audit(location: string, options: AuditOptions): Promise<nu
   const { rerun, json, checks = [], signatures, wait, annotate = false } = options;
   const allowPartial = options["allow-partial"] ?? false;
   if (allowPartial && !rerun) {
-    throw new CannotRun("--allow-partial needs --rerun. To check only the files, leave it out.");
+    throw new CannotRunError(
+      "--allow-partial needs --rerun. To check only the files, leave it out.",
+    );
   }
   const digests = trustedDigests(options);
-  if (typeof digests === "string") throw new CannotRun(digests);
+  if (typeof digests === "string") throw new CannotRunError(digests);
   if (wait !== undefined && !/^https?:/.test(location)) {
-    throw new CannotRun("--wait needs a URL. To audit a directory, leave it out.");
+    throw new CannotRunError("--wait needs a URL. To audit a directory, leave it out.");
   }
   const provided = options.provided ?? (await providedByProject());
   const started = Date.now();
@@ -47,10 +49,10 @@ export async function audit(location: string, options: AuditOptions): Promise<nu
       allowPartial,
       digests,
       signatures,
-      tell: complain,
+      tell: printError,
     });
   };
-  const report = await waitForClean(once, { minutes: wait ?? 0, tell: complain });
+  const report = await waitForClean(once, { minutes: wait ?? 0, tell: printError });
   process.stdout.write(json ? `${JSON.stringify(report, null, 2)}\n` : auditText(report));
   if (annotate) await reportAudit(report);
   return report.status;

@@ -1,4 +1,4 @@
-import { complain, say } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { readersOf, rerunEdited, staleRuns } from "../developing/rerun-edited.ts";
 import { watchFiles } from "../developing/watch-files.ts";
 import { manifestPath } from "../project.ts";
@@ -12,7 +12,7 @@ import { projectManifest } from "./project-manifest.ts";
 export async function dev(): Promise<number> {
   const provided = await providedByProject();
   const tell = (judged: Judged) => {
-    say(judged.verdict === "good" ? progressLine(judged) : `\n${explanation(judged)}\n`);
+    printLine(judged.verdict === "good" ? progressLine(judged) : `\n${explanation(judged)}\n`);
   };
   const manifest = await projectManifest();
   await rerunEdited(await staleRuns(manifest, provided), provided, tell);
@@ -30,10 +30,12 @@ export async function dev(): Promise<number> {
         : readersOf(changed, now.runs);
       await rerunEdited(ids, provided, tell);
     } catch (problem) {
-      complain(problem instanceof Error ? problem.message : String(problem));
+      printError(problem instanceof Error ? problem.message : String(problem));
     }
   };
   await watchFiles(files, onChange, (file) => readersOf(new Set([file]), runs).size > 0);
-  say(`${manifest.runs.length} runs are up to date. Watching for changes. Press Ctrl+C to stop.`);
+  printLine(
+    `${manifest.runs.length} runs are up to date. Watching for changes. Press Ctrl+C to stop.`,
+  );
   return new Promise(() => undefined);
 }

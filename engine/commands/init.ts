@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { appendFile, mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { say } from "@receipts/command-line/terminal.ts";
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { keepLineEndings } from "../adding/git-attributes.ts";
 import { manifestPath, workFolder } from "../project.ts";
@@ -18,12 +18,12 @@ Accept its result with \`receipts accept\`. After that, \`receipts rerun\` fails
 export async function init(): Promise<number> {
   const here = process.cwd();
   const manifest = path.join(here, manifestPath);
-  if (existsSync(manifest)) throw new CannotRun(`init: ${manifestPath} already exists.`);
+  if (existsSync(manifest)) throw new CannotRunError(`init: ${manifestPath} already exists.`);
   await writeFile(manifest, encodeManifest({ schema: "receipts.manifest/1", runs: [] }), {
     flag: "wx",
   });
   await mkdir(path.join(here, workFolder), { recursive: true });
-  say(`created  ${manifestPath}`);
+  printLine(`created  ${manifestPath}`);
   const ignored = path.join(here, ".gitignore");
   const before = existsSync(ignored) ? readFileSync(ignored, "utf8") : "";
   const lines = [`${workFolder}/`].filter(
@@ -32,9 +32,9 @@ export async function init(): Promise<number> {
   if (lines.length > 0) {
     const start = before === "" || before.endsWith("\n") ? "" : "\n";
     await appendFile(ignored, `${start}${lines.join("\n")}\n`);
-    say(`${before === "" ? "created " : "updated "} .gitignore`);
+    printLine(`${before === "" ? "created " : "updated "} .gitignore`);
   }
-  for (const line of keepLineEndings(here)) say(line);
-  say(next);
+  for (const line of keepLineEndings(here)) printLine(line);
+  printLine(next);
   return 0;
 }

@@ -1,5 +1,5 @@
-import { say } from "@receipts/command-line/terminal.ts";
-import { titleOf } from "@receipts/formats/engine/manifest.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
+import { getRunTitle } from "@receipts/formats/engine/manifest.ts";
 import { typedCommand } from "../runs/typed-command.ts";
 import { projectManifest } from "./project-manifest.ts";
 
@@ -9,18 +9,18 @@ export async function list({ json }: { readonly json: boolean }): Promise<number
   if (json) {
     const entries = runs.map((run) => ({
       id: run.id,
-      title: titleOf(run),
+      title: getRunTitle(run),
       directory: run.directory,
       command: run.command,
       inputs: run.materials.map(({ name }) => name),
       outputs: run.products.map(({ name }) => name),
       tools: run.tools ?? [],
     }));
-    say(JSON.stringify({ runs: entries }, null, 2));
+    printLine(JSON.stringify({ runs: entries }, null, 2));
     return 0;
   }
-  if (runs.length === 0) say("No runs. Add one with `receipts add ID -- COMMAND …`.");
+  if (runs.length === 0) printLine("No runs. Add one with `receipts add ID -- COMMAND …`.");
   const width = Math.max(0, ...runs.map(({ id }) => id.length));
-  for (const run of runs) say(`${run.id.padEnd(width)}  ${typedCommand(run)}`);
+  for (const run of runs) printLine(`${run.id.padEnd(width)}  ${typedCommand(run)}`);
   return 0;
 }

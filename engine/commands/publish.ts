@@ -1,5 +1,5 @@
 import path from "node:path";
-import { complain, say } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { publishInto, ResultMismatchError, refresh } from "../index.ts";
 import { checkTarget } from "../ownership/publish-target.ts";
 import { inputLists } from "../privacy/input-lists.ts";
@@ -15,17 +15,17 @@ export async function publish(
   checkTarget(path.resolve(folder));
   const startedOn = new Date();
   try {
-    const rerun = await refresh({ all: true, log: say });
+    const rerun = await refresh({ all: true, log: printLine });
     const skipped = allowUnavailable ? undefined : unavailableError(rerun.judged);
     if (skipped !== undefined) throw new ResultMismatchError(skipped);
     const { files, bytes } = await publishInto(path.resolve(folder), rerun, { startedOn });
-    for (const line of inputLists(rerun.after.runs)) say(line);
-    say(`${files} files, ${Math.ceil(bytes / 1024)} kB in ${folder}`);
-    say(`To audit them: node ${path.join(folder, "audit.mjs")}`);
+    for (const line of inputLists(rerun.after.runs)) printLine(line);
+    printLine(`${files} files, ${Math.ceil(bytes / 1024)} kB in ${folder}`);
+    printLine(`To audit them: node ${path.join(folder, "audit.mjs")}`);
     return 0;
   } catch (error) {
     if (!(error instanceof ResultMismatchError)) throw error;
-    complain(`${error.message}\n\npublish: nothing was written to ${folder}.`);
+    printError(`${error.message}\n\npublish: nothing was written to ${folder}.`);
     return 1;
   }
 }

@@ -1,5 +1,5 @@
-import { say } from "@receipts/command-line/terminal.ts";
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { saveEdited } from "../ownership/edit-file.ts";
 import { removeRunFiles } from "../ownership/run-files.ts";
@@ -11,7 +11,7 @@ export async function remove(ids: readonly string[]): Promise<number> {
   const manifest = await projectManifest();
   const unknown = ids.filter((id) => !manifest.runs.some((run) => run.id === id));
   if (unknown.length > 0) {
-    throw new CannotRun(
+    throw new CannotRunError(
       `remove: unknown run ${unknown.join(", ")}. See ${manifestPath} for the run IDs. Nothing was removed.`,
     );
   }
@@ -20,7 +20,7 @@ export async function remove(ids: readonly string[]): Promise<number> {
   // The manifest identifies the files, so it changes last: an interrupted command can be repeated.
   const kept = removed.flatMap((run) => removeRunFiles(run, runs));
   saveEdited(manifestPath, encodeManifest({ ...manifest, runs }));
-  for (const { id } of removed) say(`removed  ${id}`);
-  for (const file of new Set(kept)) say(`kept     ${file} (changed since receipts wrote it)`);
+  for (const { id } of removed) printLine(`removed  ${id}`);
+  for (const file of new Set(kept)) printLine(`kept     ${file} (changed since receipts wrote it)`);
   return 0;
 }

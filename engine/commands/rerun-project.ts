@@ -1,4 +1,4 @@
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import { mayReuse } from "../index.ts";
 import { manifestPath } from "../project.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
@@ -25,11 +25,11 @@ export async function rerunProject(
 ): Promise<number> {
   const shard = typed === undefined ? undefined : readShard(typed);
   if (typed !== undefined && shard === undefined) {
-    throw new CannotRun(`--shard takes I/N with I from 1 to N, such as 2/3, not "${typed}".`);
+    throw new CannotRunError(`--shard takes I/N with I from 1 to N, such as 2/3, not "${typed}".`);
   }
   const { runs } = await projectManifest();
   if (runs.length === 0) {
-    throw new CannotRun(
+    throw new CannotRunError(
       `${manifestPath} has no runs. Add one with \`receipts add ID -- COMMAND …\`.`,
     );
   }

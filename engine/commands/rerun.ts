@@ -1,5 +1,5 @@
 import { writeFile } from "node:fs/promises";
-import { complain, say } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeRerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { checkMarkedFiles } from "../markdown/marked-files.ts";
@@ -41,11 +41,13 @@ export async function rerun(
   const { text, manifest } = await readManifest();
   const ids = manifest.runs.map(({ id }) => id);
   if (selected(ids, { ...selection, shard: undefined }).length === 0) {
-    complain(`No run matches "${selection.only ?? ""}". See deploy-manifest.json for the run IDs.`);
+    printError(
+      `No run matches "${selection.only ?? ""}". See deploy-manifest.json for the run IDs.`,
+    );
     return 2;
   }
   const taken = selected(ids, selection);
-  const tell = json ? complain : say;
+  const tell = json ? printError : printLine;
   const progress = followed(taken, tell);
   const done = await rerunAll({
     provided,

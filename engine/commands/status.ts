@@ -1,4 +1,4 @@
-import { say } from "@receipts/command-line/terminal.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
 import { readManifest } from "../runs/manifest-file.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
 import { states, statusOfRuns } from "../runs/status.ts";
@@ -10,19 +10,19 @@ export async function status({ json }: { readonly json: boolean }): Promise<numb
   const runs = await statusOfRuns(await readManifest(), await providedByProject());
   const exitCode = runs.some(({ state }) => state === "stale") ? 1 : 0;
   if (json) {
-    say(JSON.stringify({ runs }, null, 2));
+    printLine(JSON.stringify({ runs }, null, 2));
     return exitCode;
   }
   for (const { id, state, reasons } of runs) {
-    say(`${state.padEnd("unverified".length)} ${id}`);
-    for (const reason of reasons) say(`  ${reason.replaceAll("\n", "\n    ")}`);
+    printLine(`${state.padEnd("unverified".length)} ${id}`);
+    for (const reason of reasons) printLine(`  ${reason.replaceAll("\n", "\n    ")}`);
   }
   const counts = states.flatMap((wanted) => {
     const count = runs.filter(({ state }) => state === wanted).length;
     return count === 0 ? [] : [`${count} ${wanted}`];
   });
   const total = `${runs.length} ${runs.length === 1 ? "run" : "runs"}`;
-  say(
+  printLine(
     `\n${[total, ...counts].join(", ")}. Nothing was executed; \`receipts rerun\` verifies the results.`,
   );
   return exitCode;

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import {
   decodeManifest,
   encodeManifest,
@@ -13,7 +13,7 @@ import { mergeManifests, RunConflict } from "./merge-manifests.ts";
 
 /**
  * Replaces a manifest that has git conflict markers with the merge of both branches, and returns whether it did.
- * Throws `CannotRun`, and writes nothing, if the conflict needs a decision.
+ * Throws `CannotRunError`, and writes nothing, if the conflict needs a decision.
  */
 export async function resolveManifest(): Promise<boolean> {
   const text = await readFile(inRoot(manifestPath), "utf8").catch(() => "");
@@ -26,7 +26,7 @@ export async function resolveManifest(): Promise<boolean> {
     .split("\0")
     .filter((name) => inputs.has(name));
   if (unmerged.length > 0) {
-    throw new CannotRun(
+    throw new CannotRunError(
       `these inputs have merge conflicts too: ${unmerged.join(", ")}. Resolve them and \`git add\` them, then accept again.`,
     );
   }
@@ -60,8 +60,8 @@ function merged(text: string, line: number): Manifest {
   }
 }
 
-function refusal(line: number, reason: string): CannotRun {
-  return new CannotRun(
+function refusal(line: number, reason: string): CannotRunError {
+  return new CannotRunError(
     `${manifestPath}:${line}: the merge conflict cannot be resolved automatically: ${reason}. Resolve it by hand, keeping either side's digests, then accept again.`,
   );
 }

@@ -1,5 +1,5 @@
 import path from "node:path";
-import { materialSchema, type Run } from "@receipts/formats/engine/manifest.ts";
+import { inputSchema, type Run } from "@receipts/formats/engine/manifest.ts";
 import { withInputs } from "../runs/inputs/current-inputs.ts";
 import { dependencyPath, isInHome } from "../runs/inputs/dependencies.ts";
 import { isCovered, isGlob, isWithin, parentsOf } from "../runs/inputs/globs.ts";
@@ -172,7 +172,7 @@ function wasListed(directory: string, { project }: Accesses): boolean {
 }
 
 function isValid(name: string): boolean {
-  return materialSchema.safeParse({ name }).success;
+  return inputSchema.safeParse({ name }).success;
 }
 
 function checkName(name: string): void {

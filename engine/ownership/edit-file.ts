@@ -1,5 +1,5 @@
 import { readUtf8 } from "@receipts/disk/read.ts";
-import { writeWhole } from "@receipts/disk/write.ts";
+import { writeFileAtomic } from "@receipts/disk/write.ts";
 import { inRoot } from "../project.ts";
 import { UnusableFile } from "../runs/unusable-file.ts";
 
@@ -8,7 +8,7 @@ import { UnusableFile } from "../runs/unusable-file.ts";
  * interrupted command never truncates it.
  */
 export function saveEdited(name: string, text: string): void {
-  const why = writeWhole(inRoot(name), [text]);
+  const why = writeFileAtomic(inRoot(name), [text]);
   if (why !== undefined) throw new UnusableFile(`${name}: cannot be written: ${why}.`);
 }
 

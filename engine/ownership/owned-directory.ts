@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, readdirSync, rmSync } from "node:fs";
 import path from "node:path";
-import { whyNot } from "@receipts/disk/why.ts";
+import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { withoutCarriageReturns } from "../audit/standalone/index.ts";
 import { sha256 } from "../runs/differences.ts";
 import { UnusableFile } from "../runs/unusable-file.ts";
@@ -187,6 +187,6 @@ function explained<Result>(base: string, work: () => Result): Result {
     return work();
   } catch (error) {
     if (!(error instanceof Error && "syscall" in error)) throw error;
-    throw new UnusableFile(`${shownPath(base)}: cannot be written: ${whyNot(error)}.`);
+    throw new UnusableFile(`${shownPath(base)}: cannot be written: ${describeFsError(error)}.`);
   }
 }

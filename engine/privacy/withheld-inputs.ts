@@ -1,4 +1,4 @@
-import { type Manifest, manifestVersion, type Run } from "@receipts/formats/engine/manifest.ts";
+import { getManifestVersion, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { gitIgnored } from "./git-ignored.ts";
 
 type Input = Run["materials"][number];
@@ -52,5 +52,5 @@ export function publicManifest({ runs: pinned }: Manifest, root: string): Manife
       environment: run.environment.map(({ digest: _, ...variable }) => variable),
     }),
   }));
-  return { schema: manifestVersion({ runs }), runs };
+  return { schema: getManifestVersion({ runs }), runs };
 }

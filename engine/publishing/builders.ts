@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import os from "node:os";
-import { type Builders, decodeBuilders } from "@receipts/formats/engine/builders.ts";
+import { type BuildersReport, decodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../runs/differences.ts";
 import type { Rerun } from "../runs/rerun-all.ts";
@@ -8,7 +8,7 @@ import { UnusableFile } from "../runs/unusable-file.ts";
 import { workflowLog } from "./execution-report.ts";
 
 /** Returns this machine's description and its verdict on each row, for `builders.json`. */
-export function thisBuilder({ before, judged }: Pick<Rerun, "before" | "judged">): Builders {
+export function thisBuilder({ before, judged }: Pick<Rerun, "before" | "judged">): BuildersReport {
   return {
     schema: "receipts.builders/1",
     volatile: true,
@@ -30,7 +30,10 @@ export function thisBuilder({ before, judged }: Pick<Rerun, "before" | "judged">
  * Returns this machine's verdicts followed by those that other machines left in files. A missing file is
  * skipped. Throws when a file is about another manifest.
  */
-export async function withOthers(own: Builders, files: readonly string[]): Promise<Builders> {
+export async function withOthers(
+  own: BuildersReport,
+  files: readonly string[],
+): Promise<BuildersReport> {
   const builders = [...own.builders];
   for (const file of files) {
     const text = await readFile(file, "utf8").catch(() => undefined);
@@ -48,7 +51,7 @@ export async function withOthers(own: Builders, files: readonly string[]): Promi
 
 const writeAgain = "Write it again with `rerun --builder`.";
 
-function buildersIn(file: string, text: string): Builders {
+function buildersIn(file: string, text: string): BuildersReport {
   try {
     return decodeBuilders(text);
   } catch (cause) {
@@ -57,7 +60,7 @@ function buildersIn(file: string, text: string): Builders {
 }
 
 /** Returns a line for each run that another machine executed with a different verdict. */
-export function disagreements({ builders: [own, ...others] }: Builders): readonly string[] {
+export function disagreements({ builders: [own, ...others] }: BuildersReport): readonly string[] {
   const verdicts = new Map(own?.runs.map(({ id, verdict }) => [id, verdict]));
   return others.flatMap(({ system, architecture, runs }) =>
     runs

@@ -1,11 +1,11 @@
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
-import { ownParts } from "../../scripts/pages/own-parts.ts";
+import { collectSiteExtras } from "../../scripts/pages/site-extras.ts";
 import type { Execution } from "../runs/execute.ts";
 import { thisBuilder } from "./builders.ts";
 import { sinceDeploy } from "./previous.ts";
 import { publish } from "./publish.ts";
 
-const own = await ownParts(new Map());
+const own = await collectSiteExtras(new Map());
 
 /** Publishes executions as a first deploy of this site would, and returns their manifest. */
 export async function publishCopy(

@@ -1,13 +1,13 @@
 import { setTimeout } from "node:timers/promises";
 import {
-  changedRows,
   type DeployDiff,
   type DeployedManifest,
   decodeDeployedManifest,
-  type RowChange,
+  diffManifests,
+  type RunChange,
 } from "@receipts/formats/engine/deploy-diff.ts";
-import { decodeHistory, type History } from "@receipts/formats/engine/history.ts";
-import { encodeManifest, type Product } from "@receipts/formats/engine/manifest.ts";
+import { type DeployHistory, decodeHistory } from "@receipts/formats/engine/history.ts";
+import { encodeManifest, type RunOutput } from "@receipts/formats/engine/manifest.ts";
 import { z } from "zod";
 import { type PublishedCopy, placeOf } from "../audit/standalone/index.ts";
 import { publicManifest } from "../privacy/withheld-inputs.ts";
@@ -21,13 +21,13 @@ export type Previous = {
   /** Left out when this commit cannot read it: then there is nothing to compare with. */
   readonly manifest?: DeployedManifest;
   readonly sha256: string;
-  readonly history: History;
+  readonly history: DeployHistory;
 };
 
 /** The host of the previous deploy gives no answer: the message says what to do. */
 export class NoAnswer extends Error {}
 
-const noHistory: History = { schema: "receipts.history/1", volatile: true, deploys: [] };
+const noHistory: DeployHistory = { schema: "receipts.history/1", volatile: true, deploys: [] };
 
 const triesMax = 3;
 const pauseSeconds = 10;
@@ -105,7 +105,7 @@ export async function sinceDeploy(
   { after: pinned, executions, unavailable }: Pick<Rerun, "after" | "executions" | "unavailable">,
 ): Promise<SinceDeploy> {
   const after = publicManifest(pinned, root);
-  const { unchanged, runs } = changedRows(previous?.manifest, after);
+  const { unchanged, runs } = diffManifests(previous?.manifest, after);
   const explained = await Promise.all(
     runs.map(async (row) => {
       const shown = executions.get(row.id) ?? unavailable.get(row.id);
@@ -128,10 +128,10 @@ export async function sinceDeploy(
   return { previous, diff };
 }
 
-type Changed = { readonly id: string; readonly change: RowChange; readonly bytes: Buffer };
+type Changed = { readonly id: string; readonly change: RunChange; readonly bytes: Buffer };
 
 /** Adds the differing values to a change, if the old product matches the old manifest's digest. */
-async function explain(place: PublishedCopy, { id, change, bytes }: Changed): Promise<RowChange> {
+async function explain(place: PublishedCopy, { id, change, bytes }: Changed): Promise<RunChange> {
   const old = await place.read(`artifacts/${id}/${change.name}`).catch(() => undefined);
   if (old === undefined || sha256(Buffer.from(old)) !== change.before) return change;
   const { differences, differing } = differencesBetween(Buffer.from(old), bytes);
@@ -153,7 +153,7 @@ export function historyWith(
     unavailable,
   }: { readonly diff: DeployDiff } & Pick<Rerun, "after" | "unavailable">,
   facts: DeployFacts,
-): History {
+): DeployHistory {
   const products = new Map(after.runs.map((run) => [run.id, run.products]));
   const { deploys } = previous?.history ?? noHistory;
   return {
@@ -177,6 +177,6 @@ export function historyWith(
   };
 }
 
-function digestsOf(products: readonly Product[]) {
+function digestsOf(products: readonly RunOutput[]) {
   return products.flatMap(({ name, digest }) => (digest === undefined ? [] : [{ name, digest }]));
 }

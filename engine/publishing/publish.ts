@@ -1,6 +1,6 @@
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
-import { type Builders, encodeBuilders } from "@receipts/formats/engine/builders.ts";
+import { type BuildersReport, encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
 import { encodeExecution } from "@receipts/formats/engine/execution.ts";
 import { encodeHistory } from "@receipts/formats/engine/history.ts";
@@ -29,7 +29,7 @@ type Executed = Pick<Rerun, "executions" | "unavailable" | "after">;
 export type BuildInfo = {
   readonly startedOn: Date;
   readonly since: SinceDeploy;
-  readonly builders: Builders;
+  readonly builders: BuildersReport;
   /** Files kept from earlier deploys, each with the end time of the last build that made it. */
   readonly kept?: ReadonlyMap<string, string>;
   readonly own?: OwnParts;

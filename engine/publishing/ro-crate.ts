@@ -1,5 +1,5 @@
 import type { ExecutionReport } from "@receipts/formats/engine/execution.ts";
-import { type Manifest, type Run, titleOf } from "@receipts/formats/engine/manifest.ts";
+import { getRunTitle, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { isWithheld } from "../privacy/withheld-inputs.ts";
 
 type Entity = {
@@ -103,7 +103,7 @@ function actionOf(run: Run, ran: ExecutionReport["runs"][number]): Entity {
   return {
     "@id": `#${run.id}`,
     "@type": "CreateAction",
-    name: titleOf(run),
+    name: getRunTitle(run),
     description: `In ${run.directory}: ${run.command.join(" ")}`,
     instrument: { "@id": programId(run.command[0]) },
     object: run.materials.map((input) => ({ "@id": inputId(input) })),

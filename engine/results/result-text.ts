@@ -1,4 +1,4 @@
-import { savedText } from "@receipts/formats/tables/saved-text.ts";
+import { decodeText } from "@receipts/formats/tables/decode-text.ts";
 
 /** An output cannot be read as text, JSON or a table. The message names the file and the place in it. */
 export class UnreadableResult extends Error {}
@@ -12,7 +12,7 @@ const escapeSequence = /\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b]*(?:\x07|\x1b\\)
  * `UnreadableResult` for any other encoding.
  */
 export function resultText(name: string, bytes: Uint8Array): string {
-  const saved = savedText(bytes);
+  const saved = decodeText(bytes);
   if (saved.ok) return withoutColours(saved.text).replaceAll("\r\n", "\n");
   throw new UnreadableResult(
     `${name} is not valid UTF-8, UTF-16 or Windows-1252 text. Make the command write UTF-8`,

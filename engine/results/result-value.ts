@@ -1,6 +1,6 @@
-import { escapeToken, valueAt } from "@receipts/formats/json/json-pointer.ts";
-import { parseWrittenJson } from "@receipts/formats/json/written-json.ts";
-import { type Separator, splitRows } from "@receipts/formats/tables/split-rows.ts";
+import { parseJsonForDisplay } from "@receipts/formats/json/display-json.ts";
+import { escapePointerToken, getAtPointer } from "@receipts/formats/json/json-pointer.ts";
+import { type CellSeparator, splitRows } from "@receipts/formats/tables/split-rows.ts";
 import { resultText, UnreadableResult, withoutColours } from "./result-text.ts";
 
 /** What a result has at a place, or a sentence that says why it has nothing there. */
@@ -21,7 +21,7 @@ export function resultValue(name: string, bytes: Uint8Array, pointer: string): R
     };
   }
   const document = readResult(name, bytes, pointer);
-  const value = valueAt(document, pointer);
+  const value = getAtPointer(document, pointer);
   if (typeof value === "string") return { ok: true, value: withoutColours(value) };
   if (typeof value === "boolean") return { ok: true, value };
   if (value === ambiguous) {
@@ -31,10 +31,10 @@ export function resultValue(name: string, bytes: Uint8Array, pointer: string): R
     };
   }
   const parts = pointer.split("/");
-  while (parts.length > 1 && valueAt(document, parts.join("/")) === undefined) parts.pop();
+  while (parts.length > 1 && getAtPointer(document, parts.join("/")) === undefined) parts.pop();
   const found = parts.join("/");
   const at = found === "" ? name : `${name} at ${found}`;
-  return { ok: false, why: `${at} has ${contentOf(valueAt(document, found))}` };
+  return { ok: false, why: `${at} has ${contentOf(getAtPointer(document, found))}` };
 }
 
 /** Stands for the cells of a heading that a table has more than once. */
@@ -47,7 +47,7 @@ function readResult(name: string, bytes: Uint8Array, pointer: string): unknown {
   const [written = [], ...rows] = tableOf(name, bytes);
   // A pointer may leave out the spaces around a heading, as in `city, people`.
   const heading = written.map((head) =>
-    pointer.endsWith(`/${escapeToken(head)}`) ? head : head.trim(),
+    pointer.endsWith(`/${escapePointerToken(head)}`) ? head : head.trim(),
   );
   const isRepeated = heading.map((head) => heading.indexOf(head) !== heading.lastIndexOf(head));
   return rows.map((row) =>
@@ -57,14 +57,14 @@ function readResult(name: string, bytes: Uint8Array, pointer: string): unknown {
   );
 }
 
-/** Parses a JSON result as `parseWrittenJson` does. Throws `UnreadableResult`. */
+/** Parses a JSON result as `parseJsonForDisplay` does. Throws `UnreadableResult`. */
 export function jsonOf(
   name: string,
   bytes: Uint8Array,
   showString?: (value: string) => string,
 ): unknown {
   try {
-    return parseWrittenJson(resultText(name, bytes), showString);
+    return parseJsonForDisplay(resultText(name, bytes), showString);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     throw new UnreadableResult(`${name}:${error.message}. Make the command write valid JSON`);
@@ -88,7 +88,7 @@ export function tableOf(name: string, bytes: Uint8Array): readonly (readonly str
 }
 
 /** Guesses the separator: the candidate that occurs most often in the heading. */
-function separatorOf(text: string): Separator {
+function separatorOf(text: string): CellSeparator {
   const heading = /[^\r\n]+/.exec(text.replaceAll(/"[^"]*"/g, "x"))?.[0] ?? "";
   const [most = ","] = ([",", ";", "\t"] as const).toSorted(
     (left, right) => heading.split(right).length - heading.split(left).length,

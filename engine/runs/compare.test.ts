@@ -1,5 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
+import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { beforeAll, describe, expect, test } from "vitest";
 import { root } from "../project.ts";
 import { acceptedOf } from "./accepted.ts";
@@ -42,7 +42,7 @@ function otherProduct(): ReadonlyMap<string, Buffer> {
   return new Map([[product, Buffer.from(text.replace('"sum": "500"', '"sum": "501"'))]]);
 }
 
-const about = ({ part, name }: Finding): string => `${part} ${name}`;
+const about = ({ part, name }: RerunFinding): string => `${part} ${name}`;
 
 describe("an execution that gave what was accepted", () => {
   test("is good, and its row is the manifest's", async () => {
@@ -279,7 +279,7 @@ describe("a second execution in other surroundings", () => {
     expect(judgeSecond(once, both, both)).toBe(once);
   });
 
-  function findingOf(part: Finding["part"], name: string): Finding {
+  function findingOf(part: RerunFinding["part"], name: string): RerunFinding {
     return { part, name, message: "changed", differences: [], differing: 0 };
   }
 });

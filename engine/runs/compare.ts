@@ -1,6 +1,6 @@
 import path from "node:path";
 import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
-import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
+import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { gitIgnored } from "../privacy/git-ignored.ts";
 import { artifactsFolder, manifestPath, root } from "../project.ts";
 import { acceptedOf, acceptedPath, filesOf, type Outputs, readAccepted } from "./accepted.ts";
@@ -21,7 +21,7 @@ export type Judged = {
   /** True when it was not executed, since nothing has changed since it was. */
   readonly isReused?: boolean;
   readonly verdict: Verdict;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly RerunFinding[];
 };
 
 /** Returns the row with the digests of what this execution read and wrote. */
@@ -103,7 +103,7 @@ export async function whyNotAccepted(run: Run, file: string): Promise<string> {
 export function changedInputs(
   run: Run,
   materials: ReadonlyMap<string, Content>,
-): readonly Finding[] {
+): readonly RerunFinding[] {
   const read = run.materials.map(({ name }) => ({ name, digest: digestOf(materials.get(name)) }));
   const accepted = new Map(run.materials.map(({ name, digest }) => [name, digest?.sha256]));
   return changed("material", run.materials, read).map((each) => {
@@ -115,7 +115,7 @@ export function changedInputs(
   });
 }
 
-export function isAboutLineEndings({ message }: Finding): boolean {
+export function isAboutLineEndings({ message }: RerunFinding): boolean {
   return message.endsWith(lineEndingFix);
 }
 
@@ -161,7 +161,7 @@ export type Lacking = {
 /** Fails a run whose second execution gave other bytes, and says where they differ. */
 export function judgeSecond(judged: Judged, first: Execution, second: Execution): Judged {
   const others = filesOf(second);
-  const findings: Finding[] = [...filesOf(first)].flatMap(([file, bytes]) => {
+  const findings: RerunFinding[] = [...filesOf(first)].flatMap(([file, bytes]) => {
     const other = others.get(file) ?? Buffer.of();
     if (isEquivalent(judged.row, bytes, other)) return [];
     if (judged.row.observed) return [variationFinding(file, bytes, other)];
@@ -181,7 +181,7 @@ export function judgeSecond(judged: Judged, first: Execution, second: Execution)
   return { ...judged, verdict: "fail", findings: [...judged.findings, ...findings] };
 }
 
-function variationFinding(file: string, first: Buffer, second: Buffer): Finding {
+function variationFinding(file: string, first: Buffer, second: Buffer): RerunFinding {
   const lines = [
     "differs in a second execution with a different time zone and locale:",
     ...differingLines(first, second),
@@ -194,12 +194,12 @@ function digestOf(content: Content | undefined): { readonly sha256: string } | u
   return content === undefined ? undefined : { sha256: digestOfContent(content) };
 }
 
-export function finding(part: Finding["part"], name: string, message: string): Finding {
+export function finding(part: RerunFinding["part"], name: string, message: string): RerunFinding {
   return { part, name, message, differences: [], differing: 0 };
 }
 
-function faultsOf(run: Run, execution: Execution): readonly Finding[] {
-  const faults: Finding[] = [];
+function faultsOf(run: Run, execution: Execution): readonly RerunFinding[] {
+  const faults: RerunFinding[] = [];
   const { exitCode } = execution;
   if (exitCode !== run.exitCode) {
     const last = execution.stderr.toString("utf8").trim();
@@ -235,7 +235,7 @@ function changed(
   part: "material" | "product" | "byproduct",
   accepted: readonly Digested[],
   actual: readonly Digested[],
-): readonly Finding[] {
+): readonly RerunFinding[] {
   return accepted.flatMap((before, index) => {
     const after = actual[index];
     if (before.digest?.sha256 === after?.digest?.sha256) return [];
@@ -262,7 +262,7 @@ async function changedOutputs(
   run: Run,
   row: Run,
   execution: Execution,
-): Promise<readonly Finding[]> {
+): Promise<readonly RerunFinding[]> {
   const found = [
     ...changed("product", run.products, row.products),
     ...changed("byproduct", run.byproducts, row.byproducts),
@@ -279,7 +279,7 @@ async function changedOutputs(
 }
 
 /** Returns the places where an output differs from the accepted file, with the accepted line. */
-async function explain(run: Run, file: string, bytes: Buffer): Promise<Partial<Finding>> {
+async function explain(run: Run, file: string, bytes: Buffer): Promise<Partial<RerunFinding>> {
   const path = acceptedPath(run, file);
   const accepted = await readAccepted(run, file);
   if (accepted === undefined) {

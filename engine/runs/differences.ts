@@ -1,9 +1,11 @@
 import { createHash } from "node:crypto";
-import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
-import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
+import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
+import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 
 /** Where two texts part: the first line, and for JSON each place with what stands there. */
-export type Differences = Pick<Finding, "differences" | "differing"> & { readonly line: number };
+export type Differences = Pick<RerunFinding, "differences" | "differing"> & {
+  readonly line: number;
+};
 
 const differencesMax = 20;
 
@@ -18,7 +20,7 @@ export function differencesBetween(before: Buffer, after: Buffer): Differences {
   const line = firstDifferentLine(left, right);
   const [one, other] = [parsedJson(left), parsedJson(right)];
   if (one === undefined || other === undefined) return { line, differences: [], differing: 0 };
-  const all = jsonDifferences(one, other);
+  const all = findJsonDifferences(one, other);
   const differences = all.slice(0, differencesMax).map((each) => ({
     pointer: each.pointer,
     ...(each.before === undefined ? {} : { before: each.before }),

@@ -1,5 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
+import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { finding } from "./compare.ts";
 
 const lists = [
@@ -12,7 +12,7 @@ const lists = [
 const isNew = "is new: the run does not declare it yet";
 
 /** Returns a finding for each input, output or variable of an observed run that its manifest entry gets wrong. */
-export function entryChanges(entry: Run, current: Run): readonly Finding[] {
+export function entryChanges(entry: Run, current: Run): readonly RerunFinding[] {
   const [before, after] = [namesOf(entry.products), namesOf(current.products)];
   return [
     ...inputChanges(entry, current),
@@ -27,7 +27,7 @@ export function entryChanges(entry: Run, current: Run): readonly Finding[] {
   ];
 }
 
-function inputChanges(entry: Run, current: Run): readonly Finding[] {
+function inputChanges(entry: Run, current: Run): readonly RerunFinding[] {
   const inputs = new Map(entry.materials.map((input) => [input.name, input]));
   const changed = current.materials.flatMap(({ name, from }) => {
     if (!inputs.has(name)) return [finding("material", name, isNew)];
@@ -40,7 +40,7 @@ function inputChanges(entry: Run, current: Run): readonly Finding[] {
   return [...changed, ...missing.map((name) => finding("material", name, "is missing"))];
 }
 
-function variableChanges(entry: Run, { environment = [] }: Run): readonly Finding[] {
+function variableChanges(entry: Run, { environment = [] }: Run): readonly RerunFinding[] {
   return environment.flatMap((variable, at) => {
     const { value, digest } = entry.environment?.[at] ?? {};
     if (value === variable.value && digest?.sha256 === variable.digest?.sha256) return [];

@@ -11,7 +11,7 @@ import {
 } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
-import { temporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
 import { root } from "../project.ts";
@@ -85,7 +85,7 @@ async function executeDeclared(
   materials: ReadonlyMap<string, Content>,
   surroundings: Surroundings,
 ): Promise<Execution> {
-  const scratch = await realpath(temporaryDirectory(path.join(os.tmpdir(), "receipts-")));
+  const scratch = await realpath(createTemporaryDirectory(path.join(os.tmpdir(), "receipts-")));
   const folder = path.join(scratch, surroundings.folderName);
   try {
     await writeMaterials(materials, folder);

@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
+import type { RerunFinding } from "@receipts/formats/engine/rerun-report.ts";
 import { projectInRepository } from "../workflow/git.ts";
 import { isAboutLineEndings, type Judged } from "./compare.ts";
 import { htmlText } from "./html-text.ts";
@@ -11,7 +11,7 @@ const digestShown = 12;
 const annotationsMax = 9;
 
 /** The terms that messages use for the JSON values of `part`. */
-const partNames: Readonly<Record<Finding["part"], string>> = {
+const partNames: Readonly<Record<RerunFinding["part"], string>> = {
   material: "input",
   product: "output",
   byproduct: "output",
@@ -78,7 +78,7 @@ export function explanation(judged: Judged): string {
 }
 
 /** Returns a finding as one sentence, such as `input a.csv differs from the accepted version`. */
-export function findingText({ part, name, message }: Finding): string {
+export function findingText({ part, name, message }: RerunFinding): string {
   return `${partNames[part]} ${name} ${message}`;
 }
 
@@ -88,7 +88,7 @@ export function findingsReport({ row, verdict, findings }: Judged): string {
   return [...lines, ...findings.flatMap(findingLines)].join("\n");
 }
 
-function findingLines(finding: Finding): readonly string[] {
+function findingLines(finding: RerunFinding): readonly string[] {
   const { source, differences, differing, accepted, actual } = finding;
   const at = source === undefined ? "" : `${source.path}:${source.line}: `;
   const lines = [`  ${at}${findingText(finding)}`];

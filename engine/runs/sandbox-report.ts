@@ -2,7 +2,7 @@ import {
   decodeSandboxes,
   encodeSandboxes,
   type Sandbox,
-  sandboxesName,
+  sandboxesFileName,
 } from "@receipts/formats/engine/sandboxes.ts";
 import { readInside } from "../ownership/files.ts";
 import { changeFiles } from "../ownership/owned-directory.ts";
@@ -38,7 +38,7 @@ export function sandboxLines(executions: Executions): readonly string[] {
 
 /** Returns the sandboxes that the artifacts directory, or a shard's directory, records. */
 export function readSandboxes(folder = artifactsDirectory().base): ReadonlyMap<string, Sandbox> {
-  return decodeSandboxes(readInside(folder, sandboxesName)?.toString());
+  return decodeSandboxes(readInside(folder, sandboxesFileName)?.toString());
 }
 
 /**
@@ -48,5 +48,5 @@ export function readSandboxes(folder = artifactsDirectory().base): ReadonlyMap<s
 export function writeSandboxes(ids: readonly string[], executions: Executions): void {
   const now = ids.map((id) => [id, executions.get(id)?.sandbox] as const);
   const text = encodeSandboxes(new Map([...readSandboxes(), ...now]));
-  changeFiles(artifactsDirectory(), { write: new Map([[sandboxesName, Buffer.from(text)]]) });
+  changeFiles(artifactsDirectory(), { write: new Map([[sandboxesFileName, Buffer.from(text)]]) });
 }

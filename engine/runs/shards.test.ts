@@ -3,7 +3,7 @@ import os from "node:os";
 import path from "node:path";
 import type { Manifest } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { acceptedExecution } from "../../tests/support/accepted-execution.ts";
+import { loadAcceptedExecution } from "../../tests/support/accepted-execution.ts";
 import type { Execution } from "./execute.ts";
 import { readManifest } from "./manifest-file.ts";
 import { selected } from "./selection.ts";
@@ -25,7 +25,7 @@ beforeAll(async () => {
       const run = manifest.runs.find((each) => each.id === id);
       if (run !== undefined)
         executions.set(id, {
-          ...(await acceptedExecution(run)),
+          ...(await loadAcceptedExecution(run)),
           sandbox: index === 1 ? "none" : "node",
         });
     }
@@ -142,7 +142,7 @@ test("a shard records that a withheld input is the accepted one, but not its dig
   const materials = run.materials.map((input) => ({ ...input, publish: "name" as const }));
   const folder = path.join(scratch, "withheld");
   await saveShard(folder, {
-    executions: new Map([[run.id, await acceptedExecution(run)]]),
+    executions: new Map([[run.id, await loadAcceptedExecution(run)]]),
     before: { ...manifest, runs: [{ ...run, materials }] },
   });
   const shard = JSON.parse(readFileSync(path.join(folder, "shard.json"), "utf8"));

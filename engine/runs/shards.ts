@@ -4,7 +4,7 @@ import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import {
   encodeSandboxes,
   type Sandbox,
-  sandboxesName,
+  sandboxesFileName,
 } from "@receipts/formats/engine/sandboxes.ts";
 import { z } from "zod";
 import { changeFiles } from "../ownership/owned-directory.ts";
@@ -89,7 +89,7 @@ export async function saveShard(
   };
   write.set(shardName, Buffer.from(`${JSON.stringify(shard, null, 2)}\n`));
   const sandboxes = [...executions].map(([id, { sandbox }]) => [id, sandbox] as const);
-  write.set(sandboxesName, Buffer.from(encodeSandboxes(sandboxes)));
+  write.set(sandboxesFileName, Buffer.from(encodeSandboxes(sandboxes)));
   const directory = { base: folder, record: path.join(folder, ".owned-shard") };
   changeFiles(
     { ...directory, mayRestore: (_, isWritten) => isWritten, adoptsIdentical: true },

@@ -1,6 +1,6 @@
 import {
+  getProjectRequirements,
   mayStartProcesses,
-  projectRequirements,
 } from "@receipts/formats/engine/child-processes.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Environment, Requirements } from "./requirements.ts";
@@ -15,7 +15,7 @@ export async function withRequirements<Result>(
   work: (environment: Environment) => Promise<Result>,
 ): Promise<Result> {
   if (mayStartProcesses(run)) checkChildProcesses();
-  return requirements.provide(projectRequirements(run), work);
+  return requirements.provide(getProjectRequirements(run), work);
 }
 
 /**
@@ -31,7 +31,7 @@ export function withOwnRequirements<Result>(
   if (fallback === undefined || hasBubblewrap("child processes")) {
     return withRequirements(requirements, run, (environment) => work({ environment }));
   }
-  return requirements.provide(projectRequirements(run), (environment) =>
+  return requirements.provide(getProjectRequirements(run), (environment) =>
     work({ environment: { ...environment, ...fallback }, isTrusted: true }),
   );
 }

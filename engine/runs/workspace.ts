@@ -2,7 +2,7 @@ import fs from "node:fs";
 import { rm } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
-import { temporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
 import { inRoot } from "../project.ts";
@@ -67,7 +67,7 @@ export async function executeIn(
   program: Program,
   settings: Settings,
 ): Promise<Outcome> {
-  const scratch = fs.realpathSync(temporaryDirectory(path.join(os.tmpdir(), "receipts-")));
+  const scratch = fs.realpathSync(createTemporaryDirectory(path.join(os.tmpdir(), "receipts-")));
   try {
     const folder = path.join(scratch, scratchNames.project);
     const libraries = layout.readOnly.filter((name) => fs.existsSync(dependencyPath(name)));

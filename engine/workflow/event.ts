@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import { parseWith } from "@receipts/formats/json/schema-problems.ts";
 import * as z from "zod";
 
@@ -49,6 +49,6 @@ function readEvent(file: string): z.infer<typeof eventSchema> {
     return parseWith(eventSchema, JSON.parse(readFileSync(file, "utf8")));
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    throw new CannotRun(`${file} (GITHUB_EVENT_PATH) is not a pull request event: ${reason}`);
+    throw new CannotRunError(`${file} (GITHUB_EVENT_PATH) is not a pull request event: ${reason}`);
   }
 }

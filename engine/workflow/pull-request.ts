@@ -2,8 +2,8 @@ import { mkdtempSync, statSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import * as core from "@actions/core";
-import { say } from "@receipts/command-line/terminal.ts";
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
 import { projectManifest } from "../commands/project-manifest.ts";
 import { rerunProject } from "../commands/rerun-project.ts";
 import { withoutErrorOutput } from "../privacy/error-output.ts";
@@ -34,7 +34,7 @@ export async function pullRequest({
   readonly environment?: Environment;
 } = {}): Promise<number> {
   if (environment["GITHUB_EVENT_NAME"] === "pull_request_target") {
-    throw new CannotRun(
+    throw new CannotRunError(
       "pull-request: pull_request_target would run untrusted code with a token that has write access. Use `on: pull_request`.",
     );
   }
@@ -46,7 +46,7 @@ export async function pullRequest({
     mustExecute: !allowUnavailable,
   });
   if (event === undefined)
-    say("This event is not a pull request, so there is no base commit to compare with.");
+    printLine("This event is not a pull request, so there is no base commit to compare with.");
   else await show(await resultsOf(event), event, environment);
   return status;
 }
@@ -98,13 +98,13 @@ async function show(results: Results, event: PullRequest, environment: Environme
   core.setOutput("needed", String(isNeeded));
   const [token = "", api] = [environment["GITHUB_TOKEN"], environment["GITHUB_API_URL"]];
   if (token === "" || api === undefined) {
-    say(`No token was given, so the comment is only in ${file}.`);
+    printLine(`No token was given, so the comment is only in ${file}.`);
     return;
   }
   const place = { api, token, repository: repository ?? "", pullRequest: event.number, folder };
   try {
     const done = await writeComment(place, comment, { isNeeded });
-    say(`Comment on pull request ${event.number}: ${done}.`);
+    printLine(`Comment on pull request ${event.number}: ${done}.`);
   } catch (error) {
     if (!(error instanceof Refused)) throw error;
     const isDependabot = environment["GITHUB_ACTOR"] === "dependabot[bot]";

@@ -1,18 +1,18 @@
 import { fileURLToPath } from "node:url";
 import type { AstroIntegration } from "astro";
 import { openProject, publishInto, type Rerun, refresh } from "receipts";
-import { develop } from "./integration/development.ts";
+import { watchAndRerun } from "./integration/development.ts";
 import type { Options } from "./integration/options.ts";
-import { publishedFiles } from "./integration/published-files.ts";
-import { type Settings, settingsOf } from "./integration/settings.ts";
-import { virtualModules } from "./integration/virtual-modules.ts";
+import { servePublishedFiles } from "./integration/published-files.ts";
+import { resolveSettings, type Settings } from "./integration/settings.ts";
+import { createVirtualModules } from "./integration/virtual-modules.ts";
 
 export type { Options };
 
 /**
- * Returns the integration for `astro.config.mjs`. `astro build` first runs what has changed, stops when a result
- * is not what was accepted, and publishes every result beside the pages about them; `astro dev` runs a program
- * again whenever a file changes that it reads.
+ * Returns the integration for `astro.config.mjs`. `astro build` first executes the runs that changed, fails if a
+ * result differs from the accepted one, and publishes every result along with its pages. `astro dev` reruns a program
+ * whenever one of its inputs changes.
  */
 export default function receipts(options: Options = {}): AstroIntegration {
   const startedOn = new Date();
@@ -21,12 +21,12 @@ export default function receipts(options: Options = {}): AstroIntegration {
   let hasAdapter = false;
   const publish = async (dir: URL): Promise<string | undefined> => {
     if (rerun === undefined || settings === undefined) return undefined;
-    const folder = fileURLToPath(new URL(`${settings.path}/`, dir));
-    const { files, bytes } = await publishInto(folder, rerun, { startedOn });
-    return `${files} files, ${Math.ceil(bytes / 1024)} kB in ${folder}`;
+    const directory = fileURLToPath(new URL(`${settings.path}/`, dir));
+    const { files, bytes } = await publishInto(directory, rerun, { startedOn });
+    return `${files} files, ${Math.ceil(bytes / 1024)} kB in ${directory}`;
   };
   /** Runs after all other integrations, so that their files exist. */
-  const publishing: AstroIntegration = {
+  const publishIntegration: AstroIntegration = {
     name: "@receipts/astro/publish",
     hooks: {
       "astro:build:done": async ({ dir, logger }) => {
@@ -39,29 +39,29 @@ export default function receipts(options: Options = {}): AstroIntegration {
     name: "@receipts/astro",
     hooks: {
       "astro:config:setup": ({ config, injectRoute, updateConfig, logger }) => {
-        const made = settingsOf(options, config, {
+        const resolved = resolveSettings(options, config, {
           ...openProject(fileURLToPath(config.root)),
-          warn: (said) => logger.warn(said),
+          warn: (message) => logger.warn(message),
         });
-        settings = made;
+        settings = resolved;
         hasAdapter = config.adapter !== undefined;
         const layout =
           options.layout === undefined
             ? new URL("./layouts/plain.astro", import.meta.url)
             : new URL(options.layout, config.root);
-        for (const { prefix } of made.languages) {
+        for (const { prefix } of resolved.languages) {
           for (const [pattern, entrypoint] of pages) {
             injectRoute({
-              pattern: `/${prefix}${made.path}${pattern}`,
+              pattern: `/${prefix}${resolved.path}${pattern}`,
               entrypoint: new URL(entrypoint, import.meta.url),
               prerender: true,
             });
           }
         }
         updateConfig({
-          integrations: [publishing],
+          integrations: [publishIntegration],
           vite: {
-            plugins: [virtualModules(made, layout), publishedFiles(made)],
+            plugins: [createVirtualModules(resolved, layout), servePublishedFiles(resolved)],
             ssr: { noExternal: ["@receipts/astro"] },
           },
         });
@@ -74,7 +74,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
         if (hasAdapter) await publish(dir);
       },
       "astro:server:setup": async ({ server, logger }) => {
-        if (settings !== undefined) await develop(server, logger, settings.root);
+        if (settings !== undefined) await watchAndRerun(server, logger, settings.root);
       },
     },
   };

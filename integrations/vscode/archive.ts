@@ -2,38 +2,38 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { build } from "esbuild";
 import { strToU8, zipSync } from "fflate";
-import { repositoryUrl } from "../../scripts/pack/npm-package.ts";
+import { getRepositoryUrl } from "../../scripts/pack/npm-package.ts";
 import { assembleReadme } from "../../scripts/pack/readme.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { bosatsuTokens } from "../../site/highlight/bosatsu-tokens.ts";
-import { textMateOf } from "../../site/highlight/textmate.ts";
+import { toTextMate } from "../../site/highlight/textmate.ts";
 import self from "./package.json" with { type: "json" };
-import { type Entry, vsixEntries } from "./vsix.ts";
+import { type ArchiveEntry, buildVsixEntries } from "./vsix.ts";
 
 /** Returns the `.vsix` archive of the extension, with the language server inside. */
 export async function packExtension(): Promise<Uint8Array> {
-  const here = (name: string) => path.join(import.meta.dirname, name);
-  const text = (name: string) => readFile(here(name), "utf8");
+  const resolveLocal = (name: string) => path.join(import.meta.dirname, name);
+  const text = (name: string) => readFile(resolveLocal(name), "utf8");
   const { peerDependencies: _, private: __, ...manifest } = self;
-  const files: readonly Entry[] = [
+  const files: readonly ArchiveEntry[] = [
     { path: "package.json", text: `${JSON.stringify(manifest, null, 2)}\n` },
-    { path: "README.md", text: await readme() },
+    { path: "README.md", text: await buildReadme() },
     { path: "LICENSE.txt", text: await readFile(inRoot("LICENSE"), "utf8") },
     { path: "language-configuration.json", text: await text("language-configuration.json") },
-    { path: "bosatsu.tmLanguage.json", text: JSON.stringify(textMateOf(bosatsuTokens)) },
-    { path: "extension.cjs", text: await bundle(here("extension.cjs"), "cjs") },
+    { path: "bosatsu.tmLanguage.json", text: JSON.stringify(toTextMate(bosatsuTokens)) },
+    { path: "extension.cjs", text: await bundle(resolveLocal("extension.cjs"), "cjs") },
     { path: "yichus.mjs", text: await bundle(inRoot("solver", "main.ts"), "esm") },
   ];
 
-  const entries = vsixEntries(self, files).map((it) => [it.path, strToU8(it.text)] as const);
-  // The oldest time that a zip archive can hold: the same bytes on each build.
+  const entries = buildVsixEntries(self, files).map((it) => [it.path, strToU8(it.text)] as const);
+  // This is the oldest time that a zip archive can store. A fixed time makes the build reproducible.
   return zipSync(Object.fromEntries(entries), { mtime: "1980-01-01T00:00:00" });
 }
 
-async function readme(): Promise<string> {
+async function buildReadme(): Promise<string> {
   const file = "docs/bosatsu/editors.md";
   const page = { file, text: await readFile(inRoot(file), "utf8") };
-  return assembleReadme(self.displayName, [page], repositoryUrl());
+  return assembleReadme(self.displayName, [page], getRepositoryUrl());
 }
 
 async function bundle(entry: string, format: "cjs" | "esm"): Promise<string> {

@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { say } from "@receipts/command-line/terminal.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
 import { readArguments } from "../../scripts/arguments.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { packExtension } from "./archive.ts";
@@ -16,7 +16,7 @@ Exit codes: 0 on success, non-zero on failure.`;
 const { values } = readArguments("vscode", {
   options: { help: { type: "boolean", short: "h", default: false } },
 });
-if (values.help) say(usage);
+if (values.help) printLine(usage);
 else await pack();
 
 async function pack(): Promise<void> {
@@ -24,7 +24,7 @@ async function pack(): Promise<void> {
   await mkdir(target, { recursive: true });
   const file = path.join(target, `${self.name}-${self.version}.vsix`);
   await writeFile(file, await packExtension());
-  say(
+  printLine(
     `${path.relative(inRoot(), file)}. Install it with: code --install-extension ${path.relative(inRoot(), file)}`,
   );
 }

@@ -46,7 +46,7 @@ class Diagnostic {
 }
 
 class CancellationTokenSource {
-  readonly token = { isCancellationRequested: false, onCancellationRequested: inert() };
+  readonly token = { isCancellationRequested: false, onCancellationRequested: createStub() };
   cancel(): void {
     this.token.isCancellationRequested = true;
   }
@@ -58,47 +58,47 @@ function parseUri(uri: string) {
   return { scheme: "file", fsPath: fileURLToPath(uri), toString: () => uri };
 }
 
-/** Returns the API of an editor that has one folder and one document open, and what it has been told. */
-export function createVscode(folder: string, file: string, text: string) {
-  const uriOf = (it: string) => parseUri(pathToFileURL(it).href);
-  const document = { uri: uriOf(file), languageId: "bosatsu", version: 1, getText: () => text };
+/** Creates the API of an editor with one folder and one document open, and records the calls that it receives. */
+export function createVscode(directory: string, file: string, text: string) {
+  const toUri = (it: string) => parseUri(pathToFileURL(it).href);
+  const document = { uri: toUri(file), languageId: "bosatsu", version: 1, getText: () => text };
   const diagnostics = new Map<string, readonly string[]>();
   const watched: unknown[] = [];
   const errors: string[] = [];
   let renameProvider: RenameProvider | undefined;
   const logError = (message: string) => void errors.push(message);
-  const api = inert({
+  const api = createStub({
     __esModule: true,
     version: "1.200.0",
     ...{ Position, Range, TextEdit, WorkspaceEdit, Diagnostic, CancellationTokenSource },
-    Uri: { parse: parseUri, file: uriOf },
+    Uri: { parse: parseUri, file: toUri },
     env: { appName: "Test", language: "en" },
-    window: inert({
-      createOutputChannel: () => inert({ error: logError }),
+    window: createStub({
+      createOutputChannel: () => createStub({ error: logError }),
       showErrorMessage: async (message: string) => logError(message),
     }),
-    workspace: inert({
-      workspaceFolders: [{ uri: uriOf(folder), name: "project", index: 0 }],
+    workspace: createStub({
+      workspaceFolders: [{ uri: toUri(directory), name: "project", index: 0 }],
       textDocuments: [document],
-      getConfiguration: () => ({ get: (_: string, otherwise: unknown) => otherwise }),
+      getConfiguration: () => ({ get: (_: string, fallback: unknown) => fallback }),
       createFileSystemWatcher: (pattern: unknown) => {
         watched.push(pattern);
-        return inert();
+        return createStub();
       },
     }),
-    languages: inert({
+    languages: createStub({
       match: () => 10,
       createDiagnosticCollection: () =>
-        inert({
-          set: (uri: Uri, found: readonly Diagnostic[]) =>
+        createStub({
+          set: (uri: Uri, published: readonly Diagnostic[]) =>
             diagnostics.set(
               uri.fsPath,
-              found.map((it) => it.message),
+              published.map((it) => it.message),
             ),
         }),
       registerRenameProvider: (_: unknown, provider: RenameProvider) => {
         renameProvider = provider;
-        return inert();
+        return createStub();
       },
     }),
   });
@@ -111,7 +111,7 @@ export function createVscode(folder: string, file: string, text: string) {
 }
 
 /** Returns an object with the given members. Any other member can be called, extended or iterated. */
-function inert(members: object = {}): object {
+function createStub(members: object = {}): object {
   const defaults = {
     [Symbol.toPrimitive]: () => "",
     [Symbol.iterator]: () => [].values(),
@@ -121,11 +121,11 @@ function inert(members: object = {}): object {
     {
       get: (target, name) => {
         // A `then` member would make the object look like a promise.
-        if (!(name in target) && name !== "then") Reflect.set(target, name, inert());
+        if (!(name in target) && name !== "then") Reflect.set(target, name, createStub());
         return Reflect.get(target, name);
       },
-      apply: () => inert(),
-      construct: () => inert(),
+      apply: () => createStub(),
+      construct: () => createStub(),
     },
   );
 }

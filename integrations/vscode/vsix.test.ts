@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import self from "./package.json" with { type: "json" };
-import { vsixEntries } from "./vsix.ts";
+import { buildVsixEntries } from "./vsix.ts";
 
-test("an archive names what it is, escaped, and holds its files below extension/", () => {
-  const entries = vsixEntries({ ...self, description: 'a < b & "c"' }, [
+test("a .vsix archive has an XML-escaped manifest and keeps its files under extension/", () => {
+  const entries = buildVsixEntries({ ...self, description: 'a < b & "c"' }, [
     { path: "README.md", text: "read" },
   ]);
   expect(entries.map((it) => it.path)).toEqual([
@@ -14,7 +14,7 @@ test("an archive names what it is, escaped, and holds its files below extension/
   const manifest = entries[0]?.text ?? "";
   expect(manifest).toContain(`Id="bosatsu" Version="${self.version}" Publisher="receipts"`);
   expect(manifest).toContain("a &lt; b &amp; &quot;c&quot;");
-  const endings = entries[1]?.text ?? "";
-  for (const ending of [".md", ".json", ".cjs", ".mjs", ".txt"])
-    expect(endings).toContain(`"${ending}"`);
+  const contentTypes = entries[1]?.text ?? "";
+  for (const extension of [".md", ".json", ".cjs", ".mjs", ".txt"])
+    expect(contentTypes).toContain(`"${extension}"`);
 });

@@ -1,7 +1,7 @@
 /** A file of an archive. */
-export type Entry = { readonly path: string; readonly text: string };
+export type ArchiveEntry = { readonly path: string; readonly text: string };
 
-export type Described = {
+export type ExtensionMetadata = {
   readonly name: string;
   readonly displayName: string;
   readonly publisher: string;
@@ -15,9 +15,12 @@ export type Described = {
  * Returns the entries of a `.vsix` archive: the extension's files and the two manifests that `vsce
  * package` would add.
  */
-export function vsixEntries(extension: Described, files: readonly Entry[]): readonly Entry[] {
+export function buildVsixEntries(
+  extension: ExtensionMetadata,
+  files: readonly ArchiveEntry[],
+): readonly ArchiveEntry[] {
   return [
-    { path: "extension.vsixmanifest", text: manifestOf(extension) },
+    { path: "extension.vsixmanifest", text: renderManifest(extension) },
     { path: "[Content_Types].xml", text: contentTypes },
     ...files.map(({ path, text }) => ({ path: `extension/${path}`, text })),
   ];
@@ -34,17 +37,17 @@ const contentTypes = `<?xml version="1.0" encoding="utf-8"?>
 </Types>
 `;
 
-function manifestOf(extension: Described): string {
+function renderManifest(extension: ExtensionMetadata): string {
   const { name, displayName, publisher, version, description, categories, engines } = extension;
   return `<?xml version="1.0" encoding="utf-8"?>
 <PackageManifest Version="2.0.0" xmlns="http://schemas.microsoft.com/developer/vsx-schema/2011">
   <Metadata>
-    <Identity Language="en-US" Id="${escaped(name)}" Version="${escaped(version)}" Publisher="${escaped(publisher)}"/>
-    <DisplayName>${escaped(displayName)}</DisplayName>
-    <Description xml:space="preserve">${escaped(description)}</Description>
-    <Categories>${escaped(categories.join(","))}</Categories>
+    <Identity Language="en-US" Id="${escapeXml(name)}" Version="${escapeXml(version)}" Publisher="${escapeXml(publisher)}"/>
+    <DisplayName>${escapeXml(displayName)}</DisplayName>
+    <Description xml:space="preserve">${escapeXml(description)}</Description>
+    <Categories>${escapeXml(categories.join(","))}</Categories>
     <Properties>
-      <Property Id="Microsoft.VisualStudio.Code.Engine" Value="${escaped(engines.vscode)}"/>
+      <Property Id="Microsoft.VisualStudio.Code.Engine" Value="${escapeXml(engines.vscode)}"/>
     </Properties>
     <License>extension/LICENSE.txt</License>
   </Metadata>
@@ -61,6 +64,6 @@ function manifestOf(extension: Described): string {
 `;
 }
 
-function escaped(text: string): string {
+function escapeXml(text: string): string {
   return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 }

@@ -1,3 +1,14 @@
+import { addExpense, addForgiveness, addPayment } from "../operations/add.ts";
+import { deleteEntry } from "../operations/delete.ts";
+import { editEntry } from "../operations/edit.ts";
+import { explainBalance, readLog } from "../operations/explain-balance.ts";
+import {
+  addPeople as addPeopleTo,
+  leave as leaveGroup,
+  rename as renameGroupOrMember,
+} from "../operations/people.ts";
+import { settleGroup } from "../operations/settle.ts";
+import { undoCommandOrEntry } from "../operations/undo.ts";
 import type {
   AddInput,
   AddPeopleInput,
@@ -16,20 +27,13 @@ import type {
   WriteOptions,
   WriteResult,
 } from "../types.ts";
-import { addExpense, addForgiveness, addPayment } from "../verbs/add.ts";
-import { deleteEntry } from "../verbs/delete.ts";
-import { editEntry } from "../verbs/edit.ts";
-import { addPeople as addPeopleTo, leave as leaveIn, rename as renameIn } from "../verbs/people.ts";
-import { settleGroup } from "../verbs/settle.ts";
-import { undoCommandOrEntry } from "../verbs/undo.ts";
-import { explainBalance, readLog } from "../verbs/why.ts";
-import { on } from "./result.ts";
+import { withLedgerDatabase } from "./result.ts";
 
-// The library functions behind the everyday commands, taking names and amounts as people type them. Each
-// writes its entry and moves the balances atomically.
+// The library functions behind the everyday commands. They accept names and amounts as users type them. Each writes
+// its entry and updates the balances atomically.
 
 /**
- * Makes a group, or adds people to it.
+ * Creates a group, or adds members to an existing one.
  *
  *     await addPeople(ledger, { group: "Trip", members: ["Asha", "Jonas", "Mia"] }, now());
  *     // with const now = () => ({ at: new Date().toISOString(), seed: crypto.randomUUID() });
@@ -39,25 +43,28 @@ export function addPeople(
   input: AddPeopleInput,
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
-  return on(ledger, (database) => addPeopleTo(database, input, options));
+  return withLedgerDatabase(ledger, (database) => addPeopleTo(database, input, options));
 }
 
-/** Renames a group, or a member if one is given. On a server only the ledger's owner may. */
+/** Renames a group, or a member if one is given. On a server, only the ledger's owner may rename. */
 export function rename(
   ledger: Ledger,
   input: RenameInput,
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
-  return on(ledger, (database) => renameIn(database, input, options));
+  return withLedgerDatabase(ledger, (database) => renameGroupOrMember(database, input, options));
 }
 
-/** Lets a member leave who is at 0. New expenses are not shared with them; `addPeople` brings them back. */
+/**
+ * Marks a member as having left. Their balances must be zero. New expenses are not shared with them until `addPeople`
+ * adds them again.
+ */
 export function leave(
   ledger: Ledger,
   input: LeaveInput,
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
-  return on(ledger, (database) => leaveIn(database, input, options));
+  return withLedgerDatabase(ledger, (database) => leaveGroup(database, input, options));
 }
 
 /**
@@ -70,11 +77,11 @@ export function add(
   input: AddInput,
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
-  return on(ledger, (database) => addExpense(database, input, options));
+  return withLedgerDatabase(ledger, (database) => addExpense(database, input, options));
 }
 
 /**
- * Adds what a member really paid another.
+ * Records a payment from one member to another.
  *
  *     await pay(ledger, { from: "Jonas", to: "Asha", amount: "40 EUR" }, now());
  */
@@ -83,7 +90,7 @@ export function pay(
   input: PayInput,
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
-  return on(ledger, (database) => addPayment(database, input, options));
+  return withLedgerDatabase(ledger, (database) => addPayment(database, input, options));
 }
 
 /**
@@ -96,11 +103,11 @@ export function forgive(
   input: ForgiveInput,
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
-  return on(ledger, (database) => addForgiveness(database, input, options));
+  return withLedgerDatabase(ledger, (database) => addForgiveness(database, input, options));
 }
 
 /**
- * Adds the payments that `settleUp` finds, as made. With rates all debts first turn into debts in one currency.
+ * Records the payments that `settleUp` suggests. With `rates`, all debts are first converted to one currency.
  *
  *     await settle(ledger, { rates: { into: "EUR", rates: ["JPY=0.0061", "INR=0.011"] } }, now());
  */
@@ -109,11 +116,11 @@ export function settle(
   input: SettleInput,
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
-  return on(ledger, (database) => settleGroup(database, input, options));
+  return withLedgerDatabase(ledger, (database) => settleGroup(database, input, options));
 }
 
 /**
- * Changes what an entry says; what is left out stays.
+ * Edits an entry. Omitted fields keep their values.
  *
  *     await edit(ledger, { entry: "Dinner", amount: "130 EUR" }, now());
  */
@@ -122,33 +129,36 @@ export function edit(
   input: EditInput,
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
-  return on(ledger, (database) => editEntry(database, input, options));
+  return withLedgerDatabase(ledger, (database) => editEntry(database, input, options));
 }
 
-/** Takes an entry back, by its number or title. */
+/** Deletes an entry, selected by its number or title. */
 export function remove(
   ledger: Ledger,
   selector: EntrySelector & { readonly entry: string },
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
-  return on(ledger, (database) => deleteEntry(database, selector, options));
+  return withLedgerDatabase(ledger, (database) => deleteEntry(database, selector, options));
 }
 
-/** Undoes the last call that is still in effect, or only the given entry. Each call goes further back. */
+/**
+ * Undoes the last call that is still in effect, or only the given entry. Repeated calls undo earlier and earlier
+ * changes.
+ */
 export function undo(
   ledger: Ledger,
   selector: EntrySelector,
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
-  return on(ledger, (database) => undoCommandOrEntry(database, selector, options));
+  return withLedgerDatabase(ledger, (database) => undoCommandOrEntry(database, selector, options));
 }
 
-/** Returns the entries, the newest first, with the numbers by which entries can be corrected. */
+/** Returns the entries, newest first. Each has a number that selects it for corrections. */
 export function log(
   ledger: Ledger,
-  of: { readonly group?: string } = {},
+  filter: { readonly group?: string } = {},
 ): Promise<Result<readonly Log[]>> {
-  return on(ledger, (database) => readLog(database, of));
+  return withLedgerDatabase(ledger, (database) => readLog(database, filter));
 }
 
 /**
@@ -160,5 +170,5 @@ export function why(
   ledger: Ledger,
   query: WhyQuery,
 ): Promise<Result<readonly BalanceExplanation[]>> {
-  return on(ledger, (database) => explainBalance(database, query));
+  return withLedgerDatabase(ledger, (database) => explainBalance(database, query));
 }

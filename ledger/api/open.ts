@@ -1,33 +1,39 @@
 import { migrationSources } from "../migrations/sources.ts";
-import { done } from "../outcome.ts";
-import { findWords, mayNotMigrateWords, migrationWords } from "../report/database-words.ts";
+import { success } from "../outcome.ts";
+import {
+  formatFindProblem,
+  formatMigrationDenied,
+  formatMigrationProblem,
+} from "../report/database-messages.ts";
 import type { Database } from "../store/database.ts";
 import { findLedger } from "../store/find-ledger.ts";
 import { migrate as migrateDatabase } from "../store/migrate.ts";
-import { SQL_STATE, sqlStateOf } from "../store/sql-state.ts";
+import { getSqlState, SQL_STATE } from "../store/sql-state.ts";
 import type { Client, Ledger, LedgerLocation, Result } from "../types.ts";
-import { answer, failed, keep, placeOf } from "./result.ts";
+import { apiFailure, catchServerErrors, getProblemPlace, registerDatabase } from "./result.ts";
 
 /**
- * Opens an existing ledger without migrating it, or a new one in memory.
+ * Opens an existing ledger without migrating it, or creates a new one in memory.
  *
  *     const opened = await open({ server: "postgres://shop@db.example/ledger" });
  *     if (!opened.ok) throw new Error(opened.problem.message);
  *     const ledger = opened.value;
  */
-export async function open(where: LedgerLocation): Promise<Result<Ledger>> {
-  const isNew = "memory" in where;
-  const opened = await openAt(where, isNew ? "make" : "read");
+export async function open(location: LedgerLocation): Promise<Result<Ledger>> {
+  const isNew = "memory" in location;
+  const opened = await openDatabase(location, isNew ? "make" : "read");
   if (!opened.ok) return opened;
   const database = opened.value;
-  const ready = isNew ? await migrateIn(database, where) : await findIn(database, where);
+  const ready = isNew
+    ? await runMigrations(database, location)
+    : await checkLedgerExists(database, location);
   if (!ready.ok) {
     await database.close();
     return ready;
   }
   const ledger: Ledger = { close: () => database.close() };
-  keep(ledger, database);
-  return done(ledger);
+  registerDatabase(ledger, database);
+  return success(ledger);
 }
 
 /**
@@ -39,9 +45,9 @@ export async function open(where: LedgerLocation): Promise<Result<Ledger>> {
  *     await client.query("commit");
  */
 export async function join(client: Client): Promise<Ledger> {
-  const { joining } = await import("../store/postgres.ts");
+  const { joinTransaction } = await import("../store/postgres.ts");
   const ledger: Ledger = { close: async () => undefined };
-  keep(ledger, joining(client));
+  registerDatabase(ledger, joinTransaction(client));
   return ledger;
 }
 
@@ -51,48 +57,68 @@ export async function join(client: Client): Promise<Ledger> {
  *
  *     await migrate({ folder: "trip" }); // { ok: true, value: ["0001_journals_and_postings.sql", …] }
  */
-export async function migrate(where: LedgerLocation): Promise<Result<readonly string[]>> {
-  const opened = await openAt(where, "make");
+export async function migrate(location: LedgerLocation): Promise<Result<readonly string[]>> {
+  const opened = await openDatabase(location, "make");
   if (!opened.ok) return opened;
   try {
-    return await migrateIn(opened.value, where);
+    return await runMigrations(opened.value, location);
   } finally {
     await opened.value.close();
   }
 }
 
-async function openAt(where: LedgerLocation, use: "read" | "make"): Promise<Result<Database>> {
-  if ("memory" in where) {
+async function openDatabase(
+  location: LedgerLocation,
+  mode: "read" | "make",
+): Promise<Result<Database>> {
+  if ("memory" in location) {
     const { openPglite } = await import("../store/pglite.ts");
-    return done(await openPglite());
+    return success(await openPglite());
   }
   // Loaded on demand, because it needs Node.
-  const { openPlace } = await import("../commands/open-place.ts");
-  const place = "server" in where ? { database: where.server } : { data: where.folder };
-  const opened = await openPlace(place, use);
+  const { openLocation } = await import("../commands/open-location.ts");
+  const target = "server" in location ? { database: location.server } : { data: location.folder };
+  const opened = await openLocation(target, mode);
   if (opened.ok) return opened;
-  return failed(opened.problem.code, opened.problem.message, placeOf(where));
+  return apiFailure(opened.problem.code, opened.problem.message, getProblemPlace(location));
 }
 
-async function findIn(database: Database, where: LedgerLocation): Promise<Result<unknown>> {
-  return answer(where, async () => {
-    const found = await findLedger(database, migrationSources);
-    return found.ok ? found : failed(found.problem.code, findWords(found.problem), placeOf(where));
+async function checkLedgerExists(
+  database: Database,
+  location: LedgerLocation,
+): Promise<Result<unknown>> {
+  return catchServerErrors(location, async () => {
+    const result = await findLedger(database, migrationSources);
+    return result.ok
+      ? result
+      : apiFailure(
+          result.problem.code,
+          formatFindProblem(result.problem),
+          getProblemPlace(location),
+        );
   });
 }
 
-async function migrateIn(
+async function runMigrations(
   database: Database,
-  where: LedgerLocation,
+  location: LedgerLocation,
 ): Promise<Result<readonly string[]>> {
-  return answer(where, async () => {
+  return catchServerErrors(location, async () => {
     try {
       const migrated = await migrateDatabase(database, migrationSources);
       if (migrated.ok) return migrated;
-      return failed(migrated.problem.code, migrationWords(migrated.problem), placeOf(where));
+      return apiFailure(
+        migrated.problem.code,
+        formatMigrationProblem(migrated.problem),
+        getProblemPlace(location),
+      );
     } catch (error) {
-      if (!(error instanceof Error) || sqlStateOf(error) !== SQL_STATE.notPermitted) throw error;
-      return failed("not_permitted", mayNotMigrateWords(error.message), placeOf(where));
+      if (!(error instanceof Error) || getSqlState(error) !== SQL_STATE.notPermitted) throw error;
+      return apiFailure(
+        "not_permitted",
+        formatMigrationDenied(error.message),
+        getProblemPlace(location),
+      );
     }
   });
 }

@@ -1,12 +1,12 @@
-import { checkIds, relayBatch } from "../delivery/outbox.ts";
-import { done } from "../outcome.ts";
-import { foreignWords } from "../report/relay-text.ts";
+import { checkTransactionIds, relayBatch } from "../delivery/outbox.ts";
+import { success } from "../outcome.ts";
+import { formatForeignIdsProblem } from "../report/relay-text.ts";
 import type { Ledger, OutboxEvent, Result } from "../types.ts";
-import { failed, on } from "./result.ts";
+import { apiFailure, withLedgerDatabase } from "./result.ts";
 
 /**
- * Passes recorded events to your consumer, in order and from where it last stopped, and returns their number.
- * Delivery is at least once: if `handle` throws, the same events come again.
+ * Passes recorded events to your consumer in order, resuming where it last stopped, and returns their count.
+ * Delivery is at least once: if `handle` throws, the same events are delivered again.
  *
  *     await consume(ledger, { consumer: "mail" }, async (events) => {
  *       for (const { id, type, payload } of events) await send(id, type, payload);
@@ -17,27 +17,28 @@ export function consume(
   { consumer, size = 100 }: { readonly consumer: string; readonly size?: number },
   handle: (events: readonly OutboxEvent[]) => Promise<void>,
 ): Promise<Result<number>> {
-  return on(ledger, async (database) => {
+  return withLedgerDatabase(ledger, async (database) => {
     if (consumer === "ledger") {
-      return failed(
+      return apiFailure(
         "consumer",
         "this consumer name is reserved for the ledger: choose another",
         consumer,
       );
     }
-    const checked = await checkIds(database);
-    if (!checked.ok) return failed(checked.problem.code, foreignWords(checked.problem));
-    let all = 0;
+    const checked = await checkTransactionIds(database);
+    if (!checked.ok)
+      return apiFailure(checked.problem.code, formatForeignIdsProblem(checked.problem));
+    let total = 0;
     for (;;) {
-      const read = await relayBatch(database, { consumer, size }, (rows) =>
+      const count = await relayBatch(database, { consumer, size }, (rows) =>
         handle(
           rows.map(({ event: id, group, type, payload }) => {
             return { id, group, type, payload: JSON.parse(payload) };
           }),
         ),
       );
-      all += read;
-      if (read < size) return done(all);
+      total += count;
+      if (count < size) return success(total);
     }
   });
 }

@@ -1,10 +1,10 @@
-import type { Head, Heads } from "@receipts/formats/ledger/heads.ts";
+import type { ChainHead, ChainHeads } from "@receipts/formats/ledger/heads.ts";
 import type { Anchor } from "@receipts/formats/ledger/verification.ts";
 import type { Database, Session } from "../store/database.ts";
-import { textOf, textOrNull, wholeOf } from "../store/row.ts";
+import { getBigInt, getText, getTextOrNull } from "../store/row.ts";
 
 /** Reads the last journal of every group, for the caller to store outside the ledger. */
-export function readHeads(database: Database): Promise<Heads> {
+export function readHeads(database: Database): Promise<ChainHeads> {
   return database.transaction("snapshot", async (session) => {
     const rows = await session.query(`
       select distinct on (group_id)
@@ -14,9 +14,9 @@ export function readHeads(database: Database): Promise<Heads> {
     return {
       schema: "evenly.heads/1",
       heads: rows.map((row) => ({
-        group: textOf(row, "group"),
-        sequence: Number(wholeOf(row, "sequence")),
-        digest: textOf(row, "digest"),
+        group: getText(row, "group"),
+        sequence: Number(getBigInt(row, "sequence")),
+        digest: getText(row, "digest"),
       })),
     };
   });
@@ -24,9 +24,12 @@ export function readHeads(database: Database): Promise<Heads> {
 
 /**
  * Returns the saved heads that the ledger no longer has, because a chain was truncated or rewritten.
- * `brokenChains` checks that the digests match the rows.
+ * `findBrokenChains` checks that the digests match the rows.
  */
-export async function lostHeads(session: Session, heads: readonly Head[]): Promise<Anchor> {
+export async function findLostHeads(
+  session: Session,
+  heads: readonly ChainHead[],
+): Promise<Anchor> {
   const rows = await session.query(
     `select
        kept."group"::text as "group", kept.sequence, kept.digest,
@@ -44,10 +47,10 @@ export async function lostHeads(session: Session, heads: readonly Head[]): Promi
   return {
     heads: heads.length,
     lost: rows.map((row) => ({
-      group: textOf(row, "group"),
-      sequence: Number(wholeOf(row, "sequence")),
-      digest: textOf(row, "digest"),
-      found: textOrNull(row, "found"),
+      group: getText(row, "group"),
+      sequence: Number(getBigInt(row, "sequence")),
+      digest: getText(row, "digest"),
+      found: getTextOrNull(row, "found"),
     })),
   };
 }

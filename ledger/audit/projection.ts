@@ -3,21 +3,21 @@
  * over `group_id`, or empty for all groups.
  */
 
-/** A row for each balance: what its postings add up to. One pass over the postings. */
-export const sumsOf = (scope = ""): string => `
+/** Builds a query that sums the postings of each balance, in one pass over the postings. */
+export const buildSumsQuery = (scope = ""): string => `
   select group_id, member_id, currency, sum(amount_minor) as amount
   from postings
   ${scope}
   group by group_id, member_id, currency`;
 
 /**
- * Like `sumsOf`, with `last_journal_id`, the journal that moved the balance last, as a live append stamps it.
- * Nearly always that is the last one of the group, which is looked up once a group. For the others it is found
- * by going back through the journals of the group, which ends soon, since most of them move most of its
- * members. A posting that has no journal in its group stamps with its own.
+ * Builds a query like `buildSumsQuery` that adds `last_journal_id`: the last journal that changed the balance, as an
+ * append would record it. That is nearly always the group's last journal, which is looked up once per group. Otherwise
+ * the query searches backwards through the group's journals. That search ends quickly, because most journals involve
+ * most members. A posting that has no journal in its group supplies its own journal id.
  */
-export const balancesOf = (scope = ""): string => `
-  with sums as materialized (${sumsOf(scope)}), moved_by_the_last as (
+export const buildBalancesQuery = (scope = ""): string => `
+  with sums as materialized (${buildSumsQuery(scope)}), moved_by_the_last as (
     select distinct p.group_id, p.member_id, p.currency, p.journal_id
     from (select distinct group_id from sums) as each
     cross join lateral (
@@ -58,9 +58,9 @@ export const balancesOf = (scope = ""): string => `
   left join moved_by_the_last using (group_id, member_id, currency)`;
 
 /**
- * For statements that read the whole ledger: how much memory one step of a plan may take before it
- * goes to disk, a bound that does not grow with the ledger; workers wherever the server has some; and no
- * compiling of expressions, which takes longer than it saves.
+ * Settings for statements that scan the whole ledger. They set a fixed limit on the memory that a plan node may use
+ * before it spills to disk, use parallel workers if the server has any, and disable JIT compilation, which costs more
+ * time than it saves.
  */
 export const WHOLE_LEDGER_SETTINGS = `
   set local work_mem = '32MB';

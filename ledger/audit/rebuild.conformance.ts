@@ -1,18 +1,25 @@
 import { describe, expect, test } from "vitest";
-import type { Ledgers } from "../testing/fresh-ledger.ts";
-import { ANN, CAL, GROUP, id } from "../testing/story.ts";
-import { findings, journalOf, tamper, toldLedger, V1, V2 } from "../testing/told-ledger.ts";
+import { ANN, CAL, GROUP, id } from "../testing/event-fixtures.ts";
+import type { TestLedgers } from "../testing/fresh-ledger.ts";
+import {
+  createSeededLedger,
+  getJournalId,
+  getNonEmptyFindings,
+  tamper,
+  V1,
+  V2,
+} from "../testing/seeded-ledger.ts";
 import { rebuildBalances } from "./rebuild.ts";
 import { verifyLedger } from "./verify.ts";
 
-/** Balances can be thrown away and made again. */
-export function rebuildConformance(ledgers: Ledgers): void {
+/** Tests that balances can be discarded and recomputed. */
+export function rebuildConformance(ledgers: TestLedgers): void {
   describe("verify and rebuild", () => {
-    describe("rebuilding the balances", () => {
-      test("heals exactly what differs, and a second time changes nothing", async () => {
-        const ledger = await toldLedger(ledgers);
-        const [second, other] = [await journalOf(ledger, V2), await journalOf(ledger, V1)];
-        const japanese = await journalOf(ledger, `expense:${id("2")}:v1`);
+    describe("rebuildBalances", () => {
+      test("repairs exactly the rows that differ, and changes nothing on a second run", async () => {
+        const ledger = await createSeededLedger(ledgers);
+        const [second, other] = [await getJournalId(ledger, V2), await getJournalId(ledger, V1)];
+        const yenJournal = await getJournalId(ledger, `expense:${id("2")}:v1`);
         await tamper(
           ledger,
           `update balances set amount_minor = 700 where member_id = '${ANN}' and currency = 'EUR';
@@ -20,7 +27,7 @@ export function rebuildConformance(ledgers: Ledgers): void {
        delete from balances where member_id = '${CAL}' and currency = 'JPY';
        insert into balances values ('${GROUP}', '${id("d")}', 'USD', 7, '${other}');`,
         );
-        const last = await journalOf(ledger, `settlement:${id("51")}:reversal`);
+        const last = await getJournalId(ledger, `settlement:${id("51")}:reversal`);
         expect(await rebuildBalances(ledger)).toEqual({
           schema: "evenly.rebuild/1",
           groups: 1,
@@ -48,7 +55,7 @@ export function rebuildConformance(ledgers: Ledgers): void {
               currency: "JPY",
               before: null,
               after: -166n,
-              lastJournal: { before: null, after: japanese },
+              lastJournal: { before: null, after: yenJournal },
             },
             {
               group: GROUP,
@@ -61,11 +68,11 @@ export function rebuildConformance(ledgers: Ledgers): void {
           ],
         });
         expect((await rebuildBalances(ledger)).changed).toEqual([]);
-        expect(findings(await verifyLedger(ledger))).toEqual({});
+        expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({});
       });
 
-      test("of a table that lost all makes every row as it was", async () => {
-        const ledger = await toldLedger(ledgers);
+      test("restores every row of a truncated balances table", async () => {
+        const ledger = await createSeededLedger(ledgers);
         const rows = () =>
           ledger.transaction("snapshot", (session) =>
             session.query("select * from balances order by group_id, member_id, currency"),
@@ -77,8 +84,8 @@ export function rebuildConformance(ledgers: Ledgers): void {
         expect((await rebuildBalances(ledger)).changed).toEqual([]);
       });
 
-      test("of one group leaves the others as they are", async () => {
-        const ledger = await toldLedger(ledgers);
+      test("leaves other groups unchanged when given one group", async () => {
+        const ledger = await createSeededLedger(ledgers);
         await tamper(ledger, "update balances set amount_minor = amount_minor + 1");
         expect(await rebuildBalances(ledger, id("91"))).toMatchObject({
           groups: 1,

@@ -1,14 +1,14 @@
-import type { ChangedBalance, Rebuild } from "@receipts/formats/ledger/rebuild.ts";
+import type { ChangedBalance, RebuildReport } from "@receipts/formats/ledger/rebuild.ts";
 import type { Database, Row, Session } from "../store/database.ts";
-import { onlyRow, textOf, textOrNull, wholeOf, wholeOrNull } from "../store/row.ts";
-import { balancesOf, WHOLE_LEDGER_SETTINGS } from "./projection.ts";
+import { getBigInt, getBigIntOrNull, getOnlyRow, getText, getTextOrNull } from "../store/row.ts";
+import { buildBalancesQuery, WHOLE_LEDGER_SETTINGS } from "./projection.ts";
 
 /** Up to this many groups are locked individually. Above it, the whole balances table is locked. */
-const GROUPS_LOCKED_MAX = 1000;
+const MAX_LOCKED_GROUPS = 1000;
 
 /** Selects the balances whose stored amount or last journal differs from the computed one. */
-const departures = (scope: string): string => `
-  with computed as (${balancesOf(scope)}), projected as (
+const buildDriftQuery = (scope: string): string => `
+  with computed as (${buildBalancesQuery(scope)}), projected as (
     select group_id, member_id, currency, amount_minor::numeric as amount, last_journal_id
     from balances
     ${scope}
@@ -21,48 +21,48 @@ const departures = (scope: string): string => `
   full join computed as c using (group_id, member_id, currency)
   where (p.amount, p.last_journal_id) is distinct from (c.amount, c.last_journal_id)`;
 
-/** Every group that the ledger or its projection knows. */
-const knownGroups =
+/** Selects every group that has journals or balances. */
+const knownGroupsSql =
   "(select distinct group_id from journals) union (select group_id from balances)";
 
 /** Counts the known groups, and the groups with wrong balances. */
-const counts = `
-  with departed as (select distinct group_id from (${departures("")}) as departures)
+const countGroupsSql = `
+  with departed as (select distinct group_id from (${buildDriftQuery("")}) as departures)
   select
-    (select count(*) from (${knownGroups} union (select group_id from departed)) as known) as known,
+    (select count(*) from (${knownGroupsSql} union (select group_id from departed)) as known) as known,
     (select count(*) from departed) as departed`;
 
-const departedGroups = `
-  select distinct group_id::text as "group" from (${departures("")}) as departures
+const driftedGroupsSql = `
+  select distinct group_id::text as "group" from (${buildDriftQuery("")}) as departures
   order by 1`;
 
 /**
  * Stores the differences in a temporary table. The server can fill it in parallel, unlike an UPDATE, and the
  * rows need no trip to the client.
  */
-const keep = (scope: string): string => `
-  create temporary table departed on commit drop as ${departures(scope)}`;
+const buildDriftTableSql = (scope: string): string => `
+  create temporary table departed on commit drop as ${buildDriftQuery(scope)}`;
 
-const removed = `
+const deleteExtraSql = `
   delete from balances as b
   using departed as d
   where d.after is null
     and b.group_id = d.group_id and b.member_id = d.member_id and b.currency = d.currency`;
 
-const changed = `
+const updateDriftedSql = `
   update balances as b
   set amount_minor = d.after, last_journal_id = d.journal_after
   from departed as d
   where d.before is not null and d.after is not null
     and b.group_id = d.group_id and b.member_id = d.member_id and b.currency = d.currency`;
 
-const added = `
+const insertMissingSql = `
   insert into balances
   select group_id, member_id, currency, after, journal_after
   from departed
   where before is null`;
 
-const departedInOrder = `
+const sortedDriftSql = `
   select
     group_id::text as "group", member_id::text as member, currency, before, after,
     journal_before::text as journal_before, journal_after::text as journal_after
@@ -82,59 +82,61 @@ const departedInOrder = `
 export async function rebuildBalances(
   database: Database,
   onlyGroup?: string,
-  { lockedMax = GROUPS_LOCKED_MAX }: { readonly lockedMax?: number } = {},
-): Promise<Rebuild> {
+  { lockedMax = MAX_LOCKED_GROUPS }: { readonly lockedMax?: number } = {},
+): Promise<RebuildReport> {
   if (onlyGroup !== undefined) {
-    const changed = await healGroups(database, [onlyGroup]);
+    const changed = await repairGroups(database, [onlyGroup]);
     return {
       schema: "evenly.rebuild/1",
       groups: 1,
-      rows: await rowsOf(database, onlyGroup),
+      rows: await countBalanceRows(database, onlyGroup),
       changed,
     };
   }
-  const found = await departedOf(database, lockedMax);
+  const drift = await findDriftedGroups(database, lockedMax);
   const changed =
-    found.departed === "all" ? await healAll(database) : await healGroups(database, found.departed);
+    drift.drifted === "all"
+      ? await repairAll(database)
+      : await repairGroups(database, drift.drifted);
   return {
     schema: "evenly.rebuild/1",
-    groups: found.known ?? (await knownOf(database)),
-    rows: await rowsOf(database),
+    groups: drift.known ?? (await countKnownGroups(database)),
+    rows: await countBalanceRows(database),
     changed,
   };
 }
 
-type Departed = {
-  /** How many groups there are, where they were counted. */
+type DriftedGroups = {
+  /** The number of groups, if they were counted. */
   readonly known?: number;
   /** The groups with wrong balances, or `all` when there are too many to lock individually. */
-  readonly departed: readonly string[] | "all";
+  readonly drifted: readonly string[] | "all";
 };
 
-function departedOf(database: Database, lockedMax: number): Promise<Departed> {
+function findDriftedGroups(database: Database, lockedMax: number): Promise<DriftedGroups> {
   return database.transaction("snapshot", async (session) => {
     if ((await session.query("select from balances limit 1")).length === 0) {
-      return { departed: "all" };
+      return { drifted: "all" };
     }
     await session.script(WHOLE_LEDGER_SETTINGS);
-    const row = onlyRow(await session.query(counts));
-    const [known, departed] = [Number(wholeOf(row, "known")), Number(wholeOf(row, "departed"))];
-    if (departed === 0) return { known, departed: [] };
-    if (departed > lockedMax) return { known, departed: "all" };
-    const groups = await session.query(departedGroups);
-    return { known, departed: groups.map((each) => textOf(each, "group")) };
+    const row = getOnlyRow(await session.query(countGroupsSql));
+    const [known, drifted] = [Number(getBigInt(row, "known")), Number(getBigInt(row, "departed"))];
+    if (drifted === 0) return { known, drifted: [] };
+    if (drifted > lockedMax) return { known, drifted: "all" };
+    const groups = await session.query(driftedGroupsSql);
+    return { known, drifted: groups.map((groupRow) => getText(groupRow, "group")) };
   });
 }
 
-function knownOf(database: Database): Promise<number> {
+function countKnownGroups(database: Database): Promise<number> {
   return database.transaction("snapshot", async (session) => {
     await session.script(WHOLE_LEDGER_SETTINGS);
-    const rows = await session.query(`select count(*) as known from (${knownGroups}) as known`);
-    return Number(wholeOf(onlyRow(rows), "known"));
+    const rows = await session.query(`select count(*) as known from (${knownGroupsSql}) as known`);
+    return Number(getBigInt(getOnlyRow(rows), "known"));
   });
 }
 
-async function healGroups(
+async function repairGroups(
   database: Database,
   groups: readonly string[],
 ): Promise<ChangedBalance[]> {
@@ -146,8 +148,8 @@ async function healGroups(
       [groups],
     );
     // CREATE TABLE AS takes no parameters, so the ids are inlined as the server printed them.
-    const listed = locked.map((row) => textOf(row, "group")).join();
-    return heal(session, `where group_id = any ('{${listed}}'::uuid[])`);
+    const idList = locked.map((row) => getText(row, "group")).join();
+    return repairBalances(session, `where group_id = any ('{${idList}}'::uuid[])`);
   });
 }
 
@@ -155,41 +157,41 @@ async function healGroups(
  * Repairs all balances under a table lock. It waits for appends that have moved balances; later appends wait
  * for it, and add to the repaired sums.
  */
-function healAll(database: Database): Promise<ChangedBalance[]> {
+function repairAll(database: Database): Promise<ChangedBalance[]> {
   return database.transaction("append", async (session) => {
     await session.script("lock table balances in share row exclusive mode");
-    return heal(session, "");
+    return repairBalances(session, "");
   });
 }
 
 /** Repairs the balances in `scope`. The caller holds the locks that keep appends out. */
-async function heal(session: Session, scope: string): Promise<ChangedBalance[]> {
+async function repairBalances(session: Session, scope: string): Promise<ChangedBalance[]> {
   await session.script(
-    `${WHOLE_LEDGER_SETTINGS}; ${keep(scope)}; ${removed}; ${changed}; ${added}`,
+    `${WHOLE_LEDGER_SETTINGS}; ${buildDriftTableSql(scope)}; ${deleteExtraSql}; ${updateDriftedSql}; ${insertMissingSql}`,
   );
-  return (await session.query(departedInOrder)).map(changedBalance);
+  return (await session.query(sortedDriftSql)).map(toChangedBalance);
 }
 
-function changedBalance(row: Row): ChangedBalance {
+function toChangedBalance(row: Row): ChangedBalance {
   return {
-    group: textOf(row, "group"),
-    member: textOf(row, "member"),
-    currency: textOf(row, "currency"),
-    before: wholeOrNull(row, "before"),
-    after: wholeOrNull(row, "after"),
+    group: getText(row, "group"),
+    member: getText(row, "member"),
+    currency: getText(row, "currency"),
+    before: getBigIntOrNull(row, "before"),
+    after: getBigIntOrNull(row, "after"),
     lastJournal: {
-      before: textOrNull(row, "journal_before"),
-      after: textOrNull(row, "journal_after"),
+      before: getTextOrNull(row, "journal_before"),
+      after: getTextOrNull(row, "journal_after"),
     },
   };
 }
 
-function rowsOf(database: Database, group?: string): Promise<number> {
+function countBalanceRows(database: Database, group?: string): Promise<number> {
   return database.transaction("snapshot", async (session) => {
     const rows = await session.query(
       "select count(*) as rows from balances where $1::uuid is null or group_id = $1::uuid",
       [group ?? null],
     );
-    return Number(wholeOf(onlyRow(rows), "rows"));
+    return Number(getBigInt(getOnlyRow(rows), "rows"));
   });
 }

@@ -1,16 +1,16 @@
 import type { DeepFindings } from "@receipts/formats/ledger/verification.ts";
 import * as z from "zod";
 import type { Session } from "../store/database.ts";
-import { textOf } from "../store/row.ts";
+import { getText } from "../store/row.ts";
 
 const problemSchema = z.enum(["sequence", "payload", "chain"]);
 
 /**
- * Finds the first journal of each group where the chain breaks: the sequence has a gap or a repetition, or the
- * rows are not those that were digested, or the link does not follow from the one before. Whatever comes after
- * a break cannot be judged, so it is not reported.
+ * Finds the first journal of each group at which the hash chain breaks: the sequence has a gap or a duplicate, the
+ * rows do not match the payload digest, or the chain digest does not follow from the previous one. Journals after a
+ * break cannot be verified, so they are not reported.
  */
-export async function brokenChains(session: Session): Promise<DeepFindings["brokenChains"]> {
+export async function findBrokenChains(session: Session): Promise<DeepFindings["brokenChains"]> {
   const rows = await session.query(`
     with lines as (
       select
@@ -53,8 +53,8 @@ export async function brokenChains(session: Session): Promise<DeepFindings["brok
     where problem is not null
     order by group_id, sequence, journal_id`);
   return rows.map((row) => ({
-    group: textOf(row, "group"),
-    journal: textOf(row, "journal"),
-    problem: problemSchema.parse(textOf(row, "problem")),
+    group: getText(row, "group"),
+    journal: getText(row, "journal"),
+    problem: problemSchema.parse(getText(row, "problem")),
   }));
 }

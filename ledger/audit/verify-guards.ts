@@ -1,12 +1,12 @@
 import type { DeepFindings } from "@receipts/formats/ledger/verification.ts";
-import { currencies, formerCurrencies } from "../money/currency.ts";
-import { ROLE_OF_LEDGER } from "../store/app-role.ts";
+import { listCurrencies, listFormerCurrencies } from "../money/currency.ts";
+import { LEDGER_ROLE_QUERY } from "../store/app-role.ts";
 import type { Session } from "../store/database.ts";
 import { APP_ROLE } from "../store/database.ts";
-import { countOrNull, onlyRow, textOf } from "../store/row.ts";
+import { getIntOrNull, getOnlyRow, getText } from "../store/row.ts";
 
-/** Tables that only ever grow. */
-export const APPEND_ONLY = [
+/** The append-only tables. */
+export const APPEND_ONLY_TABLES = [
   "currencies",
   "dropped_events",
   "exchange_reversals",
@@ -24,14 +24,14 @@ export const APPEND_ONLY = [
 ] as const;
 
 /** The migration that added a table. A readable older schema may lack these tables. */
-const SINCE: Readonly<Record<string, string>> = {
+const ADDED_IN_MIGRATION: Readonly<Record<string, string>> = {
   exchange_reversals: "0016",
   exchanges: "0016",
   write_off_reversals: "0016",
 };
 
 /** The other tables of a ledger. */
-const OTHERS = [
+const OTHER_TABLES = [
   "balances",
   "deliveries",
   "groups",
@@ -43,13 +43,15 @@ const OTHERS = [
 ] as const;
 
 /**
- * Finds guards that differ from what the migrations set up: a missing, disabled or retimed trigger, a right to
- * rewrite history, an application that owns its tables, or another role that may write.
+ * Finds guards that differ from what the migrations set up: a trigger that is missing, disabled or fires at the wrong
+ * time, a privilege to rewrite history, an application role that owns its tables, or another role that may write.
  */
-export async function weakGuards(session: Session): Promise<DeepFindings["weakGuards"]> {
-  const role = (await session.query(ROLE_OF_LEDGER))[0]?.["role"] ?? APP_ROLE;
-  const newest = await newestMigration(session);
-  const due = APPEND_ONLY.filter((table) => (SINCE[table] ?? "") <= newest);
+export async function findWeakGuards(session: Session): Promise<DeepFindings["weakGuards"]> {
+  const role = (await session.query(LEDGER_ROLE_QUERY))[0]?.["role"] ?? APP_ROLE;
+  const newest = await readLatestMigration(session);
+  const expectedTables = APPEND_ONLY_TABLES.filter(
+    (table) => (ADDED_IN_MIGRATION[table] ?? "") <= newest,
+  );
   const rows = await session.query(
     `
     with guarded as (
@@ -142,21 +144,23 @@ export async function weakGuards(session: Session): Promise<DeepFindings["weakGu
       where c.conrelid in (select oid from guarded) and not c.convalidated
     )
     select guard, problem from problems order by guard collate "C", problem collate "C"`,
-    [due, String(role), OTHERS],
+    [expectedTables, String(role), OTHER_TABLES],
   );
-  return rows.map((row) => ({ guard: textOf(row, "guard"), problem: textOf(row, "problem") }));
+  return rows.map((row) => ({ guard: getText(row, "guard"), problem: getText(row, "problem") }));
 }
 
 /** Returns the name of the last applied migration. Schemas from 0014 on are read without migrating. */
-async function newestMigration(session: Session): Promise<string> {
+async function readLatestMigration(session: Session): Promise<string> {
   const rows = await session.query("select max(name) as name from schema_migrations");
-  return textOf(onlyRow(rows), "name");
+  return getText(getOnlyRow(rows), "name");
 }
 
 /** Finds currencies whose number of decimals differs between database and program. */
-export async function exponentFaults(session: Session): Promise<DeepFindings["exponentFaults"]> {
-  const hasFormer = (await newestMigration(session)) >= "0017";
-  const known = [...currencies(), ...(hasFormer ? formerCurrencies() : [])];
+export async function findExponentMismatches(
+  session: Session,
+): Promise<DeepFindings["exponentFaults"]> {
+  const hasFormerCurrencies = (await readLatestMigration(session)) >= "0017";
+  const known = [...listCurrencies(), ...(hasFormerCurrencies ? listFormerCurrencies() : [])];
   const rows = await session.query(
     `
     select
@@ -170,8 +174,8 @@ export async function exponentFaults(session: Session): Promise<DeepFindings["ex
     [known.map(({ code }) => code), known.map(({ exponent }) => exponent.toString())],
   );
   return rows.map((row) => ({
-    currency: textOf(row, "currency"),
-    stored: countOrNull(row, "stored"),
-    expected: countOrNull(row, "expected"),
+    currency: getText(row, "currency"),
+    stored: getIntOrNull(row, "stored"),
+    expected: getIntOrNull(row, "expected"),
   }));
 }

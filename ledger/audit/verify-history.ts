@@ -1,11 +1,11 @@
 import type { DeepFindings } from "@receipts/formats/ledger/verification.ts";
 import * as z from "zod";
 import type { Session } from "../store/database.ts";
-import { countOf, textOf, textOrNull, wholeOf } from "../store/row.ts";
-import { balancesOf } from "./projection.ts";
+import { getBigInt, getInt, getText, getTextOrNull } from "../store/row.ts";
+import { buildBalancesQuery } from "./projection.ts";
 
-/** Finds journals without the lines they declared when they were sealed. */
-export async function unsealedJournals(
+/** Finds journals whose number of postings differs from the `line_count` that they declared when sealed. */
+export async function findUnsealedJournals(
   session: Session,
 ): Promise<DeepFindings["unsealedJournals"]> {
   const rows = await session.query(`
@@ -18,15 +18,15 @@ export async function unsealedJournals(
     having count(p.line) <> j.line_count
     order by j.group_id, j.sequence, j.journal_id`);
   return rows.map((row) => ({
-    group: textOf(row, "group"),
-    journal: textOf(row, "journal"),
-    declared: countOf(row, "declared"),
-    found: Number(wholeOf(row, "found")),
+    group: getText(row, "group"),
+    journal: getText(row, "journal"),
+    declared: getInt(row, "declared"),
+    found: Number(getBigInt(row, "found")),
   }));
 }
 
 /** Finds postings that belong to no journal of their group. */
-export async function strayPostings(session: Session): Promise<DeepFindings["strayPostings"]> {
+export async function findOrphanPostings(session: Session): Promise<DeepFindings["strayPostings"]> {
   const rows = await session.query(`
     select
       p.group_id::text as "group", p.journal_id::text as journal, p.line,
@@ -36,10 +36,10 @@ export async function strayPostings(session: Session): Promise<DeepFindings["str
     where j.group_id is distinct from p.group_id
     order by p.group_id, p.journal_id, p.line`);
   return rows.map((row) => ({
-    group: textOf(row, "group"),
-    journal: textOf(row, "journal"),
-    line: countOf(row, "line"),
-    journalGroup: textOrNull(row, "journal_group"),
+    group: getText(row, "group"),
+    journal: getText(row, "journal"),
+    line: getInt(row, "line"),
+    journalGroup: getTextOrNull(row, "journal_group"),
   }));
 }
 
@@ -50,8 +50,10 @@ const reversalProblemSchema = z.enum([
   "not_the_negation",
 ]);
 
-/** Finds reversals that are not the negation, line by line, of the journal they name. */
-export async function faultyReversals(session: Session): Promise<DeepFindings["faultyReversals"]> {
+/** Finds reversals that do not negate, line by line, the journal that they reference. */
+export async function findInvalidReversals(
+  session: Session,
+): Promise<DeepFindings["faultyReversals"]> {
   const rows = await session.query(`
     with reversals as (
       select
@@ -80,18 +82,20 @@ export async function faultyReversals(session: Session): Promise<DeepFindings["f
     where problem is not null
     order by group_id, sequence, journal_id`);
   return rows.map((row) => ({
-    group: textOf(row, "group"),
-    journal: textOf(row, "journal"),
-    reverses: textOrNull(row, "reverses"),
-    problem: reversalProblemSchema.parse(textOf(row, "problem")),
+    group: getText(row, "group"),
+    journal: getText(row, "journal"),
+    reverses: getTextOrNull(row, "reverses"),
+    problem: reversalProblemSchema.parse(getText(row, "problem")),
   }));
 }
 
 /**
- * Finds expenses whose versions are not 1, 2, 3 … with at most the last one live. For speed, only expenses
- * with a later version or a duplicate key are aggregated.
+ * Finds expenses whose versions are not numbered 1, 2, 3 …, or that have more than one unreversed version. For speed,
+ * only expenses with a later version or a duplicate key are aggregated.
  */
-export async function faultyVersions(session: Session): Promise<DeepFindings["faultyVersions"]> {
+export async function findInvalidVersions(
+  session: Session,
+): Promise<DeepFindings["faultyVersions"]> {
   const rows = await session.query(`
     with later as (
       select
@@ -132,10 +136,10 @@ export async function faultyVersions(session: Session): Promise<DeepFindings["fa
     from faulty
     order by group_id, subject collate "C"`);
   return rows.map((row) => ({
-    group: textOf(row, "group"),
-    expense: textOf(row, "expense"),
-    problem: textOf(row, "problem") === "gap" ? "gap" : "several_live",
-    versions: (textOrNull(row, "versions") ?? "")
+    group: getText(row, "group"),
+    expense: getText(row, "expense"),
+    problem: getText(row, "problem") === "gap" ? "gap" : "several_live",
+    versions: (getTextOrNull(row, "versions") ?? "")
       .split(",")
       .filter((version) => version !== "")
       .map(Number),
@@ -143,7 +147,7 @@ export async function faultyVersions(session: Session): Promise<DeepFindings["fa
 }
 
 /** Finds balances with the right amount but the wrong last journal. Wrong amounts are reported as drift. */
-export async function misstampedBalances(
+export async function findWrongLastJournals(
   session: Session,
 ): Promise<DeepFindings["misstampedBalances"]> {
   const rows = await session.query(`
@@ -151,21 +155,21 @@ export async function misstampedBalances(
       b.group_id::text as "group", b.member_id::text as member, b.currency,
       b.last_journal_id::text as projected, computed.last_journal_id::text as computed
     from balances as b
-    join (${balancesOf()}) as computed using (group_id, member_id, currency)
+    join (${buildBalancesQuery()}) as computed using (group_id, member_id, currency)
     where b.amount_minor::numeric = computed.amount
       and b.last_journal_id <> computed.last_journal_id
     order by b.group_id, b.member_id, b.currency collate "C"`);
   return rows.map((row) => ({
-    group: textOf(row, "group"),
-    member: textOf(row, "member"),
-    currency: textOf(row, "currency"),
-    projected: textOf(row, "projected"),
-    computed: textOf(row, "computed"),
+    group: getText(row, "group"),
+    member: getText(row, "member"),
+    currency: getText(row, "currency"),
+    projected: getText(row, "projected"),
+    computed: getText(row, "computed"),
   }));
 }
 
 /** Finds journals whose event is not in the outbox. */
-export async function eventlessJournals(
+export async function findJournalsWithoutEvent(
   session: Session,
 ): Promise<DeepFindings["eventlessJournals"]> {
   const rows = await session.query(`
@@ -176,19 +180,19 @@ export async function eventlessJournals(
     )
     order by j.group_id, j.sequence, j.journal_id`);
   return rows.map((row) => ({
-    group: textOf(row, "group"),
-    journal: textOf(row, "journal"),
-    event: textOf(row, "event"),
+    group: getText(row, "group"),
+    journal: getText(row, "journal"),
+    event: getText(row, "event"),
   }));
 }
 
-/** Finds outbox rows of this epoch with transaction ids that this database has not given out yet. */
-export async function futureEvents(session: Session): Promise<DeepFindings["futureEvents"]> {
+/** Finds outbox rows of the current epoch whose transaction ids this database has not assigned yet. */
+export async function findFutureEvents(session: Session): Promise<DeepFindings["futureEvents"]> {
   const rows = await session.query(`
     select group_id::text as "group", event_id::text as event
     from outbox
     where epoch = current_relay_epoch()
       and inserted_xid >= pg_snapshot_xmax(pg_current_snapshot())
     order by outbox.group_id, event_id`);
-  return rows.map((row) => ({ group: textOf(row, "group"), event: textOf(row, "event") }));
+  return rows.map((row) => ({ group: getText(row, "group"), event: getText(row, "event") }));
 }

@@ -1,36 +1,36 @@
-import { findingCount } from "@receipts/formats/ledger/verification.ts";
+import { countFindings } from "@receipts/formats/ledger/verification.ts";
 import { describe, expect, test } from "vitest";
 import { readNames } from "../reads/names.ts";
-import { verificationText } from "../report/verification-text.ts";
-import type { Ledgers } from "../testing/fresh-ledger.ts";
-import { ANN, CAL } from "../testing/story.ts";
-import { findings, tamper, toldLedger } from "../testing/told-ledger.ts";
+import { formatVerification } from "../report/verification-text.ts";
+import { ANN, CAL } from "../testing/event-fixtures.ts";
+import type { TestLedgers } from "../testing/fresh-ledger.ts";
+import { createSeededLedger, getNonEmptyFindings, tamper } from "../testing/seeded-ledger.ts";
 import { verifyLedger } from "./verify.ts";
 
-/** What is said of a ledger that is whole, and how a person reads what is said of one that is not. */
-export function verifyConformance(ledgers: Ledgers): void {
+/** Tests the verification of an intact ledger, and the text report for a corrupted one. */
+export function verifyConformance(ledgers: TestLedgers): void {
   describe("verify and rebuild", () => {
-    test("a ledger that nobody tampered with is clean", async () => {
-      const verification = await verifyLedger(await toldLedger(ledgers));
-      expect(findings(verification)).toEqual({});
-      expect(findingCount(verification)).toBe(0);
+    test("reports no findings for an untouched ledger", async () => {
+      const verification = await verifyLedger(await createSeededLedger(ledgers));
+      expect(getNonEmptyFindings(verification)).toEqual({});
+      expect(countFindings(verification)).toBe(0);
       expect(verification.scanned).toEqual({ journals: 6, postings: 20, balances: 6 });
     });
 
-    test("an empty ledger is clean, and says that it scanned nothing", async () => {
+    test("reports no findings and zero scanned rows for an empty ledger", async () => {
       const verification = await verifyLedger(await ledgers.fresh());
-      expect(findings(verification)).toEqual({});
+      expect(getNonEmptyFindings(verification)).toEqual({});
       expect(verification.scanned).toEqual({ journals: 0, postings: 0, balances: 0 });
     });
 
-    test("for people: by currency, with names and exact differences", async () => {
-      const ledger = await toldLedger(ledgers);
+    test("the text report groups findings by currency, with member names and exact differences", async () => {
+      const ledger = await createSeededLedger(ledgers);
       await tamper(
         ledger,
         `update balances set amount_minor = 700 where member_id = '${ANN}' and currency = 'EUR';
      delete from balances where member_id = '${CAL}' and currency = 'JPY';`,
       );
-      expect(verificationText(await verifyLedger(ledger), await readNames(ledger))).toBe(
+      expect(formatVerification(await verifyLedger(ledger), await readNames(ledger))).toBe(
         [
           "scanned 6 journals, 20 postings and 5 balances",
           "EUR",

@@ -1,103 +1,107 @@
-import type { Head } from "@receipts/formats/ledger/heads.ts";
+import type { ChainHead } from "@receipts/formats/ledger/heads.ts";
 import type { DeepFindings, Verification } from "@receipts/formats/ledger/verification.ts";
 import type { Database, Session } from "../store/database.ts";
-import { onlyRow, textOf, textOrNull, wholeOf, wholeOrNull } from "../store/row.ts";
-import { lostHeads } from "./heads.ts";
-import { DEEP_CHECK_SETTINGS, sumsOf, WHOLE_LEDGER_SETTINGS } from "./projection.ts";
-import { brokenChains } from "./verify-chain.ts";
-import { exponentFaults, weakGuards } from "./verify-guards.ts";
+import { getBigInt, getBigIntOrNull, getOnlyRow, getText, getTextOrNull } from "../store/row.ts";
+import { findLostHeads } from "./heads.ts";
+import { buildSumsQuery, DEEP_CHECK_SETTINGS, WHOLE_LEDGER_SETTINGS } from "./projection.ts";
+import { findBrokenChains } from "./verify-chain.ts";
+import { findExponentMismatches, findWeakGuards } from "./verify-guards.ts";
 import {
-  eventlessJournals,
-  faultyReversals,
-  faultyVersions,
-  futureEvents,
-  misstampedBalances,
-  strayPostings,
-  unsealedJournals,
+  findFutureEvents,
+  findInvalidReversals,
+  findInvalidVersions,
+  findJournalsWithoutEvent,
+  findOrphanPostings,
+  findUnsealedJournals,
+  findWrongLastJournals,
 } from "./verify-history.ts";
 
-/** The running check, for a progress line. */
+/** The check that is currently running, for progress reporting. */
 export type VerifyStep = "journals" | "balances" | "stamps" | "history" | "chains" | "guards";
 
-type Progress = (step: VerifyStep) => void;
+type ProgressCallback = (step: VerifyStep) => void;
 
 /**
- * Compares what the ledger says with what it can be computed from, in one snapshot, so that appends
- * going on meanwhile cannot look like drift. Every sum is per currency: +500 of one and −500 of
- * another do not cancel out. Only what is found leaves the server, so memory does not grow with the
- * ledger. `heads` were read from it before and kept elsewhere: it must still have them.
+ * Checks the balances, hash chains and guards against the postings. All checks use one snapshot, so concurrent appends
+ * cannot look like drift. Every sum is per currency: +500 in one currency and −500 in another do not cancel out. Only
+ * findings leave the server, so memory use does not grow with the ledger. `heads` are chain heads that were read
+ * earlier and stored elsewhere; the ledger must still contain them.
  */
 export function verifyLedger(
   database: Database,
-  progress: Progress = () => undefined,
-  heads?: readonly Head[],
+  progress: ProgressCallback = () => undefined,
+  heads?: readonly ChainHead[],
 ): Promise<Verification> {
   return database.transaction("snapshot", async (session) => ({
     schema: "evenly.verification/1",
     ...(await verifySums(session, progress)),
-    deep: await verifyDepths(session, progress),
-    ...(heads === undefined ? {} : { anchor: await lostHeads(session, heads) }),
-    scanned: await scanned(session),
+    deep: await runDeepChecks(session, progress),
+    ...(heads === undefined ? {} : { anchor: await findLostHeads(session, heads) }),
+    scanned: await countScannedRows(session),
   }));
 }
 
 /** Finds unbalanced journals and groups, drifted balances and parked events, in two passes over the postings. */
 export async function verifySums(
   session: Session,
-  progress: Progress = () => undefined,
+  progress: ProgressCallback = () => undefined,
 ): Promise<
   Pick<Verification, "unbalancedJournals" | "unbalancedGroups" | "driftedBalances" | "parkedEvents">
 > {
   await session.script(WHOLE_LEDGER_SETTINGS);
   progress("journals");
-  const journals = await unbalancedJournals(session);
+  const journals = await findUnbalancedJournals(session);
   progress("balances");
   return {
     unbalancedJournals: journals,
-    ...(await groupsAndBalances(session)),
-    parkedEvents: await parkedEvents(session),
+    ...(await checkGroupsAndBalances(session)),
+    parkedEvents: await findParkedEvents(session),
   };
 }
 
-async function verifyDepths(session: Session, progress: Progress): Promise<DeepFindings> {
+async function runDeepChecks(session: Session, progress: ProgressCallback): Promise<DeepFindings> {
   await session.script(DEEP_CHECK_SETTINGS);
   progress("stamps");
-  const misstamped = await misstampedBalances(session);
+  const wrongLastJournals = await findWrongLastJournals(session);
   progress("history");
   const history = {
-    unsealedJournals: await unsealedJournals(session),
-    strayPostings: await strayPostings(session),
-    faultyReversals: await faultyReversals(session),
-    faultyVersions: await faultyVersions(session),
-    misstampedBalances: misstamped,
+    unsealedJournals: await findUnsealedJournals(session),
+    strayPostings: await findOrphanPostings(session),
+    faultyReversals: await findInvalidReversals(session),
+    faultyVersions: await findInvalidVersions(session),
+    misstampedBalances: wrongLastJournals,
   };
   progress("chains");
-  const chains = await brokenChains(session);
+  const chains = await findBrokenChains(session);
   progress("guards");
   return {
     ...history,
     brokenChains: chains,
-    eventlessJournals: await eventlessJournals(session),
-    futureEvents: await futureEvents(session),
-    exponentFaults: await exponentFaults(session),
-    weakGuards: await weakGuards(session),
+    eventlessJournals: await findJournalsWithoutEvent(session),
+    futureEvents: await findFutureEvents(session),
+    exponentFaults: await findExponentMismatches(session),
+    weakGuards: await findWeakGuards(session),
   };
 }
 
 /** The number of ranges into which postings are split for parallel workers. */
-const PARTS = 4;
+const RANGE_COUNT = 4;
 
 /**
  * Finds journals that do not sum to zero. A journal's lines are adjacent in the primary key, so the sum
  * streams. The ranges only serve parallel workers: any bounds give the same result, and without statistics
  * there is one range.
  */
-async function unbalancedJournals(session: Session): Promise<Verification["unbalancedJournals"]> {
-  const bounds = (await session.query(boundsQuery, [PARTS])).map((row) => textOf(row, "bound"));
-  const parts = [...bounds, null].map((_, part) =>
-    suspects([
-      ...(part > 0 ? [`journal_id >= $${part}::uuid`] : []),
-      ...(part < bounds.length ? [`journal_id < $${part + 1}::uuid`] : []),
+async function findUnbalancedJournals(
+  session: Session,
+): Promise<Verification["unbalancedJournals"]> {
+  const bounds = (await session.query(boundsQuery, [RANGE_COUNT])).map((row) =>
+    getText(row, "bound"),
+  );
+  const rangeQueries = [...bounds, null].map((_, range) =>
+    buildCandidatesQuery([
+      ...(range > 0 ? [`journal_id >= $${range}::uuid`] : []),
+      ...(range < bounds.length ? [`journal_id < $${range + 1}::uuid`] : []),
     ]),
   );
   const rows = await session.query(
@@ -108,7 +112,7 @@ async function unbalancedJournals(session: Session): Promise<Verification["unbal
         (array_agg(group_id order by group_id))[1] as group_id, journal_id, currency,
         sum(amount_minor) as sum
       from postings
-      where journal_id = any(array(${parts.join(" union all ")}))
+      where journal_id = any(array(${rangeQueries.join(" union all ")}))
       group by journal_id, currency
       having sum(amount_minor) <> 0
     ) as found
@@ -116,15 +120,15 @@ async function unbalancedJournals(session: Session): Promise<Verification["unbal
     bounds,
   );
   return rows.map((row) => ({
-    group: textOf(row, "group"),
-    journal: textOf(row, "journal"),
-    currency: textOf(row, "currency"),
-    sum: wholeOf(row, "sum"),
+    group: getText(row, "group"),
+    journal: getText(row, "journal"),
+    currency: getText(row, "currency"),
+    sum: getBigInt(row, "sum"),
   }));
 }
 
 /** Returns SQL for journals that do not sum to zero, or that need a check per currency. */
-function suspects(conditions: readonly string[]): string {
+function buildCandidatesQuery(conditions: readonly string[]): string {
   return `
     select journal_id
     from postings
@@ -148,11 +152,11 @@ const boundsQuery = `
   order by part`;
 
 /** Finds unbalanced groups and drifted balances in one pass: a group's sum is the sum over its members. */
-async function groupsAndBalances(
+async function checkGroupsAndBalances(
   session: Session,
 ): Promise<Pick<Verification, "unbalancedGroups" | "driftedBalances">> {
   const rows = await session.query(`
-    with computed as materialized (${sumsOf()}), found as (
+    with computed as materialized (${buildSumsQuery()}), found as (
       select group_id, null::uuid as member_id, currency, null::bigint as projected,
         sum(amount) as computed
       from computed
@@ -171,24 +175,25 @@ async function groupsAndBalances(
   const unbalancedGroups: Verification["unbalancedGroups"] = [];
   const driftedBalances: Verification["driftedBalances"] = [];
   for (const row of rows) {
-    const [group, currency] = [textOf(row, "group"), textOf(row, "currency")];
-    const member = textOrNull(row, "member");
-    if (member === null) unbalancedGroups.push({ group, currency, sum: wholeOf(row, "computed") });
+    const [group, currency] = [getText(row, "group"), getText(row, "currency")];
+    const member = getTextOrNull(row, "member");
+    if (member === null)
+      unbalancedGroups.push({ group, currency, sum: getBigInt(row, "computed") });
     else {
-      const projected = wholeOrNull(row, "projected");
+      const projected = getBigIntOrNull(row, "projected");
       driftedBalances.push({
         group,
         member,
         currency,
         projected,
-        computed: wholeOrNull(row, "computed"),
+        computed: getBigIntOrNull(row, "computed"),
       });
     }
   }
   return { unbalancedGroups, driftedBalances };
 }
 
-async function parkedEvents(session: Session): Promise<Verification["parkedEvents"]> {
+async function findParkedEvents(session: Session): Promise<Verification["parkedEvents"]> {
   const rows = await session.query(`
     select
       group_id::text as "group", event_id::text as event, reason,
@@ -196,23 +201,23 @@ async function parkedEvents(session: Session): Promise<Verification["parkedEvent
     from parked_events
     order by parked_events.since, event_id`);
   return rows.map((row) => ({
-    group: textOf(row, "group"),
-    event: textOf(row, "event"),
-    reason: textOf(row, "reason"),
-    since: textOf(row, "since"),
+    group: getText(row, "group"),
+    event: getText(row, "event"),
+    reason: getText(row, "reason"),
+    since: getText(row, "since"),
   }));
 }
 
-async function scanned(session: Session): Promise<Verification["scanned"]> {
+async function countScannedRows(session: Session): Promise<Verification["scanned"]> {
   const rows = await session.query(`
     select
       (select count(*) from journals) as journals,
       (select count(*) from postings) as postings,
       (select count(*) from balances) as balances`);
-  const row = onlyRow(rows);
+  const row = getOnlyRow(rows);
   return {
-    journals: Number(wholeOf(row, "journals")),
-    postings: Number(wholeOf(row, "postings")),
-    balances: Number(wholeOf(row, "balances")),
+    journals: Number(getBigInt(row, "journals")),
+    postings: Number(getBigInt(row, "postings")),
+    balances: Number(getBigInt(row, "balances")),
   };
 }

@@ -1,32 +1,35 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { migrationSources } from "../migrations/sources.ts";
 import type { Database } from "../store/database.ts";
-import type { Ledgers } from "../testing/fresh-ledger.ts";
-import { exponentFaults, weakGuards } from "./verify-guards.ts";
+import type { TestLedgers } from "../testing/fresh-ledger.ts";
+import { findExponentMismatches, findWeakGuards } from "./verify-guards.ts";
 
-/** Guards that do not stand as the migrations put them. */
-export function weakGuardsConformance(ledgers: Ledgers): void {
+/** Tests the detection of triggers, privileges and roles that differ from what the migrations set up. */
+export function weakGuardsConformance(ledgers: TestLedgers): void {
   describe("verify and rebuild", () => {
-    describe("a ledger broken in one way is found broken in that way", () => {
+    describe("findWeakGuards", () => {
       let ledger: Database;
       beforeAll(async () => {
         ledger = await ledgers.fresh();
       });
 
-      test("none, where nothing was tampered with", async () => {
-        expect(await guardsAfter("select")).toEqual([]);
+      test("reports nothing for an untouched ledger", async () => {
+        expect(await findWeakGuardsAfter("select")).toEqual([]);
       });
 
-      /** What is found after these statements, in a transaction that is undone: a role is one for all ledgers of a server. */
-      async function guardsAfter(sql: string): Promise<readonly unknown[]> {
-        const seen: unknown[] = [];
-        const undone = ledger.transaction("owner", async (session) => {
+      /**
+       * Returns the weak guards after running `sql`. The transaction is rolled back, because all ledgers on a server
+       * share their roles.
+       */
+      async function findWeakGuardsAfter(sql: string): Promise<readonly unknown[]> {
+        const findings: unknown[] = [];
+        const rolledBack = ledger.transaction("owner", async (session) => {
           await session.script(sql);
-          seen.push(...(await weakGuards(session)));
+          findings.push(...(await findWeakGuards(session)));
           throw new Error("undo");
         });
-        await expect(undone).rejects.toThrow("undo");
-        return seen;
+        await expect(rolledBack).rejects.toThrow("undo");
+        return findings;
       }
 
       test.each([
@@ -102,29 +105,31 @@ export function weakGuardsConformance(ledgers: Ledgers): void {
           "the trigger is not checked for every reversal",
         ],
         ["drop table exchange_reversals", "exchange_reversals", "the table is missing"],
-      ])("a guard that is down: %s", async (sql, guard, problem) => {
-        expect(await guardsAfter(sql)).toContainEqual({ guard, problem });
+      ])("reports a weak guard after: %s", async (sql, guard, problem) => {
+        expect(await findWeakGuardsAfter(sql)).toContainEqual({ guard, problem });
       });
 
-      test("who may only read weakens nothing", async () => {
+      test("does not report a role that can only read", async () => {
         const reader = "create role reader; grant select on journals, postings, members to reader";
-        expect(await guardsAfter(reader)).toEqual([]);
+        expect(await findWeakGuardsAfter(reader)).toEqual([]);
       });
 
-      test("who may write another table of the schema weakens nothing", async () => {
+      test("does not report a role that can write to an unrelated table in the schema", async () => {
         const other = "create role anon; create table notes (); grant update on notes to anon";
-        expect(await guardsAfter(other)).toEqual([]);
+        expect(await findWeakGuardsAfter(other)).toEqual([]);
       });
 
-      test("a right on a column is told of its table alone", async () => {
-        const found = await guardsAfter("create role anon; grant update (name) on members to anon");
-        expect(found).toEqual([{ guard: "members", problem: "anon may update" }]);
+      test("reports a column privilege once, for its table", async () => {
+        const reported = await findWeakGuardsAfter(
+          "create role anon; grant update (name) on members to anon",
+        );
+        expect(reported).toEqual([{ guard: "members", problem: "anon may update" }]);
       });
 
-      test("a ledger with a role of its own is judged by that role", async () => {
-        const found = await guardsAfter(`create role ledger_app_own superuser;
+      test("checks the ledger's own application role if it has one", async () => {
+        const reported = await findWeakGuardsAfter(`create role ledger_app_own superuser;
           revoke insert on journals from ledger_app; grant insert on journals to ledger_app_own`);
-        expect(found).toContainEqual({
+        expect(reported).toContainEqual({
           guard: "ledger_app_own",
           problem: "the role is a superuser",
         });
@@ -133,14 +138,14 @@ export function weakGuardsConformance(ledgers: Ledgers): void {
       test.each([
         ["alter role ledger_app superuser", "the role is a superuser"],
         ["alter role ledger_app rename to somebody", "the role is missing"],
-      ])("a role that guards nothing: %s", async (sql, problem) => {
-        expect(await guardsAfter(sql)).toContainEqual({ guard: "ledger_app", problem });
+      ])("reports an unsafe or missing application role after: %s", async (sql, problem) => {
+        expect(await findWeakGuardsAfter(sql)).toContainEqual({ guard: "ledger_app", problem });
       });
     });
 
-    test("a ledger of schema 0014 lacks no table and no currency of a later one", async () => {
+    test("does not report tables or currencies of later migrations as missing from a schema 0014 ledger", async () => {
       const older = await ledgers.fresh(migrationSources.filter(({ name }) => name < "0015"));
-      for (const check of [weakGuards, exponentFaults]) {
+      for (const check of [findWeakGuards, findExponentMismatches]) {
         expect(await older.transaction<unknown>("snapshot", check)).toEqual([]);
       }
     });

@@ -1,27 +1,34 @@
 import { encodeApplications } from "@receipts/formats/ledger/application.ts";
-import { applicationsOf, applicationsText } from "../report/texts.ts";
-import { applied, readEvents, withLedgerTo } from "./open-ledger.ts";
-import type { LocationFlags } from "./open-place.ts";
+import { formatApplications, toApplicationsDocument } from "../report/command-output.ts";
+import type { LedgerCommandContext } from "./context.ts";
+import { applyOrCannotRun, readEvents, withLedgerMode } from "./open-ledger.ts";
+import type { LocationFlags } from "./open-location.ts";
 import type { OutputOptions } from "./output.ts";
-import { bookIfAsked, deliverReport } from "./output.ts";
-import type { World } from "./world.ts";
+import { emitReport, readSnapshotIfRequested } from "./output.ts";
 
-/** `evenly apply EVENTS.json`: 0 when every event stands in the ledger, 1 otherwise. */
+/** Runs `evenly apply EVENTS.json`. Returns exit code 0 if every event is applied, and 1 otherwise. */
 export async function applyCommand(
-  world: World,
+  context: LedgerCommandContext,
   { file, ...options }: LocationFlags & OutputOptions & { readonly file: string },
 ): Promise<number> {
-  const events = readEvents(world, file);
+  const events = readEvents(context, file);
   const wantsJson = options.format === "json" || options.result !== undefined;
-  const { all, ...report } = await withLedgerTo("make", world, options, async (database) => {
-    const applications = applicationsOf(await applied(world, database, events));
-    return {
-      all: applications.events,
-      text: applicationsText(applications),
-      json: wantsJson ? encodeApplications(applications) : "",
-      ...(await bookIfAsked(database, options)),
-    };
-  });
-  deliverReport(world, report, options);
-  return all.every(({ outcome }) => outcome === "applied") ? 0 : 1;
+  const { all: results, ...report } = await withLedgerMode(
+    "make",
+    context,
+    options,
+    async (database) => {
+      const applications = toApplicationsDocument(
+        await applyOrCannotRun(context, database, events),
+      );
+      return {
+        all: applications.events,
+        text: formatApplications(applications),
+        json: wantsJson ? encodeApplications(applications) : "",
+        ...(await readSnapshotIfRequested(database, options)),
+      };
+    },
+  );
+  emitReport(context, report, options);
+  return results.every(({ outcome }) => outcome === "applied") ? 0 : 1;
 }

@@ -1,17 +1,20 @@
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import {
   type ExecutedSchedules,
   encodeExecutedSchedules,
 } from "@receipts/formats/ledger/executed-schedules.ts";
-import { decodeInterleaving, type Interleaving } from "@receipts/formats/solver/interleaving.ts";
-import { databaseOf, type ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
+import {
+  decodeInterleaving,
+  type InterleavingResult,
+} from "@receipts/formats/solver/interleaving.ts";
+import { parseScenarioDatabase, type ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
-import { connectorTo } from "../schedules/connect.ts";
+import { createConnector } from "../schedules/connect.ts";
 import { executeSchedule } from "../schedules/execute-schedule.ts";
-import { explained, migrated } from "./open-ledger.ts";
-import { deliverReport, type OutputOptions } from "./output.ts";
-import type { World } from "./world.ts";
-import { readText } from "./world.ts";
+import type { LedgerCommandContext } from "./context.ts";
+import { readText } from "./context.ts";
+import { migrateOrCannotRun, toUserError } from "./open-ledger.ts";
+import { emitReport, type OutputOptions } from "./output.ts";
 
 export type ScheduleOptions = OutputOptions & {
   readonly scenario: string;
@@ -20,22 +23,22 @@ export type ScheduleOptions = OutputOptions & {
   readonly database?: string | undefined;
 };
 
-/** `evenly execute-schedules`: 0 when the server did what the model says, 1 otherwise. */
+/** Runs `evenly execute-schedules`. Returns exit code 0 if the server behaved as the model predicts, and 1 otherwise. */
 export async function executeSchedulesCommand(
-  world: World,
+  context: LedgerCommandContext,
   options: ScheduleOptions,
 ): Promise<number> {
   const { scenario, model } = options;
-  const texts = { scenario: readText(world, scenario), model: readText(world, model) };
-  const statements = readable(scenario, () => databaseOf(texts.scenario));
-  if (statements === undefined) throw new CannotRun(`${scenario} has no SQL statements`);
-  const interleaving = readable(model, () => decodeInterleaving(texts.model));
+  const texts = { scenario: readText(context, scenario), model: readText(context, model) };
+  const statements = parseOrCannotRun(scenario, () => parseScenarioDatabase(texts.scenario));
+  if (statements === undefined) throw new CannotRunError(`${scenario} has no SQL statements`);
+  const interleaving = parseOrCannotRun(model, () => decodeInterleaving(texts.model));
   const digest = await sha256OfText(texts.scenario);
   if (interleaving.scenario.sha256 !== digest) {
-    throw new CannotRun(`${model} was not generated from ${scenario}`);
+    throw new CannotRunError(`${model} was not generated from ${scenario}`);
   }
   const url = options.database ?? "postgres://";
-  await prepare(world, url);
+  await migrateServer(context, url);
   const executed: ExecutedSchedules = {
     schema: "evenly.schedules/1",
     scenario: { path: scenario, sha256: digest },
@@ -43,17 +46,17 @@ export async function executeSchedulesCommand(
     schedules: await executeAll(url, statements, interleaving),
   };
   const json = encodeExecutedSchedules(executed);
-  deliverReport(world, { json, text: schedulesText(executed) }, options);
+  emitReport(context, { json, text: formatSchedules(executed) }, options);
   return executed.schedules.every(({ difference }) => difference === null) ? 0 : 1;
 }
 
 /** Migrates the server, because a scenario may use evenly's tables and functions. */
-async function prepare(world: World, url: string): Promise<void> {
-  const database = await world.open({ database: url }, "make");
+async function migrateServer(context: LedgerCommandContext, url: string): Promise<void> {
+  const database = await context.open({ database: url }, "make");
   try {
-    await migrated(world, database);
+    await migrateOrCannotRun(context, database);
   } catch (error) {
-    throw explained(error);
+    throw toUserError(error);
   } finally {
     await database.close();
   }
@@ -62,36 +65,36 @@ async function prepare(world: World, url: string): Promise<void> {
 async function executeAll(
   url: string,
   statements: ScenarioDatabase,
-  { schedules }: Interleaving,
+  { schedules }: InterleavingResult,
 ): Promise<ExecutedSchedules["schedules"]> {
   const executed: ExecutedSchedules["schedules"] = [];
-  for (const [at, { property, shows, steps }] of schedules.entries()) {
-    const place = `schedule_${at + 1}`;
-    const done = await executeSchedule(connectorTo(url), statements, steps, place);
+  for (const [index, { property, shows, steps }] of schedules.entries()) {
+    const schemaName = `schedule_${index + 1}`;
+    const execution = await executeSchedule(createConnector(url), statements, steps, schemaName);
     executed.push({
       property,
       shows,
-      steps: done.steps.map((step) => ({ ...step, state: [...step.state] })),
-      difference: done.difference ?? null,
+      steps: execution.steps.map((step) => ({ ...step, state: [...step.state] })),
+      difference: execution.difference ?? null,
     });
   }
   return executed;
 }
 
-function schedulesText({ schedules }: ExecutedSchedules): string {
+function formatSchedules({ schedules }: ExecutedSchedules): string {
   const lines = schedules.map(({ property, shows, steps, difference }) => {
-    const order = steps.map(({ operation }) => operation).join(", ");
-    const said = shows === "violation" ? "breaks" : "reaches";
+    const operations = steps.map(({ operation }) => operation).join(", ");
+    const verb = shows === "violation" ? "breaks" : "reaches";
     if (difference !== null) return `DIFFERS  ${property}: ${difference}\n`;
-    return `same     ${said} "${property}" on the server as in the model: ${order}\n`;
+    return `same     ${verb} "${property}" on the server as in the model: ${operations}\n`;
   });
   return lines.join("");
 }
 
-function readable<Result>(path: string, read: () => Result): Result {
+function parseOrCannotRun<Result>(path: string, read: () => Result): Result {
   try {
     return read();
   } catch (error) {
-    throw new CannotRun(`${path}: ${error instanceof Error ? error.message : String(error)}`);
+    throw new CannotRunError(`${path}: ${error instanceof Error ? error.message : String(error)}`);
   }
 }

@@ -1,38 +1,41 @@
-import { CannotRun } from "@receipts/command-line/world.ts";
-import type { Book } from "@receipts/formats/ledger/book.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import type { ExportFormat } from "../exchange/export.ts";
-import { exportBook } from "../exchange/export.ts";
-import { tableExport } from "../exchange/table-export.ts";
-import { readBook } from "../reads/book.ts";
-import { groupIn, type OfGroup } from "./of-group.ts";
+import { exportLedger } from "../exchange/export.ts";
+import { exportTable } from "../exchange/table-export.ts";
+import { readLedgerSnapshot } from "../reads/snapshot.ts";
+import type { LedgerCommandContext } from "./context.ts";
+import { type GroupFilter, resolveGroupFlag } from "./group-filter.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";
 import { printOrWrite, requireLedger } from "./output.ts";
-import type { World } from "./world.ts";
 
 type ExportOptions = LedgerOptions &
-  OfGroup & {
+  GroupFilter & {
     readonly to: ExportFormat | "table";
     readonly names?: boolean;
     readonly result?: string | undefined;
   };
 
-/** `evenly export --to csv|jsonl|hledger|beancount|table` */
-export async function exportCommand(world: World, options: ExportOptions): Promise<number> {
-  const place = requireLedger(world, options);
-  const book = await withLedger(world, place, async (database) =>
-    readBook(database, { group: await groupIn(database, options) }),
+/** Runs `evenly export --to csv|jsonl|hledger|beancount|table`. */
+export async function exportCommand(
+  context: LedgerCommandContext,
+  options: ExportOptions,
+): Promise<number> {
+  const location = requireLedger(context, options);
+  const snapshot = await withLedger(context, location, async (database) =>
+    readLedgerSnapshot(database, { group: await resolveGroupFlag(database, options) }),
   );
-  printOrWrite(world, exported(book, options), options.result);
+  printOrWrite(context, renderExport(snapshot, options), options.result);
   return 0;
 }
 
-function exported(book: Book, { to, names = false }: ExportOptions): string {
-  if (to !== "table") return exportBook(book, to, { byName: names });
-  const [group, ...others] = book.groups;
-  if (group !== undefined && others.length === 0) return tableExport(group);
-  const has = group === undefined ? "no group" : `${others.length + 1} groups`;
-  throw new CannotRun(
-    `--to table exports one group, but the ledger has ${has}: select one with --group NAME`,
+function renderExport(snapshot: LedgerSnapshot, { to, names = false }: ExportOptions): string {
+  if (to !== "table") return exportLedger(snapshot, to, { byName: names });
+  const [group, ...others] = snapshot.groups;
+  if (group !== undefined && others.length === 0) return exportTable(group);
+  const groupCount = group === undefined ? "no group" : `${others.length + 1} groups`;
+  throw new CannotRunError(
+    `--to table exports one group, but the ledger has ${groupCount}: select one with --group NAME`,
   );
 }

@@ -1,34 +1,34 @@
-import { CannotRun } from "@receipts/command-line/world.ts";
-import type { Head } from "@receipts/formats/ledger/heads.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import type { ChainHead } from "@receipts/formats/ledger/heads.ts";
 import { encodeHeads, headsSchema } from "@receipts/formats/ledger/heads.ts";
 import { readHeads } from "../audit/heads.ts";
+import type { LedgerCommandContext } from "./context.ts";
+import { readJson } from "./context.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";
 import type { OutputOptions } from "./output.ts";
-import { deliverReport, requireLedger } from "./output.ts";
-import type { World } from "./world.ts";
-import { readJson } from "./world.ts";
+import { emitReport, requireLedger } from "./output.ts";
 
-/** `evenly heads`: prints the end of each group's chain, to be stored outside this database. */
+/** Runs `evenly heads`: prints the head of each group's hash chain, to be stored outside this database. */
 export async function headsCommand(
-  world: World,
+  context: LedgerCommandContext,
   options: LedgerOptions & OutputOptions,
 ): Promise<number> {
-  const place = requireLedger(world, options);
-  const heads = await withLedger(world, place, readHeads);
+  const location = requireLedger(context, options);
+  const heads = await withLedger(context, location, readHeads);
   const text = heads.heads
     .map(({ group, sequence, digest }) => `${group} ${sequence} ${digest}\n`)
     .join("");
-  deliverReport(world, { text, json: encodeHeads(heads) }, options);
+  emitReport(context, { text, json: encodeHeads(heads) }, options);
   return 0;
 }
 
 /** Reads a file that `evenly heads` wrote. */
-export function keptHeads(world: World, path: string): readonly Head[] {
-  const decoded = headsSchema.safeParse(readJson(world, path));
+export function readHeadsFile(context: LedgerCommandContext, path: string): readonly ChainHead[] {
+  const decoded = headsSchema.safeParse(readJson(context, path));
   if (decoded.success) return decoded.data.heads;
   const [issue] = decoded.error.issues;
-  throw new CannotRun(
+  throw new CannotRunError(
     `${path}: not a valid heads file: /${issue?.path.join("/") ?? ""}: ${issue?.message ?? ""}. Generate one with \`evenly heads --result FILE\``,
   );
 }

@@ -1,8 +1,11 @@
-import { readDay } from "../verbs/read-day.ts";
+import { parseDateInput } from "../operations/parse-date.ts";
+import type { LedgerCommandContext } from "./context.ts";
 import { orCannotRun } from "./output.ts";
-import type { World } from "./world.ts";
 
-/** Reads a date relative to the user's local day rather than the day in UTC. The default is that day. */
-export function localDay({ person }: World, date: string | undefined): string | undefined {
-  return person === undefined ? date : orCannotRun(readDay(date, { today: person.today() }));
+/** Parses a date relative to the user's local day rather than the UTC day. It defaults to the local day. */
+export function resolveLocalDay(
+  { user }: LedgerCommandContext,
+  date: string | undefined,
+): string | undefined {
+  return user === undefined ? date : orCannotRun(parseDateInput(date, { today: user.today() }));
 }

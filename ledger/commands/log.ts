@@ -1,20 +1,23 @@
-import { encodeLog, encodeWhy } from "@receipts/formats/ledger/log.ts";
-import { logText, whyText } from "../report/log-text.ts";
+import { encodeBalanceExplanation, encodeLog } from "@receipts/formats/ledger/log.ts";
+import { explainBalance, readLog } from "../operations/explain-balance.ts";
+import { formatBalanceExplanations, formatLog } from "../report/log-text.ts";
 import type { WhyQuery } from "../types.ts";
-import { explainBalance, readLog } from "../verbs/why.ts";
+import type { LedgerCommandContext } from "./context.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";
 import type { OutputOptions } from "./output.ts";
-import { deliverReport, orCannotRun, requireLedger } from "./output.ts";
-import type { World } from "./world.ts";
+import { emitReport, orCannotRun, requireLedger } from "./output.ts";
 
-type Options = LedgerOptions & OutputOptions & { readonly group?: string | undefined };
+type LogOptions = LedgerOptions & OutputOptions & { readonly group?: string | undefined };
 
-/** `evenly log`: what happened, the newest first. */
-export async function logCommand(world: World, options: Options): Promise<number> {
-  const place = requireLedger(world, options);
+/** Runs `evenly log`: lists the entries, newest first. */
+export async function logCommand(
+  context: LedgerCommandContext,
+  options: LogOptions,
+): Promise<number> {
+  const location = requireLedger(context, options);
   const logs = orCannotRun(
-    await withLedger(world, place, (database) => readLog(database, options)),
+    await withLedger(context, location, (database) => readLog(database, options)),
   );
   const groups = logs.map(({ group, groupName, entries }) => ({
     group,
@@ -25,21 +28,24 @@ export async function logCommand(world: World, options: Options): Promise<number
     })),
   }));
   const json = encodeLog({ schema: "evenly.log/1", groups });
-  deliverReport(world, { text: logText(logs), json }, options);
+  emitReport(context, { text: formatLog(logs), json }, options);
   return 0;
 }
 
-/** `evenly why MEMBER`: what each of their balances is made of. */
-export async function whyCommand(world: World, options: Options & WhyQuery): Promise<number> {
-  const place = requireLedger(world, options);
-  const reasons = orCannotRun(
-    await withLedger(world, place, (database) => explainBalance(database, options)),
+/** Runs `evenly why MEMBER`: lists the entries that make up each of the member's balances. */
+export async function whyCommand(
+  context: LedgerCommandContext,
+  options: LogOptions & WhyQuery,
+): Promise<number> {
+  const location = requireLedger(context, options);
+  const explanations = orCannotRun(
+    await withLedger(context, location, (database) => explainBalance(database, options)),
   );
-  const balances = reasons.map(({ text: _, parts, ...reason }) => ({
-    ...reason,
+  const balances = explanations.map(({ text: _, parts, ...explanation }) => ({
+    ...explanation,
     parts: [...parts],
   }));
-  const json = encodeWhy({ schema: "evenly.why/1", balances });
-  deliverReport(world, { text: whyText(reasons), json }, options);
+  const json = encodeBalanceExplanation({ schema: "evenly.why/1", balances });
+  emitReport(context, { text: formatBalanceExplanations(explanations), json }, options);
   return 0;
 }

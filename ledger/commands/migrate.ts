@@ -1,31 +1,35 @@
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import { migrationSources } from "../migrations/sources.ts";
-import { ROLE_OF_LEDGER } from "../store/app-role.ts";
+import { LEDGER_ROLE_QUERY } from "../store/app-role.ts";
 import { APP_ROLE } from "../store/database.ts";
 import { describeSchema } from "../store/describe-schema.ts";
-import { explained, migrated } from "./open-ledger.ts";
-import type { LocationFlags } from "./open-place.ts";
-import type { World } from "./world.ts";
+import type { LedgerCommandContext } from "./context.ts";
+import { migrateOrCannotRun, toUserError } from "./open-ledger.ts";
+import type { LocationFlags } from "./open-location.ts";
 
-/** `evenly migrate`: brings a ledger to the newest schema, and can write that schema down. */
+/** Runs `evenly migrate`: upgrades a ledger to the latest schema, and optionally writes that schema to a file. */
 export async function migrateCommand(
-  world: World,
-  { schema, ...place }: LocationFlags & { readonly schema?: string | undefined },
+  context: LedgerCommandContext,
+  { schema, ...location }: LocationFlags & { readonly schema?: string | undefined },
 ): Promise<number> {
-  if (place.data === undefined && place.database === undefined && schema === undefined) {
-    throw new CannotRun("nothing to migrate: pass --database URL, --data FOLDER, or --schema FILE");
+  if (location.data === undefined && location.database === undefined && schema === undefined) {
+    throw new CannotRunError(
+      "nothing to migrate: pass --database URL, --data FOLDER, or --schema FILE",
+    );
   }
-  world.progress("starting the database");
-  const database = await world.open(place, "make");
+  context.progress("starting the database");
+  const database = await context.open(location, "make");
   try {
-    const names = await migrated(world, database);
+    const names = await migrateOrCannotRun(context, database);
     const text = schema === undefined ? undefined : await describeSchema(database);
-    world.progress("");
-    if (text !== undefined) world.write([{ path: schema, text }]);
+    context.progress("");
+    if (text !== undefined) context.write([{ path: schema, text }]);
     const newest = migrationSources.at(-1)?.name ?? "";
-    const [found] = await database.transaction("owner", (session) => session.query(ROLE_OF_LEDGER));
-    const role = found?.["role"] ?? APP_ROLE;
-    world.out(
+    const [roleRow] = await database.transaction("owner", (session) =>
+      session.query(LEDGER_ROLE_QUERY),
+    );
+    const role = roleRow?.["role"] ?? APP_ROLE;
+    context.out(
       [
         ...names.map((name) => `applied ${name}`),
         `the schema is at ${newest}`,
@@ -36,9 +40,9 @@ export async function migrateCommand(
     );
     return 0;
   } catch (error) {
-    throw explained(error);
+    throw toUserError(error);
   } finally {
-    world.progress("");
+    context.progress("");
     await database.close();
   }
 }

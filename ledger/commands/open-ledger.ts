@@ -1,157 +1,166 @@
-import { CannotRun } from "@receipts/command-line/world.ts";
-import type { Events } from "@receipts/formats/ledger/events.ts";
-import type { Application } from "../delivery/apply.ts";
-import { apply } from "../delivery/apply.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import type { EventsFile } from "@receipts/formats/ledger/events.ts";
+import type { ApplyResult } from "../delivery/apply.ts";
+import { applyEventsFile } from "../delivery/apply.ts";
 import { decodeEvents } from "../delivery/decode-events.ts";
 import { migrationSources } from "../migrations/sources.ts";
 import {
-  findWords,
-  mayNotMigrateWords,
-  migrationWords,
-  serverWords,
-} from "../report/database-words.ts";
-import { decodeWords, renamedWords } from "../report/events-words.ts";
-import { inWords } from "../report/words.ts";
+  formatFindProblem,
+  formatMigrationDenied,
+  formatMigrationProblem,
+  formatServerError,
+} from "../report/database-messages.ts";
+import { formatDecodeProblem, formatRenamedProblem } from "../report/events-messages.ts";
+import { formatLedgerProblem } from "../report/problem-messages.ts";
 import type { Database } from "../store/database.ts";
 import { findLedger } from "../store/find-ledger.ts";
 import { migrate } from "../store/migrate.ts";
-import { SQL_STATE, sqlStateOf } from "../store/sql-state.ts";
-import type { LocationFlags, Use } from "./open-place.ts";
-import type { World } from "./world.ts";
-import { readText } from "./world.ts";
+import { getSqlState, SQL_STATE } from "../store/sql-state.ts";
+import type { LedgerCommandContext } from "./context.ts";
+import { readText } from "./context.ts";
+import type { LocationFlags, OpenMode } from "./open-location.ts";
 
-/** Where the ledger is, and what happens to it before the command looks at it. */
+/** The ledger's location, and the setup to perform before the command runs. */
 export type LedgerOptions = LocationFlags & {
   /** An events file that is applied first. */
   readonly events?: string | undefined;
-  /** Files of SQL that the owner then runs, each in a transaction: how a scenario breaks a ledger. */
+  /** SQL files that the owner then runs, each in its own transaction. Scenarios use them to corrupt a ledger. */
   readonly tamper?: readonly string[];
 };
 
-/** Like `withLedgerTo`, for work that only reads a stored ledger. */
+/** Calls `withLedgerMode` in read mode, for work that does not change a stored ledger. */
 export function withLedger<Result>(
-  world: World,
+  context: LedgerCommandContext,
   options: LedgerOptions,
   work: (database: Database) => Promise<Result>,
 ): Promise<Result> {
-  return withLedgerTo("read", world, options, work);
+  return withLedgerMode("read", context, options, work);
 }
 
-/** Opens the ledger that the options name, hands it to `work`, and closes it whatever happens. */
-export async function withLedgerTo<Result>(
-  wanted: Use,
-  world: World,
+/** Opens the ledger that the options name, passes it to `work`, and always closes it afterwards. */
+export async function withLedgerMode<Result>(
+  requestedMode: OpenMode,
+  context: LedgerCommandContext,
   options: LedgerOptions,
   work: (database: Database) => Promise<Result>,
 ): Promise<Result> {
-  const isKept = options.database !== undefined || options.data !== undefined;
-  if (isKept) refuseScenarioFlags(options);
+  const isStored = options.database !== undefined || options.data !== undefined;
+  if (isStored) assertNoScenarioFlags(options);
   // A ledger in memory always has to be created.
-  const use = isKept ? wanted : "make";
-  // Files first: a missing one must not cost the seconds that a database takes to start.
-  const events = options.events === undefined ? undefined : readEvents(world, options.events);
-  const scripts = (options.tamper ?? []).map((path) => ({ path, sql: readText(world, path) }));
-  world.progress("starting the database");
-  const database = await world.open(options, use);
+  const mode = isStored ? requestedMode : "make";
+  // Read the files first, so that a missing one is reported without waiting seconds for the database to start.
+  const events = options.events === undefined ? undefined : readEvents(context, options.events);
+  const scripts = (options.tamper ?? []).map((path) => ({ path, sql: readText(context, path) }));
+  context.progress("starting the database");
+  const database = await context.open(options, mode);
   try {
-    const isCurrent = use !== "make" && (await requireIn(database, use));
-    if (use !== "read" && !isCurrent) await migrated(world, database);
-    if (events !== undefined) refuseProblems(options, await applied(world, database, events));
-    for (const script of scripts) await tampered(database, script);
+    const isCurrent = mode !== "make" && (await assertLedgerExists(database, mode));
+    if (mode !== "read" && !isCurrent) await migrateOrCannotRun(context, database);
+    if (events !== undefined)
+      assertNoneRejected(options, await applyOrCannotRun(context, database, events));
+    for (const script of scripts) await runTamperScript(database, script);
     const result = await work(database);
-    world.progress("");
+    context.progress("");
     return result;
   } catch (error) {
-    throw explained(error);
+    throw toUserError(error);
   } finally {
-    world.progress("");
+    context.progress("");
     await database.close();
   }
 }
 
-/** Rejects `--tamper` and `--events` for a stored ledger, which they would change for good. */
-function refuseScenarioFlags({ events, tamper = [] }: LedgerOptions): void {
+/** Rejects `--tamper` and `--events` for a stored ledger, which they would change permanently. */
+function assertNoScenarioFlags({ events, tamper = [] }: LedgerOptions): void {
   if (tamper.length > 0) {
-    throw new CannotRun(
+    throw new CannotRunError(
       "--tamper corrupts the ledger, so it only works in memory: remove --database and --data",
     );
   }
   if (events !== undefined) {
-    throw new CannotRun(
+    throw new CannotRunError(
       `--events creates an in-memory ledger: remove --database and --data, or add the events to a stored ledger with \`evenly apply ${events}\``,
     );
   }
 }
 
 /** Throws unless the database holds a ledger that is readable or about to be migrated. Returns whether it has every migration. */
-async function requireIn(database: Database, use: Exclude<Use, "make">): Promise<boolean> {
-  const found = await findLedger(database, migrationSources);
-  if (found.ok) return migrationSources.every(({ name }) => name <= found.value);
-  if (found.problem.code === "older" && use === "change") return false;
-  throw new CannotRun(findWords(found.problem));
+async function assertLedgerExists(
+  database: Database,
+  mode: Exclude<OpenMode, "make">,
+): Promise<boolean> {
+  const lookup = await findLedger(database, migrationSources);
+  if (lookup.ok) return migrationSources.every(({ name }) => name <= lookup.value);
+  if (lookup.problem.code === "older" && mode === "change") return false;
+  throw new CannotRunError(formatFindProblem(lookup.problem));
 }
 
 /** Turns a known server error into a message for the user. Returns other errors unchanged. */
-export function explained(error: unknown): unknown {
-  if (error instanceof CannotRun) return error;
-  const words = serverWords(error);
-  return words === undefined ? error : new CannotRun(words, { cause: error });
+export function toUserError(error: unknown): unknown {
+  if (error instanceof CannotRunError) return error;
+  const message = formatServerError(error);
+  return message === undefined ? error : new CannotRunError(message, { cause: error });
 }
 
 /** Applies the pending migrations and returns their names. */
-export async function migrated(world: World, database: Database): Promise<readonly string[]> {
-  world.progress("migrating");
-  const outcome = await migrate(database, migrationSources).catch(withoutRight);
-  if (!outcome.ok) throw new CannotRun(migrationWords(outcome.problem));
+export async function migrateOrCannotRun(
+  context: LedgerCommandContext,
+  database: Database,
+): Promise<readonly string[]> {
+  context.progress("migrating");
+  const outcome = await migrate(database, migrationSources).catch(explainPermissionError);
+  if (!outcome.ok) throw new CannotRunError(formatMigrationProblem(outcome.problem));
   return outcome.value;
 }
 
-function withoutRight(error: unknown): never {
-  if (!(error instanceof Error) || sqlStateOf(error) !== SQL_STATE.notPermitted) throw error;
-  throw new CannotRun(mayNotMigrateWords(error.message), { cause: error });
+function explainPermissionError(error: unknown): never {
+  if (!(error instanceof Error) || getSqlState(error) !== SQL_STATE.notPermitted) throw error;
+  throw new CannotRunError(formatMigrationDenied(error.message), { cause: error });
 }
 
 /** Reads and checks an events file before anything is opened. */
-export function readEvents(world: World, path: string): Events {
-  const decoded = decodeEvents(readText(world, path));
-  if (!decoded.ok) throw new CannotRun(decodeWords(path, decoded.problem));
+export function readEvents(context: LedgerCommandContext, path: string): EventsFile {
+  const decoded = decodeEvents(readText(context, path));
+  if (!decoded.ok) throw new CannotRunError(formatDecodeProblem(path, decoded.problem));
   return decoded.value;
 }
 
 /** Applies a file of events. */
-export async function applied(
-  world: World,
+export async function applyOrCannotRun(
+  context: LedgerCommandContext,
   database: Database,
-  events: Events,
-): Promise<readonly Application[]> {
-  const all = events.events.length;
-  const outcome = await apply(database, events, {
-    live: world.stamps,
-    progress: (count) => world.progress(`applied ${count} of ${all} events`),
+  events: EventsFile,
+): Promise<readonly ApplyResult[]> {
+  const total = events.events.length;
+  const outcome = await applyEventsFile(database, events, {
+    live: context.stamps,
+    progress: (count) => context.progress(`applied ${count} of ${total} events`),
   });
   if (outcome.ok) return outcome.value;
-  throw new CannotRun(renamedWords(outcome.problem));
+  throw new CannotRunError(formatRenamedProblem(outcome.problem));
 }
 
-/** Throws on the first refused event. Parked events are a valid state of the ledger. */
-function refuseProblems({ events }: LedgerOptions, applications: readonly Application[]): void {
+/** Throws on the first rejected event. Parked events are a valid state of the ledger. */
+function assertNoneRejected({ events }: LedgerOptions, applications: readonly ApplyResult[]): void {
   for (const application of applications) {
     if (application.tag === "refused") {
       const { event, problem } = application;
-      throw new CannotRun(`${events}: event ${event.id} was rejected: ${inWords(problem)}`);
+      throw new CannotRunError(
+        `${events}: event ${event.id} was rejected: ${formatLedgerProblem(problem)}`,
+      );
     }
   }
 }
 
-async function tampered(
+async function runTamperScript(
   database: Database,
   { path, sql }: { readonly path: string; readonly sql: string },
 ): Promise<void> {
   try {
     await database.transaction("owner", (session) => session.script(sql));
   } catch (error) {
-    const state = sqlStateOf(error);
+    const state = getSqlState(error);
     if (state === undefined || !(error instanceof Error)) throw error;
-    throw new CannotRun(`${path}: ${error.message} (SQLSTATE ${state})`);
+    throw new CannotRunError(`${path}: ${error.message} (SQLSTATE ${state})`);
   }
 }

@@ -1,11 +1,11 @@
-import { CannotRun } from "@receipts/command-line/world.ts";
-import { encodeBook } from "@receipts/formats/ledger/book.ts";
-import { readBook } from "../reads/book.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import { encodeLedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
+import { readLedgerSnapshot } from "../reads/snapshot.ts";
 import type { Database } from "../store/database.ts";
 import type { Result } from "../types.ts";
+import type { LedgerCommandContext } from "./context.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
-import type { LocationFlags } from "./open-place.ts";
-import type { World } from "./world.ts";
+import type { LocationFlags } from "./open-location.ts";
 
 export type OutputOptions = {
   readonly format: "text" | "json";
@@ -13,61 +13,82 @@ export type OutputOptions = {
   readonly book?: string | undefined;
 };
 
-/** A command's result as text and as JSON, with the whole book if requested. */
-export type Report = {
+/** A command's result as text and as JSON, with the ledger snapshot if `--book` was given. */
+export type CommandReport = {
   readonly text: string;
   readonly json: string;
   readonly book?: string;
 };
 
-/** Prints a report and writes the files that were asked for. Nothing is written before this. */
-export function deliverReport(world: World, report: Report, options: OutputOptions): void {
-  world.write([
+/** Prints a report and writes the requested files. A command writes no output before this call. */
+export function emitReport(
+  context: LedgerCommandContext,
+  report: CommandReport,
+  options: OutputOptions,
+): void {
+  context.write([
     { path: options.book, text: report.book ?? "" },
     { path: options.result, text: report.json },
   ]);
-  world.out(options.format === "json" ? report.json : report.text);
+  context.out(options.format === "json" ? report.json : report.text);
 }
 
 /** Writes text to a file, or to standard output if no path is given. */
-export function printOrWrite(world: World, text: string, path: string | undefined): void {
-  if (path === undefined) world.out(text);
-  else world.write([{ path, text }]);
+export function printOrWrite(
+  context: LedgerCommandContext,
+  text: string,
+  path: string | undefined,
+): void {
+  if (path === undefined) context.out(text);
+  else context.write([{ path, text }]);
 }
 
-/** Returns the text of the book, if one was asked for. */
-export async function bookIfAsked(
+/** Returns the encoded ledger snapshot if `--book` was given. */
+export async function readSnapshotIfRequested(
   database: Database,
   { book }: OutputOptions,
 ): Promise<{ readonly book?: string }> {
-  return book === undefined ? {} : { book: encodeBook(await readBook(database)) };
+  return book === undefined
+    ? {}
+    : { book: encodeLedgerSnapshot(await readLedgerSnapshot(database)) };
 }
 
-/** Returns the stored ledger that the flags name, or else the user's default folder. */
-export function requirePlace(world: World, { database, data }: LocationFlags): LocationFlags {
+/** Returns the stored ledger that the flags name, or else the user's default directory. */
+export function requireLocation(
+  context: LedgerCommandContext,
+  { database, data }: LocationFlags,
+): LocationFlags {
   if (database !== undefined || data !== undefined) return { database, data };
-  return ownLedger(world, "no ledger specified: pass --database URL or --data FOLDER");
+  return requireDefaultLedger(context, "no ledger specified: pass --database URL or --data FOLDER");
 }
 
-/** Like `requirePlace`, but also accepts a ledger in memory made by `--events`. */
-export function requireLedger(world: World, options: LedgerOptions): LedgerOptions {
+/** Works like `requireLocation`, but also accepts an in-memory ledger created by `--events`. */
+export function requireLedger(
+  context: LedgerCommandContext,
+  options: LedgerOptions,
+): LedgerOptions {
   const { database, data, events } = options;
   if (database !== undefined || data !== undefined || events !== undefined) return options;
-  const nowhere = "no ledger specified: pass --database URL, --data FOLDER or --events FILE";
-  return { ...options, ...ownLedger(world, nowhere) };
+  const missingMessage = "no ledger specified: pass --database URL, --data FOLDER or --events FILE";
+  return { ...options, ...requireDefaultLedger(context, missingMessage) };
 }
 
-/** Returns the user's default folder. Throws on a page, or if the folder holds no ledger yet. */
-function ownLedger({ person }: World, nowhere: string): LocationFlags {
-  const own = person?.ownFolder();
-  if (own?.hasLedger === true) return { data: own.path };
-  const first =
-    own === undefined ? "" : `. \`evenly group add Trip Asha Jonas\` creates one in ${own.path}`;
-  throw new CannotRun(`${nowhere}${first}`);
+/** Returns the user's default directory. Throws in the browser, or if the directory contains no ledger yet. */
+function requireDefaultLedger(
+  { user }: LedgerCommandContext,
+  missingMessage: string,
+): LocationFlags {
+  const defaultDirectory = user?.getDefaultDirectory();
+  if (defaultDirectory?.hasLedger === true) return { data: defaultDirectory.path };
+  const hint =
+    defaultDirectory === undefined
+      ? ""
+      : `. \`evenly group add Trip Asha Jonas\` creates one in ${defaultDirectory.path}`;
+  throw new CannotRunError(`${missingMessage}${hint}`);
 }
 
 /** Unwraps a result, or ends the command with the problem's message. */
 export function orCannotRun<Value>(result: Result<Value>): Value {
   if (result.ok) return result.value;
-  throw new CannotRun(result.problem.message);
+  throw new CannotRunError(result.problem.message);
 }

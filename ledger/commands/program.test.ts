@@ -9,11 +9,18 @@ import { listInstallations, startServer } from "../../scripts/servers/postgres.t
 import type { Database } from "../store/database.ts";
 import { openPglite } from "../store/pglite.ts";
 import { openPostgres } from "../store/postgres.ts";
-import { evenlyWith } from "../testing/evenly.ts";
-import { ledgersOn } from "../testing/fresh-ledger.ts";
-import { reusedLedgers } from "../testing/reused-ledgers.testing.ts";
-import { deletion, expense, id, story, testStamps, writeOff } from "../testing/story.ts";
-import type { LedgerNeeds } from "./world.ts";
+import { runEvenlyWith } from "../testing/evenly.ts";
+import {
+  deletion,
+  eventsFile,
+  expense,
+  id,
+  testIdsAndClock,
+  writeOff,
+} from "../testing/event-fixtures.ts";
+import { createTestLedgers } from "../testing/fresh-ledger.ts";
+import { reuseLedgers } from "../testing/reused-ledgers.testing.ts";
+import type { LedgerServices } from "./context.ts";
 
 const main = join(dirname(fileURLToPath(import.meta.url)), "../evenly.mjs");
 
@@ -25,7 +32,7 @@ afterAll(() => engine.close());
 
 const files: Record<string, string> = {
   "events.json": encodeEvents(
-    story(
+    eventsFile(
       expense({ event: id("e1"), expense: id("1"), minor: 900n }),
       expense({ event: id("e2"), expense: id("1"), minor: 1000n, version: 2 }),
       writeOff(id("61"), { event: id("e3"), minor: 33n }),
@@ -33,12 +40,14 @@ const files: Record<string, string> = {
       deletion(id("e5"), id("4"), 1),
     ),
   ),
-  "short.json": encodeEvents(story(expense({ event: id("e1"), expense: id("1"), minor: 900n }))),
-  "refused.json": encodeEvents(story(deletion(id("e1"), id("1"), 1))),
+  "short.json": encodeEvents(
+    eventsFile(expense({ event: id("e1"), expense: id("1"), minor: 900n })),
+  ),
+  "refused.json": encodeEvents(eventsFile(deletion(id("e1"), id("1"), 1))),
   "broken.json": '{"schema": "evenly.events/1",\n "groups": [}',
   "script.json": JSON.stringify({
     schema: "evenly.script/1",
-    groups: story().groups,
+    groups: eventsFile().groups,
     events: [],
     steps: [
       {
@@ -60,27 +69,27 @@ const files: Record<string, string> = {
   "typo.sql": "update balance set amount_minor = 0",
 };
 
-const ledgers = reusedLedgers(ledgersOn(() => engine, "command"));
+const ledgers = reuseLedgers(createTestLedgers(() => engine, "command"));
 
-/** Runs a command against files in memory; answers with all that it did to the world. */
-async function evenly(...words: readonly string[]) {
+/** Runs a command on in-memory files. Returns its output, the files that it wrote, and how many ledgers it opened. */
+async function evenly(...args: readonly string[]) {
   let opened = 0;
-  const needs: LedgerNeeds = {
+  const services: LedgerServices = {
     open: () => {
       opened += 1;
       return ledgers.fresh();
     },
     pause: async () => false,
-    stamps: testStamps("commands"),
+    stamps: testIdsAndClock("commands"),
   };
-  const handed = Object.entries(files).map(([name, text]) => ({ name, text }));
-  const did = await evenlyWith({ ...needs, files: handed }, words);
-  return { ...did, opened };
+  const inputFiles = Object.entries(files).map(([name, text]) => ({ name, text }));
+  const result = await runEvenlyWith({ ...services, files: inputFiles }, args);
+  return { ...result, opened };
 }
 
 describe("verify-ledger", () => {
-  test("clean: status 0, and the result is written as it is printed", async () => {
-    const did = await evenly(
+  test("exits with 0 for a clean ledger, and writes the same JSON that it prints", async () => {
+    const result = await evenly(
       "verify-ledger",
       "--events",
       "events.json",
@@ -89,16 +98,16 @@ describe("verify-ledger", () => {
       "--result",
       "v.json",
     );
-    expect(did.status).toBe(0);
-    expect(did.written.get("v.json")).toBe(did.out);
-    expect(JSON.parse(did.out)).toMatchObject({
+    expect(result.status).toBe(0);
+    expect(result.written.get("v.json")).toBe(result.out);
+    expect(JSON.parse(result.out)).toMatchObject({
       schema: "evenly.verification/1",
       scanned: { journals: 6, postings: 22, balances: 3 },
     });
   });
 
-  test("broken: status 1, and the result is written all the same", async () => {
-    const did = await evenly(
+  test("exits with 1 for a corrupted ledger, and still writes the result file", async () => {
+    const result = await evenly(
       "verify-ledger",
       "--events",
       "events.json",
@@ -107,15 +116,15 @@ describe("verify-ledger", () => {
       "--result",
       "v.json",
     );
-    expect(did.status).toBe(1);
-    expect(did.out).toContain("off by 0.01 EUR");
-    expect(did.written.get("v.json")).toContain('"projected": "634"');
+    expect(result.status).toBe(1);
+    expect(result.out).toContain("off by 0.01 EUR");
+    expect(result.written.get("v.json")).toContain('"projected": "634"');
   });
 });
 
-test("rebuild-balances heals, and its book is the one of a ledger nobody touched", async () => {
+test("rebuild-balances repairs a tampered ledger, so that its snapshot equals that of an untouched one", async () => {
   const clean = await evenly("verify-ledger", "--events", "events.json", "--book", "book.json");
-  const healed = await evenly(
+  const rebuilt = await evenly(
     "rebuild-balances",
     "--events",
     "events.json",
@@ -126,48 +135,48 @@ test("rebuild-balances heals, and its book is the one of a ledger nobody touched
     "--result",
     "r.json",
   );
-  expect(healed.status).toBe(0);
-  expect(healed.out).toContain("Ann in Test group: 6.34 EUR became 6.33 EUR");
-  expect(healed.written.get("book.json")).toBe(clean.written.get("book.json"));
-  expect(healed.written.get("r.json")).toContain('"before": "634"');
+  expect(rebuilt.status).toBe(0);
+  expect(rebuilt.out).toContain("Ann in Test group: 6.34 EUR became 6.33 EUR");
+  expect(rebuilt.written.get("book.json")).toBe(clean.written.get("book.json"));
+  expect(rebuilt.written.get("r.json")).toContain('"before": "634"');
 });
 
-test("apply says what became of each event: status 1 when one is refused", async () => {
-  const good = await evenly("apply", "events.json");
-  expect(good.status).toBe(0);
-  expect(good.out).toContain("5 applied, 0 parked, 0 refused");
-  const refused = await evenly("apply", "refused.json", "--format", "json");
-  expect(refused.status).toBe(1);
-  expect(JSON.parse(refused.out).events).toMatchObject([
+test("apply reports the outcome of each event, and exits with 1 if one is rejected", async () => {
+  const accepted = await evenly("apply", "events.json");
+  expect(accepted.status).toBe(0);
+  expect(accepted.out).toContain("5 applied, 0 parked, 0 refused");
+  const rejected = await evenly("apply", "refused.json", "--format", "json");
+  expect(rejected.status).toBe(1);
+  expect(JSON.parse(rejected.out).events).toMatchObject([
     { outcome: "refused", journals: [], problem: { code: "version_conflict" } },
   ]);
 });
 
-test("heads that were kept: the same ledger has them, and a shorter one is found", async () => {
-  const kept = await evenly("heads", "--events", "events.json", "--result", "heads.json");
-  expect(kept.status).toBe(0);
-  expect(kept.out).toMatch(/^01990000-\S+ 6 [0-9a-f]{64}\n$/);
-  files["heads.json"] = kept.written.get("heads.json") ?? "";
+test("verify-ledger --anchor accepts the ledger whose heads were saved, and reports a truncated one", async () => {
+  const saved = await evenly("heads", "--events", "events.json", "--result", "heads.json");
+  expect(saved.status).toBe(0);
+  expect(saved.out).toMatch(/^01990000-\S+ 6 [0-9a-f]{64}\n$/);
+  files["heads.json"] = saved.written.get("heads.json") ?? "";
   const anchor = ["--anchor", "heads.json"];
-  const whole = await evenly("verify-ledger", "--events", "events.json", ...anchor);
+  const intact = await evenly("verify-ledger", "--events", "events.json", ...anchor);
   const shorter = await evenly("verify-ledger", "--events", "short.json", ...anchor);
-  expect([whole.status, whole.out]).toEqual([0, expect.stringContaining("\nclean\n")]);
+  expect([intact.status, intact.out]).toEqual([0, expect.stringContaining("\nclean\n")]);
   expect(shorter.status).toBe(1);
   expect(shorter.out).toContain("heads\n  journal 6 of Test group was anchored as ");
   expect(shorter.out).toContain("the chain now ends before it\n1 finding\n");
 });
 
-test("balances, now and as of a day", async () => {
+test("balances prints the current balances, or those at the end of the --as-of day", async () => {
   const now = await evenly("balances", "--events", "events.json");
   expect(now.out).toBe("Test group\n  Ann   6.33 EUR\n  Bea  -3.00 EUR\n  Cal  -3.33 EUR\n");
-  // The write-off came on the sixth.
-  const then = await evenly("balances", "--events", "events.json", "--as-of", "2026-10-05");
-  expect(then.out).toBe(
+  // The write-off is dated 2026-10-06.
+  const earlier = await evenly("balances", "--events", "events.json", "--as-of", "2026-10-05");
+  expect(earlier.out).toBe(
     "at the end of 2026-10-05\nTest group\n  Ann   6.66 EUR\n  Bea  -3.33 EUR\n  Cal  -3.33 EUR\n",
   );
 });
 
-test("feed, in both languages: a write-off does not read like a payment", async () => {
+test("feed words a write-off differently from a payment, in English and Japanese", async () => {
   const english = await evenly("feed", "--events", "events.json");
   expect(english.out).toBe(
     [
@@ -194,7 +203,7 @@ test("feed, in both languages: a write-off does not read like a payment", async 
   );
 });
 
-describe("what cannot run writes nothing, opens nothing it need not, and says how to mend it", () => {
+describe("a command that cannot run explains the error, writes nothing and opens a ledger only if needed", () => {
   test.each([
     [
       ["verify-ledger"],
@@ -240,14 +249,14 @@ describe("what cannot run writes nothing, opens nothing it need not, and says ho
       '--language takes en or ja, not "fr"',
       0,
     ],
-  ])("%s", async (words, message, opened) => {
-    const did = await evenly(...words);
-    expect(did.err).toContain(message);
+  ])("%s", async (args, message, opened) => {
+    const result = await evenly(...args);
+    expect(result.err).toContain(message);
     expect({
-      status: did.status,
-      out: did.out,
-      written: did.written.size,
-      opened: did.opened,
+      status: result.status,
+      out: result.out,
+      written: result.written.size,
+      opened: result.opened,
     }).toEqual({
       status: 2,
       out: "",
@@ -257,29 +266,29 @@ describe("what cannot run writes nothing, opens nothing it need not, and says ho
   });
 });
 
-describe("the program as it is started", () => {
-  const folder = mkdtempSync(join(tmpdir(), "evenly-"));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
-  const startWith = (options: readonly string[], words: readonly string[]) =>
-    spawnSync(process.execPath, [...options, main, ...words], {
-      cwd: folder,
+describe("evenly as a child process", () => {
+  const directory = mkdtempSync(join(tmpdir(), "evenly-"));
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
+  const startWith = (options: readonly string[], args: readonly string[]) =>
+    spawnSync(process.execPath, [...options, main, ...args], {
+      cwd: directory,
       encoding: "utf8",
       env: { PATH: process.env["PATH"], TZ: "Asia/Tokyo", LANG: "ja_JP.UTF-8" },
     });
-  const start = (...words: readonly string[]) => startWith([], words);
+  const start = (...args: readonly string[]) => startWith([], args);
 
-  test("a ledger in a folder outlives the command, and a file applied again adds nothing", () => {
-    writeFileSync(join(folder, "events.json"), files["events.json"] ?? "");
+  test("a ledger in a directory persists between commands, and applying a file again adds nothing", () => {
+    writeFileSync(join(directory, "events.json"), files["events.json"] ?? "");
     const first = start("apply", "events.json", "--data", "ledger", "--book", "one.json");
     expect(first.stderr).toBe("");
     expect(first.status).toBe(0);
-    const words = ["--data", "ledger", "--book", "two.json", "--result", "v.json"];
-    const second = start("apply", "events.json", ...words);
+    const args = ["--data", "ledger", "--book", "two.json", "--result", "v.json"];
+    const second = start("apply", "events.json", ...args);
     expect(second.stdout).toContain("0 applied, 5 known, 0 parked, 0 refused");
-    expect(readFileSync(join(folder, "two.json"), "utf8")).toBe(
-      readFileSync(join(folder, "one.json"), "utf8"),
+    expect(readFileSync(join(directory, "two.json"), "utf8")).toBe(
+      readFileSync(join(directory, "one.json"), "utf8"),
     );
-    expect(readdirSync(folder).sort()).toEqual([
+    expect(readdirSync(directory).sort()).toEqual([
       "events.json",
       "ledger",
       "one.json",
@@ -288,31 +297,33 @@ describe("the program as it is started", () => {
     ]);
   });
 
-  test("the engine's code is compiled once: for a second time no command runs long enough", () => {
-    const words = ["verify-ledger", "--data", "ledger"];
-    const { stdout } = startWith(["--trace-wasm-compilation-times"], words);
+  test("PGlite's WebAssembly is compiled only by Liftoff, because commands are too short to gain from optimization", () => {
+    const args = ["verify-ledger", "--data", "ledger"];
+    const { stdout } = startWith(["--trace-wasm-compilation-times"], args);
     const compiled = [...stdout.matchAll(/^Compiled function (\S+)#(\d+) using (\w+)/gm)];
-    // Node reads TypeScript by WebAssembly too, which has fewer functions.
-    const engine = compiled.find(([, , at]) => Number(at) > 10_000)?.[1];
-    const compilers = compiled.filter(([, of]) => of === engine).map(([, , , by]) => by);
+    // Node's TypeScript stripping also uses a WebAssembly module, but that one has fewer functions.
+    const engine = compiled.find(([, , functionIndex]) => Number(functionIndex) > 10_000)?.[1];
+    const compilers = compiled
+      .filter(([, moduleId]) => moduleId === engine)
+      .map(([, , , compiler]) => compiler);
     expect(new Set(compilers)).toEqual(new Set(["Liftoff"]));
   });
 
-  test("a ledger on a server", async () => {
+  test("a ledger on a server matches the in-memory one, and permission and connection errors exit with 2", async () => {
     const [installation] = await listInstallations();
     if (installation === undefined) throw new Error("this machine has no PostgreSQL");
     const server = await startServer(installation);
     try {
-      writeFileSync(join(folder, "events.json"), files["events.json"] ?? "");
-      const handed = [{ name: "events.json", text: files["events.json"] ?? "" }];
-      const memory = await evenlyWith({ files: handed }, [
+      writeFileSync(join(directory, "events.json"), files["events.json"] ?? "");
+      const inputFiles = [{ name: "events.json", text: files["events.json"] ?? "" }];
+      const memory = await runEvenlyWith({ files: inputFiles }, [
         "apply",
         "events.json",
         "--book",
         "one.json",
       ]);
       expect(memory.status).toBe(0);
-      const served = start(
+      const onServer = start(
         "apply",
         "events.json",
         "--database",
@@ -320,8 +331,10 @@ describe("the program as it is started", () => {
         "--book",
         "two.json",
       );
-      expect(served.stderr).toBe("");
-      expect(readFileSync(join(folder, "two.json"), "utf8")).toBe(memory.written.get("one.json"));
+      expect(onServer.stderr).toBe("");
+      expect(readFileSync(join(directory, "two.json"), "utf8")).toBe(
+        memory.written.get("one.json"),
+      );
       const verified = start("verify-ledger", "--database", server.url());
       expect(verified.stdout).toBe("scanned 6 journals, 22 postings and 3 balances\nclean\n");
 
@@ -341,9 +354,9 @@ describe("the program as it is started", () => {
     } finally {
       await server.stop();
     }
-    const gone = start("balances", "--database", server.url());
-    expect(gone.stderr).toContain("evenly: cannot reach the database: ");
-    expect(gone.status).toBe(2);
+    const afterStop = start("balances", "--database", server.url());
+    expect(afterStop.stderr).toContain("evenly: cannot reach the database: ");
+    expect(afterStop.status).toBe(2);
     const both = start("balances", "--database", server.url(), "--data", "ledger");
     expect(both.stderr).toContain("pass either --database or --data, not both");
   });
@@ -356,14 +369,14 @@ describe("the program as it is started", () => {
     ],
     [["verify-ledger", "--ledger"], 2, "evenly verify-ledger: unknown option --ledger."],
     [["--help"], 0, ""],
-  ])("%s ends with %s", (words, status, message) => {
-    const did = start(...words);
-    expect(did.stderr).toContain(message);
-    expect(did.status).toBe(status);
+  ])("%s exits with %s", (args, status, message) => {
+    const result = start(...args);
+    expect(result.stderr).toContain(message);
+    expect(result.status).toBe(status);
   });
 });
 
-describe("what is kept is relayed, looked at and exchanged", () => {
+describe("exit codes and output of the relay, report and export commands", () => {
   test.each([
     [["paid", "--events", "events.json"], 0, "no payments"],
     [["settle-up", "--events", "events.json"], 0, "the minimum is 2 payments"],
@@ -378,19 +391,19 @@ describe("what is kept is relayed, looked at and exchanged", () => {
     [["parked", "drop", "e1", "--because", "no", "--data", "x"], 2, ""],
     [["relay"], 2, ""],
     [["relay", "--data", "x", "--batch", "0"], 2, ""],
-  ])("%j: status %i", async (words, status, out) => {
-    const did = await evenly(...words);
-    expect(did.status, did.err).toBe(status);
-    expect(did.out).toContain(out);
-    if (status === 2) expect(did.err).not.toBe("");
+  ])("%j exits with %i", async (args, status, out) => {
+    const result = await evenly(...args);
+    expect(result.status, result.err).toBe(status);
+    expect(result.out).toContain(out);
+    if (status === 2) expect(result.err).not.toBe("");
   });
 });
 
 describe("attempt", () => {
-  test("says where and in whose words each step was refused", async () => {
-    const did = await evenly("attempt", "script.json", "--result", "a.json");
-    expect(did.status).toBe(0);
-    expect(did.out).toBe(
+  test("reports the statement and the server's message for each rejected step", async () => {
+    const result = await evenly("attempt", "script.json", "--result", "a.json");
+    expect(result.status).toBe(0);
+    expect(result.out).toBe(
       [
         "refused at statement 2 of 2 (SQLSTATE 42501): history",
         "  permission denied for table journals",
@@ -399,12 +412,12 @@ describe("attempt", () => {
         "",
       ].join("\n"),
     );
-    expect(did.written.get("a.json")).toContain('"sqlstate": "42501"');
+    expect(result.written.get("a.json")).toContain('"sqlstate": "42501"');
   });
 
-  test("what does not come as expected is a finding", async () => {
-    const did = await evenly("attempt", "hopeful.json");
-    expect(did.status).toBe(1);
-    expect(did.out).toContain("expected: done");
+  test("exits with 1 if a step's outcome is not the expected one", async () => {
+    const result = await evenly("attempt", "hopeful.json");
+    expect(result.status).toBe(1);
+    expect(result.out).toContain("expected: done");
   });
 });

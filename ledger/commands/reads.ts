@@ -1,79 +1,82 @@
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import { encodeBalances } from "@receipts/formats/ledger/balances.ts";
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import { encodeFeed } from "@receipts/formats/ledger/feed.ts";
 import { isInstant } from "@receipts/formats/ledger/ledger-values.ts";
 import { encodePaid } from "@receipts/formats/ledger/paid.ts";
+import { parseDateInput } from "../operations/parse-date.ts";
 import { readBalances } from "../reads/balances.ts";
-import { readBook } from "../reads/book.ts";
-import { feedOf } from "../reads/feed.ts";
+import { buildFeed } from "../reads/feed.ts";
 import { readPaid } from "../reads/paid.ts";
-import { paidText } from "../report/settle-text.ts";
-import { balancesText, feedText } from "../report/texts.ts";
-import { readDay } from "../verbs/read-day.ts";
-import { groupIn, type OfGroup } from "./of-group.ts";
+import { readLedgerSnapshot } from "../reads/snapshot.ts";
+import { formatBalances, formatFeed } from "../report/command-output.ts";
+import { formatPaidReport } from "../report/settle-text.ts";
+import type { LedgerCommandContext } from "./context.ts";
+import { type GroupFilter, resolveGroupFlag } from "./group-filter.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";
 import type { OutputOptions } from "./output.ts";
-import { deliverReport, requireLedger } from "./output.ts";
-import type { World } from "./world.ts";
+import { emitReport, requireLedger } from "./output.ts";
 
-/** `evenly balances`: what the group owes each member. */
+/** Runs `evenly balances`: shows what the group owes each member. */
 export async function balancesCommand(
-  world: World,
+  context: LedgerCommandContext,
   options: LedgerOptions &
     OutputOptions &
-    OfGroup & {
+    GroupFilter & {
       readonly asOf?: string | undefined;
       readonly recordedUntil?: string | undefined;
     },
 ): Promise<number> {
-  const place = requireLedger(world, options);
-  const asOf = dayOf(world, options);
+  const location = requireLedger(context, options);
+  const asOf = parseAsOfFlag(context, options);
   const { recordedUntil = null } = options;
   if (recordedUntil !== null && !isInstant(recordedUntil)) {
-    throw new CannotRun(
+    throw new CannotRunError(
       `--recorded-until "${recordedUntil}" is not a timestamp: use the format 2026-10-03T09:12:00.000Z`,
     );
   }
-  const balances = await withLedger(world, place, async (database) =>
-    readBalances(database, { asOf, recordedUntil }, await groupIn(database, options)),
+  const balances = await withLedger(context, location, async (database) =>
+    readBalances(database, { asOf, recordedUntil }, await resolveGroupFlag(database, options)),
   );
-  deliverReport(world, { text: balancesText(balances), json: encodeBalances(balances) }, options);
+  emitReport(context, { text: formatBalances(balances), json: encodeBalances(balances) }, options);
   return 0;
 }
 
-/** `evenly feed`: what happened, in sentences. */
+/** Runs `evenly feed`: describes each entry in a sentence. */
 export async function feedCommand(
-  world: World,
-  options: LedgerOptions & OutputOptions & OfGroup & { readonly language: Feed["language"] },
+  context: LedgerCommandContext,
+  options: LedgerOptions & OutputOptions & GroupFilter & { readonly language: Feed["language"] },
 ): Promise<number> {
-  const place = requireLedger(world, options);
-  const book = await withLedger(world, place, async (database) =>
-    readBook(database, { group: await groupIn(database, options) }),
+  const location = requireLedger(context, options);
+  const snapshot = await withLedger(context, location, async (database) =>
+    readLedgerSnapshot(database, { group: await resolveGroupFlag(database, options) }),
   );
-  const feed = feedOf(book, options.language);
-  deliverReport(world, { text: feedText(feed), json: encodeFeed(feed) }, options);
+  const feed = buildFeed(snapshot, options.language);
+  emitReport(context, { text: formatFeed(feed), json: encodeFeed(feed) }, options);
   return 0;
 }
 
-/** `evenly paid`: what members really paid each other. */
+/** Runs `evenly paid`: shows the actual payments between members. */
 export async function paidCommand(
-  world: World,
-  options: LedgerOptions & OutputOptions & OfGroup & { readonly asOf?: string | undefined },
+  context: LedgerCommandContext,
+  options: LedgerOptions & OutputOptions & GroupFilter & { readonly asOf?: string | undefined },
 ): Promise<number> {
-  const place = requireLedger(world, options);
-  const asOf = dayOf(world, options);
-  const paid = await withLedger(world, place, async (database) =>
-    readPaid(database, asOf, await groupIn(database, options)),
+  const location = requireLedger(context, options);
+  const asOf = parseAsOfFlag(context, options);
+  const paid = await withLedger(context, location, async (database) =>
+    readPaid(database, asOf, await resolveGroupFlag(database, options)),
   );
-  deliverReport(world, { text: paidText(paid), json: encodePaid(paid) }, options);
+  emitReport(context, { text: formatPaidReport(paid), json: encodePaid(paid) }, options);
   return 0;
 }
 
-function dayOf({ person }: World, { asOf }: { readonly asOf?: string | undefined }): string | null {
+function parseAsOfFlag(
+  { user }: LedgerCommandContext,
+  { asOf }: { readonly asOf?: string | undefined },
+): string | null {
   if (asOf === undefined) return null;
-  const day = readDay(asOf, { today: person?.today() });
+  const day = parseDateInput(asOf, { today: user?.today() });
   if (day.ok) return day.value;
-  throw new CannotRun(`--as-of ${day.problem.message}`);
+  throw new CannotRunError(`--as-of ${day.problem.message}`);
 }

@@ -1,43 +1,43 @@
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import { idSchema } from "@receipts/formats/ledger/ledger-values.ts";
 import { encodeRebuild } from "@receipts/formats/ledger/rebuild.ts";
 import { rebuildBalances } from "../audit/rebuild.ts";
 import { readNames } from "../reads/names.ts";
-import { rebuildText } from "../report/texts.ts";
-import { SQL_STATE, sqlStateOf } from "../store/sql-state.ts";
+import { formatRebuild } from "../report/command-output.ts";
+import { getSqlState, SQL_STATE } from "../store/sql-state.ts";
+import type { LedgerCommandContext } from "./context.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
-import { withLedgerTo } from "./open-ledger.ts";
+import { withLedgerMode } from "./open-ledger.ts";
 import type { OutputOptions } from "./output.ts";
-import { bookIfAsked, deliverReport, requireLedger } from "./output.ts";
-import type { World } from "./world.ts";
+import { emitReport, readSnapshotIfRequested, requireLedger } from "./output.ts";
 
-/** `evenly rebuild-balances [group]`: 0 when it is done, whether or not something had to change. */
+/** Runs `evenly rebuild-balances [group]`. Returns exit code 0 on completion, whether or not a balance changed. */
 export async function rebuildCommand(
-  world: World,
+  context: LedgerCommandContext,
   options: LedgerOptions & OutputOptions & { readonly group: string | undefined },
 ): Promise<number> {
-  const place = requireLedger(world, options);
+  const location = requireLedger(context, options);
   const { group } = options;
   if (group !== undefined && !idSchema.safeParse(group).success) {
-    throw new CannotRun(`"${group}" is not a group id: expected a lowercase UUID`);
+    throw new CannotRunError(`"${group}" is not a group id: expected a lowercase UUID`);
   }
-  const report = await withLedgerTo("change", world, place, async (database) => {
-    world.progress("rebuilding");
-    const rebuild = await rebuildBalances(database, group).catch(withoutRight);
+  const report = await withLedgerMode("change", context, location, async (database) => {
+    context.progress("rebuilding");
+    const rebuild = await rebuildBalances(database, group).catch(explainPermissionError);
     return {
-      text: rebuildText(rebuild, await readNames(database)),
+      text: formatRebuild(rebuild, await readNames(database)),
       json: encodeRebuild(rebuild),
-      ...(await bookIfAsked(database, options)),
+      ...(await readSnapshotIfRequested(database, options)),
     };
   });
-  deliverReport(world, report, options);
+  emitReport(context, report, options);
   return 0;
 }
 
 /** Explains a missing privilege, such as the right to create temporary tables. */
-function withoutRight(error: unknown): never {
-  if (!(error instanceof Error) || sqlStateOf(error) !== SQL_STATE.notPermitted) throw error;
-  throw new CannotRun(
+function explainPermissionError(error: unknown): never {
+  if (!(error instanceof Error) || getSqlState(error) !== SQL_STATE.notPermitted) throw error;
+  throw new CannotRunError(
     `${error.message}: a rebuild needs privileges to write balances and to create temporary tables`,
   );
 }

@@ -1,61 +1,67 @@
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import type { RelayReport } from "@receipts/formats/ledger/relay.ts";
 import { encodeRelay } from "@receipts/formats/ledger/relay.ts";
-import { checkIds, rebase } from "../delivery/outbox.ts";
+import { checkTransactionIds, rebaseOutbox } from "../delivery/outbox.ts";
 import { relayRound } from "../delivery/relay.ts";
-import { foreignWords, relayText } from "../report/relay-text.ts";
+import { formatForeignIdsProblem, formatRelayReport } from "../report/relay-text.ts";
 import type { Database } from "../store/database.ts";
-import { withLedgerTo } from "./open-ledger.ts";
-import type { LocationFlags } from "./open-place.ts";
+import type { LedgerCommandContext } from "./context.ts";
+import { withLedgerMode } from "./open-ledger.ts";
+import type { LocationFlags } from "./open-location.ts";
 import type { OutputOptions } from "./output.ts";
-import { deliverReport, requirePlace } from "./output.ts";
-import type { World } from "./world.ts";
+import { emitReport, requireLocation } from "./output.ts";
 
 type RelayOptions = LocationFlags &
   OutputOptions & { readonly follow: boolean; readonly every: number; readonly batch: number };
 
 /**
- * `evenly relay`: hands over what the outbox has, and with `--follow` what comes later, too. Status 1
- * when something was parked: a person has to look.
+ * Runs `evenly relay`: delivers the events in the outbox and, with `--follow`, those that arrive later. Returns exit
+ * code 1 if an event was parked, because that needs an operator's attention.
  */
-export async function relayCommand(world: World, options: RelayOptions): Promise<number> {
-  const place = requirePlace(world, options);
-  const report = await withLedgerTo("make", world, place, async (database) => {
-    const checked = await checkIds(database);
-    if (!checked.ok) throw new CannotRun(foreignWords(checked.problem));
-    return relayAll(world, database, options);
+export async function relayCommand(
+  context: LedgerCommandContext,
+  options: RelayOptions,
+): Promise<number> {
+  const location = requireLocation(context, options);
+  const report = await withLedgerMode("make", context, location, async (database) => {
+    const checked = await checkTransactionIds(database);
+    if (!checked.ok) throw new CannotRunError(formatForeignIdsProblem(checked.problem));
+    return relayAll(context, database, options);
   });
-  deliverReport(world, { text: relayText(report), json: encodeRelay(report) }, options);
+  emitReport(context, { text: formatRelayReport(report), json: encodeRelay(report) }, options);
   return report.parked === 0 ? 0 : 1;
 }
 
 async function relayAll(
-  world: World,
+  context: LedgerCommandContext,
   database: Database,
   { follow, every, batch }: RelayOptions,
 ): Promise<RelayReport> {
-  let sum = { read: 0, applied: 0, known: 0, waiting: 0, parked: 0 };
+  let totals = { read: 0, applied: 0, known: 0, waiting: 0, parked: 0 };
   for (;;) {
-    const round = await relayRound(database, { stamps: world.stamps, size: batch });
-    sum = {
-      read: sum.read + round.read,
-      applied: sum.applied + round.applied,
-      known: sum.known + round.known,
+    const round = await relayRound(database, { stamps: context.stamps, size: batch });
+    totals = {
+      read: totals.read + round.read,
+      applied: totals.applied + round.applied,
+      known: totals.known + round.known,
       waiting: round.waiting,
-      parked: sum.parked + round.parked,
+      parked: totals.parked + round.parked,
     };
-    world.progress(`delivered ${sum.read} events`);
+    context.progress(`delivered ${totals.read} events`);
     if (round.read === batch) continue;
-    if (!follow || !(await world.pause(every))) return { schema: "evenly.relay/1", ...sum };
+    if (!follow || !(await context.pause(every))) return { schema: "evenly.relay/1", ...totals };
   }
 }
 
-/** `evenly relay rebase`, as the owner. */
-export async function rebaseCommand(world: World, options: LocationFlags): Promise<number> {
-  const place = requirePlace(world, options);
-  const epoch = await withLedgerTo("change", world, place, (database) =>
-    rebase(database, "rebased onto the transaction ids of this cluster"),
+/** Runs `evenly relay rebase`, which requires the ledger's owner. */
+export async function rebaseCommand(
+  context: LedgerCommandContext,
+  options: LocationFlags,
+): Promise<number> {
+  const location = requireLocation(context, options);
+  const epoch = await withLedgerMode("change", context, location, (database) =>
+    rebaseOutbox(database, "rebased onto the transaction ids of this cluster"),
   );
-  world.out(`the outbox is in epoch ${epoch}: the next relay run delivers the pending events\n`);
+  context.out(`the outbox is in epoch ${epoch}: the next relay run delivers the pending events\n`);
   return 0;
 }

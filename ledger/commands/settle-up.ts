@@ -1,26 +1,26 @@
-import { CannotRun } from "@receipts/command-line/world.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import { encodeSettleUp } from "@receipts/formats/ledger/paid.ts";
+import { settleGroup } from "../operations/settle.ts";
+import { convertToSingleCurrency } from "../operations/single-currency.ts";
 import { readBalances } from "../reads/balances.ts";
-import { settleUpOf } from "../reads/settle-up.ts";
-import { settleUpText } from "../report/settle-text.ts";
+import { buildSettleUpReport } from "../reads/settle-up.ts";
+import { formatSettleUp } from "../report/settle-text.ts";
 import type { Rates } from "../types.ts";
-import { inOneCurrency } from "../verbs/one-currency.ts";
-import { settleGroup } from "../verbs/settle.ts";
-import { localDay } from "./local-day.ts";
-import { groupIn, type OfGroup } from "./of-group.ts";
+import type { ConfirmWriteOptions } from "./confirm-write.ts";
+import { confirmAndWrite } from "./confirm-write.ts";
+import type { LedgerCommandContext } from "./context.ts";
+import { type GroupFilter, resolveGroupFlag } from "./group-filter.ts";
+import { resolveLocalDay } from "./local-day.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";
 import type { OutputOptions } from "./output.ts";
-import { deliverReport, orCannotRun, requireLedger } from "./output.ts";
-import type { World } from "./world.ts";
-import type { WritingOptions } from "./write-down.ts";
-import { writeDown } from "./write-down.ts";
+import { emitReport, orCannotRun, requireLedger } from "./output.ts";
 
-type Options = LedgerOptions &
+type SettleUpOptions = LedgerOptions &
   OutputOptions &
-  OfGroup &
-  WritingOptions & {
+  GroupFilter &
+  ConfirmWriteOptions & {
     readonly in?: string | undefined;
     readonly rate: readonly string[];
     readonly record: boolean;
@@ -28,50 +28,55 @@ type Options = LedgerOptions &
     readonly date?: string | undefined;
   };
 
-/** `evenly settle-up`: the fewest payments after which nobody owes anything; with `--record` they were made. */
-export async function settleUpCommand(world: World, options: Options): Promise<number> {
-  const rates = ratesOf(options);
-  if (options.record) return recordPayments(world, options, rates);
-  const place = requireLedger(world, options);
-  const read = await withLedger(world, place, async (database) =>
-    readBalances(database, undefined, await groupIn(database, options)),
+/** Runs `evenly settle-up`: finds the fewest payments that settle all debts. With `--record`, it records them as made. */
+export async function settleUpCommand(
+  context: LedgerCommandContext,
+  options: SettleUpOptions,
+): Promise<number> {
+  const rates = parseRateFlags(options);
+  if (options.record) return recordPayments(context, options, rates);
+  const location = requireLedger(context, options);
+  const current = await withLedger(context, location, async (database) =>
+    readBalances(database, undefined, await resolveGroupFlag(database, options)),
   );
-  const plans = settleUpOf(rates === undefined ? read : inCurrency(read, rates));
-  deliverReport(world, { text: settleUpText(plans), json: encodeSettleUp(plans) }, options);
+  const plans = buildSettleUpReport(
+    rates === undefined ? current : convertBalances(current, rates),
+  );
+  emitReport(context, { text: formatSettleUp(plans), json: encodeSettleUp(plans) }, options);
   return 0;
 }
 
-function ratesOf({ in: into, rate: rates }: Options): Rates | undefined {
+function parseRateFlags({ in: into, rate: rates }: SettleUpOptions): Rates | undefined {
   if (into !== undefined) return { into: into.toUpperCase(), rates };
   if (rates.length === 0) return undefined;
-  throw new CannotRun("--rate needs a target currency: pass --in CURRENCY");
+  throw new CannotRunError("--rate needs a target currency: pass --in CURRENCY");
 }
 
-function inCurrency(read: Balances, rates: Rates): Balances {
-  const groups = read.groups.map((group) => ({
+function convertBalances(current: Balances, rates: Rates): Balances {
+  const groups = current.groups.map((group) => ({
     ...group,
-    balances: [...orCannotRun(inOneCurrency(group.balances, rates)).balances],
+    balances: [...orCannotRun(convertToSingleCurrency(group.balances, rates)).balances],
   }));
-  return { ...read, groups };
+  return { ...current, groups };
 }
 
 function recordPayments(
-  world: World,
-  { events, by, group, date, ...options }: Options,
+  context: LedgerCommandContext,
+  { events, by, group, date, ...options }: SettleUpOptions,
   rates: Rates | undefined,
 ): Promise<number> {
   if (events !== undefined) {
-    throw new CannotRun(
+    throw new CannotRunError(
       "--record needs a stored ledger, but --events creates one in memory: use --data or --database",
     );
   }
-  const settling = {
+  const input = {
     group,
     by: by.length === 0 ? undefined : by,
     rates,
-    date: localDay(world, date),
+    date: resolveLocalDay(context, date),
   };
-  return writeDown(world, options, {
-    work: (database, writing) => settleGroup(database, settling, writing),
+  return confirmAndWrite(context, options, {
+    work: (database, writeOptions) => settleGroup(database, input, writeOptions),
   });
 }

@@ -1,19 +1,19 @@
 import { encodeStatus } from "@receipts/formats/ledger/status.ts";
 import { readStatus } from "../reads/status.ts";
-import { statusText } from "../report/relay-text.ts";
+import { formatRelayStatus } from "../report/relay-text.ts";
+import type { LedgerCommandContext } from "./context.ts";
 import { withLedger } from "./open-ledger.ts";
-import type { LocationFlags } from "./open-place.ts";
+import type { LocationFlags } from "./open-location.ts";
 import type { OutputOptions } from "./output.ts";
-import { deliverReport, requirePlace } from "./output.ts";
-import type { World } from "./world.ts";
+import { emitReport, requireLocation } from "./output.ts";
 
-/** `evenly status`: 1 when the oldest event was not handed over for too long, or one is parked. */
+/** Runs `evenly status`. Returns exit code 1 if the oldest undelivered event is too old, or if an event is parked. */
 export async function statusCommand(
-  world: World,
+  context: LedgerCommandContext,
   options: LocationFlags & OutputOptions & { readonly alertAfter: number },
 ): Promise<number> {
-  const place = requirePlace(world, options);
-  const status = await withLedger(world, place, readStatus);
-  deliverReport(world, { text: statusText(status), json: encodeStatus(status) }, options);
+  const location = requireLocation(context, options);
+  const status = await withLedger(context, location, readStatus);
+  emitReport(context, { text: formatRelayStatus(status), json: encodeStatus(status) }, options);
   return (status.oldestMs ?? 0) > options.alertAfter || status.parked > 0 ? 1 : 0;
 }

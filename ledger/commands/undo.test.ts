@@ -1,21 +1,21 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { undoCommandOrEntry } from "../operations/undo.ts";
 import type { Database } from "../store/database.ts";
 import { openPglite } from "../store/pglite.ts";
-import { ledgersOn } from "../testing/fresh-ledger.ts";
-import { reusedLedgers } from "../testing/reused-ledgers.testing.ts";
-import { shellOn } from "../testing/shell.ts";
-import { undoCommandOrEntry } from "../verbs/undo.ts";
+import { createTestLedgers } from "../testing/fresh-ledger.ts";
+import { reuseLedgers } from "../testing/reused-ledgers.testing.ts";
+import { createTestShell } from "../testing/shell.ts";
 
 let engine: Database;
 beforeAll(async () => {
   engine = await openPglite();
 });
 afterAll(() => engine.close());
-const ledgers = reusedLedgers(ledgersOn(() => engine, "undone"));
+const ledgers = reuseLedgers(createTestLedgers(() => engine, "undone"));
 
-async function flat(...lines: readonly string[]) {
+async function setUpFlatGroup(...lines: readonly string[]) {
   const ledger = await ledgers.fresh();
-  const shell = shellOn(ledger);
+  const shell = createTestShell(ledger);
   await shell.write("group add Flat Ann Bea Carl", ...lines);
   return { ...shell, ledger };
 }
@@ -25,8 +25,11 @@ const rentOwed = ["Ann 60.00 EUR", "Bea -30.00 EUR", "Carl -30.00 EUR"];
 const carlLeaves = [rent, "pay Carl Ann 30 EUR", "group leave Carl --date 2026-11-30"];
 
 describe("undo", () => {
-  test("goes one command further back each time, until nothing is left", async () => {
-    const { write, run, balances } = await flat("add A 3 EUR --paid Ann", "add B 6 EUR --paid Ann");
+  test("reverts one more command each time, and fails when none is left", async () => {
+    const { write, run, balances } = await setUpFlatGroup(
+      "add A 3 EUR --paid Ann",
+      "add B 6 EUR --paid Ann",
+    );
     expect(await write("undo")).toContain("“B” (6.00 EUR) was deleted");
     expect(await write("undo")).toContain("“A” (3.00 EUR) was deleted");
     expect(await run("undo --yes")).toMatchObject({
@@ -37,7 +40,7 @@ describe("undo", () => {
   });
 
   test("reverses every exchange and payment of settle-up --record", async () => {
-    const { write, balances } = await flat(rent, "add Ramen 3000 JPY --paid Bea");
+    const { write, balances } = await setUpFlatGroup(rent, "add Ramen 3000 JPY --paid Bea");
     const before = await balances();
     await write("settle-up --in EUR --rate JPY=0.0061 --record");
     expect(await balances()).toEqual([]);
@@ -47,8 +50,8 @@ describe("undo", () => {
     expect(await balances()).toEqual(rentOwed);
   });
 
-  test("after group leave brings the member back and keeps their payment", async () => {
-    const { write, run, balances } = await flat(...carlLeaves);
+  test("after group leave, restores the member and keeps their payment", async () => {
+    const { write, run, balances } = await setUpFlatGroup(...carlLeaves);
     expect(await write("undo")).toBe("Rejoined Flat: Carl.\n");
     expect((await run("group list")).out).toBe("Flat: Ann, Bea and Carl\n");
     expect(await balances()).toEqual(["Ann 30.00 EUR", "Bea -30.00 EUR"]);
@@ -56,8 +59,8 @@ describe("undo", () => {
     expect(await balances()).toEqual(rentOwed);
   });
 
-  test("reverses additions, returns and renames without touching a balance", async () => {
-    const { write, run } = await flat(...carlLeaves);
+  test("reverses added members, rejoined members and renames without changing a balance", async () => {
+    const { write, run } = await setUpFlatGroup(...carlLeaves);
     const members = async () => (await run("group list")).out;
     const before = await members();
     await write(
@@ -74,8 +77,8 @@ describe("undo", () => {
     );
   });
 
-  test("of a deletion restores the same cents and the kind of split", async () => {
-    const { write, balances } = await flat("add Rent 100 EUR --paid Ann");
+  test("of a deletion restores the exact shares and the split mode", async () => {
+    const { write, balances } = await setUpFlatGroup("add Rent 100 EUR --paid Ann");
     const before = await balances();
     for (let round = 0; round < 4; round += 1) {
       await write("edit Rent --for Ann,Bea --amount 0.99", "delete Rent", "undo", "undo");
@@ -85,38 +88,48 @@ describe("undo", () => {
     expect(await balances()).toEqual(rentOwed);
   });
 
-  test("of a reversal's number redoes it once, and can be undone", async () => {
-    const { write, run, balances } = await flat(rent, "undo", "undo 2");
+  test("of a reversal's entry number restores the entry only once, and can itself be undone", async () => {
+    const { write, run, balances } = await setUpFlatGroup(rent, "undo", "undo 2");
     expect(await balances()).toEqual(rentOwed);
     expect((await run("undo 2 --yes")).err).toBe("evenly: entry 2 was already undone by entry 3\n");
     await write("undo");
     expect(await balances()).toEqual([]);
   });
 
-  test("of a title goes further back in that expense only", async () => {
-    const { write, balances } = await flat(rent, "edit Rent --amount 30", "edit Rent --amount 60");
+  test("with a title steps back through the edits of that expense only", async () => {
+    const { write, balances } = await setUpFlatGroup(
+      rent,
+      "edit Rent --amount 30",
+      "edit Rent --amount 60",
+    );
     await write("pay Bea Ann 30 EUR", "undo Rent", "undo Rent");
     expect(await balances()).toEqual(["Ann 30.00 EUR", "Carl -30.00 EUR"]);
   });
 
-  test("retried with the same seed goes back only once", async () => {
-    const { ledger, balances } = await flat(rent, "add Tea 3 EUR --paid Bea");
-    const writing = { at: "2026-12-01T09:00:00.000Z", seed: "once" };
-    const first = await undoCommandOrEntry(ledger, {}, writing);
-    expect(await undoCommandOrEntry(ledger, {}, writing)).toEqual(first);
+  test("reverts only one command when retried with the same seed", async () => {
+    const { ledger, balances } = await setUpFlatGroup(rent, "add Tea 3 EUR --paid Bea");
+    const writeOptions = { at: "2026-12-01T09:00:00.000Z", seed: "once" };
+    const first = await undoCommandOrEntry(ledger, {}, writeOptions);
+    expect(await undoCommandOrEntry(ledger, {}, writeOptions)).toEqual(first);
     expect(await balances()).toEqual(rentOwed);
   });
 
   test("leaves nothing for the relay to park or for verify-ledger to find", async () => {
-    const { run } = await flat(...carlLeaves, "group add Flat Dora", "undo", "undo", "undo");
+    const { run } = await setUpFlatGroup(
+      ...carlLeaves,
+      "group add Flat Dora",
+      "undo",
+      "undo",
+      "undo",
+    );
     expect(await run("relay --data own")).toMatchObject({ status: 0 });
     expect(await run("verify-ledger")).toMatchObject({ status: 0 });
   });
 });
 
-describe("mistakes", () => {
-  test("forgiving a debt that does not exist is refused, and forgiving too much warns", async () => {
-    const { run, balances } = await flat(rent);
+describe("guards against user mistakes", () => {
+  test("forgiving a debt that does not exist is rejected, and forgiving too much warns", async () => {
+    const { run, balances } = await setUpFlatGroup(rent);
     expect(await run("forgive Bea Ann 50 EUR --yes")).toMatchObject({
       status: 2,
       err: "evenly: Ann owes Bea nothing (Ann has 60.00 EUR and Bea has -30.00 EUR): name the creditor first, then the debtor\n",
@@ -124,14 +137,14 @@ describe("mistakes", () => {
     expect(await run("forgive Ann Bea 50 EUR", { answers: [""] })).toMatchObject({
       status: 1,
       err: "warning: 50.00 EUR is forgiven, but Bea owes only 30.00 EUR\nnothing was written\n",
-      asked: ["Write this? [y/N] "],
+      prompts: ["Write this? [y/N] "],
     });
     expect(await balances()).toEqual(rentOwed);
     expect(await run("forgive Ann Bea 30 EUR --yes")).toMatchObject({ status: 0, err: "" });
   });
 
   test("a name that differs only in case is not a second member", async () => {
-    const { write, run } = await flat();
+    const { write, run } = await setUpFlatGroup();
     expect(await write("group add Flat ann")).toContain("Flat already has these members");
     expect((await run("group add Flat Dora dora --yes")).err).toContain("dora is named twice");
     expect((await run("group rename Bea ANN --group Flat --yes")).err).toContain(
@@ -146,7 +159,7 @@ describe("mistakes", () => {
     ["undo 2", "-30.00 EUR"],
     ["add Power 60 EUR --paid Ann --date 2026-11-15", "-20.00 EUR"],
   ])("%s warns that a former member's balance becomes %s", async (line, balance) => {
-    const { run, balances } = await flat(...carlLeaves);
+    const { run, balances } = await setUpFlatGroup(...carlLeaves);
     expect(await run(`${line} --yes`)).toMatchObject({
       status: 0,
       err: `warning: Carl left Flat on 2026-11-30, but their balance changes from 0.00 EUR to ${balance}\n`,
@@ -155,14 +168,14 @@ describe("mistakes", () => {
   });
 
   test("a change that leaves a former member's balance alone does not warn", async () => {
-    const { run } = await flat(...carlLeaves);
+    const { run } = await setUpFlatGroup(...carlLeaves);
     for (const line of ["edit Rent --title November", "add Power 60 EUR --paid Ann"]) {
       expect(await run(`${line} --yes`)).toMatchObject({ status: 0, err: "" });
     }
   });
 
   test("a message about an edited entry cites the number that log shows", async () => {
-    const { run } = await flat(rent, "edit 1 --amount 5");
+    const { run } = await setUpFlatGroup(rent, "edit 1 --amount 5");
     expect((await run("edit 1 --title X --yes")).err).toContain("edited or reversed by entry 3\n");
     expect((await run("log")).out).toMatch(/^ {2}3 .*Corrected/m);
   });

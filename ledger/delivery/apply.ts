@@ -1,27 +1,27 @@
-import type { Event, Events, Group } from "@receipts/formats/ledger/events.ts";
-import type { Appended } from "../journal/append.ts";
-import type { Stamps } from "../journal/stamps.ts";
-import { stampsFor } from "../journal/stamps.ts";
+import type { Event, EventsFile, Group } from "@receipts/formats/ledger/events.ts";
+import type { AppendResult } from "../journal/append.ts";
+import type { IdsAndClock } from "../journal/ids-and-clock.ts";
+import { createIdsAndClockFactory } from "../journal/ids-and-clock.ts";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
-import { attempt } from "../store/attempt.ts";
+import { failure, success } from "../outcome.ts";
 import type { Database, Session } from "../store/database.ts";
-import { textOf } from "../store/row.ts";
-import { batchesOf } from "./batches.ts";
-import type { Business } from "./business.ts";
-import type { Delivery, Handing, ParkReason, Waiting } from "./deliver.ts";
-import { deliverAll, deliverIn, lockGroups } from "./deliver.ts";
-import { groupOf, subjectOf } from "./event.ts";
+import { getText } from "../store/row.ts";
+import { tryTransaction } from "../store/try-transaction.ts";
+import { splitIntoBatches } from "./batches.ts";
+import type { BusinessRecords } from "./business-records.ts";
+import type { DeliveryOptions, DeliveryResult, ParkReason, WaitingResult } from "./deliver.ts";
+import { deliverAll, deliverInSession, lockGroups } from "./deliver.ts";
+import { getEventGroup, getSubjectKey } from "./event.ts";
 import type { RecordProblem } from "./problem.ts";
-import type { Prepared, Recording } from "./record.ts";
-import { prepare, recordAll, recordIn } from "./record.ts";
+import type { PreparedEvent, RecordResult } from "./record.ts";
+import { prepareEvent, recordAll, recordInSession } from "./record.ts";
 
 /** The outcome of applying one event. */
-export type Application = { readonly event: Event } & (
-  | { readonly tag: "applied"; readonly journals: readonly Appended[] }
-  /** Recorded, and set aside by the ledger for a person. */
+export type ApplyResult = { readonly event: Event } & (
+  | { readonly tag: "applied"; readonly journals: readonly AppendResult[] }
+  /** The event was recorded, but the ledger parked it for an operator to review. */
   | { readonly tag: "parked"; readonly reason: ParkReason }
-  /** Not taken: nothing was written. */
+  /** The event was rejected, and nothing was written. */
   | { readonly tag: "refused"; readonly problem: RecordProblem }
 );
 
@@ -33,101 +33,102 @@ export type GroupProblem = {
 };
 
 /**
- * Declares the groups of a file and applies its events, in few transactions and with the same results as one
- * by one: each is recorded with its outbox row and delivered to the ledger, as a relay would do it. An event
- * that is refused or parked does not stop the ones after it. `progress` receives the number of finished
- * events.
+ * Declares the groups of a file and applies its events. It uses few transactions, but gives the same results as
+ * applying the events one by one: each is recorded with its outbox row and delivered to the ledger, as a relay would
+ * deliver it. A rejected or parked event does not stop later ones. `progress` receives the number of finished events.
  */
-export async function apply(
+export async function applyEventsFile(
   database: Database,
-  events: Events,
-  { live, progress }: { readonly live: Stamps; readonly progress?: (done: number) => void },
-): Promise<Outcome<readonly Application[], GroupProblem>> {
+  events: EventsFile,
+  { live, progress }: { readonly live: IdsAndClock; readonly progress?: (done: number) => void },
+): Promise<Outcome<readonly ApplyResult[], GroupProblem>> {
   const declared = await declareGroups(database, events.groups);
   if (!declared.ok) return declared;
-  const stamps = stampsFor(events, live);
-  const applications: Application[] = [];
+  const stamps = createIdsAndClockFactory(events, live);
+  const results: ApplyResult[] = [];
   const members = new Map(
     events.groups.map((group) => [group.id, new Set(group.members.map(({ id }) => id))]),
   );
-  const batches = batchesOf(events.events, subjectOf);
-  let next: readonly Prepared[] | undefined;
+  const batches = splitIntoBatches(events.events, getSubjectKey);
+  let nextPrepared: readonly PreparedEvent[] | undefined;
   for (const [index, batch] of batches.entries()) {
-    const prepared = next ?? batch.map(prepare);
-    next = undefined;
-    const meanwhile = () => {
-      next ??= batches[index + 1]?.map(prepare);
+    const prepared = nextPrepared ?? batch.map(prepareEvent);
+    nextPrepared = undefined;
+    const whileAppending = () => {
+      nextPrepared ??= batches[index + 1]?.map(prepareEvent);
     };
-    applications.push(
+    results.push(
       ...(await applyBatch(database, prepared, {
         stampsFor: stamps,
-        patience: 0,
-        meanwhile,
+        retryMs: 0,
+        whileAppending,
         members,
       })),
     );
-    progress?.(applications.length);
+    progress?.(results.length);
   }
-  return done(applications);
+  return success(results);
 }
 
 /** Groups per transaction. Each takes a lock, and a server's lock table is limited. */
-const GROUPS_MAX = 100;
+const MAX_GROUPS_PER_TRANSACTION = 100;
 
-/** Adds new groups and members. Refuses one that is stored under another name. */
+/** Adds new groups and members. Fails if one of them is already stored under another name. */
 export async function declareGroups(
   database: Database,
   groups: readonly Group[],
 ): Promise<Outcome<undefined, GroupProblem>> {
-  for (let at = 0; at < groups.length; at += GROUPS_MAX) {
-    const batch = groups.slice(at, at + GROUPS_MAX);
-    const declared = await attempt(database, "append", (session) => declareIn(session, batch));
+  for (let offset = 0; offset < groups.length; offset += MAX_GROUPS_PER_TRANSACTION) {
+    const batch = groups.slice(offset, offset + MAX_GROUPS_PER_TRANSACTION);
+    const declared = await tryTransaction(database, "append", (session) =>
+      declareGroupsInSession(session, batch),
+    );
     if (!declared.ok) return declared;
   }
-  return done(undefined);
+  return success(undefined);
 }
 
-/** Applies a batch in one transaction. If the database refuses it, bisects to find the offending event. */
+/** Applies a batch in one transaction. If the database rejects it, bisects to find the offending event. */
 async function applyBatch(
   database: Database,
-  prepared: readonly Prepared[],
-  handing: Handing & { readonly members: Business["groups"] },
-): Promise<readonly Application[]> {
+  prepared: readonly PreparedEvent[],
+  options: DeliveryOptions & { readonly members: BusinessRecords["groups"] },
+): Promise<readonly ApplyResult[]> {
   const events = prepared.map(({ event }) => event);
-  const applied = await attempt(database, "append", async (session) => {
-    await lockGroups(session, events.map(groupOf));
-    const recordings = await recordIn(session, prepared, handing.members);
+  const applied = await tryTransaction(database, "append", async (session) => {
+    await lockGroups(session, events.map(getEventGroup));
+    const recordings = await recordInSession(session, prepared, options.members);
     const recorded = events.filter((_, index) => recordings[index]?.ok);
-    const delivered = await deliverIn(session, recorded, handing);
+    const delivered = await deliverInSession(session, recorded, options);
     if (!delivered.ok) return delivered;
     const deliveries = delivered.value.values();
-    return done(
+    return success(
       events.map((event, index) => {
         const recording = recordings[index];
         const delivery = recording?.ok ? deliveries.next().value : undefined;
-        return applicationOf(event, recording, delivery);
+        return toApplyResult(event, recording, delivery);
       }),
     );
   });
   if (applied.ok) return applied.value;
-  const [alone, ...others] = events;
-  if (alone !== undefined && others.length === 0) {
-    const [recording] = await recordAll(database, [alone]);
-    const [delivery] = await deliverAll(database, [alone], handing);
-    return [applicationOf(alone, recording, delivery)];
+  const [onlyEvent, ...others] = events;
+  if (onlyEvent !== undefined && others.length === 0) {
+    const [recording] = await recordAll(database, [onlyEvent]);
+    const [delivery] = await deliverAll(database, [onlyEvent], options);
+    return [toApplyResult(onlyEvent, recording, delivery)];
   }
   const half = events.length >> 1;
   return [
-    ...(await applyBatch(database, prepared.slice(0, half), handing)),
-    ...(await applyBatch(database, prepared.slice(half), handing)),
+    ...(await applyBatch(database, prepared.slice(0, half), options)),
+    ...(await applyBatch(database, prepared.slice(half), options)),
   ];
 }
 
-function applicationOf(
+function toApplyResult(
   event: Event,
-  recording: Recording | undefined,
-  delivery: Delivery | Waiting | undefined,
-): Application {
+  recording: RecordResult | undefined,
+  delivery: DeliveryResult | WaitingResult | undefined,
+): ApplyResult {
   if (recording?.ok === false) return { event, tag: "refused", problem: recording.problem };
   if (delivery === undefined || delivery.tag === "waiting") {
     throw new Error(`event ${event.id} has no outcome`);
@@ -135,13 +136,13 @@ function applicationOf(
   return { event, ...delivery };
 }
 
-async function declareIn(
+async function declareGroupsInSession(
   session: Session,
   groups: readonly Group[],
 ): Promise<Outcome<undefined, GroupProblem>> {
   const names = groups.map(({ id, name }) => ({ group: id, id, name }));
-  const members = groups.flatMap(({ id: group, members: own }) =>
-    own.map(({ id, name }) => ({ group, id, name })),
+  const members = groups.flatMap(({ id: group, members: groupMembers }) =>
+    groupMembers.map(({ id, name }) => ({ group, id, name })),
   );
   await lockGroups(
     session,
@@ -155,7 +156,7 @@ async function declareIn(
   await session.query(
     `insert into members select * from unnest($1::uuid[], $2::uuid[], $3::text[])
      on conflict (group_id, member_id) do nothing`,
-    columnsOf(members),
+    toColumns(members),
   );
   const [renamed] = await session.query(
     `select declared.id::text as id, coalesce(g.name, m.name) as stored, declared.name as offered
@@ -165,23 +166,19 @@ async function declareIn(
      where coalesce(g.name, m.name) <> declared.name
      order by declared.at
      limit 1`,
-    columnsOf([...names, ...members]),
+    toColumns([...names, ...members]),
   );
-  if (renamed === undefined) return done(undefined);
-  return refused({
+  if (renamed === undefined) return success(undefined);
+  return failure({
     code: "renamed",
-    id: textOf(renamed, "id"),
-    stored: textOf(renamed, "stored"),
-    offered: textOf(renamed, "offered"),
+    id: getText(renamed, "id"),
+    stored: getText(renamed, "stored"),
+    offered: getText(renamed, "offered"),
   });
 }
 
-type Named = { readonly group: string; readonly id: string; readonly name: string };
+type NamedRow = { readonly group: string; readonly id: string; readonly name: string };
 
-function columnsOf(named: readonly Named[]): readonly (readonly string[])[] {
-  return [
-    named.map(({ group }) => group),
-    named.map(({ id }) => id),
-    named.map(({ name }) => name),
-  ];
+function toColumns(rows: readonly NamedRow[]): readonly (readonly string[])[] {
+  return [rows.map(({ group }) => group), rows.map(({ id }) => id), rows.map(({ name }) => name)];
 }

@@ -1,11 +1,12 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import type { JournalKind } from "@receipts/formats/ledger/ledger-values.ts";
 import { journalKindSchema } from "@receipts/formats/ledger/ledger-values.ts";
-import type { Appended, AppendProblem } from "../journal/append.ts";
-import type { Stamped } from "../journal/append-all.ts";
+import type { AppendProblem, AppendResult } from "../journal/append.ts";
+import type { StampedDraft } from "../journal/append-all.ts";
 import { appendStamped } from "../journal/append-all.ts";
-import { buildPostings, type FactEvent, negated } from "../journal/build-postings.ts";
+import { buildPostings, type FactEvent, negateLines } from "../journal/build-postings.ts";
 import type { JournalDraft, StoredJournal } from "../journal/draft.ts";
+import type { IdsAndClock } from "../journal/ids-and-clock.ts";
 import {
   exchangeKey,
   expenseKey,
@@ -13,22 +14,21 @@ import {
   settlementKey,
   writeOffKey,
 } from "../journal/keys.ts";
-import type { Stamps } from "../journal/stamps.ts";
-import { firstDifference, journalsWithKeys } from "../journal/stored-journal.ts";
+import { findFirstDifference, readJournalsByKeys } from "../journal/stored-journal.ts";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
+import { failure, success } from "../outcome.ts";
 import type { Session } from "../store/database.ts";
 
-/** Why an event made no journals. The caller's transaction must be rolled back. */
+/** The reason why an event produced no journals. The caller's transaction must be rolled back. */
 export type ConsumeProblem =
   | AppendProblem
-  /** What the event takes back or replaces is not in the ledger: it may still be on its way. */
+  /** The journal that the event reverses or replaces is not in the ledger. It may still arrive. */
   | { readonly code: "predecessor_missing"; readonly key: string }
-  /** What the event takes back was already taken back by something else. */
+  /** The journal that the event reverses was already reversed by another event. */
   | { readonly code: "undone_already"; readonly key: string };
 
-/** What an event does to the ledger: take back the journal with a key, or make one, or both. */
-type Plan = {
+/** The effect of an event on the ledger: reverse the journal with a given key, create a journal, or both. */
+type JournalPlan = {
   readonly undo?: { readonly key: string; readonly successor?: string };
   readonly make?: {
     readonly key: string;
@@ -38,81 +38,81 @@ type Plan = {
   };
 };
 
-/** A journal that an event makes, or made in an earlier delivery. */
-export type Made = Stamped & { readonly replayed: boolean };
+/** A journal that an event creates, or created in an earlier delivery. */
+export type EventJournal = StampedDraft & { readonly replayed: boolean };
 
-/** Returns the keys of the stored journals that `journalsFor` needs for this event. */
-export function keysFor(event: Event): readonly string[] {
-  const { undo, make } = planOf(event);
+/** Returns the keys of the stored journals that `buildJournals` needs for this event. */
+export function getJournalKeys(event: Event): readonly string[] {
+  const { undo, make } = planJournals(event);
   return [undo?.key, undo && reversalKey(undo.key), undo?.successor, make?.key].filter(
     (key) => key !== undefined,
   );
 }
 
 /**
- * Turns an event into journals, from what the ledger has under the keys for it: a correction is the reversal
- * of what it replaces and the new journal, both or neither. Nothing is trusted: keys come from ids and
- * versions, so an event that comes twice finds its journals and adds nothing.
+ * Builds an event's journals, given the stored journals for its keys. An amendment produces both a reversal and a new
+ * journal, or neither. The event is not assumed to be new: keys derive from ids and versions, so a repeated event
+ * finds its journals and adds nothing.
  */
-export function journalsFor(
+export function buildJournals(
   event: Event,
   stored: ReadonlyMap<string, StoredJournal>,
-  stamps: Stamps,
-): Outcome<readonly Made[], ConsumeProblem> {
-  const { undo, make } = planOf(event);
+  stamps: IdsAndClock,
+): Outcome<readonly EventJournal[], ConsumeProblem> {
+  const { undo, make } = planJournals(event);
   const drafts: JournalDraft[] = [];
   if (undo !== undefined) {
-    const reversal = reversalOf(stored, undo, event);
+    const reversal = draftReversal(stored, undo, event);
     if (!reversal.ok) return reversal;
     drafts.push(reversal.value);
   }
   if (make !== undefined) {
-    const lines = postingsOf(make.event);
+    const lines = getPostings(make.event);
     if (!lines.ok) return lines;
     const { key, kind, date } = make;
     const { group, id } = event;
     drafts.push({ group, kind, key, event: id, date, reverses: null, lines: lines.value });
   }
-  return madeOf(drafts, stored, stamps);
+  return stampDrafts(drafts, stored, stamps);
 }
 
-const built = new WeakMap<FactEvent, ReturnType<typeof buildPostings>>();
+const postingsCache = new WeakMap<FactEvent, ReturnType<typeof buildPostings>>();
 
 /** Returns an event's postings, built once for both its recording and its delivery. */
-export function postingsOf(event: FactEvent): ReturnType<typeof buildPostings> {
-  const lines = built.get(event) ?? buildPostings(event);
-  built.set(event, lines);
+export function getPostings(event: FactEvent): ReturnType<typeof buildPostings> {
+  const lines = postingsCache.get(event) ?? buildPostings(event);
+  postingsCache.set(event, lines);
   return lines;
 }
 
 /** Appends the journals of one event, in the caller's transaction, which holds the group's lock. */
-export async function consume(
+export async function consumeEvent(
   session: Session,
   event: Event,
-  stamps: Stamps,
-): Promise<Outcome<readonly Appended[], ConsumeProblem>> {
-  const stored = await journalsWithKeys(session, keysFor(event));
-  const made = journalsFor(event, stored, stamps);
-  if (!made.ok) return made;
+  stamps: IdsAndClock,
+): Promise<Outcome<readonly AppendResult[], ConsumeProblem>> {
+  const stored = await readJournalsByKeys(session, getJournalKeys(event));
+  const eventJournals = buildJournals(event, stored, stamps);
+  if (!eventJournals.ok) return eventJournals;
   const appended = await appendStamped(
     session,
-    made.value.filter(({ replayed }) => !replayed),
+    eventJournals.value.filter(({ replayed }) => !replayed),
   );
-  return appended.ok ? done(made.value.map(appendedOf)) : appended;
+  return appended.ok ? success(eventJournals.value.map(toAppendResult)) : appended;
 }
 
-export function appendedOf({ draft, journal, replayed }: Made): Appended {
+export function toAppendResult({ draft, journal, replayed }: EventJournal): AppendResult {
   return { journal, key: draft.key, replayed };
 }
 
-function planOf(event: Event): Plan {
+function planJournals(event: Event): JournalPlan {
   switch (event.type) {
     case "expense.created":
-      return { make: expensePlan(event) };
+      return { make: planExpense(event) };
     case "expense.amended":
       return {
         undo: { key: expenseKey(event.expense, event.version - 1) },
-        make: expensePlan(event),
+        make: planExpense(event),
       };
     case "expense.deleted":
       return {
@@ -142,66 +142,71 @@ function planOf(event: Event): Plan {
   }
 }
 
-function expensePlan(
+function planExpense(
   event: Extract<Event, { readonly type: "expense.created" | "expense.amended" }>,
-): NonNullable<Plan["make"]> {
+): NonNullable<JournalPlan["make"]> {
   const key = expenseKey(event.expense, event.version);
   return { key, kind: "EXPENSE", date: event.date, event };
 }
 
 /** Drafts a reversal. It has the date of the original, so that past balances are corrected too. */
-function reversalOf(
+function draftReversal(
   journals: ReadonlyMap<string, StoredJournal>,
-  { key, successor }: NonNullable<Plan["undo"]>,
+  { key, successor }: NonNullable<JournalPlan["undo"]>,
   event: Event,
 ): Outcome<JournalDraft, ConsumeProblem> {
   const stored = journals.get(key);
   if (stored === undefined || stored.group !== event.group) {
-    return refused({ code: "predecessor_missing", key });
+    return failure({ code: "predecessor_missing", key });
   }
-  // An amendment makes the same reversal as a deletion: its new version tells them apart.
+  // An amendment produces the same reversal as a deletion. Only its new version distinguishes the two.
   if (successor !== undefined && journals.has(successor)) {
-    return refused({ code: "undone_already", key });
+    return failure({ code: "undone_already", key });
   }
-  return done({
+  return success({
     group: event.group,
-    kind: reversalOfKind(stored.kind),
+    kind: toReversalKind(stored.kind),
     key: reversalKey(key),
     event: event.id,
     date: stored.date,
     reverses: stored.journal,
-    lines: negated(stored.lines),
+    lines: negateLines(stored.lines),
   });
 }
 
-function reversalOfKind(kind: JournalKind): JournalKind {
+function toReversalKind(kind: JournalKind): JournalKind {
   return journalKindSchema.parse(`${kind}_REVERSAL`);
 }
 
-/** Stamps an event's drafts. Refuses unless all of them are new or all are stored already. */
-function madeOf(
+/** Assigns ids and timestamps to an event's drafts. Fails unless all of them are new or all are already stored. */
+function stampDrafts(
   drafts: readonly JournalDraft[],
   stored: ReadonlyMap<string, StoredJournal>,
-  stamps: Stamps,
-): Outcome<readonly Made[], ConsumeProblem> {
-  const made: Made[] = [];
+  stamps: IdsAndClock,
+): Outcome<readonly EventJournal[], ConsumeProblem> {
+  const eventJournals: EventJournal[] = [];
   for (const draft of drafts) {
     const [journal, now] = [stamps.newId(), stamps.now()];
-    const before = stored.get(draft.key);
-    const difference = before && firstDifference(before, draft);
-    if (before !== undefined && difference !== undefined) {
-      return refused({
+    const existing = stored.get(draft.key);
+    const difference = existing && findFirstDifference(existing, draft);
+    if (existing !== undefined && difference !== undefined) {
+      return failure({
         code: "conflict",
         key: draft.key,
-        journal: before.journal,
+        journal: existing.journal,
         ...difference,
       });
     }
-    made.push({ draft, now, journal: before?.journal ?? journal, replayed: before !== undefined });
+    eventJournals.push({
+      draft,
+      now,
+      journal: existing?.journal ?? journal,
+      replayed: existing !== undefined,
+    });
   }
-  const [first] = made;
-  if (first !== undefined && made.some(({ replayed }) => replayed !== first.replayed)) {
-    return refused({ code: "undone_already", key: first.draft.key });
+  const [first] = eventJournals;
+  if (first !== undefined && eventJournals.some(({ replayed }) => replayed !== first.replayed)) {
+    return failure({ code: "undone_already", key: first.draft.key });
   }
-  return done(made);
+  return success(eventJournals);
 }

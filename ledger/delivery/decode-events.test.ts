@@ -1,34 +1,41 @@
 import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { describe, expect, test } from "vitest";
-import { exchange, exchangeReversal, expense, id, settlement, story } from "../testing/story.ts";
+import {
+  eventsFile,
+  exchange,
+  exchangeReversal,
+  expense,
+  id,
+  settlement,
+} from "../testing/event-fixtures.ts";
 import { decodeEvents } from "./decode-events.ts";
 
-const good = encodeEvents(
-  story(
+const validFile = encodeEvents(
+  eventsFile(
     expense({ event: id("e1"), expense: id("1"), minor: 9_007_199_254_740_993n }),
     settlement(id("51"), { event: id("e2"), minor: 5n }),
   ),
 );
 
-test("a file is read exactly, and written back to the same bytes", () => {
-  const decoded = decodeEvents(good);
-  expect(decoded.ok && encodeEvents(decoded.value)).toBe(good);
+test("an events file round-trips byte for byte, including amounts above 2^53", () => {
+  const decoded = decodeEvents(validFile);
+  expect(decoded.ok && encodeEvents(decoded.value)).toBe(validFile);
   const event = decoded.ok ? decoded.value.events[0] : undefined;
   expect(event?.type === "expense.created" && event.total.minor).toBe(9_007_199_254_740_993n);
 });
 
-test("version 2 tells all that version 1 tells, and more", () => {
-  expect(decodeEvents(good.replace("events/1", "events/2")).ok).toBe(true);
-  const told = { event: id("e3"), minor: 2000n, into: "INR" };
-  const more = encodeEvents({
-    ...story(exchange(id("71"), told), exchangeReversal(id("e4"), id("71"))),
+test("version 2 accepts a version 1 file, and also exchange events", () => {
+  expect(decodeEvents(validFile.replace("events/1", "events/2")).ok).toBe(true);
+  const details = { event: id("e3"), minor: 2000n, into: "INR" };
+  const version2File = encodeEvents({
+    ...eventsFile(exchange(id("71"), details), exchangeReversal(id("e4"), id("71"))),
     schema: "evenly.events/2",
   });
-  const decoded = decodeEvents(more);
-  expect(decoded.ok && encodeEvents(decoded.value)).toBe(more);
+  const decoded = decodeEvents(version2File);
+  expect(decoded.ok && encodeEvents(decoded.value)).toBe(version2File);
 });
 
-describe("what is wrong with a file: where, what was expected, what was found, how to mend it", () => {
+describe("decodeEvents reports the path, the expected and found values, and a hint for an invalid file", () => {
   test.each([
     [
       '"minor": "9007199254740993"',
@@ -95,15 +102,15 @@ describe("what is wrong with a file: where, what was expected, what was found, h
       '"mode": "equal", "remainder": "in_turns"',
       '$.schema: expected "evenly.events/2", because the file uses features that version 1 lacks, found "evenly.events/1". Correct the value.',
     ],
-  ])("%s -> %s", (before, after, words) => {
-    expect(good).toContain(before);
-    const decoded = decodeEvents(good.replace(before, after));
+  ])("%s -> %s", (before, after, message) => {
+    expect(validFile).toContain(before);
+    const decoded = decodeEvents(validFile.replace(before, after));
     if (decoded.ok || decoded.problem.code !== "shape") throw new Error("it was read");
     const { path, expected, found, mend } = decoded.problem;
-    expect(`${path}: expected ${expected}, found ${found}. ${mend}`).toBe(words);
+    expect(`${path}: expected ${expected}, found ${found}. ${mend}`).toBe(message);
   });
 
-  test("no JSON at all", () => {
+  test("invalid JSON is reported with its line and column", () => {
     expect(decodeEvents('{\n  "schema": oops\n}')).toEqual({
       ok: false,
       problem: {
@@ -115,7 +122,7 @@ describe("what is wrong with a file: where, what was expected, what was found, h
     });
   });
 
-  test("a key twice, of which one would be lost", () => {
+  test("a duplicate key is rejected as invalid JSON", () => {
     const decoded = decodeEvents('{"schema": "evenly.events/1", "schema": "evenly.events/1"}');
     expect(decoded).toMatchObject({ ok: false, problem: { code: "json" } });
   });

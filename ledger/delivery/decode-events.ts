@@ -1,45 +1,45 @@
 import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
-import type { Events } from "@receipts/formats/ledger/events.ts";
-import { eventsSchema, firstEventsSchema } from "@receipts/formats/ledger/events.ts";
-import { inMessage } from "@receipts/formats/text/message-text.ts";
+import type { EventsFile } from "@receipts/formats/ledger/events.ts";
+import { eventsSchema, eventsV1Schema } from "@receipts/formats/ledger/events.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import * as z from "zod";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
+import { failure, success } from "../outcome.ts";
 
 export type DecodeProblem =
-  /** No JSON at all. Line and column count from one. */
+  /** The text is not valid JSON. Line and column start at 1. */
   | {
       readonly code: "json";
       readonly line: number;
       readonly column: number;
       readonly message: string;
     }
-  /** JSON of another shape. */
+  /** The text is valid JSON, but does not match the schema. */
   | {
       readonly code: "shape";
-      /** `$.events[3].total.minor` */
+      /** A JSON path, such as `$.events[3].total.minor`. */
       readonly path: string;
       readonly expected: string;
       readonly found: string;
       readonly mend: string;
     };
 
-/** Reads the text of an events file, of either version. The first problem refuses the whole: nothing is half applied. */
-export function decodeEvents(text: string): Outcome<Events, DecodeProblem> {
-  const read = readPlainJson(text);
-  if (!read.ok) return refused({ code: "json", ...read.problem });
-  const decoded = versionsSchema.safeParse(read.value);
-  if (decoded.success) return done(decoded.data);
-  if (isOfSecondVersion(read.value)) return refused(needsSecondVersion);
+/** Parses an events file of either version. Any problem rejects the whole file, so nothing is partly applied. */
+export function decodeEvents(text: string): Outcome<EventsFile, DecodeProblem> {
+  const parsed = readPlainJson(text);
+  if (!parsed.ok) return failure({ code: "json", ...parsed.problem });
+  const decoded = versionsSchema.safeParse(parsed.value);
+  if (decoded.success) return success(decoded.data);
+  if (isValidAsVersion2(parsed.value)) return failure(needsVersion2Problem);
   const [issue] = decoded.error.issues;
   if (issue === undefined) throw new Error("zod refused a document and named no issue");
-  return refused(shapeProblem(issue, read.value));
+  return failure(toShapeProblem(issue, parsed.value));
 }
 
-const versionsSchema = z.discriminatedUnion("schema", [firstEventsSchema, eventsSchema]);
+const versionsSchema = z.discriminatedUnion("schema", [eventsV1Schema, eventsSchema]);
 
 /** Returns whether a document labelled version 1 would be valid as version 2. */
-function isOfSecondVersion(document: unknown): boolean {
+function isValidAsVersion2(document: unknown): boolean {
   if (typeof document !== "object" || document === null) return false;
   return (
     "schema" in document &&
@@ -48,7 +48,7 @@ function isOfSecondVersion(document: unknown): boolean {
   );
 }
 
-const needsSecondVersion: DecodeProblem = {
+const needsVersion2Problem: DecodeProblem = {
   code: "shape",
   path: "$.schema",
   expected: '"evenly.events/2", because the file uses features that version 1 lacks',
@@ -56,28 +56,28 @@ const needsSecondVersion: DecodeProblem = {
   mend: "Correct the value.",
 };
 
-function shapeProblem(issue: z.core.$ZodIssue, document: unknown): DecodeProblem {
+function toShapeProblem(issue: z.core.$ZodIssue, document: unknown): DecodeProblem {
   if (issue.code === "unrecognized_keys") {
     const [key = ""] = issue.keys;
     return {
       code: "shape",
-      path: jsonPath([...issue.path, key]),
+      path: formatJsonPath([...issue.path, key]),
       expected: "no field of this name",
-      found: describe(valueAt(document, [...issue.path, key])),
+      found: describeValue(getValueAt(document, [...issue.path, key])),
       mend: "Remove the field or correct its name.",
     };
   }
-  const value = valueAt(document, issue.path);
+  const value = getValueAt(document, issue.path);
   return {
     code: "shape",
-    path: jsonPath(issue.path),
-    expected: expectation(issue),
-    found: describe(value),
-    mend: mend(issue, value),
+    path: formatJsonPath(issue.path),
+    expected: describeExpected(issue),
+    found: describeValue(value),
+    mend: suggestFix(issue, value),
   };
 }
 
-function expectation(issue: z.core.$ZodIssue): string {
+function describeExpected(issue: z.core.$ZodIssue): string {
   switch (issue.code) {
     case "invalid_type":
       // Our own messages name what is expected. Zod's default messages begin like this.
@@ -89,7 +89,7 @@ function expectation(issue: z.core.$ZodIssue): string {
         ? issue.values.map((value) => JSON.stringify(value)).join(" or ")
         : issue.message;
     case "invalid_union":
-      return optionsOf(issue).join(" or ");
+      return listUnionOptions(issue).join(" or ");
     case "too_small":
       return issue.origin === "array" ? "at least one item" : issue.message;
     default:
@@ -97,12 +97,12 @@ function expectation(issue: z.core.$ZodIssue): string {
   }
 }
 
-function optionsOf(issue: z.core.$ZodIssueInvalidUnion): readonly string[] {
+function listUnionOptions(issue: z.core.$ZodIssueInvalidUnion): readonly string[] {
   if (!("options" in issue) || !Array.isArray(issue.options)) return [issue.message];
   return issue.options.map((option) => JSON.stringify(option));
 }
 
-function mend(issue: z.core.$ZodIssue, value: unknown): string {
+function suggestFix(issue: z.core.$ZodIssue, value: unknown): string {
   if (value === undefined) return "Add the field.";
   const isText = issue.code === "invalid_type" && issue.expected === "string";
   if (isText && (typeof value === "number" || typeof value === "bigint")) {
@@ -111,21 +111,21 @@ function mend(issue: z.core.$ZodIssue, value: unknown): string {
   return "Correct the value.";
 }
 
-function describe(value: unknown): string {
+function describeValue(value: unknown): string {
   if (value === undefined) return "nothing";
-  if (typeof value === "bigint") return numberWords(value);
+  if (typeof value === "bigint") return describeBigInt(value);
   if (typeof value === "number") return `the number ${JSON.stringify(value)}`;
   if (Array.isArray(value)) return `an array of ${value.length}`;
   if (typeof value === "object" && value !== null) return "an object";
-  return typeof value === "string" ? inMessage(value) : String(value);
+  return typeof value === "string" ? quoteInput(value) : String(value);
 }
 
-function numberWords(value: bigint): string {
+function describeBigInt(value: bigint): string {
   const digits = String(value);
   return digits.length > 40 ? `a number of ${digits.length} digits` : `the number ${digits}`;
 }
 
-function valueAt(document: unknown, path: readonly PropertyKey[]): unknown {
+function getValueAt(document: unknown, path: readonly PropertyKey[]): unknown {
   let value = document;
   for (const key of path) {
     if (typeof value !== "object" || value === null) return undefined;
@@ -134,10 +134,10 @@ function valueAt(document: unknown, path: readonly PropertyKey[]): unknown {
   return value;
 }
 
-function jsonPath(path: readonly PropertyKey[]): string {
+function formatJsonPath(path: readonly PropertyKey[]): string {
   return path.reduce<string>((text, key) => {
     if (typeof key === "number") return `${text}[${key}]`;
     const name = String(key);
-    return /^[A-Za-z_]\w*$/.test(name) ? `${text}.${name}` : `${text}[${inMessage(name)}]`;
+    return /^[A-Za-z_]\w*$/.test(name) ? `${text}.${name}` : `${text}[${quoteInput(name)}]`;
   }, "$");
 }

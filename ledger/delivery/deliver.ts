@@ -1,83 +1,93 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { MINOR_MAX } from "@receipts/formats/ledger/minor.ts";
-import type { Appended, AppendProblem } from "../journal/append.ts";
+import type { AppendProblem, AppendResult } from "../journal/append.ts";
 import { appendStamped } from "../journal/append-all.ts";
-import type { Stamps } from "../journal/stamps.ts";
-import { journalsWithKeys } from "../journal/stored-journal.ts";
+import type { IdsAndClock } from "../journal/ids-and-clock.ts";
+import { readJournalsByKeys } from "../journal/stored-journal.ts";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
-import { attempt } from "../store/attempt.ts";
+import { failure, success } from "../outcome.ts";
 import type { Database, Session } from "../store/database.ts";
-import { batchesOf } from "./batches.ts";
-import type { ConsumeProblem, Made } from "./consume.ts";
-import { appendedOf, journalsFor, keysFor } from "./consume.ts";
-import { groupOf } from "./event.ts";
-import { blocking, hold, readHolding, release, writeHolding } from "./hold.ts";
+import { tryTransaction } from "../store/try-transaction.ts";
+import { splitIntoBatches } from "./batches.ts";
+import type { ConsumeProblem, EventJournal } from "./consume.ts";
+import { buildJournals, getJournalKeys, toAppendResult } from "./consume.ts";
+import { getEventGroup } from "./event.ts";
+import {
+  deferEvent,
+  findBlockingEvent,
+  readPendingEvents,
+  releaseEvent,
+  writePendingEvents,
+} from "./pending-events.ts";
 
 /** Why an event is not in the ledger yet. */
 export type ParkReason =
   | ConsumeProblem
-  /** An earlier event about the same thing is not in the ledger: nothing may overtake it. */
+  /** An earlier event with the same subject is not in the ledger yet, and later events must not overtake it. */
   | {
       readonly code: "waits_behind";
       readonly event: string;
-      /** Whether the earlier one is parked; otherwise it is still being tried again. */
+      /** Whether the earlier event is parked. Otherwise it is still being retried. */
       readonly parked: boolean;
     };
 
-export type Delivery =
-  | { readonly tag: "applied"; readonly journals: readonly Appended[] }
+export type DeliveryResult =
+  | { readonly tag: "applied"; readonly journals: readonly AppendResult[] }
   | { readonly tag: "parked"; readonly reason: ParkReason };
 
-/** To be tried again: what it corrects may still be on its way. */
-export type Waiting = { readonly tag: "waiting"; readonly reason: ParkReason };
+/** The event will be retried, because the event that it corrects may still arrive. */
+export type WaitingResult = { readonly tag: "waiting"; readonly reason: ParkReason };
 
 /** Options for delivering events. */
-export type Handing = {
-  /** Returns an event's stamps. Called again when a rolled-back batch is retried. */
-  readonly stampsFor: (event: Event) => Stamps;
-  /** Milliseconds for which an event is tried again while what it corrects may come; 0: it is parked at once. */
-  readonly patience: number;
+export type DeliveryOptions = {
+  /** Returns the id generator and clock for an event. Called again when a rolled-back batch is retried. */
+  readonly stampsFor: (event: Event) => IdsAndClock;
+  /** How many milliseconds to keep retrying an event whose predecessor is missing. With 0, it is parked at once. */
+  readonly retryMs: number;
   /** Called once the journals are sent, so that the caller can compute while the server appends them. */
-  readonly meanwhile?: () => void;
+  readonly whileAppending?: () => void;
 };
 
-/** Delivers one event: appends its journals, or parks it if the ledger cannot take it. */
-export async function deliver(database: Database, event: Event, stamps: Stamps): Promise<Delivery> {
-  const delivery = await deliverPatiently(database, event, stamps, 0);
+/** Delivers one event: appends its journals, or parks it if the ledger cannot accept it. */
+export async function deliverEvent(
+  database: Database,
+  event: Event,
+  stamps: IdsAndClock,
+): Promise<DeliveryResult> {
+  const delivery = await deliverWithRetry(database, event, stamps, 0);
   if (delivery.tag === "waiting")
     throw new Error(`event ${event.id} is waiting although waiting is disabled`);
   return delivery;
 }
 
 /**
- * Like `deliver`, but a correction that arrives before its original waits for `patience` milliseconds from its
- * first delivery before it is parked. A dropped event makes no journals.
+ * Works like `deliverEvent`, but a correction that arrives before its original waits for `retryMs` milliseconds from
+ * its first delivery before it is parked. A dropped event produces no journals.
  */
-export async function deliverPatiently(
+export async function deliverWithRetry(
   database: Database,
   event: Event,
-  stamps: Stamps,
-  patience: number,
-): Promise<Delivery | Waiting> {
-  const [delivery] = await deliverAll(database, [event], { stampsFor: () => stamps, patience });
+  stamps: IdsAndClock,
+  retryMs: number,
+): Promise<DeliveryResult | WaitingResult> {
+  const [delivery] = await deliverAll(database, [event], { stampsFor: () => stamps, retryMs });
   if (delivery === undefined) throw new Error(`event ${event.id} has no outcome`);
   return delivery;
 }
 
 /**
- * Delivers events in few transactions, with the same results as one by one. If the database refuses a batch,
- * as on overflow, bisection finds the one event to hold.
+ * Delivers events in few transactions, with the same results as one by one. If the database rejects a batch, for
+ * example on overflow, bisection finds the one event to defer.
  */
 export async function deliverAll(
   database: Database,
   events: readonly Event[],
-  handing: Handing,
-): Promise<readonly (Delivery | Waiting)[]> {
-  const deliveries: (Delivery | Waiting)[] = [];
+  options: DeliveryOptions,
+): Promise<readonly (DeliveryResult | WaitingResult)[]> {
+  const deliveries: (DeliveryResult | WaitingResult)[] = [];
   // The events are in the outbox already, so the order of their ids does not matter.
-  for (const batch of batchesOf(events, ({ id }) => id)) {
-    deliveries.push(...(await deliverBatch(database, batch, handing)));
+  for (const batch of splitIntoBatches(events, ({ id }) => id)) {
+    deliveries.push(...(await deliverBatch(database, batch, options)));
   }
   return deliveries;
 }
@@ -85,21 +95,23 @@ export async function deliverAll(
 async function deliverBatch(
   database: Database,
   events: readonly Event[],
-  handing: Handing,
-): Promise<readonly (Delivery | Waiting)[]> {
-  const delivered = await attempt(database, "append", async (session) => {
-    await lockGroups(session, events.map(groupOf));
-    return deliverIn(session, events, handing);
+  options: DeliveryOptions,
+): Promise<readonly (DeliveryResult | WaitingResult)[]> {
+  const delivered = await tryTransaction(database, "append", async (session) => {
+    await lockGroups(session, events.map(getEventGroup));
+    return deliverInSession(session, events, options);
   });
   if (delivered.ok) return delivered.value;
-  const [alone, ...others] = events;
-  if (alone !== undefined && others.length === 0) {
-    return [await holdAlone(database, alone, { ...handing, reason: delivered.problem })];
+  const [onlyEvent, ...others] = events;
+  if (onlyEvent !== undefined && others.length === 0) {
+    return [
+      await deferRejectedEvent(database, onlyEvent, { ...options, reason: delivered.problem }),
+    ];
   }
   const half = events.length >> 1;
   return [
-    ...(await deliverBatch(database, events.slice(0, half), handing)),
-    ...(await deliverBatch(database, events.slice(half), handing)),
+    ...(await deliverBatch(database, events.slice(0, half), options)),
+    ...(await deliverBatch(database, events.slice(half), options)),
   ];
 }
 
@@ -119,104 +131,113 @@ export async function lockGroups(session: Session, groups: readonly string[]): P
 }
 
 /**
- * Hands events over in the caller's transaction, which holds the locks of their groups. Refuses when the
- * database would not take the journals: then the transaction can only be rolled back.
+ * Delivers events in the caller's transaction, which holds the locks of their groups. Fails if the database rejects
+ * the journals, after which the transaction can only be rolled back.
  */
-export async function deliverIn(
+export async function deliverInSession(
   session: Session,
   events: readonly Event[],
-  { stampsFor, patience, meanwhile }: Handing,
-): Promise<Outcome<readonly (Delivery | Waiting)[], AppendProblem>> {
-  const holding = await readHolding(session, events);
-  const journals = new Map(await journalsWithKeys(session, events.flatMap(keysFor)));
-  const fresh: Made[] = [];
-  const taken: Acknowledged[] = [];
-  const deliveries: (Delivery | Waiting)[] = [];
+  { stampsFor, retryMs, whileAppending }: DeliveryOptions,
+): Promise<Outcome<readonly (DeliveryResult | WaitingResult)[], AppendProblem>> {
+  const pending = await readPendingEvents(session, events);
+  const journals = new Map(await readJournalsByKeys(session, events.flatMap(getJournalKeys)));
+  const newJournals: EventJournal[] = [];
+  const acknowledged: Acknowledgement[] = [];
+  const deliveries: (DeliveryResult | WaitingResult)[] = [];
   for (const event of events) {
-    if (holding.dropped.has(event.id)) {
+    if (pending.dropped.has(event.id)) {
       deliveries.push({ tag: "applied", journals: [] });
       continue;
     }
     const stamps = stampsFor(event);
-    const blocked = blocking(holding, event);
-    const made = blocked === undefined ? journalsFor(event, journals, stamps) : refused(blocked);
-    if (!made.ok) {
-      const reason = made.problem;
+    const blockReason = findBlockingEvent(pending, event);
+    const built =
+      blockReason === undefined ? buildJournals(event, journals, stamps) : failure(blockReason);
+    if (!built.ok) {
+      const reason = built.problem;
       deliveries.push({
-        tag: hold(holding, event, { reason, now: stamps.now(), patience }),
+        tag: deferEvent(pending, event, { reason, now: stamps.now(), retryMs }),
         reason,
       });
       continue;
     }
-    for (const each of made.value.filter(({ replayed }) => !replayed)) {
-      fresh.push(each);
-      journals.set(each.draft.key, { ...each.draft, journal: each.journal });
+    for (const entry of built.value.filter(({ replayed }) => !replayed)) {
+      newJournals.push(entry);
+      journals.set(entry.draft.key, { ...entry.draft, journal: entry.journal });
     }
-    taken.push({ event, now: stamps.now() });
-    release(holding, event);
-    deliveries.push({ tag: "applied", journals: made.value.map(appendedOf) });
+    acknowledged.push({ event, now: stamps.now() });
+    releaseEvent(pending, event);
+    deliveries.push({ tag: "applied", journals: built.value.map(toAppendResult) });
   }
-  const narrow =
-    fresh.length > 1 && events.length > 1 ? await overflowRisk(session, fresh) : undefined;
-  if (narrow !== undefined) return refused(narrow);
+  const overflowProblem =
+    newJournals.length > 1 && events.length > 1
+      ? await checkOverflowRisk(session, newJournals)
+      : undefined;
+  if (overflowProblem !== undefined) return failure(overflowProblem);
   const [appended] = await Promise.all([
-    appendStamped(session, fresh),
-    Promise.resolve().then(meanwhile),
+    appendStamped(session, newJournals),
+    Promise.resolve().then(whileAppending),
   ]);
   if (!appended.ok) return appended;
-  await acknowledge(session, taken);
-  await writeHolding(session, holding);
-  return done(deliveries);
+  await acknowledge(session, acknowledged);
+  await writePendingEvents(session, pending);
+  return success(deliveries);
 }
 
 /**
  * Returns an overflow problem if a balance could leave its range partway through the batch, which the batch's
  * total would hide. The caller then splits the batch.
  */
-async function overflowRisk(
+async function checkOverflowRisk(
   session: Session,
-  journals: readonly Made[],
+  journals: readonly EventJournal[],
 ): Promise<AppendProblem | undefined> {
   const amounts = journals.flatMap(({ draft }) => draft.lines.map(({ amount }) => amount));
-  const moved = amounts.reduce<bigint>((sum, each) => sum + (each < 0n ? -each : each), 0n);
-  const problem = { code: "overflow", member: "", currency: "", amount: moved } as const;
-  if (moved > MINOR_MAX) return problem;
+  const totalMoved = amounts.reduce<bigint>(
+    (sum, amount) => sum + (amount < 0n ? -amount : amount),
+    0n,
+  );
+  const problem = { code: "overflow", member: "", currency: "", amount: totalMoved } as const;
+  if (totalMoved > MINOR_MAX) return problem;
   const rows = await session.query(
     `select from balances
      where group_id = any($1::uuid[]) and amount_minor not between -$2::bigint and $2::bigint
      limit 1`,
-    [[...new Set(journals.map(({ draft }) => draft.group))], MINOR_MAX - moved],
+    [[...new Set(journals.map(({ draft }) => draft.group))], MINOR_MAX - totalMoved],
   );
   return rows.length === 0 ? undefined : problem;
 }
 
-/** Holds an event whose journals the database refused. */
-function holdAlone(
+/** Marks an event whose journals the database rejected as waiting or parked. */
+function deferRejectedEvent(
   database: Database,
   event: Event,
-  { reason, stampsFor, patience }: Handing & { readonly reason: ParkReason },
-): Promise<Delivery | Waiting> {
+  { reason, stampsFor, retryMs }: DeliveryOptions & { readonly reason: ParkReason },
+): Promise<DeliveryResult | WaitingResult> {
   return database.transaction("append", async (session) => {
     await lockGroups(session, [event.group]);
-    const holding = await readHolding(session, [event]);
-    const tag = hold(holding, event, { reason, now: stampsFor(event).now(), patience });
-    await writeHolding(session, holding);
+    const pending = await readPendingEvents(session, [event]);
+    const tag = deferEvent(pending, event, { reason, now: stampsFor(event).now(), retryMs });
+    await writePendingEvents(session, pending);
     return { tag, reason };
   });
 }
 
-type Acknowledged = { readonly event: Event; readonly now: string };
+type Acknowledgement = { readonly event: Event; readonly now: string };
 
-async function acknowledge(session: Session, taken: readonly Acknowledged[]): Promise<void> {
-  if (taken.length === 0) return;
+async function acknowledge(
+  session: Session,
+  acknowledged: readonly Acknowledgement[],
+): Promise<void> {
+  if (acknowledged.length === 0) return;
   await session.query(
     `insert into deliveries
      select * from unnest($1::uuid[], $2::uuid[], $3::timestamptz[])
      on conflict (event_id) do nothing`,
     [
-      taken.map(({ event }) => event.id),
-      taken.map(({ event }) => event.group),
-      taken.map(({ now }) => now),
+      acknowledged.map(({ event }) => event.id),
+      acknowledged.map(({ event }) => event.group),
+      acknowledged.map(({ now }) => now),
     ],
   );
 }

@@ -2,29 +2,32 @@ import type { Event, Split } from "@receipts/formats/ledger/events.ts";
 import { eventSchema } from "@receipts/formats/ledger/events.ts";
 import * as z from "zod";
 
-export function groupOf({ group }: Event): string {
+export function getEventGroup({ group }: Event): string {
   return group;
 }
 
 /** Returns every member that an event names, each once, in the order of their ids. */
-export function membersOf(event: Event): readonly string[] {
-  return [...new Set(named(event))].sort();
+export function getEventMembers(event: Event): readonly string[] {
+  return [...new Set(listMembers(event))].sort();
 }
 
-/** Returns the key of the thing that an event is about. Events with one subject are delivered in order. */
-export function subjectOf(event: Event): string {
-  return `${event.type.slice(0, event.type.indexOf("."))}:${subjectId(event)}`;
+/**
+ * Returns the key of an event's subject: its expense, settlement, write-off or exchange. Events with the same subject
+ * are delivered in order.
+ */
+export function getSubjectKey(event: Event): string {
+  return `${event.type.slice(0, event.type.indexOf("."))}:${getSubjectId(event)}`;
 }
 
 /** Returns the id of the expense, settlement, write-off or exchange that an event is about. */
-export function subjectId(event: Event): string {
+export function getSubjectId(event: Event): string {
   if ("expense" in event) return event.expense;
   if ("settlement" in event) return event.settlement;
   return "writeOff" in event ? event.writeOff : event.exchange;
 }
 
 /** Returns the event's position, from 1, in its subject's history. Mirrors the SQL function `place_in_subject`. */
-export function placeOf(event: Event): number {
+export function getSubjectPosition(event: Event): number {
   switch (event.type) {
     case "expense.created":
     case "expense.amended":
@@ -43,15 +46,15 @@ export function placeOf(event: Event): number {
 }
 
 /** Returns the event as the JSON text that the outbox stores. */
-export function payloadText(event: Event): string {
+export function encodePayload(event: Event): string {
   return JSON.stringify(z.encode(eventSchema, event));
 }
 
-function named(event: Event): readonly string[] {
+function listMembers(event: Event): readonly string[] {
   switch (event.type) {
     case "expense.created":
     case "expense.amended":
-      return [...event.paidBy.map(({ member }) => member), ...sharing(event.split)];
+      return [...event.paidBy.map(({ member }) => member), ...listSplitMembers(event.split)];
     case "settlement.recorded":
     case "exchange.recorded":
       return [event.from, event.to];
@@ -65,7 +68,7 @@ function named(event: Event): readonly string[] {
   }
 }
 
-function sharing(split: Split): readonly string[] {
+function listSplitMembers(split: Split): readonly string[] {
   switch (split.mode) {
     case "equal":
       return split.among;

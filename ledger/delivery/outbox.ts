@@ -1,10 +1,10 @@
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
-import { autocommit } from "../store/autocommit.ts";
+import { failure, success } from "../outcome.ts";
+import { createAutocommitSession } from "../store/autocommit.ts";
 import type { Database, Row } from "../store/database.ts";
-import { countOf, textOf } from "../store/row.ts";
+import { getInt, getText } from "../store/row.ts";
 
-/** A row of the outbox as it is handed over. The payload is the text of an event, unread. */
+/** An outbox row as a consumer receives it. The payload is the event's unparsed JSON text. */
 export type OutboxRow = {
   readonly event: string;
   readonly group: string;
@@ -44,7 +44,7 @@ const batchQuery = `
   order by o.epoch, o.inserted_xid, o.event_id`;
 
 /** Moves a checkpoint forward only, so that the slower of two relays cannot rewind it. */
-const advance = `
+const advanceCheckpointQuery = `
   insert into relay_checkpoints as c (consumer, epoch, inserted_xid, event_id)
   values ($1, $2::integer, $3::xid8, $4::uuid)
   on conflict (consumer) do update set
@@ -62,40 +62,42 @@ export async function relayBatch(
   { consumer, size }: { readonly consumer: string; readonly size: number },
   handle: (rows: readonly OutboxRow[]) => Promise<void>,
 ): Promise<number> {
-  const rows = await autocommit(database).query(batchQuery, [consumer, size]);
+  const rows = await createAutocommitSession(database).query(batchQuery, [consumer, size]);
   const last = rows.at(-1);
   if (last === undefined) return 0;
-  await handle(rows.map(outboxRowOf));
-  await autocommit(database).query(advance, [
+  await handle(rows.map(toOutboxRow));
+  await createAutocommitSession(database).query(advanceCheckpointQuery, [
     consumer,
-    countOf(last, "epoch"),
-    textOf(last, "xid"),
-    textOf(last, "event"),
+    getInt(last, "epoch"),
+    getText(last, "xid"),
+    getText(last, "event"),
   ]);
   return rows.length;
 }
 
-export function outboxRowOf(row: Row): OutboxRow {
+export function toOutboxRow(row: Row): OutboxRow {
   return {
-    event: textOf(row, "event"),
-    group: textOf(row, "group"),
-    type: textOf(row, "type"),
-    payload: textOf(row, "payload"),
+    event: getText(row, "event"),
+    group: getText(row, "group"),
+    type: getText(row, "type"),
+    payload: getText(row, "payload"),
   };
 }
 
-/** Why the transaction ids of the outbox cannot be this cluster's. */
-export type ForeignIds =
+/** The reason why the transaction ids in the outbox cannot belong to this cluster. */
+export type ForeignIdsProblem =
   /** The outbox names a transaction that this cluster has not reached. */
   | { readonly code: "ids_went_backwards"; readonly outbox: string; readonly cluster: string }
-  /** Another cluster assigned the ids, and this one is not its upgrade. */
+  /** Another cluster assigned the ids, and this cluster was not upgraded from it. */
   | { readonly code: "another_cluster"; readonly outbox: string; readonly cluster: string };
 
 /**
- * Checks whether the transaction ids of the outbox can be this cluster's. In a database restored from a dump
- * they start again: old rows would stay above the watermark, and new ones fall below the checkpoint.
+ * Checks whether the transaction ids in the outbox can belong to this cluster. In a database restored from a dump, the
+ * ids restart: old rows would stay above the watermark, and new rows would fall below the checkpoint.
  */
-export async function checkIds(database: Database): Promise<Outcome<undefined, ForeignIds>> {
+export async function checkTransactionIds(
+  database: Database,
+): Promise<Outcome<undefined, ForeignIdsProblem>> {
   const [row] = await database.transaction("snapshot", (session) =>
     session.query(`
       select
@@ -122,11 +124,11 @@ export async function checkIds(database: Database): Promise<Outcome<undefined, F
       order by code desc, outbox desc
       limit 1`),
   );
-  if (row === undefined) return done(undefined);
-  return refused({
-    code: textOf(row, "code") === "another_cluster" ? "another_cluster" : "ids_went_backwards",
-    outbox: textOf(row, "outbox"),
-    cluster: textOf(row, "cluster"),
+  if (row === undefined) return success(undefined);
+  return failure({
+    code: getText(row, "code") === "another_cluster" ? "another_cluster" : "ids_went_backwards",
+    outbox: getText(row, "outbox"),
+    cluster: getText(row, "cluster"),
   });
 }
 
@@ -135,7 +137,7 @@ export async function checkIds(database: Database): Promise<Outcome<undefined, F
  * consumer starts over and must skip duplicates, since a row written after the restore may lie before its
  * checkpoint. Runs as the owner, and waits for active writers.
  */
-export async function rebase(database: Database, reason: string): Promise<number> {
+export async function rebaseOutbox(database: Database, reason: string): Promise<number> {
   return database.transaction("owner", async (session) => {
     await session.script("lock table outbox in share row exclusive mode");
     const [row] = await session.query(
@@ -144,6 +146,6 @@ export async function rebase(database: Database, reason: string): Promise<number
     );
     await session.script("delete from relay_checkpoints");
     if (row === undefined) throw new Error("the outbox has no current epoch");
-    return countOf(row, "epoch");
+    return getInt(row, "epoch");
   });
 }

@@ -1,12 +1,12 @@
 import type { ParkedEvent } from "@receipts/formats/ledger/parked.ts";
-import type { Stamps } from "../journal/stamps.ts";
+import type { IdsAndClock } from "../journal/ids-and-clock.ts";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
+import { failure, success } from "../outcome.ts";
 import type { Database } from "../store/database.ts";
-import { textOf } from "../store/row.ts";
-import type { Delivery } from "./deliver.ts";
-import { deliver } from "./deliver.ts";
-import { readEvent } from "./relay.ts";
+import { getText } from "../store/row.ts";
+import type { DeliveryResult } from "./deliver.ts";
+import { deliverEvent } from "./deliver.ts";
+import { parseEventPayload } from "./relay.ts";
 
 /** Lists the parked events, oldest first. */
 export async function listParked(database: Database): Promise<readonly ParkedEvent[]> {
@@ -20,13 +20,13 @@ export async function listParked(database: Database): Promise<readonly ParkedEve
       order by parked_events.since, place_in_subject(event_type, parked_events.payload), event_id`),
   );
   return rows.map((row) => ({
-    event: textOf(row, "event"),
-    group: textOf(row, "group"),
-    subject: textOf(row, "subject"),
-    type: textOf(row, "type"),
-    reason: textOf(row, "reason"),
-    since: textOf(row, "since"),
-    payload: JSON.parse(textOf(row, "payload")),
+    event: getText(row, "event"),
+    group: getText(row, "group"),
+    subject: getText(row, "subject"),
+    type: getText(row, "type"),
+    reason: getText(row, "reason"),
+    since: getText(row, "since"),
+    payload: JSON.parse(getText(row, "payload")),
   }));
 }
 
@@ -35,30 +35,30 @@ export type ParkedProblem =
   /** This version cannot parse the payload. A newer one may. */
   | { readonly code: "unreadable"; readonly event: string };
 
-export type Retried = { readonly event: string; readonly delivery: Delivery };
+export type RetryResult = { readonly event: string; readonly delivery: DeliveryResult };
 
 /**
- * Delivers a parked event again, then the events behind it until one fails. That one stays parked with its new
- * reason.
+ * Delivers a parked event again, then the events blocked behind it, until one fails. The failing event stays parked
+ * with its new reason.
  */
 export async function retryParked(
   database: Database,
   id: string,
-  stamps: Stamps,
-): Promise<Outcome<readonly Retried[], ParkedProblem>> {
+  stamps: IdsAndClock,
+): Promise<Outcome<readonly RetryResult[], ParkedProblem>> {
   const parked = await listParked(database);
-  const chosen = parked.find(({ event }) => event === id);
-  if (chosen === undefined) return refused({ code: "not_parked", event: id });
-  const behind = parked.filter(({ event, subject }) => subject === chosen.subject && event !== id);
-  const retried: Retried[] = [];
-  for (const { event: next, payload } of [chosen, ...behind]) {
-    const event = readEvent(JSON.stringify(payload));
-    if (event === undefined) return refused({ code: "unreadable", event: next });
-    const delivery = await deliver(database, event, stamps);
-    retried.push({ event: next, delivery });
+  const target = parked.find(({ event }) => event === id);
+  if (target === undefined) return failure({ code: "not_parked", event: id });
+  const blocked = parked.filter(({ event, subject }) => subject === target.subject && event !== id);
+  const retried: RetryResult[] = [];
+  for (const { event: eventId, payload } of [target, ...blocked]) {
+    const event = parseEventPayload(JSON.stringify(payload));
+    if (event === undefined) return failure({ code: "unreadable", event: eventId });
+    const delivery = await deliverEvent(database, event, stamps);
+    retried.push({ event: eventId, delivery });
     if (delivery.tag === "parked") break;
   }
-  return done(retried);
+  return success(retried);
 }
 
 /** Moves a parked event to the dropped events, with the reason. Later deliveries of it are ignored. */
@@ -72,9 +72,9 @@ export async function dropParked(
       `select group_id::text as "group" from parked_events where event_id = $1::uuid`,
       [id],
     );
-    if (parked === undefined) return refused({ code: "not_parked", event: id });
-    // The first statement took no transaction id, so the lock still comes before any.
-    await session.query("select lock_group($1::uuid)", [textOf(parked, "group")]);
+    if (parked === undefined) return failure({ code: "not_parked", event: id });
+    // The first statement only read, so the lock is still taken before a transaction id is assigned.
+    await session.query("select lock_group($1::uuid)", [getText(parked, "group")]);
     const dropped = await session.query(
       `insert into dropped_events (
          event_id, group_id, event_type, payload, reason, because, dropped_at
@@ -85,13 +85,13 @@ export async function dropParked(
        returning event_id`,
       [id, because, now],
     );
-    if (dropped.length === 0) return refused({ code: "not_parked", event: id });
+    if (dropped.length === 0) return failure({ code: "not_parked", event: id });
     await session.query(
       `insert into deliveries select event_id, group_id, $2::timestamptz
        from parked_events where event_id = $1::uuid on conflict (event_id) do nothing`,
       [id, now],
     );
     await session.query("delete from parked_events where event_id = $1::uuid", [id]);
-    return done(undefined);
+    return success(undefined);
   });
 }

@@ -1,11 +1,11 @@
 import type { PostingProblem } from "../journal/build-postings.ts";
 
-/** Why the application did not take an event. Nothing of it was written. */
+/** The reason why an event was not recorded. Nothing was written. */
 export type RecordProblem =
   | PostingProblem
   | { readonly code: "unknown_group"; readonly group: string }
   | { readonly code: "unknown_member"; readonly member: string }
-  /** The event builds on another version than the current one; null: there is none. */
+  /** The event is based on a version other than the current one. `current` is null if there is no version. */
   | {
       readonly code: "version_conflict";
       readonly subject: string;

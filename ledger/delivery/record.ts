@@ -1,100 +1,106 @@
-import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
+import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { eventSchema } from "@receipts/formats/ledger/events.ts";
 import * as z from "zod";
 import { isFact } from "../journal/build-postings.ts";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
+import { failure, success } from "../outcome.ts";
 import type { Database, Session } from "../store/database.ts";
-import { textOf } from "../store/row.ts";
-import { batchesOf } from "./batches.ts";
-import { addFact, type Business, objection, priorEventId, readBusiness } from "./business.ts";
-import { postingsOf } from "./consume.ts";
+import { getText } from "../store/row.ts";
+import { splitIntoBatches } from "./batches.ts";
+import {
+  addFact,
+  type BusinessRecords,
+  findPriorEventId,
+  readBusinessRecords,
+  validateEvent,
+} from "./business-records.ts";
+import { getPostings } from "./consume.ts";
 import { lockGroups } from "./deliver.ts";
-import { groupOf } from "./event.ts";
+import { getEventGroup } from "./event.ts";
 import type { RecordProblem } from "./problem.ts";
-import { type EncodedRow, rowsOf, writeFacts } from "./write-facts.ts";
+import { type EncodedRow, encodeEventRows, writeFacts } from "./write-facts.ts";
 
-/** `replayed`: this was recorded before and says the same. */
-export type Recorded = "recorded" | "replayed";
+/** `replayed` means that the same content was recorded before. */
+export type RecordStatus = "recorded" | "replayed";
 
-export type Recording = Outcome<Recorded, RecordProblem>;
+export type RecordResult = Outcome<RecordStatus, RecordProblem>;
 
 /** Writes a fact and its outbox event in one transaction. */
-export async function record(database: Database, event: Event): Promise<Recording> {
-  const [recording] = await recordAll(database, [event]);
-  if (recording === undefined) throw new Error(`event ${event.id} has no outcome`);
-  return recording;
+export async function recordEvent(database: Database, event: Event): Promise<RecordResult> {
+  const [result] = await recordAll(database, [event]);
+  if (result === undefined) throw new Error(`event ${event.id} has no outcome`);
+  return result;
 }
 
 /**
- * Records events in few transactions, with the same results as one by one. A refused event does not stop later
- * ones. A relay delivers each group's events in this order.
+ * Records events in few transactions, with the same results as one by one. A rejected event does not stop later ones.
+ * A relay delivers each group's events in this order.
  */
 export async function recordAll(
   database: Database,
   events: readonly Event[],
-): Promise<readonly Recording[]> {
-  const recordings: Recording[] = [];
-  for (const batch of batchesOf(events, groupOf)) {
+): Promise<readonly RecordResult[]> {
+  const results: RecordResult[] = [];
+  for (const batch of splitIntoBatches(events, getEventGroup)) {
     // A batch without any valid postings needs no transaction.
-    const prepared = batch.map(prepare);
-    const unfit = prepared.flatMap(({ rows }) => (rows.ok ? [] : rows));
-    if (unfit.length === batch.length) {
-      recordings.push(...unfit);
+    const prepared = batch.map(prepareEvent);
+    const invalid = prepared.flatMap(({ rows }) => (rows.ok ? [] : rows));
+    if (invalid.length === batch.length) {
+      results.push(...invalid);
       continue;
     }
     const recorded = await database.transaction("append", async (session) => {
-      await lockGroups(session, batch.map(groupOf));
-      return recordIn(session, prepared);
+      await lockGroups(session, batch.map(getEventGroup));
+      return recordInSession(session, prepared);
     });
-    recordings.push(...recorded);
+    results.push(...recorded);
   }
-  return recordings;
+  return results;
 }
 
 /** An event with the rows that would record it, or with the reason why it cannot become a journal. */
-export type Prepared = {
+export type PreparedEvent = {
   readonly event: Event;
   readonly rows: Outcome<readonly EncodedRow[], RecordProblem>;
 };
 
 /** Does the part of recording that needs no database. */
-export function prepare(event: Event): Prepared {
-  const lines = isFact(event) ? postingsOf(event) : undefined;
-  return { event, rows: lines?.ok === false ? lines : done(rowsOf(event)) };
+export function prepareEvent(event: Event): PreparedEvent {
+  const lines = isFact(event) ? getPostings(event) : undefined;
+  return { event, rows: lines?.ok === false ? lines : success(encodeEventRows(event)) };
 }
 
 /** Records events in the caller's transaction, which holds the locks of their groups. */
-export async function recordIn(
+export async function recordInSession(
   session: Session,
-  prepared: readonly Prepared[],
-  declared?: Business["groups"],
-): Promise<readonly Recording[]> {
+  prepared: readonly PreparedEvent[],
+  declared?: BusinessRecords["groups"],
+): Promise<readonly RecordResult[]> {
   const events = prepared.map(({ event }) => event);
-  const business = await readBusiness(session, events, declared);
-  const told = await toldBefore(session, [
+  const records = await readBusinessRecords(session, events, declared);
+  const knownEvents = await readStoredPayloads(session, [
     ...events.map(({ id }) => id),
-    ...events.flatMap((event) => priorEventId(business, event) ?? []),
+    ...events.flatMap((event) => findPriorEventId(records, event) ?? []),
   ]);
-  const fresh: EncodedRow[] = [];
-  const recordings = prepared.map(({ event, rows }): Recording => {
+  const newRows: EncodedRow[] = [];
+  const results = prepared.map(({ event, rows }): RecordResult => {
     if (!rows.ok) return rows;
-    const prior = told.has(event.id) ? event.id : priorEventId(business, event);
-    if (prior !== undefined) return sameFact(told.get(prior), event, prior);
-    const problem = objection(business, event);
-    if (problem !== undefined) return refused(problem);
-    addFact(business, event);
-    told.set(event.id, event);
-    fresh.push(...rows.value);
-    return done("recorded");
+    const priorId = knownEvents.has(event.id) ? event.id : findPriorEventId(records, event);
+    if (priorId !== undefined) return compareWithStored(knownEvents.get(priorId), event, priorId);
+    const problem = validateEvent(records, event);
+    if (problem !== undefined) return failure(problem);
+    addFact(records, event);
+    knownEvents.set(event.id, event);
+    newRows.push(...rows.value);
+    return success("recorded");
   });
-  await writeFacts(session, fresh);
-  return recordings;
+  await writeFacts(session, newRows);
+  return results;
 }
 
 /** Reads the unparsed payloads of these outbox events. The caller adds new events to the map. */
-async function toldBefore(
+async function readStoredPayloads(
   session: Session,
   ids: readonly string[],
 ): Promise<Map<string, Event | string>> {
@@ -103,22 +109,26 @@ async function toldBefore(
      from outbox where event_id = any($1::uuid[])`,
     [ids],
   );
-  return new Map(rows.map((row) => [textOf(row, "event"), textOf(row, "payload")]));
+  return new Map(rows.map((row) => [getText(row, "event"), getText(row, "payload")]));
 }
 
-function sameFact(told: Event | string | undefined, event: Event, prior: string): Recording {
-  if (told === undefined) throw new Error(`event ${prior} has a fact and no outbox row`);
-  const stored = typeof told === "string" ? eventSchema.parse(JSON.parse(told)) : told;
+function compareWithStored(
+  known: Event | string | undefined,
+  event: Event,
+  priorId: string,
+): RecordResult {
+  if (known === undefined) throw new Error(`event ${priorId} has a fact and no outbox row`);
+  const stored = typeof known === "string" ? eventSchema.parse(JSON.parse(known)) : known;
   // A retry may come with a new event id and at another time.
   const comparable = { ...event, id: stored.id, at: stored.at };
-  const [difference] = jsonDifferences(
+  const [difference] = findJsonDifferences(
     z.encode(eventSchema, stored),
     z.encode(eventSchema, comparable),
   );
-  if (difference === undefined) return done("replayed");
-  return refused({
+  if (difference === undefined) return success("replayed");
+  return failure({
     code: "told_differently",
-    event: prior,
+    event: priorId,
     field: difference.pointer,
     stored: difference.before ?? "nothing",
     offered: difference.after ?? "nothing",

@@ -1,31 +1,39 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
-import { findingCount } from "@receipts/formats/ledger/verification.ts";
+import { countFindings } from "@receipts/formats/ledger/verification.ts";
 import { describe, expect, test } from "vitest";
 import { verifyLedger } from "../audit/verify.ts";
-import type { Stamps } from "../journal/stamps.ts";
-import { stampsFrom } from "../journal/stamps.ts";
+import type { IdsAndClock } from "../journal/ids-and-clock.ts";
+import { createIdsAndClock } from "../journal/ids-and-clock.ts";
 import { seededBits } from "../journal/uuidv7.ts";
 import { readStatus } from "../reads/status.ts";
 import type { Database } from "../store/database.ts";
-import { textOf } from "../store/row.ts";
-import type { Ledgers } from "../testing/fresh-ledger.ts";
-import { deletion, expense, GROUP, id, settlement, story, testStamps } from "../testing/story.ts";
-import { apply } from "./apply.ts";
-import { deliver } from "./deliver.ts";
-import { payloadText } from "./event.ts";
+import { getText } from "../store/row.ts";
+import {
+  deletion,
+  eventsFile,
+  expense,
+  GROUP,
+  id,
+  settlement,
+  testIdsAndClock,
+} from "../testing/event-fixtures.ts";
+import type { TestLedgers } from "../testing/fresh-ledger.ts";
+import { applyEventsFile } from "./apply.ts";
+import { deliverEvent } from "./deliver.ts";
+import { encodePayload } from "./event.ts";
 import type { OutboxRow } from "./outbox.ts";
-import { checkIds, rebase, relayBatch } from "./outbox.ts";
+import { checkTransactionIds, rebaseOutbox, relayBatch } from "./outbox.ts";
 import { dropParked, listParked, retryParked } from "./parked.ts";
 import { relayRound } from "./relay.ts";
 
 const E1 = id("1");
 const first = expense({ event: id("e1"), expense: E1, minor: 900n });
-const dearer = expense({ event: id("e2"), expense: E1, minor: 1000n, version: 2 });
-const gone = deletion(id("e3"), E1, 2);
-const elsewhere = expense({ event: id("e4"), expense: id("4"), minor: 30n });
+const amended = expense({ event: id("e2"), expense: E1, minor: 1000n, version: 2 });
+const deleted = deletion(id("e3"), E1, 2);
+const unrelated = expense({ event: id("e4"), expense: id("4"), minor: 30n });
 
-/** Puts an event into the outbox alone, as a fault of the application would. */
-export async function tell(
+/** Inserts an event into the outbox without its business row, as a buggy application might. */
+export async function insertOutboxEvent(
   database: Database,
   event: Event,
   { xid, epoch }: { readonly xid?: string; readonly epoch?: number } = {},
@@ -35,72 +43,76 @@ export async function tell(
       `insert into outbox (event_id, group_id, event_type, payload, inserted_xid, epoch)
        values ($1::uuid, $2::uuid, $3, $4::jsonb, coalesce($5::xid8, pg_current_xact_id()),
          coalesce($6::integer, current_relay_epoch()))`,
-      [event.id, event.group, event.type, payloadText(event), xid ?? null, epoch ?? null],
+      [event.id, event.group, event.type, encodePayload(event), xid ?? null, epoch ?? null],
     ),
   );
 }
 
-/** A clock that a test moves. */
-function clockAt(start: string): { at: number; readonly stamps: Stamps } {
-  const clock = { at: Date.parse(start), stamps: testStamps("unset") };
-  clock.stamps = stampsFrom(() => clock.at, seededBits("relay"));
+/** Creates a clock that the test advances. */
+function createManualClock(start: string): { nowMs: number; readonly stamps: IdsAndClock } {
+  const clock = { nowMs: Date.parse(start), stamps: testIdsAndClock("unset") };
+  clock.stamps = createIdsAndClock(() => clock.nowMs, seededBits("relay"));
   return clock;
 }
 
-/** From the outbox to the ledger: in order, at least once, patiently. */
-export function relayConformance({ fresh }: Ledgers): void {
-  const started = async () => {
+/** Tests that the relay delivers outbox events to the ledger in order, at least once and with retries. */
+export function relayConformance({ fresh }: TestLedgers): void {
+  const setUp = async () => {
     const ledger = await fresh();
-    await apply(ledger, story(), { live: testStamps("relay") });
-    const clock = clockAt("2026-10-03T10:00:00.000Z");
+    await applyEventsFile(ledger, eventsFile(), { live: testIdsAndClock("relay") });
+    const clock = createManualClock("2026-10-03T10:00:00.000Z");
     const round = () => relayRound(ledger, { stamps: clock.stamps });
     return { ledger, clock, round };
   };
-  const keys = async (ledger: Database) =>
+  const readJournalKeys = async (ledger: Database) =>
     (
       await ledger.transaction("snapshot", (session) =>
         session.query("select idempotency_key as key from journals order by group_id, sequence"),
       )
-    ).map((row) => textOf(row, "key").replace(E1, "1").replace(id("4"), "4"));
+    ).map((row) => getText(row, "key").replace(E1, "1").replace(id("4"), "4"));
 
   describe("the relay", () => {
-    test("hands over in the order of transactions, and not twice what was acknowledged", async () => {
-      const { ledger, round } = await started();
-      // The ids of the events stand in the opposite order.
-      await tell(ledger, { ...first, id: id("e9") });
-      await tell(ledger, { ...dearer, id: id("e8") });
+    test("delivers events in transaction order, and does not redeliver acknowledged ones", async () => {
+      const { ledger, round } = await setUp();
+      // The event ids sort in the opposite order.
+      await insertOutboxEvent(ledger, { ...first, id: id("e9") });
+      await insertOutboxEvent(ledger, { ...amended, id: id("e8") });
       expect(await round()).toEqual({ read: 2, applied: 2, known: 0, waiting: 0, parked: 0 });
-      expect(await keys(ledger)).toEqual(["expense:1:v1", "expense:1:v1:reversal", "expense:1:v2"]);
+      expect(await readJournalKeys(ledger)).toEqual([
+        "expense:1:v1",
+        "expense:1:v1:reversal",
+        "expense:1:v2",
+      ]);
       expect(await round()).toMatchObject({ read: 0, applied: 0 });
-      expect(findingCount(await verifyLedger(ledger))).toBe(0);
+      expect(countFindings(await verifyLedger(ledger))).toBe(0);
     });
 
-    test("hands the same rows over again when the consumer failed or the checkpoint was lost", async () => {
-      const { ledger } = await started();
-      await tell(ledger, first);
-      await tell(ledger, elsewhere);
-      const heard: string[][] = [];
-      const batch = (fails: boolean) =>
+    test("redelivers the same rows after the consumer fails", async () => {
+      const { ledger } = await setUp();
+      await insertOutboxEvent(ledger, first);
+      await insertOutboxEvent(ledger, unrelated);
+      const received: string[][] = [];
+      const runBatch = (fails: boolean) =>
         relayBatch(ledger, { consumer: "other", size: 10 }, async (rows) => {
-          heard.push(rows.map(({ event }) => event));
+          received.push(rows.map(({ event }) => event));
           if (fails) throw new Error("the consumer fell over");
         });
-      await expect(batch(true)).rejects.toThrow("fell over");
-      expect(await batch(false)).toBe(2);
-      expect(await batch(false)).toBe(0);
-      expect(heard).toEqual([
-        [first.id, elsewhere.id],
-        [first.id, elsewhere.id],
+      await expect(runBatch(true)).rejects.toThrow("fell over");
+      expect(await runBatch(false)).toBe(2);
+      expect(await runBatch(false)).toBe(0);
+      expect(received).toEqual([
+        [first.id, unrelated.id],
+        [first.id, unrelated.id],
       ]);
     });
 
-    test("goes on where it stopped, batch by batch, for each consumer apart", async () => {
-      const { ledger } = await started();
-      const events = [first, dearer, gone, elsewhere];
-      for (const event of events) await tell(ledger, event);
-      const heard: string[] = [];
+    test("resumes from a separate checkpoint for each consumer", async () => {
+      const { ledger } = await setUp();
+      const events = [first, amended, deleted, unrelated];
+      for (const event of events) await insertOutboxEvent(ledger, event);
+      const received: string[] = [];
       const handle = async (rows: readonly OutboxRow[]) => {
-        heard.push(...rows.map(({ event }) => event));
+        received.push(...rows.map(({ event }) => event));
       };
       const counts: number[] = [];
       for (const consumer of ["a", "a", "a"]) {
@@ -110,36 +122,36 @@ export function relayConformance({ fresh }: Ledgers): void {
         counts.push(await relayBatch(ledger, { consumer, size: 1 }, handle));
       }
       expect(counts).toEqual([3, 1, 0, 1, 1, 1, 1, 0]);
-      const all = events.map((event) => event.id);
-      expect(heard).toEqual([...all, ...all]);
+      const eventIds = events.map((event) => event.id);
+      expect(received).toEqual([...eventIds, ...eventIds]);
     });
 
-    test("a slower relay does not take the checkpoint back", async () => {
-      const { ledger } = await started();
-      await tell(ledger, first);
-      await tell(ledger, elsewhere);
-      let inner = 0;
+    test("does not rewind the checkpoint when a slower relay finishes later", async () => {
+      const { ledger } = await setUp();
+      await insertOutboxEvent(ledger, first);
+      await insertOutboxEvent(ledger, unrelated);
+      let innerCount = 0;
       await relayBatch(ledger, { consumer: "a", size: 1 }, async () => {
-        inner += await relayBatch(ledger, { consumer: "a", size: 2 }, async () => undefined);
+        innerCount += await relayBatch(ledger, { consumer: "a", size: 2 }, async () => undefined);
       });
-      expect(inner).toBe(2);
+      expect(innerCount).toBe(2);
       expect(await relayBatch(ledger, { consumer: "a", size: 2 }, async () => undefined)).toBe(0);
     });
 
-    test("what was applied and not acknowledged is applied once", async () => {
-      const { ledger, round } = await started();
-      await tell(ledger, first);
-      await deliver(ledger, first, testStamps("before the crash"));
+    test("applies an event only once, even if its acknowledgement and the checkpoint are lost", async () => {
+      const { ledger, round } = await setUp();
+      await insertOutboxEvent(ledger, first);
+      await deliverEvent(ledger, first, testIdsAndClock("before the crash"));
       expect(await round()).toMatchObject({ read: 1, known: 1 });
       await ledger.transaction("owner", (session) =>
         session.script("delete from deliveries; delete from relay_checkpoints"),
       );
       expect(await round()).toMatchObject({ read: 1, applied: 1 });
-      expect(await keys(ledger)).toEqual(["expense:1:v1"]);
+      expect(await readJournalKeys(ledger)).toEqual(["expense:1:v1"]);
     });
 
-    test("a row that is no event is parked, and the rest goes on", async () => {
-      const { ledger, round } = await started();
+    test("parks a row that is not a valid event, and delivers the rest", async () => {
+      const { ledger, round } = await setUp();
       await ledger.transaction("owner", (session) =>
         session.query(
           `insert into outbox (event_id, group_id, event_type, payload)
@@ -147,29 +159,29 @@ export function relayConformance({ fresh }: Ledgers): void {
           [id("e0"), GROUP],
         ),
       );
-      await tell(ledger, first);
+      await insertOutboxEvent(ledger, first);
       expect(await round()).toMatchObject({ read: 2, applied: 1, parked: 1 });
       expect(await listParked(ledger)).toMatchObject([
         { reason: "unreadable", payload: { of: 7 } },
       ]);
-      expect(await retryParked(ledger, id("e0"), testStamps("x"))).toMatchObject({
+      expect(await retryParked(ledger, id("e0"), testIdsAndClock("x"))).toMatchObject({
         problem: { code: "unreadable" },
       });
     });
   });
 
-  describe("patience", () => {
-    test("a correction that comes early waits, and follows what it corrects in order", async () => {
-      const { ledger, clock, round } = await started();
-      await tell(ledger, dearer);
-      await tell(ledger, gone);
-      await tell(ledger, elsewhere);
+  describe("retrying and parking", () => {
+    test("a correction that arrives early waits, and is applied in order after its original", async () => {
+      const { ledger, clock, round } = await setUp();
+      await insertOutboxEvent(ledger, amended);
+      await insertOutboxEvent(ledger, deleted);
+      await insertOutboxEvent(ledger, unrelated);
       expect(await round()).toMatchObject({ read: 3, applied: 1, waiting: 2, parked: 0 });
-      clock.at += 90_000;
+      clock.nowMs += 90_000;
       expect(await round()).toMatchObject({ waiting: 2, parked: 0 });
-      await tell(ledger, first);
+      await insertOutboxEvent(ledger, first);
       expect(await round()).toMatchObject({ read: 1, applied: 3, waiting: 0, parked: 0 });
-      expect((await keys(ledger)).slice(1)).toEqual([
+      expect((await readJournalKeys(ledger)).slice(1)).toEqual([
         "expense:1:v1",
         "expense:1:v1:reversal",
         "expense:1:v2",
@@ -178,81 +190,84 @@ export function relayConformance({ fresh }: Ledgers): void {
       expect((await readStatus(ledger)).waiting).toBe(0);
     });
 
-    test("it is parked at two minutes and not a millisecond before, and who waits behind with it", async () => {
-      const { ledger, clock, round } = await started();
-      await tell(ledger, dearer);
+    test("a waiting event is parked after exactly two minutes, together with the events behind it", async () => {
+      const { ledger, clock, round } = await setUp();
+      await insertOutboxEvent(ledger, amended);
       expect(await round()).toMatchObject({ waiting: 1 });
-      clock.at += 60_000;
-      await tell(ledger, gone);
+      clock.nowMs += 60_000;
+      await insertOutboxEvent(ledger, deleted);
       expect(await round()).toMatchObject({ waiting: 2 });
-      clock.at += 59_999;
+      clock.nowMs += 59_999;
       expect(await round()).toMatchObject({ waiting: 2, parked: 0 });
-      clock.at += 1;
+      clock.nowMs += 1;
       expect(await round()).toMatchObject({ waiting: 0, parked: 2 });
       expect(await listParked(ledger)).toMatchObject([
-        { event: dearer.id, reason: "predecessor_missing", since: "2026-10-03T10:02:00.000Z" },
-        { event: gone.id, reason: "waits_behind" },
+        { event: amended.id, reason: "predecessor_missing", since: "2026-10-03T10:02:00.000Z" },
+        { event: deleted.id, reason: "waits_behind" },
       ]);
-      // Later events of the same thing park at once; all else flows.
-      await tell(ledger, elsewhere);
-      await tell(ledger, settlement(id("51"), { event: id("e6"), minor: 10n }));
+      // Later events with the same subject are parked at once. All others are delivered.
+      await insertOutboxEvent(ledger, unrelated);
+      await insertOutboxEvent(ledger, settlement(id("51"), { event: id("e6"), minor: 10n }));
       expect(await round()).toMatchObject({ applied: 2, waiting: 0, parked: 0 });
       expect((await verifyLedger(ledger)).parkedEvents).toHaveLength(2);
     });
 
-    test("what is parked stays so when the outbox is read anew", async () => {
-      const { ledger, clock, round } = await started();
-      await tell(ledger, dearer);
+    test("a parked event stays parked when the outbox is read again after a rebase", async () => {
+      const { ledger, clock, round } = await setUp();
+      await insertOutboxEvent(ledger, amended);
       await round();
-      clock.at += 120_000;
+      clock.nowMs += 120_000;
       expect(await round()).toMatchObject({ waiting: 0, parked: 1 });
       const [parked] = await listParked(ledger);
-      await rebase(ledger, "restored");
+      await rebaseOutbox(ledger, "restored");
       expect(await round()).toMatchObject({ read: 1, waiting: 0, parked: 1 });
       expect(await readStatus(ledger)).toMatchObject({ waiting: 0, parked: 1 });
       expect(await listParked(ledger)).toEqual([parked]);
     });
 
-    test("once its predecessor is there a person retries it, and all behind it follow", async () => {
-      const { ledger, clock, round } = await started();
-      await tell(ledger, dearer);
-      await tell(ledger, gone);
+    test("retrying a parked event after its predecessor arrives also applies the events behind it", async () => {
+      const { ledger, clock, round } = await setUp();
+      await insertOutboxEvent(ledger, amended);
+      await insertOutboxEvent(ledger, deleted);
       await round();
-      clock.at += 120_000;
+      clock.nowMs += 120_000;
       await round();
-      expect(await retryParked(ledger, dearer.id, clock.stamps)).toMatchObject({
+      expect(await retryParked(ledger, amended.id, clock.stamps)).toMatchObject({
         ok: true,
-        value: [{ event: dearer.id, delivery: { tag: "parked" } }],
+        value: [{ event: amended.id, delivery: { tag: "parked" } }],
       });
-      await tell(ledger, first);
+      await insertOutboxEvent(ledger, first);
       expect(await round()).toMatchObject({ applied: 1 });
-      expect(await retryParked(ledger, dearer.id, clock.stamps)).toMatchObject({
+      expect(await retryParked(ledger, amended.id, clock.stamps)).toMatchObject({
         value: [
-          { event: dearer.id, delivery: { tag: "applied" } },
-          { event: gone.id, delivery: { tag: "applied" } },
+          { event: amended.id, delivery: { tag: "applied" } },
+          { event: deleted.id, delivery: { tag: "applied" } },
         ],
       });
       expect(await listParked(ledger)).toEqual([]);
-      expect(findingCount(await verifyLedger(ledger))).toBe(0);
-      expect(await retryParked(ledger, dearer.id, clock.stamps)).toEqual({
+      expect(countFindings(await verifyLedger(ledger))).toBe(0);
+      expect(await retryParked(ledger, amended.id, clock.stamps)).toEqual({
         ok: false,
-        problem: { code: "not_parked", event: dearer.id },
+        problem: { code: "not_parked", event: amended.id },
       });
     });
 
-    test("what a person drops is kept with the reason, and known when it comes again", async () => {
-      const { ledger, clock, round } = await started();
-      await tell(ledger, dearer);
+    test("a dropped event is stored permanently, and ignored when it is delivered again", async () => {
+      const { ledger, clock, round } = await setUp();
+      await insertOutboxEvent(ledger, amended);
       await round();
-      clock.at += 120_000;
+      clock.nowMs += 120_000;
       await round();
       const drop = () =>
-        dropParked(ledger, dearer.id, { because: "told by mistake", now: clock.stamps.now() });
+        dropParked(ledger, amended.id, { because: "told by mistake", now: clock.stamps.now() });
       expect(await drop()).toEqual({ ok: true, value: undefined });
       expect(await drop()).toMatchObject({ problem: { code: "not_parked" } });
       expect(await listParked(ledger)).toEqual([]);
-      expect(await deliver(ledger, dearer, clock.stamps)).toEqual({ tag: "applied", journals: [] });
-      expect(await keys(ledger)).toEqual([]);
+      expect(await deliverEvent(ledger, amended, clock.stamps)).toEqual({
+        tag: "applied",
+        journals: [],
+      });
+      expect(await readJournalKeys(ledger)).toEqual([]);
       await expect(
         ledger.transaction("owner", (session) => session.script("delete from dropped_events")),
       ).rejects.toThrow("append-only");
@@ -260,83 +275,83 @@ export function relayConformance({ fresh }: Ledgers): void {
   });
 
   describe("a database restored from a dump", () => {
-    const later = "999999999999";
+    const futureXid = "999999999999";
 
-    test("is noticed, and rebased: nothing lost, nothing applied twice", async () => {
-      const { ledger, clock, round } = await started();
-      // What a dump carries over: rows with the ids of another cluster, one of them handed over.
-      await tell(ledger, first, { xid: "999999999990" });
-      await tell(ledger, dearer, { xid: "999999999998" });
-      await tell(ledger, gone, { xid: later });
-      await deliver(ledger, first, clock.stamps);
+    test("is detected, and after a rebase every event is applied exactly once", async () => {
+      const { ledger, clock, round } = await setUp();
+      // Simulate a dump: rows with another cluster's transaction ids, one of which is already delivered.
+      await insertOutboxEvent(ledger, first, { xid: "999999999990" });
+      await insertOutboxEvent(ledger, amended, { xid: "999999999998" });
+      await insertOutboxEvent(ledger, deleted, { xid: futureXid });
+      await deliverEvent(ledger, first, clock.stamps);
       await ledger.transaction("owner", (session) =>
         session.query(
           "insert into relay_checkpoints values ('ledger', 1, '999999999990', $1::uuid)",
           [first.id],
         ),
       );
-      await tell(ledger, elsewhere);
-      expect(await checkIds(ledger)).toMatchObject({
+      await insertOutboxEvent(ledger, unrelated);
+      expect(await checkTransactionIds(ledger)).toMatchObject({
         ok: false,
-        problem: { code: "ids_went_backwards", outbox: later },
+        problem: { code: "ids_went_backwards", outbox: futureXid },
       });
       expect((await verifyLedger(ledger)).deep.futureEvents.length).toBeGreaterThan(0);
-      // Without the refusal: the old rows are above the watermark, the new one is below the checkpoint.
+      // Without the check, the old rows stay above the watermark and the new row falls below the checkpoint.
       expect(await round()).toMatchObject({ read: 0 });
 
-      expect(await rebase(ledger, "restored")).toBe(2);
-      expect(await checkIds(ledger)).toEqual({ ok: true, value: undefined });
+      expect(await rebaseOutbox(ledger, "restored")).toBe(2);
+      expect(await checkTransactionIds(ledger)).toEqual({ ok: true, value: undefined });
       const newest = expense({ event: id("e5"), expense: id("5"), minor: 3n });
-      await tell(ledger, newest);
+      await insertOutboxEvent(ledger, newest);
       expect(await round()).toEqual({ read: 5, applied: 4, known: 1, waiting: 0, parked: 0 });
       expect(await round()).toMatchObject({ read: 0 });
-      expect((await keys(ledger)).filter((key) => key.startsWith("expense:1"))).toEqual([
+      expect((await readJournalKeys(ledger)).filter((key) => key.startsWith("expense:1"))).toEqual([
         "expense:1:v1",
         "expense:1:v1:reversal",
         "expense:1:v2",
         "expense:1:v2:reversal",
       ]);
-      expect(findingCount(await verifyLedger(ledger))).toBe(0);
+      expect(countFindings(await verifyLedger(ledger))).toBe(0);
     });
 
-    test("is noticed also when the new cluster has given out as many ids", async () => {
-      const { ledger } = await started();
-      // A dump puts each row anew, so that another transaction has written it than the row says.
-      await tell(ledger, first, { xid: "5" });
+    test("is detected even if the new cluster has assigned as many transaction ids", async () => {
+      const { ledger } = await setUp();
+      // A restore inserts each row again, so its xmin differs from its inserted_xid.
+      await insertOutboxEvent(ledger, first, { xid: "5" });
       await ledger.transaction("owner", (session) =>
         session.script(`
           alter table relay_epochs disable trigger relay_epochs_append_only;
           update relay_epochs set cluster = cluster - 1;
           alter table relay_epochs enable always trigger relay_epochs_append_only`),
       );
-      expect(await checkIds(ledger)).toMatchObject({
+      expect(await checkTransactionIds(ledger)).toMatchObject({
         ok: false,
         problem: { code: "another_cluster" },
       });
-      await rebase(ledger, "restored");
-      expect(await checkIds(ledger)).toEqual({ ok: true, value: undefined });
+      await rebaseOutbox(ledger, "restored");
+      expect(await checkTransactionIds(ledger)).toEqual({ ok: true, value: undefined });
     });
 
-    test("a ledger that stayed where it is is let through", async () => {
-      const { ledger, round } = await started();
-      expect(await checkIds(ledger)).toEqual({ ok: true, value: undefined });
-      await tell(ledger, first);
+    test("is not reported for a ledger that was never moved", async () => {
+      const { ledger, round } = await setUp();
+      expect(await checkTransactionIds(ledger)).toEqual({ ok: true, value: undefined });
+      await insertOutboxEvent(ledger, first);
       await round();
-      expect(await checkIds(ledger)).toEqual({ ok: true, value: undefined });
+      expect(await checkTransactionIds(ledger)).toEqual({ ok: true, value: undefined });
     });
   });
 
-  test("status counts what is not handed over, what waits and what is parked", async () => {
-    const { ledger, clock, round } = await started();
+  test("status counts undelivered, waiting and parked events", async () => {
+    const { ledger, clock, round } = await setUp();
     expect(await readStatus(ledger)).toMatchObject({ undelivered: 0, oldestMs: null, holders: [] });
-    await tell(ledger, dearer);
-    await tell(ledger, elsewhere);
+    await insertOutboxEvent(ledger, amended);
+    await insertOutboxEvent(ledger, unrelated);
     const before = await readStatus(ledger);
     expect(before).toMatchObject({ undelivered: 2, waiting: 0, epoch: 1 });
     expect(before.oldestMs).toBeGreaterThanOrEqual(0);
     await round();
     expect(await readStatus(ledger)).toMatchObject({ undelivered: 0, waiting: 1, parked: 0 });
-    clock.at += 120_000;
+    clock.nowMs += 120_000;
     await round();
     expect(await readStatus(ledger)).toMatchObject({ undelivered: 0, waiting: 0, parked: 1 });
   });

@@ -1,36 +1,36 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { eventSchema } from "@receipts/formats/ledger/events.ts";
-import type { Stamps } from "../journal/stamps.ts";
-import { autocommit } from "../store/autocommit.ts";
+import type { IdsAndClock } from "../journal/ids-and-clock.ts";
+import { createAutocommitSession } from "../store/autocommit.ts";
 import type { Database } from "../store/database.ts";
-import { textOf } from "../store/row.ts";
+import { getText } from "../store/row.ts";
 import { deliverAll } from "./deliver.ts";
-import { parkUnreadable } from "./hold.ts";
 import type { OutboxRow } from "./outbox.ts";
-import { outboxRowOf, relayBatch } from "./outbox.ts";
+import { relayBatch, toOutboxRow } from "./outbox.ts";
+import { parkUnreadable } from "./pending-events.ts";
 
-/** The consumer that is the ledger itself. */
+/** The consumer name of the ledger itself. */
 const CONSUMER = "ledger";
 
-/** How long an event may wait for what it corrects before a person has to look. */
-export const PATIENCE_MS = 120_000;
+/** How long an event may wait for the event that it corrects before it is parked. */
+export const DEFAULT_RETRY_MS = 120_000;
 
-/** What one round did, in events. */
-export type Round = {
-  /** Rows of the outbox that were read. */
+/** The event counts of one relay round. */
+export type RelayRoundCounts = {
+  /** The number of outbox rows read. */
   readonly read: number;
   readonly applied: number;
-  /** Dealt with before: skipped. */
+  /** Events that were skipped because they had been processed before. */
   readonly known: number;
   readonly waiting: number;
   readonly parked: number;
 };
 
-export type RelayOptions = {
-  readonly stamps: Stamps;
+export type RelayRoundOptions = {
+  readonly stamps: IdsAndClock;
   /** How many events are read at once. */
   readonly size?: number;
-  readonly patience?: number;
+  readonly retryMs?: number;
 };
 
 /**
@@ -39,13 +39,13 @@ export type RelayOptions = {
  */
 export async function relayRound(
   database: Database,
-  { stamps, size = 1000, patience = PATIENCE_MS }: RelayOptions,
-): Promise<Round> {
+  { stamps, size = 1000, retryMs = DEFAULT_RETRY_MS }: RelayRoundOptions,
+): Promise<RelayRoundCounts> {
   const counts = { applied: 0, known: 0, waiting: 0, parked: 0 };
-  const hand = async (rows: readonly OutboxRow[]) => {
+  const deliverRows = async (rows: readonly OutboxRow[]) => {
     const events: Event[] = [];
     for (const row of rows) {
-      const event = readEvent(row.payload);
+      const event = parseEventPayload(row.payload);
       if (event !== undefined) {
         events.push(event);
         continue;
@@ -54,43 +54,43 @@ export async function relayRound(
       await parkUnreadable(database, row, { payload: row.payload, now: stamps.now() });
       counts.parked += 1;
     }
-    const deliveries = await deliverAll(database, events, { stampsFor: () => stamps, patience });
+    const deliveries = await deliverAll(database, events, { stampsFor: () => stamps, retryMs });
     for (const { tag } of deliveries) counts[tag] += 1;
   };
   const read = await relayBatch(database, { consumer: CONSUMER, size }, async (rows) => {
-    const known = await deliveredAmong(database, rows);
+    const known = await findDeliveredIds(database, rows);
     counts.known += known.size;
-    await hand(rows.filter(({ event }) => !known.has(event)));
+    await deliverRows(rows.filter(({ event }) => !known.has(event)));
   });
   // The retry below counts this round's waiting events again.
   counts.waiting = 0;
-  await hand(await waiting(database));
+  await deliverRows(await readWaitingRows(database));
   return { read, ...counts };
 }
 
 /** Parses a payload. Returns undefined unless it is a valid event. */
-export function readEvent(payload: string): Event | undefined {
+export function parseEventPayload(payload: string): Event | undefined {
   const decoded = eventSchema.safeParse(JSON.parse(payload));
   return decoded.success ? decoded.data : undefined;
 }
 
-async function deliveredAmong(
+async function findDeliveredIds(
   database: Database,
   rows: readonly OutboxRow[],
 ): Promise<ReadonlySet<string>> {
-  const found = await autocommit(database).query(
+  const deliveredRows = await createAutocommitSession(database).query(
     "select event_id::text as event from deliveries where event_id = any($1::uuid[])",
     [rows.map(({ event }) => event)],
   );
-  return new Set(found.map((row) => textOf(row, "event")));
+  return new Set(deliveredRows.map((row) => getText(row, "event")));
 }
 
-async function waiting(database: Database): Promise<readonly OutboxRow[]> {
-  const rows = await autocommit(database).query(`
+async function readWaitingRows(database: Database): Promise<readonly OutboxRow[]> {
+  const rows = await createAutocommitSession(database).query(`
       select
         event_id::text as event, group_id::text as "group", event_type as type,
         payload::text as payload
       from waiting_events
       order by subject, place_in_subject(event_type, payload), event_id`);
-  return rows.map(outboxRowOf);
+  return rows.map(toOutboxRow);
 }

@@ -31,102 +31,138 @@ type Table = keyof typeof COLUMNS;
 export async function writeFacts(session: Session, encoded: readonly EncodedRow[]): Promise<void> {
   const rows = Map.groupBy(encoded, ({ table }) => table);
   for (const [table, columns] of Object.entries(COLUMNS)) {
-    const own = rows.get(table as Table);
-    if (own === undefined) continue;
+    const tableRows = rows.get(table as Table);
+    if (tableRows === undefined) continue;
     // The column's default would look up the epoch for every row.
     const epoch = table === "outbox" ? ["epoch", "(select current_relay_epoch())"] : [];
     await session.query(
       `insert into ${table} (${[columns, ...epoch.slice(0, 1)].join(", ")})
        select ${[columns, ...epoch.slice(1)].join(", ")}
        from jsonb_populate_recordset(null::${table}, $1::jsonb)`,
-      [`[${own.map(({ json }) => json).join()}]`],
+      [`[${tableRows.map(({ json }) => json).join()}]`],
     );
   }
 }
 
 /** Returns the rows that record an event. Throws if it does not fit the schema. */
-export function rowsOf(event: Event): readonly EncodedRow[] {
+export function encodeEventRows(event: Event): readonly EncodedRow[] {
   // Encoding turns amounts into text.
   const payload = z.encode(eventSchema, event);
   const { id: event_id, group: group_id, type: event_type } = payload;
-  const told: FactRow = { table: "outbox", row: { event_id, group_id, event_type, payload } };
-  return [...factsOf(payload), told].map(({ table, row }) => ({
+  const outboxRow: FactRow = { table: "outbox", row: { event_id, group_id, event_type, payload } };
+  return [...toFactRows(payload), outboxRow].map(({ table, row }) => ({
     table,
     json: JSON.stringify(row),
   }));
 }
 
-function factsOf(told: z.input<typeof eventSchema>): readonly FactRow[] {
-  const { id: event_id, group: group_id } = told;
-  switch (told.type) {
+function toFactRows(encodedEvent: z.input<typeof eventSchema>): readonly FactRow[] {
+  const { id: event_id, group: group_id } = encodedEvent;
+  switch (encodedEvent.type) {
     case "expense.created":
-      return [{ table: "expenses", row: { expense_id: told.expense, group_id } }, versionOf(told)];
+      return [
+        { table: "expenses", row: { expense_id: encodedEvent.expense, group_id } },
+        toVersionRow(encodedEvent),
+      ];
     case "expense.amended":
-      return [versionOf(told)];
+      return [toVersionRow(encodedEvent)];
     case "expense.deleted": {
-      const row = { expense_id: told.expense, version: told.version + 1, event_id, deleted: true };
+      const row = {
+        expense_id: encodedEvent.expense,
+        version: encodedEvent.version + 1,
+        event_id,
+        deleted: true,
+      };
       return [{ table: "expense_versions", row }];
     }
     case "settlement.recorded": {
-      const between = { from_member: told.from, to_member: told.to };
+      const parties = { from_member: encodedEvent.from, to_member: encodedEvent.to };
       return [
         {
           table: "settlements",
-          row: { settlement_id: told.settlement, ...between, ...paymentOf(told) },
+          row: {
+            settlement_id: encodedEvent.settlement,
+            ...parties,
+            ...toPaymentColumns(encodedEvent),
+          },
         },
       ];
     }
     case "write_off.recorded": {
-      const { debtor, creditor } = told;
+      const { debtor, creditor } = encodedEvent;
       return [
         {
           table: "write_offs",
-          row: { write_off_id: told.writeOff, debtor, creditor, ...paymentOf(told) },
+          row: {
+            write_off_id: encodedEvent.writeOff,
+            debtor,
+            creditor,
+            ...toPaymentColumns(encodedEvent),
+          },
         },
       ];
     }
     case "exchange.recorded": {
-      const between = { from_member: told.from, to_member: told.to };
-      const into = { into_currency: told.into, rate: told.rate };
+      const parties = { from_member: encodedEvent.from, to_member: encodedEvent.to };
+      const into = { into_currency: encodedEvent.into, rate: encodedEvent.rate };
       return [
         {
           table: "exchanges",
-          row: { exchange_id: told.exchange, ...between, ...into, ...paymentOf(told) },
+          row: {
+            exchange_id: encodedEvent.exchange,
+            ...parties,
+            ...into,
+            ...toPaymentColumns(encodedEvent),
+          },
         },
       ];
     }
     case "settlement.reversed":
-      return [{ table: "settlement_reversals", row: { settlement_id: told.settlement, event_id } }];
+      return [
+        {
+          table: "settlement_reversals",
+          row: { settlement_id: encodedEvent.settlement, event_id },
+        },
+      ];
     case "write_off.reversed":
-      return [{ table: "write_off_reversals", row: { write_off_id: told.writeOff, event_id } }];
+      return [
+        { table: "write_off_reversals", row: { write_off_id: encodedEvent.writeOff, event_id } },
+      ];
     case "exchange.reversed":
-      return [{ table: "exchange_reversals", row: { exchange_id: told.exchange, event_id } }];
+      return [
+        { table: "exchange_reversals", row: { exchange_id: encodedEvent.exchange, event_id } },
+      ];
   }
 }
 
-type Told = z.input<typeof eventSchema>;
+type EncodedEvent = z.input<typeof eventSchema>;
 
-function versionOf(
-  told: Extract<Told, { readonly type: "expense.created" | "expense.amended" }>,
+function toVersionRow(
+  encodedEvent: Extract<EncodedEvent, { readonly type: "expense.created" | "expense.amended" }>,
 ): FactRow {
   return {
     table: "expense_versions",
     row: {
-      expense_id: told.expense,
-      version: told.version,
-      event_id: told.id,
+      expense_id: encodedEvent.expense,
+      version: encodedEvent.version,
+      event_id: encodedEvent.id,
       deleted: false,
-      event_date: told.date,
-      title: told.title,
-      currency: told.total.currency,
-      amount_minor: told.total.minor,
-      paid_by: told.paidBy,
-      split: told.split,
+      event_date: encodedEvent.date,
+      title: encodedEvent.title,
+      currency: encodedEvent.total.currency,
+      amount_minor: encodedEvent.total.minor,
+      paid_by: encodedEvent.paidBy,
+      split: encodedEvent.split,
     },
   };
 }
 
-function paymentOf({ id, group, date, amount }: Extract<Told, { readonly amount: unknown }>) {
+function toPaymentColumns({
+  id,
+  group,
+  date,
+  amount,
+}: Extract<EncodedEvent, { readonly amount: unknown }>) {
   return {
     event_id: id,
     group_id: group,

@@ -1,66 +1,71 @@
-import type { Book, BookGroup } from "@receipts/formats/ledger/book.ts";
+import type { LedgerSnapshot, SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
 
 /** Returns the account name of a group's member. */
-export type AccountOf = (group: BookGroup, member: string) => string;
+export type AccountNamer = (group: SnapshotGroup, member: string) => string;
 
-export const hledgerIds: AccountOf = ({ group }, member) => `evenly:${group}:${member}`;
+export const getHledgerAccountById: AccountNamer = ({ group }, member) =>
+  `evenly:${group}:${member}`;
 
-/** A part of a beancount account starts with a capital letter or a digit. */
-export const beancountIds: AccountOf = ({ group }, member) =>
+/** Each component of a beancount account name starts with a capital letter or a digit. */
+export const getBeancountAccountById: AccountNamer = ({ group }, member) =>
   `Assets:Evenly:G-${group}:M-${member}`;
 
-type Naming = {
-  readonly start: string;
-  /** Turns a name into a valid part of an account name. */
-  readonly part: (name: string) => string;
+type AccountNamingRules = {
+  readonly root: string;
+  /** Converts a name to a valid component of an account name. */
+  readonly sanitize: (name: string) => string;
   /** Returns the suffix for a duplicate name. */
-  readonly again: (count: number) => string;
+  readonly duplicateSuffix: (count: number) => string;
 };
 
-/** A colon parts accounts, and two spaces end one; a semicolon would begin a comment. */
-export const hledgerName: Naming = {
-  start: "evenly",
-  part: (name) => name.replaceAll(/[:;]/g, "-").replaceAll(/\s+/g, " ").trim(),
-  again: (count) => ` (${count})`,
+/** In hledger, a colon separates account components, two spaces end the account name, and a semicolon starts a comment. */
+export const hledgerNamingRules: AccountNamingRules = {
+  root: "evenly",
+  sanitize: (name) => name.replaceAll(/[:;]/g, "-").replaceAll(/\s+/g, " ").trim(),
+  duplicateSuffix: (count) => ` (${count})`,
 };
 
-/** Letters, digits and dashes are all that beancount takes, with a capital or a digit in front. */
-export const beancountName: Naming = {
-  start: "Assets:Evenly",
-  part: (name) => {
-    const plain = name.normalize("NFC").replaceAll(/[^\p{L}\p{Nd}]+/gu, "-");
-    const trimmed = plain.replaceAll(/^-+|-+$/g, "");
-    const capital = trimmed.replace(/^\p{Ll}/u, (letter) => letter.toUpperCase());
-    return /^[\p{Lu}\p{Nd}]/u.test(capital) ? capital : `M-${capital}`;
+/** beancount allows only letters, digits and dashes, and the first character must be a capital or a digit. */
+export const beancountNamingRules: AccountNamingRules = {
+  root: "Assets:Evenly",
+  sanitize: (name) => {
+    const dashed = name.normalize("NFC").replaceAll(/[^\p{L}\p{Nd}]+/gu, "-");
+    const trimmed = dashed.replaceAll(/^-+|-+$/g, "");
+    const capitalized = trimmed.replace(/^\p{Ll}/u, (letter) => letter.toUpperCase());
+    return /^[\p{Lu}\p{Nd}]/u.test(capitalized) ? capitalized : `M-${capitalized}`;
   },
-  again: (count) => `-${count}`,
+  duplicateSuffix: (count) => `-${count}`,
 };
 
 /** Builds unique account names from the names of groups and members. */
-export function namedAccounts({ groups }: Book, { start, part, again }: Naming): AccountOf {
-  const apart = () => {
-    const taken = new Set<string>();
+export function createAccountNamer(
+  { groups }: LedgerSnapshot,
+  { root, sanitize, duplicateSuffix }: AccountNamingRules,
+): AccountNamer {
+  const createUniqueNamer = () => {
+    const usedNames = new Set<string>();
     return (name: string) => {
-      const wanted = part(name);
-      let called = wanted;
-      for (let count = 2; taken.has(called); count += 1) called = `${wanted}${again(count)}`;
-      taken.add(called);
-      return called;
+      const baseName = sanitize(name);
+      let uniqueName = baseName;
+      for (let count = 2; usedNames.has(uniqueName); count += 1)
+        uniqueName = `${baseName}${duplicateSuffix(count)}`;
+      usedNames.add(uniqueName);
+      return uniqueName;
     };
   };
-  const groupPart = apart();
+  const nameGroup = createUniqueNamer();
   const accounts = new Map(
     groups.flatMap(({ group, name, members }) => {
-      const account = `${start}:${groupPart(name ?? group)}`;
-      const memberPart = apart();
+      const account = `${root}:${nameGroup(name ?? group)}`;
+      const nameMember = createUniqueNamer();
       return members.map((each): [string, string] => [
         `${group} ${each.member}`,
-        `${account}:${memberPart(each.name)}`,
+        `${account}:${nameMember(each.name)}`,
       ]);
     }),
   );
   return ({ group }, member) => {
     const account = accounts.get(`${group} ${member}`);
-    return account ?? `${start}:${part(group)}:${part(member)}`;
+    return account ?? `${root}:${sanitize(group)}:${sanitize(member)}`;
   };
 }

@@ -1,125 +1,132 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { eventSchema } from "@receipts/formats/ledger/events.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
-import { convert } from "../money/convert.ts";
-import { exponentOf } from "../money/currency.ts";
+import { convertAmount } from "../money/convert.ts";
+import { getCurrencyExponent } from "../money/currency.ts";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
+import { failure, success } from "../outcome.ts";
 import type { RowProblem } from "./import-problem.ts";
-import type { Entry, Part, Transfer } from "./splitwise-entry.ts";
+import type { ImportEntry, ImportTransfer, PersonAmount } from "./splitwise-entry.ts";
 
 /** The group, members and id source for the events of an imported file. */
-export type Context = {
+export type ImportEventContext = {
   readonly group: string;
   /** In the order of the file's people. */
   readonly members: readonly { readonly id: string }[];
   readonly newId: () => string;
   /** Whether remainders rotate among members, which `evenly.events/1` cannot express. */
-  readonly inTurns?: boolean;
+  readonly rotatesRemainders?: boolean;
 };
 
 /** Returns the events for a row: one, or one per payment. */
-export function eventsOf(entry: Entry, context: Context): Outcome<readonly Event[], RowProblem> {
+export function entryToEvents(
+  entry: ImportEntry,
+  context: ImportEventContext,
+): Outcome<readonly Event[], RowProblem> {
   const events: Event[] = [];
-  for (const told of toldOf(entry, context)) {
-    // Through the schema, so that an imported event is no looser than one in a file.
-    const decoded = eventSchema.safeParse(told);
-    if (!decoded.success) return refused({ row: entry.row, code: "title" });
+  for (const rawEvent of buildRawEvents(entry, context)) {
+    // Parse with the schema, so that an imported event is validated as strictly as one from an events file.
+    const decoded = eventSchema.safeParse(rawEvent);
+    if (!decoded.success) return failure({ row: entry.row, code: "title" });
     events.push(decoded.data);
   }
-  return done(events);
+  return success(events);
 }
 
-function toldOf(entry: Entry, context: Context): readonly unknown[] {
+function buildRawEvents(entry: ImportEntry, context: ImportEventContext): readonly unknown[] {
   const { day: date, currency } = entry;
   const { group, members, newId } = context;
-  const idOf = (person: number) => members[person]?.id;
-  const fact = () => ({ id: newId(), at: `${date}T00:00:00.000Z`, group });
-  const amountOf = ({ amount }: Pick<Transfer, "amount">) => {
+  const getMemberId = (person: number) => members[person]?.id;
+  const createHeader = () => ({ id: newId(), at: `${date}T00:00:00.000Z`, group });
+  const toAmountFields = ({ amount }: Pick<ImportTransfer, "amount">) => {
     return { date, amount: { currency, minor: amount.toString() } };
   };
   switch (entry.kind) {
     case "payment":
       return entry.transfers.map((transfer) => ({
         type: "settlement.recorded",
-        ...fact(),
+        ...createHeader(),
         settlement: newId(),
-        from: idOf(transfer.from),
-        to: idOf(transfer.to),
-        ...amountOf(transfer),
+        from: getMemberId(transfer.from),
+        to: getMemberId(transfer.to),
+        ...toAmountFields(transfer),
       }));
     case "forgiven":
       return entry.transfers.map((transfer) => ({
         type: "write_off.recorded",
-        ...fact(),
+        ...createHeader(),
         writeOff: newId(),
-        debtor: idOf(transfer.from),
-        creditor: idOf(transfer.to),
-        ...amountOf(transfer),
+        debtor: getMemberId(transfer.from),
+        creditor: getMemberId(transfer.to),
+        ...toAmountFields(transfer),
       }));
     case "exchange":
       return [
         {
           type: "exchange.recorded",
-          ...fact(),
+          ...createHeader(),
           exchange: newId(),
-          from: idOf(entry.from),
-          to: idOf(entry.to),
-          ...amountOf(entry),
+          from: getMemberId(entry.from),
+          to: getMemberId(entry.to),
+          ...toAmountFields(entry),
           into: entry.into,
-          rate: rateOf(entry),
+          rate: findExchangeRate(entry),
         },
       ];
     case "expense":
-      return [expenseOf(entry, { ...context, fact, date })];
+      return [buildRawExpense(entry, { ...context, createHeader, date })];
   }
 }
 
-function expenseOf(
-  { title, currency, cost, paid, used, shares }: Extract<Entry, { readonly kind: "expense" }>,
+function buildRawExpense(
+  { title, currency, cost, paid, used, shares }: Extract<ImportEntry, { readonly kind: "expense" }>,
   {
     members,
     newId,
-    inTurns = false,
-    fact,
+    rotatesRemainders = false,
+    createHeader,
     date,
-  }: Context & { readonly fact: () => object; readonly date: string },
+  }: ImportEventContext & { readonly createHeader: () => object; readonly date: string },
 ) {
-  const parts = (all: readonly Part[], field: "minor" | "weight") =>
-    all.map(({ person, amount }) => ({ member: members[person]?.id, [field]: amount.toString() }));
+  const toMemberAmounts = (amounts: readonly PersonAmount[], field: "minor" | "weight") =>
+    amounts.map(({ person, amount }) => ({
+      member: members[person]?.id,
+      [field]: amount.toString(),
+    }));
   return {
     type: "expense.created",
-    ...fact(),
+    ...createHeader(),
     expense: newId(),
     version: 1,
     date,
     // A cell may span lines, but a title may not.
     title: title.replaceAll(/[\t\r\n]+/g, " "),
     total: { currency, minor: cost.toString() },
-    paidBy: parts(paid, "minor"),
+    paidBy: toMemberAmounts(paid, "minor"),
     split:
-      inTurns && shares !== undefined
-        ? { mode: "shares", shares: parts(shares, "weight"), remainder: "in_turns" }
-        : { mode: "exact", amounts: parts(used, "minor") },
+      rotatesRemainders && shares !== undefined
+        ? { mode: "shares", shares: toMemberAmounts(shares, "weight"), remainder: "in_turns" }
+        : { mode: "exact", amounts: toMemberAmounts(used, "minor") },
   };
 }
 
 /** Returns the shortest decimal rate that converts `amount` to exactly `worth`. */
-function rateOf({
+function findExchangeRate({
   currency,
   amount,
   into,
   worth,
-}: Extract<Entry, { readonly kind: "exchange" }>): string | undefined {
-  const [from = 0n, to = 0n] = [exponentOf(currency), exponentOf(into)];
-  for (let places = 0n; places <= 30n; places += 1n) {
-    const scale = 10n ** places;
-    const whole = amount * 10n ** to;
-    const rate = (worth * 10n ** from * scale + whole / 2n) / whole;
-    const digits = rate.toString().padStart(Number(places) + 1, "0");
-    const at = digits.length - Number(places);
-    const text = places === 0n ? digits : `${digits.slice(0, at)}.${digits.slice(at)}`;
-    const converted = convert({ currency, minor: toMinor(amount) }, into, text);
+}: Extract<ImportEntry, { readonly kind: "exchange" }>): string | undefined {
+  const [from = 0n, to = 0n] = [getCurrencyExponent(currency), getCurrencyExponent(into)];
+  for (let decimals = 0n; decimals <= 30n; decimals += 1n) {
+    const scale = 10n ** decimals;
+    const denominator = amount * 10n ** to;
+    const rate = (worth * 10n ** from * scale + denominator / 2n) / denominator;
+    const digits = rate.toString().padStart(Number(decimals) + 1, "0");
+    const pointIndex = digits.length - Number(decimals);
+    const text =
+      decimals === 0n ? digits : `${digits.slice(0, pointIndex)}.${digits.slice(pointIndex)}`;
+    const converted = convertAmount({ currency, minor: toMinor(amount) }, into, text);
     if (converted.ok && converted.value.minor === worth) return text;
   }
   return undefined;

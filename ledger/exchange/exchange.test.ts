@@ -2,47 +2,47 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { buildPostings, isFact } from "../journal/build-postings.ts";
 import { parseAmount } from "../money/amount.ts";
-import { importWords } from "../report/import-words.ts";
-import type { BookLine } from "../testing/book.ts";
-import { book, linesOf, NAME } from "../testing/book.ts";
-import { rowsOf } from "../testing/rows.ts";
-import { csvLine, guarded, unguarded } from "./csv.ts";
-import { exportBook } from "./export.ts";
+import { formatImportProblem } from "../report/import-messages.ts";
+import { parseCsvRows } from "../testing/csv-rows.ts";
+import type { PostingTuple } from "../testing/sample-snapshot.ts";
+import { listPostings, sampleSnapshot, TRICKY_NAME } from "../testing/sample-snapshot.ts";
+import { escapeFormula, formatCsvLine, unescapeFormula } from "./csv.ts";
+import { exportLedger } from "./export.ts";
 import { importSplitwise } from "./splitwise.ts";
 
-function minorOf(text: string, currency: string): bigint {
-  const read = parseAmount(text, currency);
-  if (!read.ok) throw new Error(`${text} ${currency}: ${read.problem.code}`);
-  return read.value;
+function parseMinor(text: string, currency: string): bigint {
+  const parsed = parseAmount(text, currency);
+  if (!parsed.ok) throw new Error(`${text} ${currency}: ${parsed.problem.code}`);
+  return parsed.value;
 }
 
-/** The postings of a plain-text journal, by the rules that hledger and beancount share. */
-function postingsOf(text: string): readonly BookLine[] {
+/** Parses the postings of a plain-text journal, using the rules that hledger and beancount share. */
+function parsePostings(text: string): readonly PostingTuple[] {
   let date = "";
-  return text.split("\n").flatMap((line): readonly BookLine[] => {
-    const head = /^(\d{4}-\d{2}-\d{2}) \*/.exec(line);
-    if (head !== null) date = head[1] ?? "";
+  return text.split("\n").flatMap((line): readonly PostingTuple[] => {
+    const header = /^(\d{4}-\d{2}-\d{2}) \*/.exec(line);
+    if (header !== null) date = header[1] ?? "";
     const posting = /^ +\S+:(?:M-)?([0-9a-f-]{36}) {2,}(-?[\d.]+) ([A-Z]{3})(?: {2};|$)/.exec(line);
     if (posting === null) return [];
     const [, member = "", amount = "", currency = ""] = posting;
-    return [[date, member, currency, minorOf(amount, currency)]];
+    return [[date, member, currency, parseMinor(amount, currency)]];
   });
 }
 
 describe("export", () => {
-  test("CSV read back is the same postings and words, and amounts stay numbers", () => {
-    const [heading = [], ...rows] = rowsOf(exportBook(book, "csv"));
-    const cell = (row: readonly string[], name: string) => row[heading.indexOf(name)] ?? "";
+  test("CSV round-trips postings and text, and leaves amounts unescaped", () => {
+    const [header = [], ...rows] = parseCsvRows(exportLedger(sampleSnapshot, "csv"));
+    const cell = (row: readonly string[], name: string) => row[header.indexOf(name)] ?? "";
     expect(
       rows.map(
-        (row): BookLine => [
+        (row): PostingTuple => [
           cell(row, "date"),
           cell(row, "member"),
           cell(row, "currency"),
-          minorOf(cell(row, "amount"), cell(row, "currency")),
+          parseMinor(cell(row, "amount"), cell(row, "currency")),
         ],
       ),
-    ).toEqual(linesOf(book));
+    ).toEqual(listPostings(sampleSnapshot));
     expect(rows.map((row) => cell(row, "amount"))).toEqual([
       "100005",
       "-100005",
@@ -52,47 +52,49 @@ describe("export", () => {
       "-1000.05",
     ]);
     const [first = []] = rows;
-    expect(unguarded(cell(first, "member_name"))).toBe(NAME);
-    expect(cell(first, "member_name")).toBe(`'${NAME}`);
-    expect(unguarded(cell(first, "group_name"))).toBe('-Trip, "1"');
-    expect(unguarded(cell(first, "title"))).toBe('@home; "all"  in');
+    expect(unescapeFormula(cell(first, "member_name"))).toBe(TRICKY_NAME);
+    expect(cell(first, "member_name")).toBe(`'${TRICKY_NAME}`);
+    expect(unescapeFormula(cell(first, "group_name"))).toBe('-Trip, "1"');
+    expect(unescapeFormula(cell(first, "title"))).toBe('@home; "all"  in');
   });
 
-  test("JSON lines read back are the same postings", () => {
-    const lines = exportBook(book, "jsonl").trimEnd().split("\n");
+  test("JSON lines round-trip the postings", () => {
+    const lines = exportLedger(sampleSnapshot, "jsonl").trimEnd().split("\n");
     expect(
       lines
         .map((line) => JSON.parse(line))
-        .flatMap((journal): readonly BookLine[] =>
+        .flatMap((journal): readonly PostingTuple[] =>
           journal.postings.map(
-            (each: { member: string; currency: string; amount: string }): BookLine => [
+            (each: { member: string; currency: string; amount: string }): PostingTuple => [
               journal.date,
               each.member,
               each.currency,
-              minorOf(each.amount, each.currency),
+              parseMinor(each.amount, each.currency),
             ],
           ),
         ),
-    ).toEqual(linesOf(book));
+    ).toEqual(listPostings(sampleSnapshot));
   });
 
-  test.each(["hledger", "beancount"] as const)("%s read back is the same postings", (format) => {
-    expect(postingsOf(exportBook(book, format))).toEqual(linesOf(book));
+  test.each(["hledger", "beancount"] as const)("%s round-trips the postings", (format) => {
+    expect(parsePostings(exportLedger(sampleSnapshot, format))).toEqual(
+      listPostings(sampleSnapshot),
+    );
   });
 
-  test("beancount words are escaped, and accounts are opened once", () => {
-    const text = exportBook(book, "beancount");
+  test("beancount escapes text and opens each account once", () => {
+    const text = exportLedger(sampleSnapshot, "beancount");
     expect(text).toContain('  name: "=SUM(\\"a, b\\"); \\\\ Ann"');
     expect(text.match(/^2026-03-01 open /gm)).toHaveLength(2);
   });
 
   test.each(["csv", "jsonl", "hledger", "beancount"] as const)(
-    "%s is the same bytes wherever the machine is",
+    "%s output does not depend on the time zone",
     (format) => {
       const zone = process.env["TZ"];
       const texts = ["America/Los_Angeles", "Asia/Tokyo"].map((each) => {
         process.env["TZ"] = each;
-        return exportBook(book, format);
+        return exportLedger(sampleSnapshot, format);
       });
       if (zone === undefined) delete process.env["TZ"];
       else process.env["TZ"] = zone;
@@ -108,47 +110,50 @@ test.each([
   ['Lunch;=HYPERLINK("http://example.org","x")', 'Lunch;\'=HYPERLINK("http://example.org","x")'],
   ["Rock;'n Roll", "Rock;''n Roll"],
   ["Rock 'n Roll; 2 + 2 = 4", "Rock 'n Roll; 2 + 2 = 4"],
-])("%s is no formula in a spreadsheet, wherever its cells end", (words, cell) => {
-  expect(guarded(words)).toBe(cell);
-  expect(unguarded(cell)).toBe(words);
-});
+])(
+  "escapeFormula keeps a spreadsheet from evaluating %s, and unescapeFormula restores it",
+  (text, cell) => {
+    expect(escapeFormula(text)).toBe(cell);
+    expect(unescapeFormula(cell)).toBe(text);
+  },
+);
 
-test("a CSV says that it is UTF-8 where that makes a difference", () => {
-  expect(exportBook(book, "csv")).toMatch(/^date,/);
-  const [group] = book.groups;
+test("a CSV export starts with a byte order mark only if it contains non-ASCII text", () => {
+  expect(exportLedger(sampleSnapshot, "csv")).toMatch(/^date,/);
+  const [group] = sampleSnapshot.groups;
   if (group === undefined) throw new Error("the book has a group");
-  const japanese = { ...book, groups: [{ ...group, name: "京都" }] };
-  const text = exportBook(japanese, "csv");
+  const japanese = { ...sampleSnapshot, groups: [{ ...group, name: "京都" }] };
+  const text = exportLedger(japanese, "csv");
   expect(text).toMatch(/^\ufeffdate,/);
-  expect(rowsOf(text)[1]?.[3]).toBe("京都");
+  expect(parseCsvRows(text)[1]?.[3]).toBe("京都");
 });
 
-test("law: any cells come back from a CSV, and guarded words from a cell", () => {
-  const word = fc.string({ unit: fc.constantFrom(..."a,\"\r\n'=+-@; \t") });
+test("property: CSV formatting and formula escaping round-trip any text", () => {
+  const cellText = fc.string({ unit: fc.constantFrom(..."a,\"\r\n'=+-@; \t") });
   fc.assert(
-    fc.property(fc.array(fc.array(word, { minLength: 1 }), { minLength: 1 }), (rows) => {
-      expect(rowsOf(rows.map((row) => csvLine(row)).join(""))).toEqual(rows);
+    fc.property(fc.array(fc.array(cellText, { minLength: 1 }), { minLength: 1 }), (rows) => {
+      expect(parseCsvRows(rows.map((row) => formatCsvLine(row)).join(""))).toEqual(rows);
     }),
   );
   fc.assert(
-    fc.property(word, (words) => {
-      expect(unguarded(guarded(words))).toBe(words);
-      expect(guarded(words)).not.toMatch(/(^|[;\t\r\n])[=+\-@\t\r]/);
+    fc.property(cellText, (text) => {
+      expect(unescapeFormula(escapeFormula(text))).toBe(text);
+      expect(escapeFormula(text)).not.toMatch(/(^|[;\t\r\n])[=+\-@\t\r]/);
     }),
   );
 });
 
 describe("import from Splitwise", () => {
-  const heading = "Date,Description,Category,Cost,Currency,Ann,Bea,Cal";
-  const file = (...rows: readonly string[]) => `${[heading, ...rows].join("\n")}\n`;
-  const imported = async (...rows: readonly string[]) => {
+  const header = "Date,Description,Category,Cost,Currency,Ann,Bea,Cal";
+  const file = (...rows: readonly string[]) => `${[header, ...rows].join("\n")}\n`;
+  const importRows = async (...rows: readonly string[]) => {
     const outcome = await importSplitwise(file(...rows), "Flat");
-    if (!outcome.ok) throw new Error(importWords("a.csv", outcome.problem));
+    if (!outcome.ok) throw new Error(formatImportProblem("a.csv", outcome.problem));
     return outcome.value;
   };
 
-  test("a row becomes the expense with these balances, and the payer's own share is in it", async () => {
-    const { events, groups } = await imported(
+  test("converts a row to an expense with the same balances, including the payer's own share", async () => {
+    const { events, groups } = await importRows(
       "",
       "2026-10-03,Supper,Dining out,1680.00,EUR,-560.00,-560.00,1120.00",
       "2026-10-04,Ann paid Cal,Payment,560.00,EUR,560.00,-560.00,0.00",
@@ -177,8 +182,8 @@ describe("import from Splitwise", () => {
     expect(events[2]).toMatchObject({ total: { currency: "JPY", minor: 500n } });
   });
 
-  test("several payers: they paid what they lent, and the largest the rest", async () => {
-    const { events } = await imported("2026-10-03,Boat,General,100.00,EUR,20.00,30.00,-50.00");
+  test("with several payers, each paid what they lent and the largest lender also paid the rest", async () => {
+    const { events } = await importRows("2026-10-03,Boat,General,100.00,EUR,20.00,30.00,-50.00");
     expect(events[0]).toMatchObject({
       paidBy: [{ minor: 2000n }, { minor: 8000n }],
       split: { amounts: [{ minor: 5000n }, { minor: 5000n }] },
@@ -187,7 +192,7 @@ describe("import from Splitwise", () => {
 
   test("the same file gives the same ids", async () => {
     const row = "2026-10-03,Boat,General,100.00,EUR,20.00,30.00,-50.00";
-    expect(await imported(row)).toEqual(await imported(row));
+    expect(await importRows(row)).toEqual(await importRows(row));
   });
 
   test.each([
@@ -203,13 +208,13 @@ describe("import from Splitwise", () => {
     ["2026-10-03,A,General,10.5,JPY,5,-5,0", '"10.5" is not a valid amount'],
     ["2026-10-03,A,General,10.00,EUR,5.005,-5.005,0", '"5.005" is not a valid amount'],
     [`2026-10-03,${"a".repeat(201)},General,10.00,EUR,5.00,-5.00,0`, "longer than 200 characters"],
-  ])("%s is refused: %s", async (row, words) => {
+  ])("rejects the row %s with: %s", async (row, message) => {
     const good = "2026-10-03,A,General,10.00,EUR,5.00,-5.00,0.00";
     const outcome = await importSplitwise(file(good, row), "Flat");
     if (outcome.ok) throw new Error("taken");
-    const text = importWords("a.csv", outcome.problem);
+    const text = formatImportProblem("a.csv", outcome.problem);
     expect(text).toContain("row 3: ");
-    expect(text).toContain(words);
+    expect(text).toContain(message);
   });
 
   test.each([
@@ -224,13 +229,16 @@ describe("import from Splitwise", () => {
       "more characters is not a valid amount",
     ],
     [file("x\n".repeat(200)), "and 100 more"],
-  ])("%j is no such file", async (text, words) => {
+  ])("rejects the invalid file %j", async (text, message) => {
     const outcome = await importSplitwise(text, "Flat");
-    expect(outcome.ok ? "taken" : importWords("a.csv", outcome.problem)).toContain(words);
+    expect(outcome.ok ? "taken" : formatImportProblem("a.csv", outcome.problem)).toContain(message);
   });
 
-  test.each(["", " a", "a\nb", "\ud800", "a".repeat(201)])("%j is no group", async (name) => {
-    const outcome = await importSplitwise(file(), name);
-    expect(outcome).toEqual({ ok: false, problem: { code: "name", of: "group", name } });
-  });
+  test.each(["", " a", "a\nb", "\ud800", "a".repeat(201)])(
+    "rejects the invalid group name %j",
+    async (name) => {
+      const outcome = await importSplitwise(file(), name);
+      expect(outcome).toEqual({ ok: false, problem: { code: "name", of: "group", name } });
+    },
+  );
 });

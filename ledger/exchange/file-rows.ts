@@ -1,49 +1,49 @@
 import { type FactEvent, isFact } from "../journal/build-postings.ts";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
-import { type Content, contentOf } from "./content.ts";
-import { eventsOf } from "./entry-events.ts";
+import { failure, success } from "../outcome.ts";
+import { type EntryContent, getEntryContent } from "./entry-content.ts";
+import { entryToEvents } from "./entry-events.ts";
 import type { RowProblem } from "./import-problem.ts";
-import type { Entry } from "./splitwise-entry.ts";
+import type { ImportEntry } from "./splitwise-entry.ts";
 
 /** One entry of a file, with the group's members in place of its columns. */
 export type FileRow = {
   readonly row: number;
-  /** The entry id that evenly's own table has. */
+  /** The entry id, if the file is a table exported by evenly. */
   readonly id: string | undefined;
-  /** Its ids are placeholders. */
+  /** The ids in this event are placeholders. */
   readonly event: FactEvent;
-  readonly content: Content;
+  readonly content: EntryContent;
 };
 
 /** The group, and its members in the order of the file's columns. */
-export type Columns = {
+export type FileColumns = {
   readonly group: string;
   readonly members: readonly { readonly id: string }[];
 };
 
 /** Converts a file's entries. A row with several transfers becomes one row for each. */
-export function fileRows(
-  entries: readonly Entry[],
-  columns: Columns,
+export function toFileRows(
+  entries: readonly ImportEntry[],
+  columns: FileColumns,
 ): Outcome<readonly FileRow[], readonly RowProblem[]> {
   const context = { ...columns, newId: () => columns.group };
   const rows: FileRow[] = [];
   const problems: RowProblem[] = [];
   for (const entry of entries) {
-    const events = eventsOf(entry, { ...context, inTurns: true });
+    const events = entryToEvents(entry, { ...context, rotatesRemainders: true });
     if (!events.ok) {
       problems.push(events.problem);
       continue;
     }
     // An import without a ledger rounds fractional shares to exact amounts. Both forms are the same row.
-    const exact = "shares" in entry ? eventsOf(entry, context) : undefined;
-    const [rounded] = exact?.ok ? exact.value.filter(isFact).map(contentOf) : [];
+    const exact = "shares" in entry ? entryToEvents(entry, context) : undefined;
+    const [rounded] = exact?.ok ? exact.value.filter(isFact).map(getEntryContent) : [];
     for (const event of events.value.filter(isFact)) {
-      const content = contentOf(event);
+      const content = getEntryContent(event);
       const moneyKeys = [...content.moneyKeys.slice(0, 1), ...(rounded?.moneyKeys ?? [])];
       rows.push({ row: entry.row, id: entry.id, event, content: { ...content, moneyKeys } });
     }
   }
-  return problems.length > 0 ? refused(problems) : done(rows);
+  return problems.length > 0 ? failure(problems) : success(rows);
 }

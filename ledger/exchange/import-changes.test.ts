@@ -1,31 +1,31 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Database } from "../store/database.ts";
 import { openPglite } from "../store/pglite.ts";
-import { ledgersOn } from "../testing/fresh-ledger.ts";
-import { reusedLedgers } from "../testing/reused-ledgers.testing.ts";
-import { shellOn } from "../testing/shell.ts";
+import { createTestLedgers } from "../testing/fresh-ledger.ts";
+import { reuseLedgers } from "../testing/reused-ledgers.testing.ts";
+import { createTestShell } from "../testing/shell.ts";
 
 let engine: Database;
 beforeAll(async () => {
   engine = await openPglite();
 });
 afterAll(() => engine.close());
-const ledgers = reusedLedgers(ledgersOn(() => engine, "changed"));
+const ledgers = reuseLedgers(createTestLedgers(() => engine, "changed"));
 
-async function emptyLedger() {
-  const shell = shellOn(await ledgers.fresh());
+async function createEmptyLedger() {
+  const shell = createTestShell(await ledgers.fresh());
   const load = (csv: string, flags = "", answers: readonly string[] = []) =>
     shell.run(`import a.csv --own --group Flat ${flags}`, { csv, answers });
   return { ...shell, load };
 }
 
-const heading = "Date,Description,Category,Cost,Currency,Ann Rao,Bea Lind,Carl Moe";
-const file = (...rows: readonly string[]) => `${[heading, ...rows].join("\n")}\n`;
+const header = "Date,Description,Category,Cost,Currency,Ann Rao,Bea Lind,Carl Moe";
+const file = (...rows: readonly string[]) => `${[header, ...rows].join("\n")}\n`;
 const rent = "2026-10-01,Rent,Rent,900.00,EUR,600.00,-300.00,-300.00";
 const total = "2026-10-31,Total balance, , ,EUR,600.00,-300.00,-300.00";
 const october = file(rent, total);
 const retitled = october.replace("Rent,", "Rent October,");
-const rentOwed = ["Ann Rao 600.00 EUR", "Bea Lind -300.00 EUR", "Carl Moe -300.00 EUR"];
+const rentBalances = ["Ann Rao 600.00 EUR", "Bea Lind -300.00 EUR", "Carl Moe -300.00 EUR"];
 
 describe("a row that changed since the last import", () => {
   test.each([
@@ -35,14 +35,14 @@ describe("a row that changed since the last import", () => {
     ["payer", "2026-10-01,Rent,Rent,900.00,EUR,-300.00,600.00,-300.00", "-300.00"],
     ["title and cost", "2026-10-01,Flat,Rent,990.00,EUR,660.00,-330.00,-330.00", "660.00"],
   ])(
-    "in its %s is refused in a script, and counts once with --changed update",
+    "is rejected non-interactively if its %s changed, and counts once with --changed update",
     async (_, row, ann) => {
-      const { load, balances } = await emptyLedger();
+      const { load, balances } = await createEmptyLedger();
       await load(october);
       const refused = await load(file(row));
       expect(refused).toMatchObject({ status: 2, out: "" });
       expect(refused.err).toMatch(/row 2 looks like a correction of entry 1\n.*--changed update/s);
-      expect(await balances()).toEqual(rentOwed);
+      expect(await balances()).toEqual(rentBalances);
       expect((await load(file(row), "--changed update")).out).toContain(
         "0 new entries, 1 corrected",
       );
@@ -57,13 +57,13 @@ describe("a row that changed since the last import", () => {
     ["", 1, "600.00"],
     ["no", 1, "600.00"],
   ])(
-    "is shown at a terminal, where %j gives status %i and leaves Ann with %s",
+    "prompts at a terminal, where the answer %j exits with %i and leaves Ann with %s",
     async (answer, status, ann) => {
-      const { load, balances } = await emptyLedger();
+      const { load, balances } = await createEmptyLedger();
       await load(october);
       const imported = await load(retitled, "", [answer]);
       expect(imported.status).toBe(status);
-      expect(imported.asked).toEqual([
+      expect(imported.prompts).toEqual([
         expect.stringMatching(/ledger: 2026-10-01 Rent, .*\n {2}file: +2026-10-01 Rent October, /),
       ]);
       expect(await balances()).toContain(`Ann Rao ${ann} EUR`);
@@ -71,7 +71,7 @@ describe("a row that changed since the last import", () => {
   );
 
   test("is not confused with next month's equal row", async () => {
-    const { load } = await emptyLedger();
+    const { load } = await createEmptyLedger();
     await load(october);
     const november = rent.replace("10-01", "11-01");
     expect((await load(file(november))).out).toBe("Flat: 1 new entry, 0 already imported\n");
@@ -84,25 +84,27 @@ describe("a row that changed since the last import", () => {
       "Date,Description,Category,Currency,Cost,Is Reimbursement,Split mode,Ann,Bea\n2026-10-01,Rent,Rent,EUR,9,No,Evenly,4.5,-4.5",
     ],
   ])("is recognised if the first row of a whole %s export moves by a month", async (_, csv) => {
-    const { load } = await emptyLedger();
+    const { load } = await createEmptyLedger();
     await load(csv);
     expect((await load(csv.replace("10-01", "11-01"))).err).toContain("looks like a correction");
   });
 
   test("a deleted row counts until --drop-missing, and again once it is back", async () => {
-    const { load, balances } = await emptyLedger();
+    const { load, balances } = await createEmptyLedger();
     const both = file(rent, "2026-10-05,Tea,General,3.00,EUR,-1.00,2.00,-1.00");
     await load(both);
-    const kept = await load(october);
-    expect(kept.status).toBe(1);
-    expect(kept.out).toContain("no longer in the file: 2026-10-05 Tea, 3.00 EUR (still counted;");
+    const withoutRow = await load(october);
+    expect(withoutRow.status).toBe(1);
+    expect(withoutRow.out).toContain(
+      "no longer in the file: 2026-10-05 Tea, 3.00 EUR (still counted;",
+    );
     expect(await load(retitled, "--drop-missing")).toMatchObject({ status: 0 });
-    expect(await balances()).toEqual(rentOwed);
+    expect(await balances()).toEqual(rentBalances);
     expect((await load(both, "--changed update")).out).toContain("1 new entry, 1 corrected");
   });
 
   test("an edit or deletion in evenly survives the next import, which says so", async () => {
-    const { load, write, balances } = await emptyLedger();
+    const { load, write, balances } = await createEmptyLedger();
     await load(october);
     await write("edit Rent --title Flat");
     expect((await load(october)).out).toContain("skipped row 2: it was edited in evenly (entry 3)");
@@ -115,7 +117,7 @@ describe("a row that changed since the last import", () => {
   });
 
   test("a row that resembles a typed entry needs --changed, even with --drop-missing", async () => {
-    const { load, write } = await emptyLedger();
+    const { load, write } = await createEmptyLedger();
     await write(
       'group add Flat "Ann Rao" "Bea Lind" "Carl Moe"',
       "add Miete 900 EUR --paid Ann --date 2026-10-01",
@@ -124,13 +126,13 @@ describe("a row that changed since the last import", () => {
   });
 
   test("one undo reverses an import with its corrections and members, and it can be repeated", async () => {
-    const { load, write, run, balances } = await emptyLedger();
+    const { load, write, run, balances } = await createEmptyLedger();
     await load(october);
-    const later = `${heading},Dora\n${rent.replace("900.00", "950.00")},0\n2026-10-09,Tea,General,2,EUR,0,0,-1,1\n`;
+    const later = `${header},Dora\n${rent.replace("900.00", "950.00")},0\n2026-10-09,Tea,General,2,EUR,0,0,-1,1\n`;
     await load(later, "--changed update");
     const after = await balances();
     await write("undo");
-    expect(await balances()).toEqual(rentOwed);
+    expect(await balances()).toEqual(rentBalances);
     expect((await run("group list")).out).not.toContain("Dora");
     expect(await load(later, "--changed update")).toMatchObject({ status: 0, err: "" });
     expect(await balances()).toEqual(after);
@@ -140,9 +142,9 @@ describe("a row that changed since the last import", () => {
 
 describe("a renamed member", () => {
   test.each(["Bea Sato", "Trixi"])(
-    "called %s is refused in a script and asked about at a terminal",
+    "whose new name is %s is rejected non-interactively and prompted for at a terminal",
     async (name) => {
-      const { load, balances } = await emptyLedger();
+      const { load, balances } = await createEmptyLedger();
       await load(october);
       const renamed = october.replace("Bea Lind", name);
       expect(await load(renamed)).toMatchObject({
@@ -152,12 +154,12 @@ describe("a renamed member", () => {
       expect((await load(renamed, "", ["s"])).out).toBe(
         "Flat: 0 new entries, 1 already imported\n",
       );
-      expect(await balances()).toEqual(rentOwed);
+      expect(await balances()).toEqual(rentBalances);
     },
   );
 
   test("who was renamed in evenly keeps their column", async () => {
-    const { load, write } = await emptyLedger();
+    const { load, write } = await createEmptyLedger();
     await load(october);
     await write("group rename Bea Trixi --group Flat");
     expect((await load(october)).out).toBe("Flat: 0 new entries, 1 already imported\n");
@@ -165,15 +167,15 @@ describe("a renamed member", () => {
 });
 
 describe("an exported table that was edited in a spreadsheet", () => {
-  async function exported() {
-    const shell = await emptyLedger();
+  async function setUpExportedTable() {
+    const shell = await createEmptyLedger();
     await shell.write("group add Flat Ann Bea Carl", "add Soap 9 EUR --paid Ann --date 2026-10-02");
     return { ...shell, table: (await shell.run("export --to table")).out };
   }
   const corrected = ["Ann 8.00 EUR", "Bea -4.00 EUR", "Carl -4.00 EUR"];
 
   test("corrects the entry with the row's id, even if every other cell changed", async () => {
-    const { load, table, balances } = await exported();
+    const { load, table, balances } = await setUpExportedTable();
     const edited = table.replace(/2026.*-3\.00/, "2026-03-03,Wax,Payment,5,EUR,Bea,0,5,-5");
     expect(await load(edited)).toMatchObject({ status: 2 });
     await load(edited, "--changed update");
@@ -182,7 +184,7 @@ describe("an exported table that was edited in a spreadsheet", () => {
   });
 
   test("corrects the resembling entry if the table has no ids", async () => {
-    const { load, balances } = await exported();
+    const { load, balances } = await setUpExportedTable();
     const table = `Date,Description,Category,Cost,Currency,Paid by,Ann,Bea,Carl
 2026-10-02,Soap,Expense,12.00,EUR,Ann,8.00,-4.00,-4.00\n`;
     expect(await load(table)).toMatchObject({ status: 2 });
@@ -191,28 +193,28 @@ describe("an exported table that was edited in a spreadsheet", () => {
   });
 
   test("keeps an equal split when only the title changed", async () => {
-    const { load, write, table, balances } = await exported();
+    const { load, write, table, balances } = await setUpExportedTable();
     await load(table.replace("Soap", "Wax"), "--changed update");
     await write("edit Wax --amount 12");
     expect(await balances()).toEqual(corrected);
   });
 
   test("adds a copied row once, although it has the original's id", async () => {
-    const { load, table } = await exported();
+    const { load, table } = await setUpExportedTable();
     const copied = `${table}${table.split("\r\n")[1]?.replace("Soap", "Wax")}`;
     expect((await load(copied)).out).toBe("Flat: 1 new entry, 1 already imported\n");
     expect((await load(copied)).out).toBe("Flat: 0 new entries, 2 already imported\n");
   });
 
   test("names an entry whose row was deleted", async () => {
-    const { load, table } = await exported();
+    const { load, table } = await setUpExportedTable();
     expect((await load(table.replace(/2026.*/, ""))).out).toContain(
       "not in the file: 2026-10-02 Soap, 9.00 EUR (still counted; `evenly delete 1` reverses it)",
     );
   });
 
   test("writes nothing if the ledger rejects one row", async () => {
-    const { load, table, balances } = await exported();
+    const { load, table, balances } = await setUpExportedTable();
     const before = await balances();
     const rows =
       "2026-11-02,Tea,Expense,3,EUR,Bea,-1,2,-1,\n2026-11-20,Odd,Expense,1,EUR,Bea,-5,5,0,\n";
@@ -228,7 +230,7 @@ describe("reconciliation", () => {
   const incomplete = file(rent, "2026-10-31,Total balance, , ,EUR,700.00,-350.00,-350.00");
 
   test("a file whose rows do not reach its total is reported with status 1, with or without a ledger", async () => {
-    const { load, run } = await emptyLedger();
+    const { load, run } = await createEmptyLedger();
     const imported = await load(incomplete);
     expect(imported.out).toContain("  Ann Rao: 600.00 EUR in the ledger, 700.00 EUR in the file\n");
     for (const { status, err } of [
@@ -241,7 +243,7 @@ describe("reconciliation", () => {
   });
 
   test("an unreadable total does not prevent the import, which says that it was not checked", async () => {
-    const { load } = await emptyLedger();
+    const { load } = await createEmptyLedger();
     expect(await load(file(rent, ",Total balance,,,EUR,#REF!,0,0"))).toMatchObject({
       status: 0,
       err: expect.stringContaining('a.csv: row 3: the total was not checked: "#REF!"'),
@@ -262,7 +264,7 @@ describe("reconciliation", () => {
   );
 
   test("a group that is settled in fractional yen stays settled, also over several imports", async () => {
-    const { load, balances } = await emptyLedger();
+    const { load, balances } = await createEmptyLedger();
     await load(file(...meals));
     expect(await load(settled)).toMatchObject({
       status: 0,
@@ -275,7 +277,7 @@ describe("reconciliation", () => {
   });
 
   test("the events printed without a ledger keep it settled too", async () => {
-    const { run, load, balances } = await emptyLedger();
+    const { run, load, balances } = await createEmptyLedger();
     const { out, err } = await run("import a.csv --group Flat", { csv: settled });
     expect(err).toContain("added “Rounding of fractional JPY”");
     await run("apply a.csv --data own", { csv: out });
@@ -287,7 +289,7 @@ describe("reconciliation", () => {
   test.each(["30.00", "-30.00"])(
     "a refund with the cost %s is logged as money that Ann got back",
     async (cost) => {
-      const { load, run, balances } = await emptyLedger();
+      const { load, run, balances } = await createEmptyLedger();
       await load(file(`2026-10-01,Deposit back,General,${cost},EUR,-20.00,10.00,10.00`));
       expect((await run("log")).out).toContain("Ann Rao got back 30.00 EUR for “Deposit back”");
       expect(await balances()).toEqual([

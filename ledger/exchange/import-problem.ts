@@ -1,22 +1,22 @@
 import type { TableProblem } from "@receipts/formats/tables/find-table.ts";
 
-/** Why a row of the file cannot be taken as it is. Rows count from 1, the heading included. */
+/** The reason that a row of the file cannot be imported. Rows are numbered from 1, including the header. */
 export type RowProblem = { readonly row: number } & (
   | { readonly code: "cells"; readonly found: number; readonly expected: number }
   | { readonly code: "date"; readonly text: string }
-  /** Day and month could change places. */
+  /** The day and the month could be swapped. */
   | { readonly code: "date_unclear"; readonly text: string }
   | { readonly code: "currency"; readonly text: string }
   /** The currency had been withdrawn by the row's date. */
   | { readonly code: "former_currency"; readonly currency: string; readonly ended: string }
   | { readonly code: "amount"; readonly text: string }
-  /** `1,200` may be a thousand, or one. */
+  /** `1,200` could mean 1200 or 1.2. */
   | { readonly code: "amount_unclear"; readonly text: string }
   /** There is neither a description nor a category, or it is too long. */
   | { readonly code: "title" }
-  /** What people gave and used does not cancel out: somebody is missing, or a cell is wrong. */
+  /** The net amounts do not sum to zero: a person is missing, or a cell is wrong. */
   | { readonly code: "not_zero"; readonly sum: string; readonly currency: string }
-  /** People lent each other more than the row says it cost. */
+  /** The members lent each other more than the row's cost. */
   | {
       readonly code: "cost";
       readonly cost: bigint;

@@ -1,68 +1,76 @@
-import { type Content, isSame, isSameMoney, keysOf, sizeOf } from "./content.ts";
+import {
+  absAmount,
+  type EntryContent,
+  getContentKeys,
+  isSameContent,
+  isSameMoney,
+} from "./entry-content.ts";
 import type { FileRow } from "./file-rows.ts";
-import { isRounding } from "./rounding.ts";
-import type { Stored } from "./stored-entries.ts";
+import { isRoundingEntry } from "./rounding.ts";
+import type { StoredEntry } from "./stored-entries.ts";
 
 /** How a row relates to the group's entries. A row without a match is new. */
-export type Match =
+export type RowMatch =
   /** The entry has the row's content, or had it before it was edited or deleted in evenly. */
-  | { readonly is: "known"; readonly stored: Stored; readonly version: Content }
+  | { readonly kind: "known"; readonly stored: StoredEntry; readonly version: EntryContent }
   /** The row has the entry's id, or resembles an entry that no other row accounts for. */
-  | { readonly is: "changed"; readonly stored: Stored; readonly isById: boolean };
+  | { readonly kind: "changed"; readonly stored: StoredEntry; readonly isById: boolean };
 
 /** What a file is expected to list. */
-export type Coverage = {
+export type FileCoverage = {
   /** Returns whether an earlier import added the entry, and it is not older than the file's first row. */
-  readonly isExpected: (stored: Stored) => boolean;
+  readonly isExpected: (stored: StoredEntry) => boolean;
   /** Returns whether the file may list the entry under any date. */
-  readonly isCovered: (stored: Stored) => boolean;
+  readonly isCovered: (stored: StoredEntry) => boolean;
 };
 
-type Matching = Coverage & {
+type MatchOptions = FileCoverage & {
   /** Returns the entries that a row's id refers to. */
-  readonly byId: (row: FileRow) => readonly Stored[];
+  readonly byId: (row: FileRow) => readonly StoredEntry[];
 };
 
 /** Pairs rows with entries, each at most once: by id, then by content, then by resemblance. */
 export function matchRows(
   rows: readonly FileRow[],
-  stored: readonly Stored[],
-  { byId, ...coverage }: Matching,
-): ReadonlyMap<FileRow, Match> {
-  const matches = new Map<FileRow, Match>();
-  const free = new Set(stored);
-  const pass = (find: (row: FileRow) => Match | undefined) => {
+  stored: readonly StoredEntry[],
+  { byId, ...coverage }: MatchOptions,
+): ReadonlyMap<FileRow, RowMatch> {
+  const matches = new Map<FileRow, RowMatch>();
+  const unmatched = new Set(stored);
+  const runPass = (find: (row: FileRow) => RowMatch | undefined) => {
     for (const row of rows) {
       const match = matches.has(row) ? undefined : find(row);
       if (match === undefined) continue;
       matches.set(row, match);
-      free.delete(match.stored);
+      unmatched.delete(match.stored);
     }
   };
-  const firstKnown = (row: FileRow, among: readonly Stored[]) => {
-    const found = among.find((each) => free.has(each) && versionOf(row, each) !== undefined);
-    const version = found && versionOf(row, found);
-    return found && version && ({ is: "known", stored: found, version } as const);
+  const findFirstKnown = (row: FileRow, candidates: readonly StoredEntry[]) => {
+    const entry = candidates.find(
+      (each) => unmatched.has(each) && findMatchingVersion(row, each) !== undefined,
+    );
+    const version = entry && findMatchingVersion(row, entry);
+    return entry && version && ({ kind: "known", stored: entry, version } as const);
   };
-  pass((row) => firstKnown(row, byId(row)));
-  pass((row) => {
-    const found = byId(row).find((each) => free.has(each));
-    if (found === undefined) return undefined;
-    return found.current === undefined
-      ? { is: "known", stored: found, version: row.content }
-      : { is: "changed", stored: found, isById: true };
+  runPass((row) => findFirstKnown(row, byId(row)));
+  runPass((row) => {
+    const entry = byId(row).find((each) => unmatched.has(each));
+    if (entry === undefined) return undefined;
+    return entry.current === undefined
+      ? { kind: "known", stored: entry, version: row.content }
+      : { kind: "changed", stored: entry, isById: true };
   });
-  for (const index of indexes(stored)) {
-    pass((row) =>
-      firstKnown(
+  for (const index of buildIndexes(stored)) {
+    runPass((row) =>
+      findFirstKnown(
         row,
-        keysOf(row.content).flatMap((key) => index.get(key) ?? []),
+        getContentKeys(row.content).flatMap((key) => index.get(key) ?? []),
       ),
     );
   }
   for (const resembles of [isClose, isLooselyClose]) {
-    pass((row) =>
-      closest(row, free, (version, each) =>
+    runPass((row) =>
+      findClosest(row, unmatched, (version, each) =>
         resembles(row.content, version, { stored: each, ...coverage }),
       ),
     );
@@ -70,12 +78,17 @@ export function matchRows(
   return matches;
 }
 
-function versionOf({ content }: FileRow, { current, versions }: Stored): Content | undefined {
-  return [current, ...versions].find((version) => version && isSame(content, version));
+function findMatchingVersion(
+  { content }: FileRow,
+  { current, versions }: StoredEntry,
+): EntryContent | undefined {
+  return [current, ...versions].find((version) => version && isSameContent(content, version));
 }
 
 /** Indexes entries by content, in order of preference: imported before typed, and unchanged before edited. */
-function indexes(stored: readonly Stored[]): readonly ReadonlyMap<string, readonly Stored[]>[] {
+function buildIndexes(
+  stored: readonly StoredEntry[],
+): readonly ReadonlyMap<string, readonly StoredEntry[]>[] {
   const imported = stored.filter(({ isImported }) => isImported);
   const typed = stored.filter(({ isImported }) => !isImported);
   return [imported, typed].flatMap((entries) => [
@@ -85,65 +98,73 @@ function indexes(stored: readonly Stored[]): readonly ReadonlyMap<string, readon
 }
 
 function indexBy(
-  entries: readonly Stored[],
-  contentsOf: (stored: Stored) => readonly Content[],
-): ReadonlyMap<string, readonly Stored[]> {
-  const index = new Map<string, Stored[]>();
+  entries: readonly StoredEntry[],
+  getContents: (stored: StoredEntry) => readonly EntryContent[],
+): ReadonlyMap<string, readonly StoredEntry[]> {
+  const index = new Map<string, StoredEntry[]>();
   for (const entry of entries) {
-    for (const key of contentsOf(entry).flatMap(keysOf)) {
-      const same = index.get(key) ?? [];
-      same.push(entry);
-      index.set(key, same);
+    for (const key of getContents(entry).flatMap(getContentKeys)) {
+      const bucket = index.get(key) ?? [];
+      bucket.push(entry);
+      index.set(key, bucket);
     }
   }
   return index;
 }
 
 /** Finds the resembling entry whose date is nearest to the row's. */
-function closest(
+function findClosest(
   { content }: FileRow,
-  free: ReadonlySet<Stored>,
-  resembles: (version: Content, stored: Stored) => boolean,
-): Match | undefined {
-  let best: { readonly stored: Stored; readonly days: number } | undefined;
-  for (const stored of free) {
+  unmatched: ReadonlySet<StoredEntry>,
+  resembles: (version: EntryContent, stored: StoredEntry) => boolean,
+): RowMatch | undefined {
+  let best: { readonly stored: StoredEntry; readonly days: number } | undefined;
+  for (const stored of unmatched) {
     const { current, versions } = stored;
-    if (current === undefined || isRounding(current)) continue;
+    if (current === undefined || isRoundingEntry(current)) continue;
     if (!resembles(current, stored) && !versions.some((each) => resembles(each, stored))) continue;
     const days = daysBetween(content, current);
     if (best === undefined || days < best.days) best = { stored, days };
   }
-  return best && { is: "changed", stored: best.stored, isById: false };
+  return best && { kind: "changed", stored: best.stored, isById: false };
 }
 
-type Candidate = Coverage & { readonly stored: Stored };
+type CandidateContext = FileCoverage & { readonly stored: StoredEntry };
 
-/** Further apart than this, equal entries are taken for a recurring expense, unless the file covers both dates. */
-const nearDays = 7;
+/** Equal entries that are further apart are treated as a recurring expense, unless the file covers both dates. */
+const maxDaysApart = 7;
 
 /** Returns whether two of the date, the title and the amount agree. */
-function isClose(row: Content, entry: Content, { stored, isCovered }: Candidate): boolean {
+function isClose(
+  row: EntryContent,
+  entry: EntryContent,
+  { stored, isCovered }: CandidateContext,
+): boolean {
   if (row.kind !== entry.kind) return row.day === entry.day && isSameMoney(row, entry);
   if (row.day === entry.day) return isSameCost(row, entry) || isSameSubject(row, entry);
   if (!isSameCost(row, entry) || !isSameSubject(row, entry)) return false;
-  return isCovered(stored) || daysBetween(row, entry) <= nearDays;
+  return isCovered(stored) || daysBetween(row, entry) <= maxDaysApart;
 }
 
 /** An entry that disappeared from the file needs less evidence: the same payers, and one field in common. */
-function isLooselyClose(row: Content, entry: Content, { stored, isExpected }: Candidate): boolean {
+function isLooselyClose(
+  row: EntryContent,
+  entry: EntryContent,
+  { stored, isExpected }: CandidateContext,
+): boolean {
   if (row.kind !== entry.kind || row.payers !== entry.payers || !isExpected(stored)) return false;
   return row.day === entry.day || isSameCost(row, entry) || isSameSubject(row, entry);
 }
 
-function isSameCost(one: Content, other: Content): boolean {
-  return one.currency === other.currency && sizeOf(one.cost) === sizeOf(other.cost);
+function isSameCost(one: EntryContent, other: EntryContent): boolean {
+  return one.currency === other.currency && absAmount(one.cost) === absAmount(other.cost);
 }
 
 /** "Rent" and "Rent October" have the same subject. */
-function isSameSubject({ subject: one }: Content, { subject: other }: Content): boolean {
+function isSameSubject({ subject: one }: EntryContent, { subject: other }: EntryContent): boolean {
   return one.includes(other) || other.includes(one);
 }
 
-function daysBetween(one: Content, other: Content): number {
+function daysBetween(one: EntryContent, other: EntryContent): number {
   return Math.abs(Date.parse(one.day) - Date.parse(other.day)) / 86_400_000;
 }

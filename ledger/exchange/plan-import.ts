@@ -1,112 +1,118 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { type FactEvent, isFact } from "../journal/build-postings.ts";
+import type { GroupHistory } from "../operations/history.ts";
+import type { WriteContext } from "../operations/record-entry.ts";
+import { copyWithNewIds, getCurrentFact, isExpense, reviseThread } from "../operations/revise.ts";
+import { createSeededIdSource } from "../operations/seeded-ids.ts";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
-import type { History } from "../verbs/history.ts";
-import type { WriteContext } from "../verbs/record-entry.ts";
-import { currentOf, isExpense, renewed, revise } from "../verbs/revise.ts";
-import { idsFrom } from "../verbs/seeded-ids.ts";
-import { type Content, contentOf, isSame, isSameMoney, keysOf } from "./content.ts";
-import { type Columns, type FileRow, fileRows } from "./file-rows.ts";
-import { type Coverage, type Match, matchRows } from "./match-rows.ts";
-import type { Export } from "./read-splitwise.ts";
-import { isRounding, roundingEntries } from "./rounding.ts";
-import type { Stored } from "./stored-entries.ts";
+import { failure, success } from "../outcome.ts";
+import {
+  type EntryContent,
+  getContentKeys,
+  getEntryContent,
+  isSameContent,
+  isSameMoney,
+} from "./entry-content.ts";
+import { type FileColumns, type FileRow, toFileRows } from "./file-rows.ts";
+import { type FileCoverage, matchRows, type RowMatch } from "./match-rows.ts";
+import type { ParsedExport } from "./read-splitwise.ts";
+import { buildRoundingEntries, isRoundingEntry } from "./rounding.ts";
+import type { StoredEntry } from "./stored-entries.ts";
 
-/** `update` corrects the entry, and `add` records the row beside it. */
-export type Decision = "update" | "add";
+/** `update` corrects the existing entry, and `add` records the row as an additional entry. */
+export type ChangeDecision = "update" | "add";
 
 /** A row that looks like a correction of an entry. */
-export type Change = {
+export type RowChange = {
   /** Identifies the pair of row and entry. */
   readonly key: string;
   readonly row: number;
   readonly number: number;
-  readonly before: Content;
-  readonly after: Content;
+  readonly before: EntryContent;
+  readonly after: EntryContent;
 };
 
-export type PlanOptions = {
-  readonly decide: (change: Change) => Decision | undefined;
+export type ImportPlanOptions = {
+  readonly decide: (change: RowChange) => ChangeDecision | undefined;
   readonly dropMissing: boolean;
 };
 
-/** What importing a file does to a group. */
-export type Plan = {
+/** The changes that importing a file makes to a group. */
+export type ImportPlan = {
   readonly events: readonly Event[];
-  /** The row behind each event, by the event's id. */
-  readonly rowOf: ReadonlyMap<string, number>;
+  /** Maps each event id to the row that produced the event. */
+  readonly rowByEventId: ReadonlyMap<string, number>;
   readonly added: number;
   readonly known: number;
-  readonly corrected: readonly Change[];
-  /** Rows whose entries were edited or deleted in evenly, and stay so. */
-  readonly overridden: readonly { readonly row: number; readonly stored: Stored }[];
+  readonly corrected: readonly RowChange[];
+  /** Rows whose entries were edited or deleted in evenly. The import keeps those edits. */
+  readonly overridden: readonly { readonly row: number; readonly stored: StoredEntry }[];
   /** Entries that an earlier import added and that the file no longer has. */
-  readonly missing: readonly Stored[];
+  readonly missing: readonly StoredEntry[];
   /** Other entries that an exported table does not have. */
-  readonly unlisted: readonly Stored[];
+  readonly unlisted: readonly StoredEntry[];
   /** The entries that offset the rounding of fractional amounts. */
-  readonly rounding: readonly Content[];
+  readonly rounding: readonly EntryContent[];
 };
 
-type Planning = PlanOptions & {
+type PlanningContext = ImportPlanOptions & {
   readonly context: WriteContext;
-  readonly columns: Columns;
-  readonly history: History;
-  readonly stored: readonly Stored[];
+  readonly columns: FileColumns;
+  readonly history: GroupHistory;
+  readonly stored: readonly StoredEntry[];
 };
 
-/** Compares a file's rows with a group's entries. Refuses with the changes that still need a decision. */
+/** Compares a file's rows with a group's entries. Fails with the changes that still need a decision. */
 export async function planImport(
-  file: Export,
+  file: ParsedExport,
   rows: readonly FileRow[],
-  planning: Planning,
-): Promise<Outcome<Plan, readonly Change[]>> {
-  const coverage = coverageOf(file);
-  const byId = await entriesById(rows, planning);
+  planning: PlanningContext,
+): Promise<Outcome<ImportPlan, readonly RowChange[]>> {
+  const coverage = getCoverage(file);
+  const byId = await createIdLookup(rows, planning);
   const matches = new Map(matchRows(rows, planning.stored, { ...coverage, byId }));
-  const corrected = decided(file, matches, { ...planning, ...coverage });
+  const corrected = resolveChanges(file, matches, { ...planning, ...coverage });
   if (!corrected.ok) return corrected;
-  const writer = eventWriter(planning);
-  const recorded: Content[] = [];
+  const writer = createEventWriter(planning);
+  const recorded: EntryContent[] = [];
   for (const row of rows) recorded.push(await writer.write(row, matches.get(row)));
   const matched = new Set([...matches.values()].map(({ stored }) => stored));
   const fractional = file.sums.filter((it) => it.fractional.length > 0).map((it) => it.currency);
-  const isOffset = ({ current }: Stored) =>
-    current !== undefined && isRounding(current) && fractional.includes(current.currency);
+  const isOffset = ({ current }: StoredEntry) =>
+    current !== undefined && isRoundingEntry(current) && fractional.includes(current.currency);
   const others = planning.stored.filter((each) => each.current !== undefined && !matched.has(each));
   const unmatched = others.filter((each) => !isOffset(each));
   const missing = unmatched.filter(coverage.isExpected);
   for (const each of planning.dropMissing ? missing : []) await writer.drop(each);
-  const first = firstDayOf(file);
+  const firstDay = getFirstDay(file);
   const adjusted = others
     .filter(isOffset)
-    .flatMap(({ current }) => (current !== undefined && current.day >= first ? [current] : []));
-  const offsets = roundingEntries(file, [...recorded, ...adjusted], planning.columns.members);
-  const offsetRows = fileRows(offsets, planning.columns);
-  const rounding: Content[] = [];
+    .flatMap(({ current }) => (current !== undefined && current.day >= firstDay ? [current] : []));
+  const offsets = buildRoundingEntries(file, [...recorded, ...adjusted], planning.columns.members);
+  const offsetRows = toFileRows(offsets, planning.columns);
+  const rounding: EntryContent[] = [];
   for (const row of offsetRows.ok ? offsetRows.value : []) rounding.push(await writer.write(row));
-  return done({
+  return success({
     events: writer.events,
-    rowOf: writer.rowOf,
+    rowByEventId: writer.rowOf,
     added: rows.length - matches.size,
     known: matches.size - corrected.value.length,
     corrected: corrected.value,
-    overridden: overriddenAmong(matches),
+    overridden: findOverridden(matches),
     missing,
     unlisted: file.source === "table" ? unmatched.filter((it) => !coverage.isExpected(it)) : [],
     rounding,
   });
 }
 
-function firstDayOf({ entries }: Export): string {
+function getFirstDay({ entries }: ParsedExport): string {
   return entries.map(({ day }) => day).sort()[0] ?? "";
 }
 
-function coverageOf(file: Export): Coverage {
-  const first = firstDayOf(file);
-  const isExpected = ({ isImported, current, versions }: Stored) =>
-    isImported && ((versions[0] ?? current)?.day ?? "") >= first;
+function getCoverage(file: ParsedExport): FileCoverage {
+  const firstDay = getFirstDay(file);
+  const isExpected = ({ isImported, current, versions }: StoredEntry) =>
+    isImported && ((versions[0] ?? current)?.day ?? "") >= firstDay;
   const isTableWithoutIds = file.source === "table" && !hasIds(file);
   return {
     isExpected,
@@ -115,109 +121,115 @@ function coverageOf(file: Export): Coverage {
   };
 }
 
-function hasIds({ entries }: Export): boolean {
+function hasIds({ entries }: ParsedExport): boolean {
   return entries.some(({ id }) => id !== undefined);
 }
 
 /** Derives the id of the nth entry that imports made from one row id or content. */
-function derivedId(group: string, name: string, count: number): Promise<string> {
-  return idsFrom(`import into ${group}`)(`${name} ${count}`);
+function deriveEntryId(group: string, name: string, count: number): Promise<string> {
+  return createSeededIdSource(`import into ${group}`)(`${name} ${count}`);
 }
 
-/** A table's id refers to an entry of this group, or to the entries that earlier imports made from its row. */
-async function entriesById(
+/**
+ * Returns a lookup by a table's row id, which refers to an entry of this group or to the entries that earlier imports
+ * created from that row.
+ */
+async function createIdLookup(
   rows: readonly FileRow[],
-  { history, stored, columns }: Planning,
-): Promise<(row: FileRow) => readonly Stored[]> {
+  { history, stored, columns }: PlanningContext,
+): Promise<(row: FileRow) => readonly StoredEntry[]> {
   const byThread = new Map(stored.map((each) => [each.thread, each]));
-  const found = new Map<string | undefined, readonly Stored[]>();
+  const entriesByRowId = new Map<string | undefined, readonly StoredEntry[]>();
   for (const id of new Set(rows.flatMap((row) => row.id ?? []))) {
-    const threads = [history.threadOf(id) ?? []];
+    const threads = [history.findThread(id) ?? []];
     for (let count = 1; ; count += 1) {
-      const thread = history.threadOf(await derivedId(columns.group, id, count));
+      const thread = history.findThread(await deriveEntryId(columns.group, id, count));
       if (thread === undefined) break;
       threads.push(thread);
     }
-    found.set(
+    entriesByRowId.set(
       id,
       threads.flatMap((thread) => byThread.get(thread) ?? []),
     );
   }
-  return ({ id }) => found.get(id) ?? [];
+  return ({ id }) => entriesByRowId.get(id) ?? [];
 }
 
 /** Returns the changes to apply, and removes from `matches` the rows that are to be added instead. */
-function decided(
-  file: Export,
-  matches: Map<FileRow, Match>,
-  { decide, dropMissing, isExpected }: PlanOptions & Coverage,
-): Outcome<readonly Change[], readonly Change[]> {
+function resolveChanges(
+  file: ParsedExport,
+  matches: Map<FileRow, RowMatch>,
+  { decide, dropMissing, isExpected }: ImportPlanOptions & FileCoverage,
+): Outcome<readonly RowChange[], readonly RowChange[]> {
   const isTableWithoutIds = file.source === "table" && !hasIds(file);
   // Dropping the entry and adding the row has the same effect as correcting the entry.
-  const byDefault = ({ stored, isById }: Extract<Match, { readonly is: "changed" }>) =>
+  const defaultDecision = ({ stored, isById }: Extract<RowMatch, { readonly kind: "changed" }>) =>
     dropMissing && (isById || isTableWithoutIds || isExpected(stored)) ? "update" : undefined;
-  const updates: Change[] = [];
-  const undecided: Change[] = [];
+  const updates: RowChange[] = [];
+  const undecided: RowChange[] = [];
   for (const [fileRow, match] of matches) {
     const { current: before, number } = match.stored;
-    if (match.is !== "changed" || before === undefined) continue;
+    if (match.kind !== "changed" || before === undefined) continue;
     const { row, content: after } = fileRow;
     const change = { key: `${row} ${number}`, row, number, before, after };
-    const decision = decide(change) ?? byDefault(match);
+    const decision = decide(change) ?? defaultDecision(match);
     if (decision === "add") matches.delete(fileRow);
     else if (decision === "update") updates.push(change);
     else undecided.push(change);
   }
-  const byRow = (one: Change, other: Change) => one.row - other.row;
-  return undecided.length > 0 ? refused(undecided.sort(byRow)) : done(updates.sort(byRow));
+  const byRow = (one: RowChange, other: RowChange) => one.row - other.row;
+  return undecided.length > 0 ? failure(undecided.sort(byRow)) : success(updates.sort(byRow));
 }
 
-function overriddenAmong(matches: ReadonlyMap<FileRow, Match>): Plan["overridden"] {
+function findOverridden(matches: ReadonlyMap<FileRow, RowMatch>): ImportPlan["overridden"] {
   return [...matches]
-    .filter(([{ content }, { is, stored }]) => {
-      return is === "known" && (stored.current === undefined || !isSame(content, stored.current));
+    .filter(([{ content }, { kind, stored }]) => {
+      return (
+        kind === "known" &&
+        (stored.current === undefined || !isSameContent(content, stored.current))
+      );
     })
     .map(([{ row }, { stored }]) => ({ row, stored }))
     .sort((one, other) => one.row - other.row);
 }
 
 /** Collects the events of an import. `write` returns the content that the ledger has for a row. */
-function eventWriter({ context, history, columns }: Planning) {
+function createEventWriter({ context, history, columns }: PlanningContext) {
   const events: Event[] = [];
-  const rowOf = new Map<string, number>();
+  const rowByEventId = new Map<string, number>();
   const counts = new Map<string, number>();
-  const unusedId = async (name: string) => {
+  const nextUnusedId = async (name: string) => {
     for (let count = (counts.get(name) ?? 0) + 1; ; count += 1) {
       counts.set(name, count);
-      const id = await derivedId(columns.group, name, count);
-      if (history.threadOf(id) === undefined) return id;
+      const id = await deriveEntryId(columns.group, name, count);
+      if (history.findThread(id) === undefined) return id;
     }
   };
-  const created = async ({ id, event, content }: FileRow) => {
-    const subject = await unusedId(id ?? keysOf(content)[0] ?? "");
-    return renewed(event, await context.fact(`import ${subject}`), subject);
+  const createEntryEvent = async ({ id, event, content }: FileRow) => {
+    const subject = await nextUnusedId(id ?? getContentKeys(content)[0] ?? "");
+    return copyWithNewIds(event, await context.createEventHeader(`import ${subject}`), subject);
   };
-  const write = async (row: FileRow, match?: Match): Promise<Content> => {
-    if (match?.is === "known") return match.version;
-    const own =
+  const write = async (row: FileRow, match?: RowMatch): Promise<EntryContent> => {
+    if (match?.kind === "known") return match.version;
+    const rowEvents =
       match === undefined
-        ? [await created(row)]
-        : await revise(match.stored.thread, correctionOf(row, match.stored), context);
-    for (const event of own) {
+        ? [await createEntryEvent(row)]
+        : await reviseThread(match.stored.thread, buildCorrection(row, match.stored), context);
+    for (const event of rowEvents) {
       events.push(event);
-      rowOf.set(event.id, row.row);
+      rowByEventId.set(event.id, row.row);
     }
-    return contentOf(own.findLast(isFact) ?? row.event);
+    return getEntryContent(rowEvents.findLast(isFact) ?? row.event);
   };
-  const drop = async ({ thread }: Stored) => {
-    events.push(...(await revise(thread, undefined, context)));
+  const drop = async ({ thread }: StoredEntry) => {
+    events.push(...(await reviseThread(thread, undefined, context)));
   };
-  return { events, rowOf, write, drop };
+  return { events, rowOf: rowByEventId, write, drop };
 }
 
 /** Returns the corrected entry. If only the title or date changed, an expense keeps its kind of split. */
-function correctionOf({ event, content }: FileRow, { thread, current }: Stored): FactEvent {
-  const before = currentOf(thread);
+function buildCorrection({ event, content }: FileRow, { thread, current }: StoredEntry): FactEvent {
+  const before = getCurrentFact(thread);
   if (before === undefined || current === undefined) return event;
   if (!isExpense(before) || !isExpense(event)) return event;
   return isSameMoney(content, current)

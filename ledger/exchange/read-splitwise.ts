@@ -1,126 +1,149 @@
 import type { TableRow } from "@receipts/formats/tables/find-table.ts";
-import type { DayOrder } from "@receipts/formats/tables/plain-day.ts";
-import { dayOrderOf, isUnclearDay, plainDay } from "@receipts/formats/tables/plain-day.ts";
-import type { Point } from "@receipts/formats/tables/plain-number.ts";
-import { plainNumber, pointOf } from "@receipts/formats/tables/plain-number.ts";
-import { exponentOf } from "../money/currency.ts";
+import type { DayOrder } from "@receipts/formats/tables/normalize-date.ts";
+import {
+  inferDayOrder,
+  isAmbiguousDate,
+  normalizeDate,
+} from "@receipts/formats/tables/normalize-date.ts";
+import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
+import { inferDecimalMark, normalizeNumber } from "@receipts/formats/tables/normalize-number.ts";
+import { getCurrencyExponent } from "../money/currency.ts";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
+import { failure, success } from "../outcome.ts";
+import { type CurrencySums, computeSums } from "./column-sums.ts";
+import { isExchangeRow, parseEvenlyRow, parseExchanges } from "./evenly-table.ts";
 import type { ImportProblem, RowProblem } from "./import-problem.ts";
-import { exchangesOf, isExchange, ownEntryOf } from "./own-entry.ts";
-import { withNetAmounts } from "./spliit-entry.ts";
-import type { Entry, Line, Part } from "./splitwise-entry.ts";
-import { entryOf, scaled } from "./splitwise-entry.ts";
-import type { Layout } from "./splitwise-layout.ts";
-import { cellText, findLayout } from "./splitwise-layout.ts";
-import { paymentCategories } from "./splitwise-payments.ts";
-import { plainWord, totalWords } from "./splitwise-words.ts";
-import { type Sums, sumsOf } from "./sums.ts";
+import { convertSharesToNet } from "./spliit-entry.ts";
+import type { ImportEntry, ParsedRow, PersonAmount } from "./splitwise-entry.ts";
+import { parseScaledAmount, rowToEntry } from "./splitwise-entry.ts";
+import { normalizeLabel, totalLabels } from "./splitwise-labels.ts";
+import type { ColumnLayout } from "./splitwise-layout.ts";
+import { findLayout, unescapeCell } from "./splitwise-layout.ts";
+import { createPaymentClassifier } from "./splitwise-payments.ts";
 
 /** The user's answers to ambiguities in a file. */
-export type Hints = {
-  /** What comes first in days such as 10/4/2026. */
+export type ImportHints = {
+  /** Whether the day or the month comes first in dates such as 10/4/2026. */
   readonly dates?: DayOrder | undefined;
-  /** The category of payments, in a language that is not known. */
+  /** The name of the payment category, for a file in an unknown language. */
   readonly payments?: string | undefined;
 };
 
 /** A parsed export: its people and entries. */
-export type Export = {
+export type ParsedExport = {
   /** `table` for a table that evenly exported, and `app` for Splitwise and Spliit. */
   readonly source: "table" | "app";
   /** Whether the file is a group's whole history, as an export of Spliit or one with totals is. */
   readonly isComplete: boolean;
   readonly people: readonly string[];
-  /** The day of the first row, whatever it says. */
+  /** The date of the first row, whatever kind of row it is. */
   readonly firstDay: string | undefined;
-  readonly entries: readonly Entry[];
-  readonly sums: readonly Sums[];
+  readonly entries: readonly ImportEntry[];
+  readonly sums: readonly CurrencySums[];
   /** Rows of totals that cannot be read. They move no money, so they do not prevent the import. */
-  readonly unreadTotals: readonly RowProblem[];
+  readonly unreadableTotals: readonly RowProblem[];
 };
 
 /**
- * Reads the CSV that Splitwise exports for a group or a friend, in any language and as a spreadsheet saves it
- * again. A row has the cost and, for each person, what they gave minus what they used. Rows that cannot be taken
- * refuse the file, and all of them are named. Spliit's exports and evenly's tables are variants of this layout.
+ * Parses the CSV that Splitwise exports for a group or a friend, in any language, even after a spreadsheet has saved
+ * it again. A row has the cost and, for each person, what they paid minus their share. If any row is invalid, the file
+ * is rejected and all invalid rows are reported. Spliit's exports and evenly's tables are variants of this layout.
  */
-export function readSplitwise(text: string, hints: Hints = {}): Outcome<Export, ImportProblem> {
-  const found = findLayout(text);
-  if (!found.ok) return found;
-  const layout = found.value;
-  const days = layout.table.rows.map(({ cells }) => cells[layout.at.date] ?? "");
-  const order = dayOrderOf(days);
-  if (order === "both") return refused(dayOrders(days));
-  const reading = { layout, hints: { ...hints, dates: order ?? hints.dates } };
-  const entries = readRows(reading);
-  if (!entries.ok) return refused({ code: "rows", rows: entries.problem });
-  const firstDay = days.map((day) => plainDay(day, reading.hints.dates)).find((day) => day);
+export function readSplitwise(
+  text: string,
+  hints: ImportHints = {},
+): Outcome<ParsedExport, ImportProblem> {
+  const layoutResult = findLayout(text);
+  if (!layoutResult.ok) return layoutResult;
+  const layout = layoutResult.value;
+  const days = layout.table.rows.map(({ cells }) => cells[layout.positions.date] ?? "");
+  const order = inferDayOrder(days);
+  if (order === "both") return failure(toMixedDayOrderProblem(days));
+  const context = { layout, hints: { ...hints, dates: order ?? hints.dates } };
+  const entries = readRows(context);
+  if (!entries.ok) return failure({ code: "rows", rows: entries.problem });
+  const firstDay = days.map((day) => normalizeDate(day, context.hints.dates)).find((day) => day);
   const people = layout.people.map(({ name }) => name);
   const source = layout.payers === undefined || layout.spliit !== undefined ? "app" : "table";
   const hasTotals = entries.value.sums.some(({ stated }) => stated !== undefined);
   const isComplete = hasTotals || layout.spliit !== undefined;
-  return done({ source, isComplete, people, firstDay, ...entries.value });
+  return success({ source, isComplete, people, firstDay, ...entries.value });
 }
 
-function dayOrders(days: readonly string[]): ImportProblem {
-  const first = (order: DayOrder) => days.find((day) => dayOrderOf([day]) === order) ?? "";
-  return { code: "day_orders", day: first("day"), month: first("month") };
+function toMixedDayOrderProblem(days: readonly string[]): ImportProblem {
+  const findFirstDay = (order: DayOrder) =>
+    days.find((day) => inferDayOrder([day]) === order) ?? "";
+  return { code: "day_orders", day: findFirstDay("day"), month: findFirstDay("month") };
 }
 
-type Reading = { readonly layout: Layout; readonly hints: Hints };
-type Rows = Outcome<Pick<Export, "entries" | "sums" | "unreadTotals">, readonly RowProblem[]>;
+type ReadContext = { readonly layout: ColumnLayout; readonly hints: ImportHints };
+type RowsResult = Outcome<
+  Pick<ParsedExport, "entries" | "sums" | "unreadableTotals">,
+  readonly RowProblem[]
+>;
 
 /** Parses the rows. If the decimal separator is ambiguous, the sums decide: misread rows rarely cancel out. */
-function readRows(reading: Reading): Rows {
-  const { table, at, people } = reading.layout;
-  const places = [at.cost, ...people.map((person) => person.at)];
-  const amounts = table.rows.flatMap(({ cells }) => places.map((place) => cells[place] ?? ""));
-  const point = pointOf(amounts);
-  const unclear = (cell: string) =>
-    plainNumber(cell) === undefined && plainNumber(cell, ".") !== undefined;
-  if (point === "." || point === "," || !amounts.some(unclear)) {
-    return rowsWith(point === "," ? "," : ".", reading);
+function readRows(context: ReadContext): RowsResult {
+  const { table, positions, people } = context.layout;
+  const amountColumns = [positions.cost, ...people.map((person) => person.index)];
+  const amounts = table.rows.flatMap(({ cells }) =>
+    amountColumns.map((column) => cells[column] ?? ""),
+  );
+  const decimalMark = inferDecimalMark(amounts);
+  const isAmbiguous = (cell: string) =>
+    normalizeNumber(cell) === undefined && normalizeNumber(cell, ".") !== undefined;
+  if (decimalMark === "." || decimalMark === "," || !amounts.some(isAmbiguous)) {
+    return parseRows(decimalMark === "," ? "," : ".", context);
   }
-  const read = ([".", ","] as const).map((each) => rowsWith(each, reading));
-  const taken = read.filter((rows) => rows.ok);
-  if (taken.length < 2)
-    return taken[0] ?? read[0] ?? done({ entries: [], sums: [], unreadTotals: [] });
-  return refused(
+  const attempts = ([".", ","] as const).map((each) => parseRows(each, context));
+  const successful = attempts.filter((rows) => rows.ok);
+  if (successful.length < 2)
+    return successful[0] ?? attempts[0] ?? success({ entries: [], sums: [], unreadableTotals: [] });
+  return failure(
     table.rows.flatMap(({ row, cells }) => {
-      const text = places.map((place) => cells[place] ?? "").find(unclear);
+      const text = amountColumns.map((column) => cells[column] ?? "").find(isAmbiguous);
       return text === undefined ? [] : [{ row, code: "amount_unclear", text }];
     }),
   );
 }
 
-function rowsWith(point: Point, reading: Reading): Rows {
-  const { layout } = reading;
-  const { lines, totals, problems, unreadTotals } = linesWith(point, reading);
-  const outcomes = entriesOf(lines, reading);
-  const refusals = [...problems, ...outcomes.flatMap((each) => (each.ok ? [] : [each.problem]))];
-  if (refusals.length > 0) return refused(refusals.sort((a, b) => a.row - b.row));
+function parseRows(decimalMark: DecimalMark, context: ReadContext): RowsResult {
+  const { layout } = context;
+  const {
+    lines,
+    totals,
+    problems,
+    unreadTotals: unreadableTotals,
+  } = parseLines(decimalMark, context);
+  const outcomes = parseEntries(lines, context);
+  const rowProblems = [...problems, ...outcomes.flatMap((each) => (each.ok ? [] : [each.problem]))];
+  if (rowProblems.length > 0) return failure(rowProblems.sort((a, b) => a.row - b.row));
   const entries = outcomes.flatMap((each) => (each.ok ? (each.value ?? []) : []));
-  const sums = sumsOf(lines, totals, layout.people.length);
-  return done({ entries: entries.sort((a, b) => a.row - b.row), sums, unreadTotals });
+  const sums = computeSums(lines, totals, layout.people.length);
+  return success({ entries: entries.sort((a, b) => a.row - b.row), sums, unreadableTotals });
 }
 
 /** Parses the cells of each row, and separates the rows of totals from the others. */
-function linesWith(point: Point, { layout, hints }: Reading) {
+function parseLines(decimalMark: DecimalMark, { layout, hints }: ReadContext) {
   const problems: RowProblem[] = [];
-  const lines: Line[] = [];
-  const totals: Line[] = [];
+  const lines: ParsedRow[] = [];
+  const totals: ParsedRow[] = [];
   const unreadTotals: RowProblem[] = [];
   const sums = new Map<string, bigint>();
   for (const row of layout.table.rows) {
-    const isNamedTotal = isCalledTotal(row, layout);
+    const isNamedTotal = isLabeledTotal(row, layout);
     const failures = isNamedTotal ? unreadTotals : problems;
-    const line = readLine(row, { layout, dates: hints.dates, point, isDated: !isNamedTotal });
-    const net = line.ok ? netLine(line.value, row, layout) : line;
+    const line = readLine(row, {
+      layout,
+      dates: hints.dates,
+      point: decimalMark,
+      isDated: !isNamedTotal,
+    });
+    const net = line.ok ? toNetLine(line.value, row, layout) : line;
     if (!net.ok) failures.push(net.problem);
-    else if (!isNamedTotal && !hasNoWords(net.value)) {
+    else if (!isNamedTotal && !lacksCategoryAndCost(net.value)) {
       lines.push(net.value);
-      addTo(sums, net.value);
+      addToSums(sums, net.value);
     } else if (isNamedTotal || isTotal(net.value, sums)) totals.push(net.value);
     else problems.push({ row: row.row, code: "total_unclear" });
   }
@@ -128,51 +151,61 @@ function linesWith(point: Point, { layout, hints }: Reading) {
 }
 
 /** An expense may have the title of a total, but then it has a category and a cost. */
-function isCalledTotal({ cells }: TableRow, { at }: Layout): boolean {
-  const text = (place: number) => plainWord(cells[place] ?? "");
-  return totalWords.has(text(at.description)) && (text(at.cost) === "" || text(at.category) === "");
+function isLabeledTotal({ cells }: TableRow, { positions }: ColumnLayout): boolean {
+  const text = (column: number) => normalizeLabel(cells[column] ?? "");
+  return (
+    totalLabels.has(text(positions.description)) &&
+    (text(positions.cost) === "" || text(positions.category) === "")
+  );
 }
 
-function netLine(line: Line, { cells }: TableRow, layout: Layout): Outcome<Line, RowProblem> {
+function toNetLine(
+  line: ParsedRow,
+  { cells }: TableRow,
+  layout: ColumnLayout,
+): Outcome<ParsedRow, RowProblem> {
   const { spliit } = layout;
-  if (spliit === undefined || hasNoWords(line)) return done(line);
+  if (spliit === undefined || lacksCategoryAndCost(line)) return success(line);
   const people = layout.people.map(({ name }) => name);
-  return withNetAmounts(line, { people, isEven: plainWord(cells[spliit.mode] ?? "") === "evenly" });
+  return convertSharesToNet(line, {
+    people,
+    isEven: normalizeLabel(cells[spliit.mode] ?? "") === "evenly",
+  });
 }
 
-function entriesOf(
-  lines: readonly Line[],
-  { layout, hints }: Reading,
-): readonly Outcome<Entry | undefined, RowProblem>[] {
+function parseEntries(
+  lines: readonly ParsedRow[],
+  { layout, hints }: ReadContext,
+): readonly Outcome<ImportEntry | undefined, RowProblem>[] {
   const { spliit, table } = layout;
   if (spliit !== undefined) {
-    const marked = table.rows.filter(
-      ({ cells }) => plainWord(cells[spliit.isPayment] ?? "") === "yes",
+    const paymentRows = table.rows.filter(
+      ({ cells }) => normalizeLabel(cells[spliit.isPayment] ?? "") === "yes",
     );
-    const payments = new Set(marked.map(({ row }) => row));
-    return lines.map((line) => entryOf(line, payments.has(line.row)));
+    const payments = new Set(paymentRows.map(({ row }) => row));
+    return lines.map((line) => rowToEntry(line, payments.has(line.row)));
   }
   const people = layout.people.map(({ name }) => name);
-  const payments = paymentCategories(lines, layout, hints.payments);
-  const isOwnExchange = (line: Line) => line.paidBy !== "" && isExchange(line);
+  const payments = createPaymentClassifier(lines, layout, hints.payments);
+  const isEvenlyExchange = (line: ParsedRow) => line.paidBy !== "" && isExchangeRow(line);
   const others = lines
-    .filter((line) => !isOwnExchange(line))
-    .map((line): Outcome<Entry | undefined, RowProblem> => {
-      if (line.paidBy !== "") return ownEntryOf(line, people);
-      const isPayment = payments.has(line);
-      if (isPayment !== undefined) return entryOf(line, isPayment);
-      return refused({ row: line.row, code: "payment_unclear", category: line.category });
+    .filter((line) => !isEvenlyExchange(line))
+    .map((line): Outcome<ImportEntry | undefined, RowProblem> => {
+      if (line.paidBy !== "") return parseEvenlyRow(line, people);
+      const isPayment = payments.isPayment(line);
+      if (isPayment !== undefined) return rowToEntry(line, isPayment);
+      return failure({ row: line.row, code: "payment_unclear", category: line.category });
     });
-  return [...others, ...exchangesOf(lines.filter(isOwnExchange))];
+  return [...others, ...parseExchanges(lines.filter(isEvenlyExchange))];
 }
 
 /** Rows of totals have neither a category nor a cost. */
-function hasNoWords({ category, cost }: Line): boolean {
+function lacksCategoryAndCost({ category, cost }: ParsedRow): boolean {
   return category === "" && cost === undefined;
 }
 
 /** Returns whether a row is the sum of the rows above, to detect totals in an unknown language. */
-function isTotal({ currency, net }: Line, sums: ReadonlyMap<string, bigint>): boolean {
+function isTotal({ currency, net }: ParsedRow, sums: ReadonlyMap<string, bigint>): boolean {
   const above = [...sums].filter(([key, sum]) => key.startsWith(currency) && sum !== 0n);
   return (
     above.length === net.length &&
@@ -180,56 +213,57 @@ function isTotal({ currency, net }: Line, sums: ReadonlyMap<string, bigint>): bo
   );
 }
 
-function addTo(sums: Map<string, bigint>, { currency, net }: Line): void {
+function addToSums(sums: Map<string, bigint>, { currency, net }: ParsedRow): void {
   for (const { person, amount } of net) {
     const key = `${currency} ${person}`;
     sums.set(key, (sums.get(key) ?? 0n) + amount);
   }
 }
 
-type LineReading = {
-  readonly layout: Layout;
+type LineContext = {
+  readonly layout: ColumnLayout;
   readonly dates: DayOrder | undefined;
-  readonly point: Point;
+  readonly point: DecimalMark;
   /** The date of a total is not used. */
   readonly isDated: boolean;
 };
 
 function readLine(
   { row, cells }: TableRow,
-  { layout, dates, point, isDated }: LineReading,
-): Outcome<Line, RowProblem> {
-  const { table, at, people, payers, id } = layout;
+  { layout, dates, point: decimalMark, isDated }: LineContext,
+): Outcome<ParsedRow, RowProblem> {
+  const { table, positions, people, payers, id } = layout;
   const expected = table.heading.length;
   if (cells.length !== expected)
-    return refused({ row, code: "cells", found: cells.length, expected });
-  const text = (place: number) => (cells[place] ?? "").trim();
-  const day = isDated ? plainDay(text(at.date), dates) : "";
+    return failure({ row, code: "cells", found: cells.length, expected });
+  const text = (column: number) => (cells[column] ?? "").trim();
+  const day = isDated ? normalizeDate(text(positions.date), dates) : "";
   if (day === undefined) {
-    const code = isUnclearDay(text(at.date)) ? "date_unclear" : "date";
-    return refused({ row, code, text: text(at.date) });
+    const code = isAmbiguousDate(text(positions.date)) ? "date_unclear" : "date";
+    return failure({ row, code, text: text(positions.date) });
   }
-  const currency = text(at.currency).normalize("NFKC").toUpperCase();
-  const exponent = exponentOf(currency);
-  if (exponent === undefined) return refused({ row, code: "currency", text: text(at.currency) });
+  const currency = text(positions.currency).normalize("NFKC").toUpperCase();
+  const exponent = getCurrencyExponent(currency);
+  if (exponent === undefined)
+    return failure({ row, code: "currency", text: text(positions.currency) });
   const digits = exponent > 2n ? exponent : 2n;
-  const amountAt = (place: number) => scaled(text(place) || "0", digits, point);
-  const net: Part[] = [];
-  for (const place of [at.cost, ...people.map((person) => person.at)]) {
-    const amount = amountAt(place);
-    if (amount === undefined) return refused({ row, code: "amount", text: text(place) });
-    const person = people.findIndex((each) => each.at === place);
+  const amountAt = (column: number) => parseScaledAmount(text(column) || "0", digits, decimalMark);
+  const net: PersonAmount[] = [];
+  for (const column of [positions.cost, ...people.map((person) => person.index)]) {
+    const amount = amountAt(column);
+    if (amount === undefined) return failure({ row, code: "amount", text: text(column) });
+    const person = people.findIndex((each) => each.index === column);
     if (person !== -1 && amount !== 0n) net.push({ person, amount });
   }
-  const cost = text(at.cost) === "" ? undefined : amountAt(at.cost);
-  const words = (place: number | undefined) => cellText(text(place ?? -1), layout);
-  return done({
+  const cost = text(positions.cost) === "" ? undefined : amountAt(positions.cost);
+  const unescapedText = (column: number | undefined) => unescapeCell(text(column ?? -1), layout);
+  return success({
     row,
     day,
-    description: words(at.description),
-    category: text(at.category),
-    paidBy: words(payers),
-    id: words(id).toLowerCase() || undefined,
+    description: unescapedText(positions.description),
+    category: text(positions.category),
+    paidBy: unescapedText(payers),
+    id: unescapedText(id).toLowerCase() || undefined,
     currency,
     exponent,
     digits,

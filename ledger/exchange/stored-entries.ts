@@ -1,31 +1,36 @@
-import { subjectId } from "../delivery/event.ts";
+import { getSubjectId } from "../delivery/event.ts";
 import { isFact } from "../journal/build-postings.ts";
-import { type EntryStep, type History, isAtMidnight, type Thread } from "../verbs/history.ts";
-import { currentOf } from "../verbs/revise.ts";
-import { idsFrom } from "../verbs/seeded-ids.ts";
-import { type Content, contentOf } from "./content.ts";
-import type { Export } from "./read-splitwise.ts";
+import {
+  type EntryStep,
+  type EntryThread,
+  type GroupHistory,
+  isAtMidnight,
+} from "../operations/history.ts";
+import { getCurrentFact } from "../operations/revise.ts";
+import { createSeededIdSource } from "../operations/seeded-ids.ts";
+import { type EntryContent, getEntryContent } from "./entry-content.ts";
+import type { ParsedExport } from "./read-splitwise.ts";
 
 /** An expense, payment, write-off or exchange of the group, as an import sees it. */
-export type Stored = {
-  readonly thread: Thread;
+export type StoredEntry = {
+  readonly thread: EntryThread;
   /** The number of its last entry in the log. */
   readonly number: number;
   /** Undefined if it was deleted. */
-  readonly current: Content | undefined;
+  readonly current: EntryContent | undefined;
   /**
-   * The contents of a row that is up to date: the last one imported from this kind of file, and every edit since.
+   * The contents that an up-to-date row may have: the last one imported from this kind of file, and every edit since.
    * An edit or deletion in evenly therefore survives the next import.
    */
-  readonly versions: readonly Content[];
+  readonly versions: readonly EntryContent[];
   readonly isImported: boolean;
 };
 
 /** Returns a group's entries. Leaves out those that an import dropped, or whose import was undone. */
-export async function storedEntries(
-  history: History,
-  source: Export["source"],
-): Promise<readonly Stored[]> {
+export async function readStoredEntries(
+  history: GroupHistory,
+  source: ParsedExport["source"],
+): Promise<readonly StoredEntry[]> {
   const sources = new Map(
     history.steps.flatMap((step) =>
       step.kind === "note" && step.note.type === "file.imported"
@@ -33,7 +38,7 @@ export async function storedEntries(
         : [],
     ),
   );
-  const stored: Stored[] = [];
+  const stored: StoredEntry[] = [];
   for (const thread of history.threads) {
     const [first] = thread;
     if (first === undefined) continue;
@@ -41,10 +46,10 @@ export async function storedEntries(
     const inEffect = thread.filter(history.isInEffect);
     const imported = inEffect.findLastIndex(({ command }) => sources.get(command) === source);
     const events = inEffect.slice(Math.max(imported, 0)).map(({ event }) => event);
-    const versions = events.filter(isFact).map(contentOf);
-    const event = currentOf(thread);
+    const versions = events.filter(isFact).map(getEntryContent);
+    const event = getCurrentFact(thread);
     if (event === undefined && versions.length === 0 && (isImported || imported !== -1)) continue;
-    const current = event && (event === events.at(-1) ? versions.at(-1) : contentOf(event));
+    const current = event && (event === events.at(-1) ? versions.at(-1) : getEntryContent(event));
     const number = thread.at(-1)?.number ?? first.number;
     stored.push({ thread, number, current, versions, isImported });
   }
@@ -53,5 +58,8 @@ export async function storedEntries(
 
 /** Release 0.2.0 marked an imported entry by deriving its event's id from the entry's id. */
 async function isFromOlderImport({ event }: EntryStep): Promise<boolean> {
-  return isAtMidnight(event.at) && event.id === (await idsFrom(subjectId(event))("imported"));
+  return (
+    isAtMidnight(event.at) &&
+    event.id === (await createSeededIdSource(getSubjectId(event))("imported"))
+  );
 }

@@ -3,42 +3,45 @@ import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Database } from "../store/database.ts";
 import { openPglite } from "../store/pglite.ts";
-import { evenlyWith } from "../testing/evenly.ts";
-import { ledgersOn } from "../testing/fresh-ledger.ts";
+import { runEvenlyWith } from "../testing/evenly.ts";
 import {
   ANN,
   BEA,
   CAL,
   deletion,
+  eventsFile,
   exchange,
   expense,
   id,
   memberAmount,
   settlement,
-  story,
   writeOff,
-} from "../testing/story.ts";
+} from "../testing/event-fixtures.ts";
+import { createTestLedgers } from "../testing/fresh-ledger.ts";
 
 let engine: Database;
 beforeAll(async () => {
   engine = await openPglite();
 });
 afterAll(() => engine.close());
-const ledgers = ledgersOn(() => engine, "tables");
+const ledgers = createTestLedgers(() => engine, "tables");
 
-async function onOneLedger() {
+async function createRunner() {
   const ledger = await ledgers.fresh();
   return async (args: string, files: Readonly<Record<string, string>> = {}) => {
-    const given = Object.entries(files).map(([name, text]) => ({ name, text }));
-    const needs = { open: async () => ledger, files: given };
-    const { status, out, err } = await evenlyWith(needs, [...args.split(" "), "--data", "d"]);
+    const inputFiles = Object.entries(files).map(([name, text]) => ({ name, text }));
+    const needs = { open: async () => ledger, files: inputFiles };
+    const { status, out, err } = await runEvenlyWith(needs, [...args.split(" "), "--data", "d"]);
     if (status !== 0) throw new Error(err);
     return out;
   };
 }
 
-/** All kinds of entries, and words that a spreadsheet or a comma could take for something else. */
-function everything() {
+/**
+ * Builds an events file with every kind of entry, and with text that a spreadsheet or a comma-separated list could
+ * misread.
+ */
+function buildAllEntryKinds() {
   const boat: Event = {
     ...expense({ event: id("e1"), expense: id("1"), minor: 1000n }),
     title: '=SUM("a, b")',
@@ -55,13 +58,13 @@ function everything() {
     writeOff(id("7"), { event: id("e8"), minor: 60n }),
     exchange(id("8"), { event: id("e9"), minor: 300n, currency: "JPY", into: "EUR" }),
   ];
-  const told = story(...events);
-  const [group] = told.groups;
+  const file = eventsFile(...events);
+  const [group] = file.groups;
   const members = (group?.members ?? []).map((member) =>
     member.id === BEA ? { ...member, name: "-Bea 4.00, jr" } : member,
   );
   return encodeEvents({
-    ...told,
+    ...file,
     schema: "evenly.events/2",
     groups: [{ id: group?.id ?? "", name: "Trip", members }],
   });
@@ -71,9 +74,9 @@ function withoutIds(table: string): string {
   return table.replaceAll(/,[0-9a-f-]{36}\r/g, "\r");
 }
 
-test("a table has a row for each entry that stands and a column for each person, and comes back whole", async () => {
-  const first = await onOneLedger();
-  await first("apply e.json", { "e.json": everything() });
+test("an exported table has a row per live entry and a column per member, and imports back without loss", async () => {
+  const first = await createRunner();
+  await first("apply e.json", { "e.json": buildAllEntryKinds() });
   const table = await first("export --to table");
   expect(
     withoutIds(table).replaceAll("\r\n", "\n"),
@@ -87,7 +90,7 @@ test("a table has a row for each entry that stands and a column for each person,
 2026-10-07,300 JPY for 174.00 EUR,Exchange,300,JPY,"'-Bea 4.00, jr",300,-300,0
 2026-10-07,300 JPY for 174.00 EUR,Exchange,174.00,EUR,Ann,-174.00,174.00,0.00
 `);
-  const second = await onOneLedger();
+  const second = await createRunner();
   await second("import t.csv --group Trip", { "t.csv": table });
   expect(withoutIds(await second("export --to table"))).toBe(withoutIds(table));
   expect(table).toContain(`,-3.33,${id("1")}\r\n`);

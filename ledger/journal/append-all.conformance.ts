@@ -2,20 +2,20 @@ import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Outcome } from "../outcome.ts";
-import { attempt } from "../store/attempt.ts";
 import type { Database } from "../store/database.ts";
-import { textOf } from "../store/row.ts";
-import type { Ledgers } from "../testing/fresh-ledger.ts";
-import { ANN, BEA, CAL, GROUP, id, testStamps } from "../testing/story.ts";
-import { append } from "./append.ts";
+import { getText } from "../store/row.ts";
+import { tryTransaction } from "../store/try-transaction.ts";
+import { ANN, BEA, CAL, GROUP, id, testIdsAndClock } from "../testing/event-fixtures.ts";
+import type { TestLedgers } from "../testing/fresh-ledger.ts";
+import { appendJournal } from "./append.ts";
 import { appendAll, appendStamped } from "./append-all.ts";
 import type { JournalDraft } from "./draft.ts";
-import { stampsFrom } from "./stamps.ts";
-import { seededBits, uuidv7Maker } from "./uuidv7.ts";
+import { createIdsAndClock } from "./ids-and-clock.ts";
+import { createUuidv7Generator, seededBits } from "./uuidv7.ts";
 
-/** Many journals in one statement a table are what the same journals are one by one. */
-export function appendAllConformance({ fresh }: Ledgers): void {
-  describe("append many", () => {
+/** Tests that appending journals in a batch is equivalent to appending them one by one. */
+export function appendAllConformance({ fresh }: TestLedgers): void {
+  describe("appendAll", () => {
     const MAX = 9_223_372_036_854_775_807n;
 
     function draft(key: string, minor: bigint, group = GROUP): JournalDraft {
@@ -33,11 +33,13 @@ export function appendAllConformance({ fresh }: Ledgers): void {
       };
     }
 
-    const putAll = (ledger: Database, drafts: readonly JournalDraft[], seed = "many") =>
-      attempt(ledger, "append", (session) => appendAll(session, drafts, testStamps(seed)));
+    const appendBatch = (ledger: Database, drafts: readonly JournalDraft[], seed = "many") =>
+      tryTransaction(ledger, "append", (session) =>
+        appendAll(session, drafts, testIdsAndClock(seed)),
+      );
 
-    /** Every row of the three tables as text, of some groups. */
-    const rowsOf = (ledger: Database, groups: readonly string[]) =>
+    /** Returns the journals, postings and balances of these groups, as one text per row. */
+    const dumpRows = (ledger: Database, groups: readonly string[]) =>
       ledger.transaction("snapshot", async (session) => {
         const texts: string[] = [];
         for (const [table, order] of [
@@ -49,7 +51,7 @@ export function appendAllConformance({ fresh }: Ledgers): void {
             `select t::text as text from ${table} as t where group_id = any($1::uuid[]) order by ${order}`,
             [groups],
           );
-          texts.push(...rows.map((row) => textOf(row, "text")));
+          texts.push(...rows.map((row) => getText(row, "text")));
         }
         return texts;
       });
@@ -57,7 +59,7 @@ export function appendAllConformance({ fresh }: Ledgers): void {
     const drafts = fc.array(
       fc.record({
         group: fc.nat({ max: 2 }),
-        // Who pays may share, so one member often has two lines.
+        // A payer may also have a share, so one member often has two lines.
         parts: fc.array(
           fc.record({
             payer: fc.constantFrom(ANN, BEA, CAL),
@@ -71,13 +73,13 @@ export function appendAllConformance({ fresh }: Ledgers): void {
       { minLength: 1, maxLength: 9 },
     );
 
-    test("law: the rows are those of appending one by one, digests and all", async () => {
-      const [together, apart] = [await fresh(), await fresh()];
+    test("property: writes the same rows and digests as appending one by one", async () => {
+      const [batchLedger, singleLedger] = [await fresh(), await fresh()];
       let run = 0;
       await fc.assert(
         fc.asyncProperty(drafts, async (parts) => {
           run += 1;
-          const newId = uuidv7Maker(() => 1_790_000_000_000, seededBits(`batch ${run}`));
+          const newId = createUuidv7Generator(() => 1_790_000_000_000, seededBits(`batch ${run}`));
           const groups = [newId(), newId(), newId()];
           const journals = parts.map(
             ({ group, parts: lines }): JournalDraft => ({
@@ -89,61 +91,66 @@ export function appendAllConformance({ fresh }: Ledgers): void {
               ]),
             }),
           );
-          const stamps = () => stampsFrom(() => 1_790_000_000_000, seededBits(`stamps ${run}`));
+          const stamps = () =>
+            createIdsAndClock(() => 1_790_000_000_000, seededBits(`stamps ${run}`));
           const [first, second] = [stamps(), stamps()];
-          const many = await attempt(together, "append", (session) =>
+          const batchResult = await tryTransaction(batchLedger, "append", (session) =>
             appendAll(session, journals, first),
           );
-          const single = await apart.transaction("append", async (session) => {
-            const answers = [];
-            for (const journal of journals) answers.push(await append(session, journal, second));
-            return answers;
+          const singleResults = await singleLedger.transaction("append", async (session) => {
+            const results = [];
+            for (const journal of journals)
+              results.push(await appendJournal(session, journal, second));
+            return results;
           });
-          expect(many.ok && many.value.map((value) => ({ ok: true, value }))).toEqual(single);
-          expect(await rowsOf(together, groups)).toEqual(await rowsOf(apart, groups));
+          expect(batchResult.ok && batchResult.value.map((value) => ({ ok: true, value }))).toEqual(
+            singleResults,
+          );
+          expect(await dumpRows(batchLedger, groups)).toEqual(await dumpRows(singleLedger, groups));
         }),
         { numRuns: 15, seed: 1 },
       );
     });
 
-    test("stamped journals are appended all together, or refused all together", async () => {
+    test("appendStamped appends all of its journals or none", async () => {
       const ledger = await fresh();
-      const { newId, now } = testStamps("stamped");
-      const put = (...list: readonly JournalDraft[]) => {
-        const stamped = list.map((each) => ({ draft: each, journal: newId(), now: now() }));
-        return attempt(ledger, "append", (session) => appendStamped(session, stamped));
+      const { newId, now } = testIdsAndClock("stamped");
+      const appendDrafts = (...list: readonly JournalDraft[]) => {
+        const stamped = list.map((item) => ({ draft: item, journal: newId(), now: now() }));
+        return tryTransaction(ledger, "append", (session) => appendStamped(session, stamped));
       };
       for (const keys of [[], ["1"], ["2", "3"]]) {
-        const appended = await put(...keys.map((key) => draft(key, 5n)));
+        const appended = await appendDrafts(...keys.map((key) => draft(key, 5n)));
         expect(appended).toEqual({ ok: true, value: undefined });
       }
-      const before = await rowsOf(ledger, [GROUP]);
-      const taken = { ok: false, problem: { key: "settlement:3" } };
-      expect(await put(draft("3", 6n))).toMatchObject(taken);
-      expect(await put(draft("4", 1n), draft("3", 6n))).toMatchObject(taken);
-      expect(await put(draft("4", 1n), draft("5", MAX))).toMatchObject({ ok: false });
-      expect(await rowsOf(ledger, [GROUP])).toEqual(before);
+      const before = await dumpRows(ledger, [GROUP]);
+      const keyConflict = { ok: false, problem: { key: "settlement:3" } };
+      expect(await appendDrafts(draft("3", 6n))).toMatchObject(keyConflict);
+      expect(await appendDrafts(draft("4", 1n), draft("3", 6n))).toMatchObject(keyConflict);
+      expect(await appendDrafts(draft("4", 1n), draft("5", MAX))).toMatchObject({ ok: false });
+      expect(await dumpRows(ledger, [GROUP])).toEqual(before);
     });
 
-    test("none at all", async () => {
-      expect(await putAll(await fresh(), [])).toEqual({ ok: true, value: [] });
+    test("accepts an empty batch", async () => {
+      expect(await appendBatch(await fresh(), [])).toEqual({ ok: true, value: [] });
     });
 
-    test("known keys are answered, the others appended, and a key told twice counts once", async () => {
+    test("replays known keys, appends new ones, and appends a repeated key only once", async () => {
       const ledger = await fresh();
-      const [one] = (await answersOf(putAll(ledger, [draft("1", 5n)], "before"))) ?? [];
-      const answers = await answersOf(
-        putAll(ledger, [draft("2", 7n), draft("1", 5n), draft("2", 7n), draft("3", 1n)]),
+      const [original] =
+        (await valueOrUndefined(appendBatch(ledger, [draft("1", 5n)], "before"))) ?? [];
+      const results = await valueOrUndefined(
+        appendBatch(ledger, [draft("2", 7n), draft("1", 5n), draft("2", 7n), draft("3", 1n)]),
       );
-      expect(answers?.map(({ key, replayed }) => `${key} ${replayed}`)).toEqual([
+      expect(results?.map(({ key, replayed }) => `${key} ${replayed}`)).toEqual([
         "settlement:2 false",
         "settlement:1 true",
         "settlement:2 true",
         "settlement:3 false",
       ]);
-      expect(answers?.[1]?.journal).toBe(one?.journal);
-      expect(answers?.[2]?.journal).toBe(answers?.[0]?.journal);
-      expect((await rowsOf(ledger, [GROUP])).slice(-2)).toEqual([
+      expect(results?.[1]?.journal).toBe(original?.journal);
+      expect(results?.[2]?.journal).toBe(results?.[0]?.journal);
+      expect((await dumpRows(ledger, [GROUP])).slice(-2)).toEqual([
         expect.stringContaining(`,${ANN},EUR,13,`),
         expect.stringContaining(`,${BEA},EUR,-13,`),
       ]);
@@ -151,63 +158,64 @@ export function appendAllConformance({ fresh }: Ledgers): void {
 
     test.each<[string, readonly JournalDraft[], object]>([
       [
-        "a known key with other words",
+        "a known key with different content",
         [draft("2", 1n), draft("1", 6n)],
         { code: "conflict", key: "settlement:1", field: "lines[0].amount", offered: "6" },
       ],
       [
-        "one key told twice in other words",
+        "a key repeated with different content",
         [draft("2", 1n), draft("2", 2n)],
         { code: "conflict", key: "settlement:2", field: "lines[0].amount", stored: "1" },
       ],
       [
-        "balances that together leave int8",
+        "amounts that overflow int8 when added to a stored balance",
         [draft("2", MAX - 5n), draft("3", 1n), draft("4", 9n, id("91"))],
         { code: "overflow", member: ANN, currency: "EUR", amount: MAX + 1n },
       ],
       [
-        "movements that leave int8 by themselves",
+        "amounts whose sum alone overflows int8",
         [draft("2", MAX, id("91")), draft("3", 1n, id("91"))],
         { code: "overflow", member: ANN, currency: "EUR", amount: MAX + 1n },
       ],
       [
-        "one that does not cancel out",
+        "an unbalanced journal",
         [draft("2", 1n), { ...draft("3", 1n), lines: draft("3", 1n).lines.slice(1) }],
         { code: "unbalanced", currency: "EUR", sum: -1n },
       ],
-    ])("%s: refused, and nothing of the batch is written", async (_name, batch, problem) => {
+    ])("%s: the batch is rejected and nothing is written", async (_name, batch, problem) => {
       const ledger = await fresh();
-      await putAll(ledger, [draft("1", 5n)], "before");
-      const before = await rowsOf(ledger, [GROUP, id("91")]);
-      const outcome = await putAll(ledger, batch);
+      await appendBatch(ledger, [draft("1", 5n)], "before");
+      const before = await dumpRows(ledger, [GROUP, id("91")]);
+      const outcome = await appendBatch(ledger, batch);
       expect(outcome.ok ? "appended" : outcome.problem).toMatchObject(problem);
-      expect(await rowsOf(ledger, [GROUP, id("91")])).toEqual(before);
+      expect(await dumpRows(ledger, [GROUP, id("91")])).toEqual(before);
     });
 
-    test("a reversal in another group, or of another number of lines, is refused", async () => {
+    test("rejects a reversal in another group or with a different number of lines", async () => {
       const ledger = await fresh();
-      const [one] = (await answersOf(putAll(ledger, [draft("1", 5n)], "before"))) ?? [];
-      const undone = {
+      const [original] =
+        (await valueOrUndefined(appendBatch(ledger, [draft("1", 5n)], "before"))) ?? [];
+      const reversal = {
         ...draft("1", -5n),
         kind: "SETTLEMENT_REVERSAL",
         key: "settlement:1:reversal",
-        reverses: one?.journal ?? "",
+        reverses: original?.journal ?? "",
       } as const;
-      const refusals = [
-        { ...undone, group: id("91") },
-        { ...undone, lines: [...undone.lines, ...undone.lines] },
+      const invalidReversals = [
+        { ...reversal, group: id("91") },
+        { ...reversal, lines: [...reversal.lines, ...reversal.lines] },
       ];
-      for (const refusal of refusals) {
-        await expect(putAll(ledger, [refusal])).rejects.toThrow(
+      for (const invalidReversal of invalidReversals) {
+        await expect(appendBatch(ledger, [invalidReversal])).rejects.toThrow(
           "does not reverse a whole journal of its group",
         );
       }
-      expect(await putAll(ledger, [undone])).toMatchObject({ ok: true });
+      expect(await appendBatch(ledger, [reversal])).toMatchObject({ ok: true });
     });
   });
 }
 
-async function answersOf<Value>(
+async function valueOrUndefined<Value>(
   outcome: Promise<Outcome<Value, unknown>>,
 ): Promise<Value | undefined> {
   const settled = await outcome;

@@ -1,14 +1,14 @@
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
+import { failure, success } from "../outcome.ts";
 import type { Row, Session, SqlParameter } from "../store/database.ts";
-import { countOf, textOf, truthOf } from "../store/row.ts";
-import type { Appended, AppendProblem } from "./append.ts";
-import { append, conflict, inRange } from "./append.ts";
+import { getBoolean, getInt, getText } from "../store/row.ts";
+import type { AppendProblem, AppendResult } from "./append.ts";
+import { appendJournal, catchOverflow, describeConflict } from "./append.ts";
 import { imbalance } from "./build-postings.ts";
 import type { JournalDraft } from "./draft.ts";
-import type { Stamps } from "./stamps.ts";
+import type { IdsAndClock } from "./ids-and-clock.ts";
 
-const appendJournals = `
+const appendJournalsQuery = `
   select place, journal::text as journal, same
   from append_journals(
     $1::uuid[], $2::uuid[], $3::uuid[], $4::text[], $5::text[], $6::text[], $7::timestamptz[],
@@ -18,108 +18,121 @@ const appendJournals = `
   order by place`;
 
 /**
- * Appends journals of any groups in the caller's transaction: all or none, in order, with one statement per
- * table. Returns what `append` would for each, or the first problem. Holds the locks of all their groups until
- * the transaction ends.
+ * Appends journals of any groups in the caller's transaction: all or none, in order, with one statement per table.
+ * Returns what `appendJournalQuery` would for each, or the first problem. Holds the locks of all their groups until the
+ * transaction ends.
  */
 export async function appendAll(
   session: Session,
   drafts: readonly JournalDraft[],
-  stamps: Stamps,
-): Promise<Outcome<readonly Appended[], AppendProblem>> {
+  stamps: IdsAndClock,
+): Promise<Outcome<readonly AppendResult[], AppendProblem>> {
   for (const { lines } of drafts) {
     const problem = imbalance(lines);
-    if (problem !== undefined) return refused(problem);
+    if (problem !== undefined) return failure(problem);
   }
-  const answers = new Map<JournalDraft, Appended>();
+  const results = new Map<JournalDraft, AppendResult>();
   // A key that occurs twice goes into a later pass, which finds it stored.
-  for (let rest = drafts; rest.length > 0; ) {
-    const { first, again } = splitRepeatedKeys(rest);
-    const problem = await appendDistinct(session, first, { stamps, answers });
-    if (problem !== undefined) return refused(problem);
-    rest = again;
+  for (let remaining = drafts; remaining.length > 0; ) {
+    const { first, repeated } = splitRepeatedKeys(remaining);
+    const problem = await appendDistinct(session, first, { stamps, results });
+    if (problem !== undefined) return failure(problem);
+    remaining = repeated;
   }
-  return done(drafts.map((draft) => answers.get(draft) ?? unanswered(draft)));
+  return success(drafts.map((draft) => results.get(draft) ?? throwMissingResult(draft)));
 }
 
-type Answering = { readonly stamps: Stamps; readonly answers: Map<JournalDraft, Appended> };
+type AppendContext = {
+  readonly stamps: IdsAndClock;
+  readonly results: Map<JournalDraft, AppendResult>;
+};
 
 /** A draft with its journal id and recording time. */
-export type Stamped = {
+export type StampedDraft = {
   readonly draft: JournalDraft;
   readonly journal: string;
   readonly now: string;
 };
 
 /**
- * Appends stamped journals whose keys the caller found unused: all, or none if another group took a key
- * meanwhile. A single journal takes the cheaper `append`.
+ * Appends stamped journals whose keys the caller found unused. It appends all of them, or none if another group has
+ * used a key in the meantime. A single journal goes through the cheaper `appendJournalQuery`.
  */
 export async function appendStamped(
   session: Session,
-  stamped: readonly Stamped[],
+  stamped: readonly StampedDraft[],
 ): Promise<Outcome<undefined, AppendProblem>> {
   const [first, ...others] = stamped;
-  if (first === undefined) return done(undefined);
+  if (first === undefined) return success(undefined);
   if (others.length === 0) {
     const { draft, journal, now } = first;
-    const appended = await append(session, draft, { newId: () => journal, now: () => now });
-    return appended.ok ? done(undefined) : appended;
+    const appended = await appendJournal(session, draft, { newId: () => journal, now: () => now });
+    return appended.ok ? success(undefined) : appended;
   }
-  const asked = await inRange(session.query(appendJournals, parametersOf(stamped)));
-  if (!asked.ok) return asked;
-  const [known] = asked.value;
-  const taken = known && stamped[countOf(known, "place") - 1];
-  return taken === undefined ? done(undefined) : refused(await conflict(session, taken.draft));
+  const queryResult = await catchOverflow(
+    session.query(appendJournalsQuery, toSqlParameters(stamped)),
+  );
+  if (!queryResult.ok) return queryResult;
+  const [known] = queryResult.value;
+  const conflicting = known && stamped[getInt(known, "place") - 1];
+  return conflicting === undefined
+    ? success(undefined)
+    : failure(await describeConflict(session, conflicting.draft));
 }
 
 /**
- * Appends drafts with distinct keys. `append_journals` writes nothing if it knows a key, so the new drafts are
+ * Appends drafts with distinct keys. `append_journals` writes nothing if any key already exists, so the new drafts are
  * then sent again.
  */
 async function appendDistinct(
   session: Session,
   drafts: readonly JournalDraft[],
-  { stamps, answers }: Answering,
+  { stamps, results }: AppendContext,
 ): Promise<AppendProblem | undefined> {
   if (drafts.length === 0) return undefined;
   const stamped = drafts.map((draft) => ({ draft, journal: stamps.newId(), now: stamps.now() }));
-  const asked = await inRange(session.query(appendJournals, parametersOf(stamped)));
-  if (!asked.ok) return asked.problem;
-  const known = new Map(asked.value.map((row) => [countOf(row, "place") - 1, row]));
-  const fresh: JournalDraft[] = [];
+  const queryResult = await catchOverflow(
+    session.query(appendJournalsQuery, toSqlParameters(stamped)),
+  );
+  if (!queryResult.ok) return queryResult.problem;
+  const known = new Map(queryResult.value.map((row) => [getInt(row, "place") - 1, row]));
+  const newDrafts: JournalDraft[] = [];
   for (const [index, { draft, journal }] of stamped.entries()) {
     const row = known.get(index);
     if (row === undefined) {
-      fresh.push(draft);
-      answers.set(draft, { journal, key: draft.key, replayed: false });
+      newDrafts.push(draft);
+      results.set(draft, { journal, key: draft.key, replayed: false });
       continue;
     }
-    if (!truthOf(row, "same")) return conflict(session, draft);
-    answers.set(draft, replayed(draft, row));
+    if (!getBoolean(row, "same")) return describeConflict(session, draft);
+    results.set(draft, toReplayedResult(draft, row));
   }
-  return known.size === 0 ? undefined : appendDistinct(session, fresh, { stamps, answers });
+  return known.size === 0 ? undefined : appendDistinct(session, newDrafts, { stamps, results });
 }
 
-function replayed({ key }: JournalDraft, row: Row): Appended {
-  return { journal: textOf(row, "journal"), key, replayed: true };
+function toReplayedResult({ key }: JournalDraft, row: Row): AppendResult {
+  return { journal: getText(row, "journal"), key, replayed: true };
 }
 
 function splitRepeatedKeys(drafts: readonly JournalDraft[]): {
   readonly first: readonly JournalDraft[];
-  readonly again: readonly JournalDraft[];
+  readonly repeated: readonly JournalDraft[];
 } {
-  const told = new Map(drafts.toReversed().map((draft) => [draft.key, draft]));
+  const firstByKey = new Map(drafts.toReversed().map((draft) => [draft.key, draft]));
   return {
-    first: drafts.filter((draft) => told.get(draft.key) === draft),
-    again: drafts.filter((draft) => told.get(draft.key) !== draft),
+    first: drafts.filter((draft) => firstByKey.get(draft.key) === draft),
+    repeated: drafts.filter((draft) => firstByKey.get(draft.key) !== draft),
   };
 }
 
-function parametersOf(stamped: readonly Stamped[]): readonly SqlParameter[] {
+function toSqlParameters(stamped: readonly StampedDraft[]): readonly SqlParameter[] {
   const drafts = stamped.map(({ draft }) => draft);
-  const lines = drafts.flatMap(({ lines: own }, index) =>
-    own.map((line, at) => ({ ...line, journal: `${index + 1}`, at: `${at + 1}` })),
+  const lines = drafts.flatMap(({ lines: draftLines }, index) =>
+    draftLines.map((line, lineIndex) => ({
+      ...line,
+      journal: `${index + 1}`,
+      lineNumber: `${lineIndex + 1}`,
+    })),
   );
   return [
     stamped.map(({ journal }) => journal),
@@ -130,9 +143,9 @@ function parametersOf(stamped: readonly Stamped[]): readonly SqlParameter[] {
     drafts.map(({ date }) => date),
     stamped.map(({ now }) => now),
     drafts.map(({ reverses }) => reverses),
-    drafts.map(({ lines: own }) => `${own.length}`),
+    drafts.map(({ lines: draftLines }) => `${draftLines.length}`),
     lines.map(({ journal }) => journal),
-    lines.map(({ at }) => at),
+    lines.map(({ lineNumber }) => lineNumber),
     lines.map(({ member }) => member),
     lines.map(({ kind }) => kind),
     lines.map(({ currency }) => currency),
@@ -140,6 +153,6 @@ function parametersOf(stamped: readonly Stamped[]): readonly SqlParameter[] {
   ];
 }
 
-function unanswered({ key }: JournalDraft): never {
+function throwMissingResult({ key }: JournalDraft): never {
   throw new Error(`append_journals returned no result for ${key}`);
 }

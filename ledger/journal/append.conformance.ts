@@ -2,21 +2,21 @@ import { createHash } from "node:crypto";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { describe, expect, test } from "vitest";
 import { rebuildBalances } from "../audit/rebuild.ts";
-import { attempt } from "../store/attempt.ts";
 import type { Database, Session } from "../store/database.ts";
-import { countOf, textOf } from "../store/row.ts";
-import type { Ledgers } from "../testing/fresh-ledger.ts";
-import { ANN, BEA, CAL, GROUP, id, testStamps } from "../testing/story.ts";
-import { append } from "./append.ts";
+import { getInt, getText } from "../store/row.ts";
+import { tryTransaction } from "../store/try-transaction.ts";
+import { ANN, BEA, CAL, GROUP, id, testIdsAndClock } from "../testing/event-fixtures.ts";
+import type { TestLedgers } from "../testing/fresh-ledger.ts";
+import { appendJournal } from "./append.ts";
 import type { JournalDraft } from "./draft.ts";
-import { journalWithKey } from "./stored-journal.ts";
+import { readJournalByKey } from "./stored-journal.ts";
 
-/** A fact counts once, stays in range, and has digests that anybody can compute. */
-export function appendConformance({ fresh }: Ledgers): void {
+/** Tests that appends are idempotent, keep balances in range, and produce digests that can be recomputed independently. */
+export function appendConformance({ fresh }: TestLedgers): void {
   describe("append", () => {
-    const stamps = testStamps("append");
+    const stamps = testIdsAndClock("append");
 
-    /** Ann pays Bea; what is left out stays like this. */
+    /** Builds a settlement in which Ann pays Bea. `changes` overrides the defaults. */
     function draft(
       changes: Partial<JournalDraft> & { readonly minor?: bigint } = {},
     ): JournalDraft {
@@ -36,10 +36,10 @@ export function appendConformance({ fresh }: Ledgers): void {
       };
     }
 
-    const put = (ledger: Database, journal: JournalDraft) =>
-      attempt(ledger, "append", (session) => append(session, journal, stamps));
+    const appendDraft = (ledger: Database, journal: JournalDraft) =>
+      tryTransaction(ledger, "append", (session) => appendJournal(session, journal, stamps));
 
-    const counts = (ledger: Database) =>
+    const summarizeTables = (ledger: Database) =>
       ledger.transaction("snapshot", async (session) => {
         const [row] = await session.query(`
       select (select count(*)::integer from journals) as journals,
@@ -47,26 +47,26 @@ export function appendConformance({ fresh }: Ledgers): void {
         (select coalesce(string_agg(amount_minor::text, ' ' order by member_id, currency), '') from balances)
           as balances`);
         if (row === undefined) throw new Error("no row");
-        return `${countOf(row, "journals")} ${countOf(row, "postings")} | ${textOf(row, "balances")}`;
+        return `${getInt(row, "journals")} ${getInt(row, "postings")} | ${getText(row, "balances")}`;
       });
 
-    describe("the same key again", () => {
-      test("and the same words: one journal, and the second answer is the first", async () => {
+    describe("with a key that is already stored", () => {
+      test("replays the stored journal if the content is the same", async () => {
         const ledger = await fresh();
-        const first = await put(ledger, draft());
-        const second = await put(ledger, draft());
+        const first = await appendDraft(ledger, draft());
+        const second = await appendDraft(ledger, draft());
         expect(first).toMatchObject({ ok: true, value: { replayed: false } });
         expect(second).toEqual({
           ok: true,
           value: { ...(first.ok && first.value), replayed: true },
         });
-        expect(await counts(ledger)).toBe("1 2 | 900 -900");
+        expect(await summarizeTables(ledger)).toBe("1 2 | 900 -900");
       });
 
-      test("another event may tell it", async () => {
+      test("replays the stored journal even if the event id differs", async () => {
         const ledger = await fresh();
-        await put(ledger, draft());
-        expect(await put(ledger, draft({ event: id("e8") }))).toMatchObject({
+        await appendDraft(ledger, draft());
+        expect(await appendDraft(ledger, draft({ event: id("e8") }))).toMatchObject({
           ok: true,
           value: { replayed: true },
         });
@@ -92,11 +92,11 @@ export function appendConformance({ fresh }: Ledgers): void {
         ],
         ["lines", { lines: [...lines, ...lines] }, "2", "4"],
       ])(
-        "and another %s: refused, and nothing is written",
+        "rejects a draft whose %s differs, and writes nothing",
         async (field, changes, stored, offered) => {
           const ledger = await fresh();
-          const first = await put(ledger, draft());
-          expect(await put(ledger, draft(changes))).toEqual({
+          const first = await appendDraft(ledger, draft());
+          expect(await appendDraft(ledger, draft(changes))).toEqual({
             ok: false,
             problem: {
               code: "conflict",
@@ -107,23 +107,23 @@ export function appendConformance({ fresh }: Ledgers): void {
               offered,
             },
           });
-          expect(await counts(ledger)).toBe("1 2 | 900 -900");
+          expect(await summarizeTables(ledger)).toBe("1 2 | 900 -900");
         },
       );
     });
 
-    test("lines that do not cancel out: refused, and nothing is written", async () => {
+    test("rejects unbalanced lines and writes nothing", async () => {
       const ledger = await fresh();
-      expect(await put(ledger, draft({ lines: draft().lines.slice(1) }))).toEqual({
+      expect(await appendDraft(ledger, draft({ lines: draft().lines.slice(1) }))).toEqual({
         ok: false,
         problem: { code: "unbalanced", currency: "EUR", sum: -900n },
       });
-      expect(await counts(ledger)).toBe("0 0 | ");
+      expect(await summarizeTables(ledger)).toBe("0 0 | ");
     });
 
-    test("moves balances that are there and makes those that are not, of whoever gives and uses too", async () => {
+    test("updates existing balances and creates missing ones, including for a member with several lines", async () => {
       const ledger = await fresh();
-      await put(ledger, draft());
+      await appendDraft(ledger, draft());
       const shared = [
         { member: ANN, kind: "EXPENSE_PAID", currency: "EUR", amount: toMinor(600n) },
         { member: ANN, kind: "EXPENSE_SHARE", currency: "EUR", amount: toMinor(-200n) },
@@ -132,69 +132,69 @@ export function appendConformance({ fresh }: Ledgers): void {
         { member: ANN, kind: "EXPENSE_PAID", currency: "JPY", amount: toMinor(5n) },
         { member: BEA, kind: "EXPENSE_SHARE", currency: "JPY", amount: toMinor(-5n) },
       ] as const;
-      await put(ledger, draft({ kind: "EXPENSE", key: "expense:8:v1", lines: shared }));
-      await put(ledger, draft({ kind: "EXPENSE", key: "expense:9:v1", lines: shared }));
-      expect(await counts(ledger)).toBe("3 14 | 1700 10 -1500 -10 -200");
+      await appendDraft(ledger, draft({ kind: "EXPENSE", key: "expense:8:v1", lines: shared }));
+      await appendDraft(ledger, draft({ kind: "EXPENSE", key: "expense:9:v1", lines: shared }));
+      expect(await summarizeTables(ledger)).toBe("3 14 | 1700 10 -1500 -10 -200");
       expect((await rebuildBalances(ledger)).changed).toEqual([]);
     });
 
     describe("the range of a balance", () => {
       const MAX = 9_223_372_036_854_775_807n;
 
-      test("the largest amount is taken, and travels as text", async () => {
+      test("includes the largest int64 amount, which is stored exactly", async () => {
         const ledger = await fresh();
-        expect(await put(ledger, draft({ minor: MAX }))).toMatchObject({ ok: true });
-        expect(await counts(ledger)).toBe(`1 2 | ${MAX} -${MAX}`);
+        expect(await appendDraft(ledger, draft({ minor: MAX }))).toMatchObject({ ok: true });
+        expect(await summarizeTables(ledger)).toBe(`1 2 | ${MAX} -${MAX}`);
       });
 
-      test("one unit more is a typed overflow, before any row is written", async () => {
+      test("is enforced with an overflow problem for one more unit, and nothing is written", async () => {
         const ledger = await fresh();
-        await put(ledger, draft({ minor: MAX }));
-        expect(await put(ledger, draft({ key: "settlement:8", minor: 1n }))).toEqual({
+        await appendDraft(ledger, draft({ minor: MAX }));
+        expect(await appendDraft(ledger, draft({ key: "settlement:8", minor: 1n }))).toEqual({
           ok: false,
           problem: { code: "overflow", member: ANN, currency: "EUR", amount: MAX + 1n },
         });
-        expect(await counts(ledger)).toBe(`1 2 | ${MAX} -${MAX}`);
+        expect(await summarizeTables(ledger)).toBe(`1 2 | ${MAX} -${MAX}`);
       });
 
-      test("past 2^53 no digit is lost", async () => {
+      test("includes amounts above 2^53 without loss of precision", async () => {
         const ledger = await fresh();
-        await put(ledger, draft({ minor: 9_007_199_254_740_993n }));
+        await appendDraft(ledger, draft({ minor: 9_007_199_254_740_993n }));
         const [stored, other] = await ledger.transaction("snapshot", async (session) => [
-          await journalWithKey(session, "settlement:7"),
-          await journalWithKey(session, "settlement:8"),
+          await readJournalByKey(session, "settlement:7"),
+          await readJournalByKey(session, "settlement:8"),
         ]);
         expect(stored?.lines[0]?.amount).toBe(9_007_199_254_740_993n);
         expect(other).toBeUndefined();
       });
     });
 
-    test("a plan made while the ledger is empty reads no whole table later", async () => {
+    test("query plans cached while the ledger is empty do not cause sequential scans later", async () => {
       const ledger = await fresh();
-      const wholeReads = (session: Session) =>
+      const countSeqScans = (session: Session) =>
         session.query(`
           select relname::text as table, seq_scan as count
           from pg_stat_xact_user_tables
           where schemaname = current_schema() and relname in ('journals', 'postings', 'balances')
           order by relname`);
       const [before, after] = await ledger.transaction("owner", async (session) => {
-        // Now the engine knows that there is nothing to read; without it, it expects some pages.
+        // After ANALYZE the planner knows that the tables are empty. Without it, it assumes a few pages.
         await session.script("analyze journals, postings, balances");
-        const sofar = await wholeReads(session);
+        const initialScans = await countSeqScans(session);
         for (const key of ["1", "2", "3"]) {
-          await append(session, draft({ key: `settlement:${key}` }), stamps);
+          await appendJournal(session, draft({ key: `settlement:${key}` }), stamps);
           await session.script("set constraints all immediate; set constraints all deferred");
         }
-        return [sofar, await wholeReads(session)];
+        return [initialScans, await countSeqScans(session)];
       });
       expect(before).toHaveLength(3);
       expect(after).toEqual(before);
     });
 
-    test("the digests are those that anybody can compute from the rows", async () => {
+    test("the payload and chain digests can be recomputed from the rows with SHA-256", async () => {
       const ledger = await fresh();
-      await put(ledger, draft());
-      await put(ledger, draft({ key: "settlement:8", event: id("e8"), minor: 5n }));
+      await appendDraft(ledger, draft());
+      await appendDraft(ledger, draft({ key: "settlement:8", event: id("e8"), minor: 5n }));
       const rows = await ledger.transaction("snapshot", (session) =>
         session.query(`
       select journal_id::text as journal, idempotency_key as key, event_id::text as event,
@@ -209,10 +209,10 @@ export function appendConformance({ fresh }: Ledgers): void {
             `SETTLEMENT|${GROUP}|2026-10-03|-\n${ANN} SETTLE_PAY EUR ${minor}\n${BEA} SETTLE_RECEIVE EUR ${-minor}`,
           )
           .digest();
-        const link = `${textOf(row, "journal")}|${index + 1}|${textOf(row, "key")}|${textOf(row, "event")}|2026-10-03T09:12:00.000Z`;
+        const link = `${getText(row, "journal")}|${index + 1}|${getText(row, "key")}|${getText(row, "event")}|2026-10-03T09:12:00.000Z`;
         const chain = createHash("sha256").update(previous).update(payload).update(link).digest();
-        expect(textOf(row, "payload")).toBe(payload.toString("hex"));
-        expect(textOf(row, "chain")).toBe(chain.toString("hex"));
+        expect(getText(row, "payload")).toBe(payload.toString("hex"));
+        expect(getText(row, "chain")).toBe(chain.toString("hex"));
         previous = chain;
       }
       expect(rows).toHaveLength(2);

@@ -1,19 +1,19 @@
 import * as z from "zod";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
+import { failure, success } from "../outcome.ts";
 import type { Row, Session, SqlParameter } from "../store/database.ts";
-import { onlyRow, textOf } from "../store/row.ts";
-import { detailOf, SQL_STATE, sqlStateOf } from "../store/sql-state.ts";
+import { getOnlyRow, getText } from "../store/row.ts";
+import { getErrorDetail, getSqlState, SQL_STATE } from "../store/sql-state.ts";
 import type { PostingProblem } from "./build-postings.ts";
 import { imbalance } from "./build-postings.ts";
 import type { JournalDraft } from "./draft.ts";
-import type { Stamps } from "./stamps.ts";
-import { firstDifference, journalWithKey } from "./stored-journal.ts";
+import type { IdsAndClock } from "./ids-and-clock.ts";
+import { findFirstDifference, readJournalByKey } from "./stored-journal.ts";
 
 /** Why a journal was not appended. Nothing of it was written. */
 export type AppendProblem =
   | PostingProblem
-  /** The key is taken by a journal that says something else. */
+  /** The key belongs to a journal with different content. */
   | {
       readonly code: "conflict";
       readonly key: string;
@@ -30,14 +30,14 @@ export type AppendProblem =
       readonly amount: bigint;
     };
 
-/** `replayed`: the journal was there already and says the same. */
-export type Appended = {
+/** The result of an append. `replayed` means that the journal was already stored with the same content. */
+export type AppendResult = {
   readonly journal: string;
   readonly key: string;
   readonly replayed: boolean;
 };
 
-const appendJournal = `
+const appendJournalQuery = `
   select outcome, journal::text as journal
   from append_journal(
     $1::uuid, $2::uuid, $3::uuid, $4, $5, $6, $7::timestamptz, $8::uuid,
@@ -45,34 +45,36 @@ const appendJournal = `
   )`;
 
 /**
- * Appends a journal with its postings and moves the balances, in the caller's transaction. A repeat returns
- * the stored journal. Different content under the same key is refused, with the first field that differs.
- * After a refusal the caller must roll back.
+ * Appends a journal with its postings and updates the balances, in the caller's transaction. A repeated append returns
+ * the stored journal. Different content under the same key is rejected, with the first field that differs. After a
+ * rejection, the caller must roll back.
  */
-export async function append(
+export async function appendJournal(
   session: Session,
   draft: JournalDraft,
-  stamps: Stamps,
-): Promise<Outcome<Appended, AppendProblem>> {
+  stamps: IdsAndClock,
+): Promise<Outcome<AppendResult, AppendProblem>> {
   const problem = imbalance(draft.lines);
-  if (problem !== undefined) return refused(problem);
-  const answer = await inRange(session.query(appendJournal, parametersOf(draft, stamps)));
-  if (!answer.ok) return answer;
-  const row = onlyRow(answer.value);
+  if (problem !== undefined) return failure(problem);
+  const result = await catchOverflow(
+    session.query(appendJournalQuery, toSqlParameters(draft, stamps)),
+  );
+  if (!result.ok) return result;
+  const row = getOnlyRow(result.value);
   const { key } = draft;
-  switch (textOf(row, "outcome")) {
+  switch (getText(row, "outcome")) {
     case "appended":
-      return done({ journal: textOf(row, "journal"), key, replayed: false });
+      return success({ journal: getText(row, "journal"), key, replayed: false });
     case "replayed":
-      return done({ journal: textOf(row, "journal"), key, replayed: true });
+      return success({ journal: getText(row, "journal"), key, replayed: true });
     case "conflict":
-      return refused(await conflict(session, draft));
+      return failure(await describeConflict(session, draft));
     default:
-      throw new Error(`append_journal returned ${textOf(row, "outcome")}`);
+      throw new Error(`append_journal returned ${getText(row, "outcome")}`);
   }
 }
 
-function parametersOf(draft: JournalDraft, stamps: Stamps): readonly SqlParameter[] {
+function toSqlParameters(draft: JournalDraft, stamps: IdsAndClock): readonly SqlParameter[] {
   const { lines } = draft;
   return [
     stamps.newId(),
@@ -91,9 +93,12 @@ function parametersOf(draft: JournalDraft, stamps: Stamps): readonly SqlParamete
 }
 
 /** Describes how a draft differs from the stored journal with its key. */
-export async function conflict(session: Session, draft: JournalDraft): Promise<AppendProblem> {
-  const stored = await journalWithKey(session, draft.key);
-  const difference = stored && firstDifference(stored, draft);
+export async function describeConflict(
+  session: Session,
+  draft: JournalDraft,
+): Promise<AppendProblem> {
+  const stored = await readJournalByKey(session, draft.key);
+  const difference = stored && findFirstDifference(stored, draft);
   if (stored === undefined || difference === undefined) {
     throw new Error(`${draft.key}: the digests differ and the fields do not`);
   }
@@ -106,14 +111,17 @@ const overflowSchema = z.object({
   amount: z.string().transform(BigInt),
 });
 
-/** Awaits a statement that moves balances, and returns an overflow as a problem. */
-export async function inRange(
+/** Awaits a statement that updates balances, and returns an overflow as a problem. */
+export async function catchOverflow(
   rows: Promise<readonly Row[]>,
 ): Promise<Outcome<readonly Row[], AppendProblem>> {
   try {
-    return done(await rows);
+    return success(await rows);
   } catch (error) {
-    if (sqlStateOf(error) !== SQL_STATE.overflow) throw error;
-    return refused({ code: "overflow", ...overflowSchema.parse(JSON.parse(detailOf(error))) });
+    if (getSqlState(error) !== SQL_STATE.overflow) throw error;
+    return failure({
+      code: "overflow",
+      ...overflowSchema.parse(JSON.parse(getErrorDetail(error))),
+    });
   }
 }

@@ -11,9 +11,9 @@ import {
   memberAmount,
   settlement,
   writeOff,
-} from "../testing/story.ts";
-import { buildPostings, type FactEvent, imbalance, isFact, negated } from "./build-postings.ts";
-import type { Line } from "./draft.ts";
+} from "../testing/event-fixtures.ts";
+import { buildPostings, type FactEvent, imbalance, isFact, negateLines } from "./build-postings.ts";
+import type { JournalLine } from "./draft.ts";
 
 const names = new Map([
   [ANN, "Ann"],
@@ -21,7 +21,7 @@ const names = new Map([
   [CAL, "Cal"],
 ]);
 
-const told = (minor: bigint, currency = "EUR") =>
+const expenseEvent = (minor: bigint, currency = "EUR") =>
   expense({ event: id("e1"), expense: id("1"), minor, currency });
 
 function transfer(kind: "settlement" | "write-off", minor: bigint, currency = "EUR"): FactEvent {
@@ -31,21 +31,21 @@ function transfer(kind: "settlement" | "write-off", minor: bigint, currency = "E
   return event;
 }
 
-/** The lines, or why there are none. */
-function outcome(event: FactEvent): unknown {
+/** Returns the formatted lines, or the problem. */
+function buildLinesOrProblem(event: FactEvent): unknown {
   const built = buildPostings(event);
-  return built.ok ? built.value.map(lineText) : built.problem;
+  return built.ok ? built.value.map(formatLine) : built.problem;
 }
 
-const lineText = ({ member, kind, currency, amount }: Line): string =>
+const formatLine = ({ member, kind, currency, amount }: JournalLine): string =>
   `${names.get(member)} ${kind} ${currency} ${amount}`;
 
-describe("the lines of an event", () => {
+describe("buildPostings", () => {
   const payers = [memberAmount(ANN, 600n), memberAmount(BEA, 300n), memberAmount(CAL, 0n)];
   const cases: readonly (readonly [string, FactEvent, readonly string[]])[] = [
     [
-      "an expense: what was paid, then what was used",
-      told(1000n),
+      "lists an expense's payments, then its shares",
+      expenseEvent(1000n),
       [
         "Ann EXPENSE_PAID EUR 1000",
         "Ann EXPENSE_SHARE EUR -334",
@@ -54,13 +54,17 @@ describe("the lines of an event", () => {
       ],
     ],
     [
-      "an amendment brings the same lines as a new expense",
+      "gives an amendment the same lines as a new expense",
       expense({ event: id("e1"), expense: id("1"), minor: 2n, version: 2, among: [BEA, CAL] }),
       ["Ann EXPENSE_PAID EUR 2", "Bea EXPENSE_SHARE EUR -1", "Cal EXPENSE_SHARE EUR -1"],
     ],
     [
-      "who pays nothing and who uses nothing has no line",
-      { ...told(900n), paidBy: payers, split: exactly([ANN, 0n], [BEA, 500n], [CAL, 400n]) },
+      "omits payments and shares of zero",
+      {
+        ...expenseEvent(900n),
+        paidBy: payers,
+        split: exactSplit([ANN, 0n], [BEA, 500n], [CAL, 400n]),
+      },
       [
         "Ann EXPENSE_PAID EUR 600",
         "Bea EXPENSE_PAID EUR 300",
@@ -69,22 +73,22 @@ describe("the lines of an event", () => {
       ],
     ],
     [
-      "a refund goes the other way",
-      { ...told(-300n), split: exactly([BEA, -300n]) },
+      "reverses the signs for a refund",
+      { ...expenseEvent(-300n), split: exactSplit([BEA, -300n]) },
       ["Ann EXPENSE_PAID EUR -300", "Bea EXPENSE_SHARE EUR 300"],
     ],
     [
-      "a settlement",
+      "credits the payer and debits the receiver of a settlement",
       transfer("settlement", 1n),
       ["Bea SETTLE_PAY EUR 1", "Ann SETTLE_RECEIVE EUR -1"],
     ],
     [
-      "a write-off",
+      "credits the debtor and debits the creditor of a write-off",
       transfer("write-off", 70n, "JPY"),
       ["Bea WRITE_OFF_DEBTOR JPY 70", "Ann WRITE_OFF_CREDITOR JPY -70"],
     ],
     [
-      "a debt in a currency that has ended since",
+      "exchanges a debt out of a withdrawn currency",
       exchange(id("71"), {
         event: id("e1"),
         minor: 1000n,
@@ -100,7 +104,7 @@ describe("the lines of an event", () => {
       ],
     ],
     [
-      "an exchange: there in one currency, back in the other",
+      "gives an exchange one balanced pair of lines per currency",
       exchange(id("71"), { event: id("e1"), minor: 2000n, currency: "JPY", into: "INR" }),
       [
         "Bea EXCHANGE_GIVE JPY 2000",
@@ -111,43 +115,47 @@ describe("the lines of an event", () => {
     ],
   ];
   test.for(cases)("%s", ([, event, expected]) => {
-    expect(outcome(event)).toEqual(expected);
+    expect(buildLinesOrProblem(event)).toEqual(expected);
   });
 });
 
-describe("an event that makes no journal", () => {
+describe("buildPostings rejects", () => {
   const settled = transfer("settlement", 5n);
   const cases: readonly (readonly [string, FactEvent, object])[] = [
-    ["no currency", told(900n, "XXX"), { code: "unknown_currency", currency: "XXX" }],
     [
-      "no currency to settle in",
+      "an expense in an unknown currency",
+      expenseEvent(900n, "XXX"),
+      { code: "unknown_currency", currency: "XXX" },
+    ],
+    [
+      "a settlement in an unknown currency",
       transfer("settlement", 5n, "XXX"),
       { code: "unknown_currency", currency: "XXX" },
     ],
     [
-      "payers who paid something else",
-      { ...told(900n), paidBy: [memberAmount(ANN, 899n)] },
+      "payments that do not sum to the total",
+      { ...expenseEvent(900n), paidBy: [memberAmount(ANN, 899n)] },
       { code: "payer_sum", sum: 899n, total: 900n, difference: -1n },
     ],
     [
-      "shares of something else",
-      { ...told(900n), split: exactly([BEA, 901n]) },
+      "exact shares that do not sum to the total",
+      { ...expenseEvent(900n), split: exactSplit([BEA, 901n]) },
       { code: "exact_sum", sum: 901n, total: 900n, difference: 1n },
     ],
-    ["nothing settled", transfer("settlement", 0n), { code: "not_positive", amount: 0n }],
-    ["less than nothing", transfer("write-off", -1n), { code: "not_positive", amount: -1n }],
+    ["a settlement of zero", transfer("settlement", 0n), { code: "not_positive", amount: 0n }],
+    ["a negative write-off", transfer("write-off", -1n), { code: "not_positive", amount: -1n }],
     [
-      "with oneself",
+      "a settlement from a member to themselves",
       settled.type === "settlement.recorded" ? { ...settled, to: settled.from } : settled,
       { code: "same_member", member: BEA },
     ],
     [
-      "spent after the currency had ended",
-      { ...told(900n, "HRK"), date: "2023-08-01" },
+      "an expense dated after its currency was withdrawn",
+      { ...expenseEvent(900n, "HRK"), date: "2023-08-01" },
       { code: "former_currency", currency: "HRK", ended: "2023-01" },
     ],
     [
-      "changed into a currency that had ended",
+      "an exchange into a withdrawn currency",
       exchange(id("71"), { event: id("e1"), minor: 500n, currency: "EUR", into: "HRK" }),
       { code: "former_currency", currency: "HRK", ended: "2023-01" },
     ],
@@ -157,12 +165,12 @@ describe("an event that makes no journal", () => {
       { code: "same_currency", currency: "EUR" },
     ],
     [
-      "an exchange into no currency",
+      "an exchange into an unknown currency",
       exchange(id("71"), { event: id("e1"), minor: 5n, currency: "EUR", into: "XXX" }),
       { code: "unknown_currency", currency: "XXX" },
     ],
     [
-      "an exchange into nothing",
+      "an exchange whose result rounds to zero",
       exchange(id("71"), {
         event: id("e1"),
         minor: 1n,
@@ -173,49 +181,49 @@ describe("an event that makes no journal", () => {
       { code: "worth_nothing", minor: 1n, currency: "JPY", into: "INR", rate: "0.005" },
     ],
     [
-      "an exchange of less than nothing",
+      "an exchange of a negative amount",
       exchange(id("71"), { event: id("e1"), minor: -5n, currency: "JPY", into: "INR" }),
       { code: "not_positive", amount: -5n },
     ],
   ];
   test.for(cases)("%s", ([, event, expected]) => {
-    expect(outcome(event)).toEqual(expected);
+    expect(buildLinesOrProblem(event)).toEqual(expected);
   });
 });
 
-describe("lines", () => {
-  const line = (member: string, amount: bigint, currency = "EUR"): Line => ({
+describe("journal lines", () => {
+  const line = (member: string, amount: bigint, currency = "EUR"): JournalLine => ({
     ...memberAmount(member, 0n),
     kind: "EXPENSE_PAID",
     currency,
-    amount: amount as Line["amount"],
+    amount: amount as JournalLine["amount"],
   });
 
-  test.for<readonly [string, readonly Line[], object | undefined]>([
-    ["none", [], { code: "no_lines" }],
-    ["that cancel out", [line(ANN, 5n), line(BEA, -2n), line(CAL, -3n)], undefined],
+  test.for<readonly [string, readonly JournalLine[], object | undefined]>([
+    ["are invalid if there are none", [], { code: "no_lines" }],
+    ["are valid if they sum to zero", [line(ANN, 5n), line(BEA, -2n), line(CAL, -3n)], undefined],
     [
-      "that cancel out across currencies only",
+      "are unbalanced if they sum to zero only across currencies",
       [line(ANN, 5n), line(BEA, -5n, "USD")],
       { code: "unbalanced", currency: "EUR", sum: 5n },
     ],
     [
-      "of which the second currency is off",
+      "are unbalanced if the second currency does not sum to zero",
       [line(ANN, 5n), line(BEA, -5n), line(BEA, -5n, "USD"), line(ANN, 4n, "USD")],
       { code: "unbalanced", currency: "USD", sum: -1n },
     ],
     [
-      "the largest amount and its negation",
+      "may hold the largest amount and its negation",
       [line(ANN, MINOR_MAX), line(BEA, -MINOR_MAX)],
       undefined,
     ],
     [
-      "one more than fits",
+      "are out of range above the largest amount",
       [line(ANN, 1n), line(BEA, MINOR_MAX + 1n, "USD")],
       { code: "out_of_range", value: MINOR_MAX + 1n, currency: "USD" },
     ],
     [
-      "one less than can be negated",
+      "are out of range below the negated largest amount",
       [line(ANN, -MINOR_MAX - 1n)],
       { code: "out_of_range", value: -MINOR_MAX - 1n, currency: "EUR" },
     ],
@@ -223,20 +231,25 @@ describe("lines", () => {
     expect(imbalance(lines)).toEqual(expected);
   });
 
-  test("are taken back by the same lines with every amount negated", () => {
+  test("are reversed by negating every amount", () => {
     const lines = [line(ANN, 5n), line(BEA, -5n)];
-    expect(negated(lines)).toEqual([line(ANN, -5n), line(BEA, 5n)]);
+    expect(negateLines(lines)).toEqual([line(ANN, -5n), line(BEA, 5n)]);
   });
 });
 
-function exactly(...amounts: readonly (readonly [string, bigint])[]): {
+function exactSplit(...amounts: readonly (readonly [string, bigint])[]): {
   mode: "exact";
   amounts: ReturnType<typeof memberAmount>[];
 } {
   return { mode: "exact", amounts: amounts.map(([member, minor]) => memberAmount(member, minor)) };
 }
 
-test("an exchange is a fact, and its reversal is none", () => {
-  const made = exchange(id("71"), { event: id("e1"), minor: 2000n, currency: "JPY", into: "INR" });
-  expect([made, exchangeReversal(id("e2"), id("71"))].map(isFact)).toEqual([true, false]);
+test("isFact is true for an exchange and false for its reversal", () => {
+  const exchangeEvent = exchange(id("71"), {
+    event: id("e1"),
+    minor: 2000n,
+    currency: "JPY",
+    into: "INR",
+  });
+  expect([exchangeEvent, exchangeReversal(id("e2"), id("71"))].map(isFact)).toEqual([true, false]);
 });

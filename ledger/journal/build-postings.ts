@@ -1,21 +1,21 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import type { Money, PostingKind } from "@receipts/formats/ledger/ledger-values.ts";
 import { isMinor, toMinor } from "@receipts/formats/ledger/minor.ts";
-import type { Part } from "../money/apportion.ts";
-import { convert } from "../money/convert.ts";
-import { endedBefore, exponentOf } from "../money/currency.ts";
+import type { MemberShare } from "../money/apportion.ts";
+import { convertAmount } from "../money/convert.ts";
+import { findWithdrawalBefore, getCurrencyExponent } from "../money/currency.ts";
 import type { MoneyProblem } from "../money/problem.ts";
-import { paid, split } from "../money/split.ts";
+import { splitAmount, validatePayers } from "../money/split.ts";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
-import type { Line } from "./draft.ts";
+import { failure, success } from "../outcome.ts";
+import type { JournalLine } from "./draft.ts";
 
-/** Why lines do not make a journal. */
+/** The reason why lines cannot form a journal. */
 export type PostingProblem =
   | MoneyProblem
   | { readonly code: "unbalanced"; readonly currency: string; readonly sum: bigint }
   | { readonly code: "no_lines" }
-  /** Nobody settles with oneself, and nobody settles a negative amount: that is a reversal. */
+  /** A transfer needs two different members and a positive amount. A negative amount would be a reversal. */
   | { readonly code: "same_member"; readonly member: string }
   | { readonly code: "not_positive"; readonly amount: bigint };
 
@@ -29,26 +29,26 @@ export function isFact(event: Event): event is FactEvent {
   return !/\.(?:deleted|reversed)$/.test(event.type);
 }
 
-type Lines = Outcome<readonly Line[], PostingProblem>;
+type LinesResult = Outcome<readonly JournalLine[], PostingProblem>;
 
 /**
  * Builds an event's journal lines in a deterministic order. This is the first check that they sum to zero, and
  * needs no transaction.
  */
-export function buildPostings(event: FactEvent): Lines {
-  const lines = linesOf(event);
+export function buildPostings(event: FactEvent): LinesResult {
+  const lines = buildLines(event);
   if (!lines.ok) return lines;
   const problem = imbalance(lines.value);
-  return problem === undefined ? lines : refused(problem);
+  return problem === undefined ? lines : failure(problem);
 }
 
-/** Returns the lines that take these back: the same members and kinds, every amount negated. */
-export function negated(lines: readonly Line[]): readonly Line[] {
+/** Returns the lines that reverse these: the same members and kinds, with every amount negated. */
+export function negateLines(lines: readonly JournalLine[]): readonly JournalLine[] {
   return lines.map((line) => ({ ...line, amount: toMinor(-line.amount) }));
 }
 
 /** Returns why these lines may not become a journal, or undefined. Sums are per currency. */
-export function imbalance(lines: readonly Line[]): PostingProblem | undefined {
+export function imbalance(lines: readonly JournalLine[]): PostingProblem | undefined {
   if (lines.length === 0) return { code: "no_lines" };
   const sums = new Map<string, bigint>();
   for (const { currency, amount } of lines) {
@@ -61,74 +61,75 @@ export function imbalance(lines: readonly Line[]): PostingProblem | undefined {
   return undefined;
 }
 
-function linesOf(event: FactEvent): Lines {
+function buildLines(event: FactEvent): LinesResult {
   switch (event.type) {
     case "expense.created":
     case "expense.amended":
-      return expenseLines(event);
+      return buildExpenseLines(event);
     case "settlement.recorded":
-      return transferLines(event.amount, {
+      return buildTransferLines(event.amount, {
         plus: { member: event.from, kind: "SETTLE_PAY" },
         minus: { member: event.to, kind: "SETTLE_RECEIVE" },
       });
     case "write_off.recorded":
-      return transferLines(event.amount, {
+      return buildTransferLines(event.amount, {
         plus: { member: event.debtor, kind: "WRITE_OFF_DEBTOR" },
         minus: { member: event.creditor, kind: "WRITE_OFF_CREDITOR" },
       });
     case "exchange.recorded":
-      return exchangeLines(event);
+      return buildExchangeLines(event);
   }
 }
 
 /** Builds the lines of an exchange: one balanced pair per currency. */
-function exchangeLines({
+function buildExchangeLines({
   from,
   to,
   date,
   amount,
   into,
   rate,
-}: Extract<FactEvent, { readonly type: "exchange.recorded" }>): Lines {
+}: Extract<FactEvent, { readonly type: "exchange.recorded" }>): LinesResult {
   const { currency, minor } = amount;
-  if (currency === into) return refused({ code: "same_currency", currency });
-  const worth = convert(amount, into, rate);
-  if (!worth.ok) return worth;
-  const ended = endedBefore(date, into);
-  if (ended !== undefined) return refused({ code: "former_currency", currency: into, ended });
-  const there = exchanged(amount, from, to);
-  if (!there.ok) return there;
-  if (worth.value.minor === 0n) {
-    return refused({ code: "worth_nothing", minor, currency, into, rate });
+  if (currency === into) return failure({ code: "same_currency", currency });
+  const converted = convertAmount(amount, into, rate);
+  if (!converted.ok) return converted;
+  const ended = findWithdrawalBefore(date, into);
+  if (ended !== undefined) return failure({ code: "former_currency", currency: into, ended });
+  const outgoing = buildExchangePair(amount, from, to);
+  if (!outgoing.ok) return outgoing;
+  if (converted.value.minor === 0n) {
+    return failure({ code: "worth_nothing", minor, currency, into, rate });
   }
-  const back = exchanged(worth.value, to, from);
-  return back.ok ? done([...there.value, ...back.value]) : back;
+  const incoming = buildExchangePair(converted.value, to, from);
+  return incoming.ok ? success([...outgoing.value, ...incoming.value]) : incoming;
 }
 
-function exchanged(amount: Money, from: string, to: string): Lines {
-  return transferLines(amount, {
+function buildExchangePair(amount: Money, from: string, to: string): LinesResult {
+  return buildTransferLines(amount, {
     plus: { member: from, kind: "EXCHANGE_GIVE" },
     minus: { member: to, kind: "EXCHANGE_TAKE" },
   });
 }
 
-function expenseLines({
+function buildExpenseLines({
   expense,
   date,
   total,
   paidBy,
-  split: how,
-}: Extract<FactEvent, { readonly type: "expense.created" | "expense.amended" }>): Lines {
+  split: splitRule,
+}: Extract<FactEvent, { readonly type: "expense.created" | "expense.amended" }>): LinesResult {
   const { currency } = total;
-  if (exponentOf(currency) === undefined) return refused({ code: "unknown_currency", currency });
-  // Only expenses are refused: a debt in a withdrawn currency can still be paid, exchanged or forgiven.
-  const ended = endedBefore(date, currency);
-  if (ended !== undefined) return refused({ code: "former_currency", currency, ended });
-  const payers = paid(total.minor, paidBy);
+  if (getCurrencyExponent(currency) === undefined)
+    return failure({ code: "unknown_currency", currency });
+  // Only expenses are rejected: a debt in a withdrawn currency can still be paid, exchanged or forgiven.
+  const ended = findWithdrawalBefore(date, currency);
+  if (ended !== undefined) return failure({ code: "former_currency", currency, ended });
+  const payers = validatePayers(total.minor, paidBy);
   if (!payers.ok) return payers;
-  const shares = split(total.minor, how, expense);
+  const shares = splitAmount(total.minor, splitRule, expense);
   if (!shares.ok) return shares;
-  return done([
+  return success([
     ...toLines(payers.value, "EXPENSE_PAID", currency),
     ...toLines(
       shares.value.map(({ member, amount }) => ({ member, amount: -amount })),
@@ -139,22 +140,27 @@ function expenseLines({
 }
 
 /** Turns nonzero parts into lines. Parts of an amount in range are in range. */
-function toLines(parts: readonly Part[], kind: PostingKind, currency: string): readonly Line[] {
+function toLines(
+  parts: readonly MemberShare[],
+  kind: PostingKind,
+  currency: string,
+): readonly JournalLine[] {
   return parts
     .filter(({ amount }) => amount !== 0n)
     .map(({ member, amount }) => ({ member, kind, currency, amount: toMinor(amount) }));
 }
 
-type Side = { readonly member: string; readonly kind: PostingKind };
+type TransferParty = { readonly member: string; readonly kind: PostingKind };
 
-function transferLines(
+function buildTransferLines(
   { currency, minor }: Money,
-  { plus, minus }: { readonly plus: Side; readonly minus: Side },
-): Lines {
-  if (exponentOf(currency) === undefined) return refused({ code: "unknown_currency", currency });
-  if (plus.member === minus.member) return refused({ code: "same_member", member: plus.member });
-  if (minor <= 0n) return refused({ code: "not_positive", amount: minor });
-  return done([
+  { plus, minus }: { readonly plus: TransferParty; readonly minus: TransferParty },
+): LinesResult {
+  if (getCurrencyExponent(currency) === undefined)
+    return failure({ code: "unknown_currency", currency });
+  if (plus.member === minus.member) return failure({ code: "same_member", member: plus.member });
+  if (minor <= 0n) return failure({ code: "not_positive", amount: minor });
+  return success([
     { ...plus, currency, amount: minor },
     { ...minus, currency, amount: toMinor(-minor) },
   ]);

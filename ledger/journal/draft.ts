@@ -1,28 +1,28 @@
 import type { JournalKind, PostingKind } from "@receipts/formats/ledger/ledger-values.ts";
 import type { Minor } from "@receipts/formats/ledger/minor.ts";
 
-/** A line of a journal. Positive: the member gave to the group. Negative: the member used. */
-export type Line = {
+/** A line of a journal. The amount is positive for what the member contributed, and negative for what they consumed. */
+export type JournalLine = {
   readonly member: string;
   readonly kind: PostingKind;
   readonly currency: string;
   readonly amount: Minor;
 };
 
-/** A journal that is not appended yet. */
+/** A journal that has not been appended yet. */
 export type JournalDraft = {
   readonly group: string;
   readonly kind: JournalKind;
-  /** Derived from what happened: see keys.ts. */
+  /** The idempotency key, derived from the event. See keys.ts. */
   readonly key: string;
   /** The id of the event that caused it. */
   readonly event: string;
   /** The date that the user gave, such as `2026-10-03`. */
   readonly date: string;
-  /** The journal it takes back. */
+  /** The id of the journal that this one reverses. */
   readonly reverses: string | null;
-  readonly lines: readonly Line[];
+  readonly lines: readonly JournalLine[];
 };
 
-/** A journal as the ledger has it. */
+/** A journal as stored in the ledger. */
 export type StoredJournal = JournalDraft & { readonly journal: string };

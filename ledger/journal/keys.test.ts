@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { exchangeKey, expenseKey, reversalKey, settlementKey, writeOffKey } from "./keys.ts";
 
-// Whoever tells a fact again finds it by these texts: a ledger that exists has them in its rows.
-test("keys say what was told, by ids and versions alone", () => {
+// These formats must not change: existing ledgers store them, and a repeated event finds its journal by them.
+test("idempotency keys have a fixed format built only from ids and versions", () => {
   expect(expenseKey("e1", 3)).toBe("expense:e1:v3");
   expect(settlementKey("s1")).toBe("settlement:s1");
   expect(writeOffKey("w1")).toBe("write_off:w1");

@@ -16,7 +16,7 @@ export function exchangeKey(exchange: string): string {
   return `exchange:${exchange}`;
 }
 
-/** Returns the key of the journal that takes back the journal with this key. */
+/** Returns the key of the journal that reverses the journal with this key. */
 export function reversalKey(key: string): string {
   return `${key}:reversal`;
 }

@@ -1,17 +1,17 @@
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { describe, expect, test } from "vitest";
-import { ANN, BEA, GROUP, id } from "../testing/story.ts";
-import type { JournalDraft, Line } from "./draft.ts";
-import { firstDifference } from "./stored-journal.ts";
+import { ANN, BEA, GROUP, id } from "../testing/event-fixtures.ts";
+import type { JournalDraft, JournalLine } from "./draft.ts";
+import { findFirstDifference } from "./stored-journal.ts";
 
-const line = (member: string, amount: bigint): Line => ({
+const line = (member: string, amount: bigint): JournalLine => ({
   member,
   kind: "SETTLE_PAY",
   currency: "EUR",
   amount: toMinor(amount),
 });
 
-const told: JournalDraft = {
+const original: JournalDraft = {
   group: GROUP,
   kind: "SETTLEMENT",
   key: "settlement:1",
@@ -21,57 +21,61 @@ const told: JournalDraft = {
   lines: [line(BEA, 5n), line(ANN, -5n)],
 };
 
-describe("the first difference of two tellings of one journal", () => {
+describe("findFirstDifference between a stored journal and a draft", () => {
   test.for<readonly [string, Partial<JournalDraft>, object | undefined]>([
-    ["none", {}, undefined],
-    ["another event, which a retry may have", { event: id("e2") }, undefined],
+    ["finds none if they are identical", {}, undefined],
+    ["ignores the event id, which may differ on a retry", { event: id("e2") }, undefined],
     [
-      "another group",
+      "reports a different group",
       { group: id("91"), date: "2026-10-04" },
       { field: "group", stored: GROUP, offered: id("91") },
     ],
     [
-      "another kind",
+      "reports a different kind",
       { kind: "WRITE_OFF", lines: [] },
       { field: "kind", stored: "SETTLEMENT", offered: "WRITE_OFF" },
     ],
     [
-      "another day",
+      "reports a different date",
       { date: "2026-10-04", reverses: id("1") },
       { field: "date", stored: "2026-10-03", offered: "2026-10-04" },
     ],
     [
-      "takes something back",
+      "reports a draft that reverses a journal when the stored one does not",
       { reverses: id("1"), lines: [] },
       { field: "reverses", stored: "nothing", offered: id("1") },
     ],
-    ["fewer lines", { lines: [line(BEA, 4n)] }, { field: "lines", stored: "2", offered: "1" }],
     [
-      "another member",
+      "reports a different number of lines",
+      { lines: [line(BEA, 4n)] },
+      { field: "lines", stored: "2", offered: "1" },
+    ],
+    [
+      "reports a different member",
       { lines: [line(BEA, 5n), line(BEA, -4n)] },
       { field: "lines[1].member", stored: ANN, offered: BEA },
     ],
     [
-      "another kind of line",
+      "reports a different posting kind",
       { lines: [{ ...line(BEA, 4n), kind: "SETTLE_RECEIVE" }, line(ANN, -5n)] },
       { field: "lines[0].kind", stored: "SETTLE_PAY", offered: "SETTLE_RECEIVE" },
     ],
     [
-      "another currency",
+      "reports a different currency",
       { lines: [line(BEA, 5n), { ...line(ANN, -4n), currency: "USD" }] },
       { field: "lines[1].currency", stored: "EUR", offered: "USD" },
     ],
     [
-      "another amount",
+      "reports a different amount",
       { lines: [line(BEA, 5n), line(ANN, -6n)] },
       { field: "lines[1].amount", stored: "-5", offered: "-6" },
     ],
   ])("%s", ([, changed, expected]) => {
-    expect(firstDifference(told, { ...told, ...changed })).toEqual(expected);
+    expect(findFirstDifference(original, { ...original, ...changed })).toEqual(expected);
   });
 
-  test("a journal that took something back, offered as one that does not", () => {
-    expect(firstDifference({ ...told, reverses: id("1") }, told)).toEqual({
+  test("reports a stored reversal when the draft reverses nothing", () => {
+    expect(findFirstDifference({ ...original, reverses: id("1") }, original)).toEqual({
       field: "reverses",
       stored: id("1"),
       offered: "nothing",

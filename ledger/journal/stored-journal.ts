@@ -1,10 +1,10 @@
 import { journalKindSchema, postingKindSchema } from "@receipts/formats/ledger/ledger-values.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import type { Row, Session } from "../store/database.ts";
-import { textOf, textOrNull, wholeOf } from "../store/row.ts";
-import type { JournalDraft, Line, StoredJournal } from "./draft.ts";
+import { getBigInt, getText, getTextOrNull } from "../store/row.ts";
+import type { JournalDraft, JournalLine, StoredJournal } from "./draft.ts";
 
-const journalsByKey = `
+const journalsByKeyQuery = `
   select
     j.journal_id::text as journal, j.group_id::text as "group", j.kind, j.idempotency_key as key,
     j.event_id::text as event, j.event_date as date, j.reverses::text as reverses,
@@ -15,48 +15,48 @@ const journalsByKey = `
   order by j.idempotency_key, p.line`;
 
 /** Reads the journal with this key and its lines in their order, or undefined. */
-export async function journalWithKey(
+export async function readJournalByKey(
   session: Session,
   key: string,
 ): Promise<StoredJournal | undefined> {
-  return (await journalsWithKeys(session, [key])).get(key);
+  return (await readJournalsByKeys(session, [key])).get(key);
 }
 
 /** Reads the stored journals with these keys. */
-export async function journalsWithKeys(
+export async function readJournalsByKeys(
   session: Session,
   keys: readonly string[],
 ): Promise<ReadonlyMap<string, StoredJournal>> {
-  const rows = await session.query(journalsByKey, [keys]);
-  const lines = Map.groupBy(rows, (row) => textOf(row, "key"));
-  return new Map([...lines].map(([key, own]) => [key, journalOf(own)]));
+  const rows = await session.query(journalsByKeyQuery, [keys]);
+  const lines = Map.groupBy(rows, (row) => getText(row, "key"));
+  return new Map([...lines].map(([key, journalRows]) => [key, toStoredJournal(journalRows)]));
 }
 
-function journalOf(rows: readonly Row[]): StoredJournal {
+function toStoredJournal(rows: readonly Row[]): StoredJournal {
   const [first = {}] = rows;
   return {
-    journal: textOf(first, "journal"),
-    group: textOf(first, "group"),
-    kind: journalKindSchema.parse(textOf(first, "kind")),
-    key: textOf(first, "key"),
-    event: textOf(first, "event"),
-    date: textOf(first, "date"),
-    reverses: textOrNull(first, "reverses"),
-    lines: rows.map(lineOf),
+    journal: getText(first, "journal"),
+    group: getText(first, "group"),
+    kind: journalKindSchema.parse(getText(first, "kind")),
+    key: getText(first, "key"),
+    event: getText(first, "event"),
+    date: getText(first, "date"),
+    reverses: getTextOrNull(first, "reverses"),
+    lines: rows.map(toJournalLine),
   };
 }
 
-function lineOf(row: Row): Line {
+function toJournalLine(row: Row): JournalLine {
   return {
-    member: textOf(row, "member"),
-    kind: postingKindSchema.parse(textOf(row, "posting_kind")),
-    currency: textOf(row, "currency"),
-    amount: toMinor(wholeOf(row, "amount")),
+    member: getText(row, "member"),
+    kind: postingKindSchema.parse(getText(row, "posting_kind")),
+    currency: getText(row, "currency"),
+    amount: toMinor(getBigInt(row, "amount")),
   };
 }
 
 /** A field in which two versions of a journal differ, formatted for a message. */
-export type Difference = {
+export type JournalDifference = {
   readonly field: string;
   readonly stored: string;
   readonly offered: string;
@@ -66,12 +66,12 @@ export type Difference = {
  * Returns the first field in which a draft differs from the stored journal, if any. Ignores the event id: a
  * retry may have a new one.
  */
-export function firstDifference(
+export function findFirstDifference(
   stored: JournalDraft,
   offered: JournalDraft,
-): Difference | undefined {
-  const before = fieldsOf(stored);
-  const after = fieldsOf(offered);
+): JournalDifference | undefined {
+  const before = listFields(stored);
+  const after = listFields(offered);
   for (const [index, [field, value]] of before.entries()) {
     const other = after[index]?.[1] ?? "nothing";
     if (value !== other) return { field, stored: value, offered: other };
@@ -79,7 +79,7 @@ export function firstDifference(
   return undefined;
 }
 
-function fieldsOf(journal: JournalDraft): readonly (readonly [string, string])[] {
+function listFields(journal: JournalDraft): readonly (readonly [string, string])[] {
   const { group, kind, date, reverses, lines } = journal;
   return [
     ["group", group],

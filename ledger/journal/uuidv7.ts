@@ -1,25 +1,25 @@
-/** Milliseconds since 1970 in UTC. */
+/** Returns the milliseconds since the Unix epoch. */
 export type Clock = () => number;
 
 /** Returns `count` uniformly random bits. */
 export type RandomBits = (count: number) => bigint;
 
 /**
- * Makes UUIDs of version 7 (RFC 9562, 5.7) from a clock and random bits that are given, so that a
- * replay makes the same ones. Each is greater than the one before, also within a millisecond and
- * when the clock steps back: the twelve bits after the time count up from a random start (6.2,
- * method 1), and run over into the next millisecond.
+ * Creates a generator of version 7 UUIDs (RFC 9562, 5.7). The clock and random bits are injected, so that a replay
+ * produces the same ids. Each id is greater than the previous one, even within a millisecond or when the clock steps
+ * back: the twelve bits after the time count up from a random start (6.2, method 1), and overflow into the next
+ * millisecond.
  */
-export function uuidv7Maker(clock: Clock, random: RandomBits): () => string {
+export function createUuidv7Generator(clock: Clock, random: RandomBits): () => string {
   let last = -1n;
   return () => {
     const start = (BigInt(clock()) << 12n) | random(11);
     last = start > last ? start : last + 1n;
-    return uuidText(last >> 12n, last & 0xfffn, random(62));
+    return formatUuid(last >> 12n, last & 0xfffn, random(62));
   };
 }
 
-function uuidText(milliseconds: bigint, counter: bigint, rest: bigint): string {
+function formatUuid(milliseconds: bigint, counter: bigint, rest: bigint): string {
   const bits = (milliseconds << 80n) | (0x7n << 76n) | (counter << 64n) | (0b10n << 62n) | rest;
   const hex = bits.toString(16).padStart(32, "0");
   return [

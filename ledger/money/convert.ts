@@ -1,63 +1,63 @@
 import type { Money } from "@receipts/formats/ledger/ledger-values.ts";
 import { isMinor } from "@receipts/formats/ledger/minor.ts";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
-import { exponentOf } from "./currency.ts";
+import { failure, success } from "../outcome.ts";
+import { getCurrencyExponent } from "./currency.ts";
 import type { MoneyProblem } from "./problem.ts";
 
-/** What happens to the part of a minor unit that a conversion leaves over. */
-export type Rounding = "half_even" | "half_away_from_zero" | "toward_zero" | "away_from_zero";
+/** How a conversion rounds a fraction of a minor unit. */
+export type RoundingMode = "half_even" | "half_away_from_zero" | "toward_zero" | "away_from_zero";
 
 type Rate = { readonly digits: bigint; readonly scale: bigint };
 
 /**
- * Converts an amount at a rate quoted between major units: how many `to` one unit of the amount's
- * currency buys, as decimal text. The exponents differ between currencies, so minor units shift by
- * their difference: 2000 JPY at 0.58 INR is 116000 minor INR, which is 1,160.00.
+ * Converts an amount at a rate quoted in major units. `rate` is decimal text: how much of `to` one unit of the
+ * amount's currency buys. Currencies have different exponents, so minor units shift by the difference: 2000 JPY at
+ * 0.58 INR is 116000 minor INR, which is 1,160.00.
  */
-export function convert(
+export function convertAmount(
   { currency, minor }: Money,
   to: string,
   rate: string,
-  rounding: Rounding = "half_even",
+  rounding: RoundingMode = "half_even",
 ): Outcome<Money, MoneyProblem> {
-  const from = exponentOf(currency);
-  if (from === undefined) return refused({ code: "unknown_currency", currency });
-  const exponent = exponentOf(to);
-  if (exponent === undefined) return refused({ code: "unknown_currency", currency: to });
+  const from = getCurrencyExponent(currency);
+  if (from === undefined) return failure({ code: "unknown_currency", currency });
+  const exponent = getCurrencyExponent(to);
+  if (exponent === undefined) return failure({ code: "unknown_currency", currency: to });
   const parsed = parseRate(rate);
-  if (parsed === undefined) return refused({ code: "malformed_rate", rate });
+  if (parsed === undefined) return failure({ code: "malformed_rate", rate });
   const value = divide(
     minor * parsed.digits * 10n ** exponent,
     parsed.scale * 10n ** from,
     rounding,
   );
-  if (!isMinor(value)) return refused({ code: "out_of_range", value, currency: to });
-  return done({ currency: to, minor: value });
+  if (!isMinor(value)) return failure({ code: "out_of_range", value, currency: to });
+  return success({ currency: to, minor: value });
 }
 
 /** Parses a positive decimal, with up to thirty digits on either side of the point. */
 function parseRate(text: string): Rate | undefined {
   const digits = /^(\d{1,30})(?:\.(\d{1,30}))?$/.exec(text);
   if (digits === null) return undefined;
-  const [, whole = "", fraction = ""] = digits;
-  const value = BigInt(`${whole}${fraction}`);
+  const [, integerPart = "", fraction = ""] = digits;
+  const value = BigInt(`${integerPart}${fraction}`);
   return value === 0n ? undefined : { digits: value, scale: 10n ** BigInt(fraction.length) };
 }
 
 /** Divides by a positive divisor and rounds to an integer. */
-function divide(dividend: bigint, divisor: bigint, rounding: Rounding): bigint {
-  const size = dividend < 0n ? -dividend : dividend;
-  const floor = size / divisor;
-  const up = roundsUp(floor, (size % divisor) * 2n, { divisor, rounding });
-  const rounded = up ? floor + 1n : floor;
+function divide(dividend: bigint, divisor: bigint, rounding: RoundingMode): bigint {
+  const magnitude = dividend < 0n ? -dividend : dividend;
+  const floor = magnitude / divisor;
+  const isRoundedUp = shouldRoundUp(floor, (magnitude % divisor) * 2n, { divisor, rounding });
+  const rounded = isRoundedUp ? floor + 1n : floor;
   return dividend < 0n ? -rounded : rounded;
 }
 
-function roundsUp(
+function shouldRoundUp(
   floor: bigint,
   twiceRemainder: bigint,
-  { divisor, rounding }: { readonly divisor: bigint; readonly rounding: Rounding },
+  { divisor, rounding }: { readonly divisor: bigint; readonly rounding: RoundingMode },
 ): boolean {
   switch (rounding) {
     case "toward_zero":

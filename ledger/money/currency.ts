@@ -1,9 +1,8 @@
 /**
- * The active currencies of ISO 4217 (list one, as of 1 January 2026) by the number of their
- * decimals. Frozen on purpose: `Intl` follows what people print rather than the standard, says 0 for
- * HUF, IDR and IQD where the standard says 2, 2 and 3, and changes with the runtime, so that the
- * same stored amount would mean something else on another machine. Metals, bond units and testing
- * codes have no decimals in the standard and are no currencies here.
+ * The active currencies of ISO 4217 (list one, as of 1 January 2026), by their number of decimals. The list is
+ * hard-coded on purpose. `Intl` follows common usage rather than the standard: it gives 0 for HUF, IDR and IQD, where
+ * the standard gives 2, 2 and 3. It also changes with the runtime, so the same stored amount could mean something else
+ * on another machine. Metals, bond units and testing codes have no decimals in the standard, and are not supported.
  */
 const CODES_BY_EXPONENT: ReadonlyMap<bigint, string> = new Map([
   [0n, "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF"],
@@ -21,10 +20,10 @@ const CODES_BY_EXPONENT: ReadonlyMap<bigint, string> = new Map([
 ]);
 
 /**
- * The currencies that ISO 4217 took off that list since the euro came (list three), by the month in which
- * each ended. What people spent in them stays true.
+ * The currencies that ISO 4217 has withdrawn since the introduction of the euro (list three), by month of withdrawal.
+ * Past expenses in them remain valid.
  */
-const FORMER_BY_END: readonly (readonly [month: string, codes: string])[] = [
+const FORMER_BY_WITHDRAWAL_MONTH: readonly (readonly [month: string, codes: string])[] = [
   ["2001-01", "BYB"],
   ["2002-03", "ATS BEF DEM ESP FIM FRF GRD IEP ITL LUF NLG PTE"],
   ["2002-11", "TPE"],
@@ -60,13 +59,13 @@ const FORMER_BY_END: readonly (readonly [month: string, codes: string])[] = [
   ["2026-01", "BGN"],
 ];
 
-/** Those of them without decimals; the others have two. */
+/** The former currencies without decimals. All others have two. */
 const FORMER_WITHOUT_DECIMALS = new Set(
   "ADP BEF BYB BYR ESP GRD ITL LUF MGF PTE ROL TPE TRL".split(" "),
 );
 
-const ENDS: ReadonlyMap<string, string> = new Map(
-  FORMER_BY_END.flatMap(([month, codes]) =>
+const WITHDRAWAL_MONTHS: ReadonlyMap<string, string> = new Map(
+  FORMER_BY_WITHDRAWAL_MONTH.flatMap(([month, codes]) =>
     codes.split(" ").map((code): [string, string] => [code, month]),
   ),
 );
@@ -78,30 +77,30 @@ const EXPONENTS: ReadonlyMap<string, bigint> = new Map(
 );
 
 /** Returns the decimals of a current or former currency (JPY 0, INR 2, KWD 3), or undefined for an unknown code. */
-export function exponentOf(currency: string): bigint | undefined {
+export function getCurrencyExponent(currency: string): bigint | undefined {
   const exponent = EXPONENTS.get(currency);
-  if (exponent !== undefined || !ENDS.has(currency)) return exponent;
+  if (exponent !== undefined || !WITHDRAWAL_MONTHS.has(currency)) return exponent;
   return FORMER_WITHOUT_DECIMALS.has(currency) ? 0n : 2n;
 }
 
 /** Returns the month of a currency's withdrawal, such as `2022-12`, if that was before `day`. */
-export function endedBefore(day: string, currency: string): string | undefined {
-  const month = ENDS.get(currency);
+export function findWithdrawalBefore(day: string, currency: string): string | undefined {
+  const month = WITHDRAWAL_MONTHS.get(currency);
   return month !== undefined && month < day.slice(0, month.length) ? month : undefined;
 }
 
 type Currency = { readonly code: string; readonly exponent: bigint };
 
 /** Lists every currency that is in use with its decimals, by code. */
-export function currencies(): readonly Currency[] {
-  return listed([...EXPONENTS.keys()]);
+export function listCurrencies(): readonly Currency[] {
+  return toCurrencies([...EXPONENTS.keys()]);
 }
 
 /** Lists every former currency with its decimals, by code. */
-export function formerCurrencies(): readonly Currency[] {
-  return listed([...ENDS.keys()]);
+export function listFormerCurrencies(): readonly Currency[] {
+  return toCurrencies([...WITHDRAWAL_MONTHS.keys()]);
 }
 
-function listed(codes: readonly string[]): readonly Currency[] {
-  return codes.toSorted().map((code) => ({ code, exponent: exponentOf(code) ?? 0n }));
+function toCurrencies(codes: readonly string[]): readonly Currency[] {
+  return codes.toSorted().map((code) => ({ code, exponent: getCurrencyExponent(code) ?? 0n }));
 }

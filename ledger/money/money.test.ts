@@ -1,10 +1,15 @@
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { describe, expect, test } from "vitest";
 import { formatAmount, parseAmount } from "./amount.ts";
-import { convert } from "./convert.ts";
-import { currencies, endedBefore, exponentOf, formerCurrencies } from "./currency.ts";
+import { convertAmount } from "./convert.ts";
+import {
+  findWithdrawalBefore,
+  getCurrencyExponent,
+  listCurrencies,
+  listFormerCurrencies,
+} from "./currency.ts";
 
-describe("exponents", () => {
+describe("currency exponents", () => {
   test.each([
     ["JPY", 0n],
     ["INR", 2n],
@@ -16,10 +21,10 @@ describe("exponents", () => {
     ["IQD", 3n],
     ["XAU", undefined],
     ["jpy", undefined],
-  ] as const)("%s -> %s", (code, exponent) => expect(exponentOf(code)).toBe(exponent));
+  ] as const)("%s -> %s", (code, exponent) => expect(getCurrencyExponent(code)).toBe(exponent));
 
-  test("165 currencies, each once, in order", () => {
-    const codes = currencies().map(({ code }) => code);
+  test("there are 165 current currencies, with unique, sorted three-letter codes", () => {
+    const codes = listCurrencies().map(({ code }) => code);
     expect(codes).toHaveLength(165);
     expect(new Set(codes).size).toBe(165);
     expect(codes).toEqual([...codes].sort());
@@ -36,19 +41,22 @@ describe("former currencies", () => {
     ["BGN", "2026-02-01", 2n, "2026-01"],
     ["ITL", "2001-06-01", 0n, undefined],
     ["EUR", "2026-02-01", 2n, undefined],
-  ] as const)("%s on %s has %s decimals, and had ended in %s", (code, day, exponent, ended) => {
-    expect(exponentOf(code)).toBe(exponent);
-    expect(endedBefore(day, code)).toBe(ended);
-  });
+  ] as const)(
+    "%s on %s has %s decimals, and its withdrawal before that day is %s",
+    (code, day, exponent, ended) => {
+      expect(getCurrencyExponent(code)).toBe(exponent);
+      expect(findWithdrawalBefore(day, code)).toBe(ended);
+    },
+  );
 
-  test("none is in use as well", () => {
-    const codes = [...currencies(), ...formerCurrencies()].map(({ code }) => code);
+  test("no former currency is also a current one", () => {
+    const codes = [...listCurrencies(), ...listFormerCurrencies()].map(({ code }) => code);
     expect(new Set(codes).size).toBe(codes.length);
   });
 });
 
 describe("parse and format", () => {
-  // What is written, the currency, the minor units or the problem.
+  // Each case is the input text, the currency, and the expected minor units or problem code.
   test.each([
     ["1234.5", "JPY", "too_many_decimals"],
     ["1.2345", "KWD", "too_many_decimals"],
@@ -74,8 +82,8 @@ describe("parse and format", () => {
     ["٣", "EUR", "malformed_amount"],
     ["5", "ABC", "unknown_currency"],
   ] as const)("%s %s -> %s", (text, currency, expected) => {
-    const read = parseAmount(text, currency);
-    expect(read.ok ? read.value : read.problem.code).toBe(expected);
+    const parsed = parseAmount(text, currency);
+    expect(parsed.ok ? parsed.value : parsed.problem.code).toBe(expected);
   });
 
   test.each([
@@ -87,11 +95,11 @@ describe("parse and format", () => {
     [1234567n, "JPY", "1,234,567"],
     [1n, "KWD", "0.001"],
     [9223372036854775807n, "CLF", "922,337,203,685,477.5807"],
-  ] as const)("%s %s is written %s", (minor, currency, text) => {
+  ] as const)("%s %s is formatted as %s", (minor, currency, text) => {
     expect(formatAmount(minor, currency)).toBe(text);
   });
 
-  test("an amount is not written in a currency nobody knows", () => {
+  test("formatAmount throws for an unknown currency", () => {
     expect(() => formatAmount(1n, "ABC")).toThrow("ABC is not an ISO 4217 currency");
   });
 });
@@ -115,7 +123,7 @@ describe("convert", () => {
     ["9223372036854775807 JPY to INR at 0.58", "out_of_range"],
   ] as const)("minor %s -> %s", (text, expected) => {
     const [minor = "", currency = "", , to = "", , rate = ""] = text.split(" ");
-    const converted = convert({ currency, minor: toMinor(BigInt(minor)) }, to, rate);
+    const converted = convertAmount({ currency, minor: toMinor(BigInt(minor)) }, to, rate);
     expect(converted.ok ? converted.value.minor : converted.problem.code).toBe(expected);
   });
 
@@ -127,7 +135,7 @@ describe("convert", () => {
   ] as const)("%s rounds 0.5 to 4.5, 0.99 and 1 to %s", (rounding, expected) => {
     const rounded = [50n, 150n, 250n, 350n, 450n, 99n, 100n].map((cents) => {
       const euros = { currency: "EUR", minor: toMinor(cents) };
-      const yen = convert(euros, "JPY", "1", rounding);
+      const yen = convertAmount(euros, "JPY", "1", rounding);
       return yen.ok ? yen.value.minor : yen.problem.code;
     });
     expect(rounded).toEqual(expected);

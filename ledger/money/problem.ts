@@ -1,7 +1,7 @@
-/** Why an amount could not be read, converted or shared. All numbers are whole minor units. */
+/** The reason why an amount could not be parsed, converted or split. All numbers are integer minor units. */
 export type MoneyProblem =
   | { readonly code: "unknown_currency"; readonly currency: string }
-  /** The currency had ended, in this month, before the day of the entry. */
+  /** The currency was withdrawn in the month `ended`, before the date of the entry. */
   | { readonly code: "former_currency"; readonly currency: string; readonly ended: string }
   | { readonly code: "malformed_amount"; readonly text: string; readonly currency: string }
   | {
@@ -12,7 +12,7 @@ export type MoneyProblem =
     }
   | { readonly code: "out_of_range"; readonly value: bigint; readonly currency: string }
   | { readonly code: "malformed_rate"; readonly rate: string }
-  /** An exchange is between two currencies. */
+  /** An exchange needs two different currencies. */
   | { readonly code: "same_currency"; readonly currency: string }
   /** The amount is worth less than half of the smallest unit of the other currency. */
   | {
@@ -36,7 +36,7 @@ export type MoneyProblem =
       readonly total: bigint;
       readonly difference: bigint;
     }
-  /** In an expense nobody gains, in a refund nobody pays: every part has the total's sign. */
+  /** Every part must have the same sign as the total, for both expenses and refunds. */
   | {
       readonly code: "wrong_sign";
       readonly member: string;

@@ -1,30 +1,32 @@
 import type { Split } from "@receipts/formats/ledger/events.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { describe, expect, test } from "vitest";
-import { paid, split } from "./split.ts";
+import { splitAmount, validatePayers } from "./split.ts";
 
-/** Decides nothing where members take no turns. */
+/** This id only affects splits whose remainder is `in_turns`. */
 const EXPENSE = "01990000-0000-7000-8000-000000000001";
 
-/** `a 334, b 333` or the code of the problem. */
-function parts(total: bigint, how: Split): string {
-  const shared = split(total, how, EXPENSE);
-  if (!shared.ok) return shared.problem.code;
-  return shared.value.map(({ member, amount }) => `${member} ${amount}`).join(", ");
+/** Splits a total and formats the result, such as `a 334, b 333`, or returns the problem code. */
+function formatSplit(total: bigint, rule: Split): string {
+  const result = splitAmount(total, rule, EXPENSE);
+  if (!result.ok) return result.problem.code;
+  return result.value.map(({ member, amount }) => `${member} ${amount}`).join(", ");
 }
 
-/** `a=1 b=2` as entries. */
-function entries(text: string): readonly { readonly member: string; readonly value: string }[] {
+/** Parses text such as `a=1 b=2` into entries. */
+function parseEntries(
+  text: string,
+): readonly { readonly member: string; readonly value: string }[] {
   return text.split(" ").map((entry) => {
     const [member = "", value = ""] = entry.split("=");
     return { member, value };
   });
 }
 
-const amounts = (text: string) =>
-  entries(text).map(({ member, value }) => ({ member, minor: toMinor(BigInt(value)) }));
+const parseAmounts = (text: string) =>
+  parseEntries(text).map(({ member, value }) => ({ member, minor: toMinor(BigInt(value)) }));
 
-describe("equal", () => {
+describe("an equal split", () => {
   test.each([
     [1001n, "a b c", "a 334, b 334, c 333"],
     [1001n, "c a b", "a 334, b 334, c 333"],
@@ -38,34 +40,34 @@ describe("equal", () => {
     [0n, "a b", "nothing_to_share"],
     [5n, "a b a", "member_twice"],
   ] as const)("%s among %s -> %s", (total, among, expected) => {
-    expect(parts(total, { mode: "equal", among: among.split(" ") })).toBe(expected);
+    expect(formatSplit(total, { mode: "equal", among: among.split(" ") })).toBe(expected);
   });
 
-  test("nobody", () => {
-    expect(parts(5n, { mode: "equal", among: [] })).toBe("nobody_to_share");
+  test("is rejected if it has no members", () => {
+    expect(formatSplit(5n, { mode: "equal", among: [] })).toBe("nobody_to_share");
   });
 });
 
-describe("shares", () => {
+describe("a split by shares", () => {
   test.each([
     [1001n, "a=1 b=1 c=1 d=0", "a 334, b 334, c 333, d 0"],
     [100n, "a=2 b=1", "a 67, b 33"],
-    // The largest remainder wins, wherever it stands: 100/401 of 5 is less than 101/401 of 5.
+    // The largest remainder wins, whatever its position: 100/401 of 5 is less than 101/401 of 5.
     [5n, "a=100 b=101 c=100 d=100", "a 1, b 2, c 1, d 1"],
     [5n, "a=100 b=100 c=101 d=100", "a 1, b 1, c 2, d 1"],
     [5n, "a=0 b=0", "no_weight"],
     [5n, "a=-1 b=2", "negative_weight"],
     [5n, "a=1 a=2", "member_twice"],
   ] as const)("%s by %s -> %s", (total, weights, expected) => {
-    const shares = entries(weights).map(({ member, value }) => ({
+    const shares = parseEntries(weights).map(({ member, value }) => ({
       member,
       weight: BigInt(value),
     }));
-    expect(parts(total, { mode: "shares", shares })).toBe(expected);
+    expect(formatSplit(total, { mode: "shares", shares })).toBe(expected);
   });
 });
 
-describe("percent", () => {
+describe("a split by percent", () => {
   test.each([
     [1000n, "a=33.3 b=33.3 c=33.4", "a 333, b 333, c 334"],
     [100n, "a=33.333333 b=33.333333 c=33.333334", "a 33, b 33, c 34"],
@@ -75,27 +77,30 @@ describe("percent", () => {
     [100n, "a=50 b=50%", "malformed_percent"],
     [100n, "a=50 b=1050", "malformed_percent"],
   ] as const)("%s by %s -> %s", (total, text, expected) => {
-    const percents = entries(text).map(({ member, value }) => ({ member, percent: value }));
-    expect(parts(total, { mode: "percent", percents })).toBe(expected);
+    const percents = parseEntries(text).map(({ member, value }) => ({ member, percent: value }));
+    expect(formatSplit(total, { mode: "percent", percents })).toBe(expected);
   });
 
   test.each([
     ["49", "99", "-1"],
     ["50.000001", "100.000001", "0.000001"],
     ["0.5", "50.5", "-49.5"],
-  ])("50 and %s are %s, off by %s", (percent, sum, difference) => {
-    const percents = [
-      { member: "a", percent: "50" },
-      { member: "b", percent },
-    ];
-    expect(split(100n, { mode: "percent", percents }, EXPENSE)).toEqual({
-      ok: false,
-      problem: { code: "percent_sum", sum, difference },
-    });
-  });
+  ])(
+    "50 and %s percent are rejected, because they sum to %s, off by %s",
+    (percent, sum, difference) => {
+      const percents = [
+        { member: "a", percent: "50" },
+        { member: "b", percent },
+      ];
+      expect(splitAmount(100n, { mode: "percent", percents }, EXPENSE)).toEqual({
+        ok: false,
+        problem: { code: "percent_sum", sum, difference },
+      });
+    },
+  );
 });
 
-describe("exact", () => {
+describe("an exact split", () => {
   test.each([
     [100n, "b=30 a=70", "a 70, b 30"],
     [-100n, "a=-70 b=-30", "a -70, b -30"],
@@ -107,43 +112,51 @@ describe("exact", () => {
     [1n, "a=2 b=-1", "wrong_sign"],
     [-1n, "a=-2 b=1", "wrong_sign"],
   ] as const)("%s as %s -> %s", (total, text, expected) => {
-    expect(parts(total, { mode: "exact", amounts: amounts(text) })).toBe(expected);
+    expect(formatSplit(total, { mode: "exact", amounts: parseAmounts(text) })).toBe(expected);
   });
 
-  test("the problem says by how much and which way", () => {
-    expect(split(100n, { mode: "exact", amounts: amounts("a=70 b=31") }, EXPENSE)).toEqual({
+  test("reports the size and sign of the difference if the amounts do not sum to the total", () => {
+    expect(
+      splitAmount(100n, { mode: "exact", amounts: parseAmounts("a=70 b=31") }, EXPENSE),
+    ).toEqual({
       ok: false,
       problem: { code: "exact_sum", sum: 101n, total: 100n, difference: 1n },
     });
-    expect(paid(100n, amounts("a=70 b=20"))).toEqual({
+    expect(validatePayers(100n, parseAmounts("a=70 b=20"))).toEqual({
       ok: false,
       problem: { code: "payer_sum", sum: 90n, total: 100n, difference: -10n },
     });
   });
 });
 
-describe("of several that are wrong, the first is named", () => {
-  test("a weight below zero", () => {
-    const shares = ["a", "b", "c"].map((member, at) => ({ member, weight: BigInt(1 - at * 2) }));
-    expect(split(5n, { mode: "shares", shares }, EXPENSE)).toEqual({
+describe("with several invalid members, the problem names the first", () => {
+  test("with a negative weight", () => {
+    const shares = ["a", "b", "c"].map((member, index) => ({
+      member,
+      weight: BigInt(1 - index * 2),
+    }));
+    expect(splitAmount(5n, { mode: "shares", shares }, EXPENSE)).toEqual({
       ok: false,
       problem: { code: "negative_weight", member: "b", weight: -1n },
     });
   });
 
-  test("an amount of the other sign", () => {
-    expect(paid(10n, amounts("a=20 b=-4 c=-6"))).toEqual({
+  test("with an amount of the wrong sign", () => {
+    expect(validatePayers(10n, parseAmounts("a=20 b=-4 c=-6"))).toEqual({
       ok: false,
       problem: { code: "wrong_sign", member: "b", amount: -4n, total: 10n },
     });
   });
 });
 
-test("who pays nothing at all pays for no expense", () => {
-  expect(paid(0n, amounts("a=0"))).toEqual({ ok: false, problem: { code: "nothing_to_share" } });
+test("validatePayers rejects a total of zero", () => {
+  expect(validatePayers(0n, parseAmounts("a=0"))).toEqual({
+    ok: false,
+    problem: { code: "nothing_to_share" },
+  });
 });
 
-describe("adjustments", () => {
+describe("a split with adjustments", () => {
   test.each([
     [100n, "a b c", "a=10", "a 40, b 30, c 30"],
     [100n, "a b c", "a=-10", "a 27, b 37, c 36"],
@@ -154,11 +167,11 @@ describe("adjustments", () => {
     [100n, "a b", "a=10 a=10", "member_twice"],
     [100n, "a a", "b=10", "member_twice"],
   ] as const)("%s among %s with %s -> %s", (total, among, text, expected) => {
-    const how: Split = {
+    const rule: Split = {
       mode: "adjustments",
       among: among.split(" "),
-      adjustments: amounts(text),
+      adjustments: parseAmounts(text),
     };
-    expect(parts(total, how)).toBe(expected);
+    expect(formatSplit(total, rule)).toBe(expected);
   });
 });

@@ -1,11 +1,11 @@
 import type { Split } from "@receipts/formats/ledger/events.ts";
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
-import type { Part, Weight } from "./apportion.ts";
+import { failure, success } from "../outcome.ts";
+import type { MemberShare, MemberWeight } from "./apportion.ts";
 import { apportion, apportionInTurns } from "./apportion.ts";
 import type { MoneyProblem } from "./problem.ts";
 
-type Parts = Outcome<readonly Part[], MoneyProblem>;
+type SplitResult = Outcome<readonly MemberShare[], MoneyProblem>;
 
 /** Percentages have at most six decimals, so this many parts make one percent. */
 const PARTS_PER_PERCENT = 1_000_000n;
@@ -15,126 +15,130 @@ const PARTS_PER_PERCENT = 1_000_000n;
  * every mode, and a refund is split like the positive amount. With `in_turns`, the expense's id decides who
  * gets the remainder.
  */
-export function split(total: bigint, how: Split, expense: string): Parts {
-  if (total === 0n) return refused({ code: "nothing_to_share" });
-  if (how.mode === "exact") return exact(total, how.amounts, "exact_sum");
-  const share: Sharing =
-    how.remainder === "in_turns"
+export function splitAmount(total: bigint, rule: Split, expense: string): SplitResult {
+  if (total === 0n) return failure({ code: "nothing_to_share" });
+  if (rule.mode === "exact") return splitExactly(total, rule.amounts, "exact_sum");
+  const apportioner: Apportioner =
+    rule.remainder === "in_turns"
       ? (amount, weights) => apportionInTurns(amount, weights, expense)
       : apportion;
-  switch (how.mode) {
+  switch (rule.mode) {
     case "equal":
-      return byWeight(total, equalWeights(how.among), share);
+      return splitByWeight(total, equalWeights(rule.among), apportioner);
     case "shares":
-      return byWeight(total, how.shares, share);
+      return splitByWeight(total, rule.shares, apportioner);
     case "percent":
-      return byPercent(total, how.percents, share);
+      return splitByPercent(total, rule.percents, apportioner);
     case "adjustments":
-      return adjusted(total, how, share);
+      return splitWithAdjustments(total, rule, apportioner);
   }
 }
 
-/** How a total goes to members by weight: with or without turns. */
-type Sharing = (total: bigint, weights: readonly Weight[]) => readonly Part[];
+/** Divides a total by weight: either `apportion` or `apportionInTurns`. */
+type Apportioner = (total: bigint, weights: readonly MemberWeight[]) => readonly MemberShare[];
 
-/** Checks amounts that must add up to the total by themselves: the payers of an expense. */
-export function paid(
+/** Checks that the payments of an expense sum to its total. */
+export function validatePayers(
   total: bigint,
   payers: readonly { readonly member: string; readonly minor: bigint }[],
-): Parts {
-  if (total === 0n) return refused({ code: "nothing_to_share" });
-  return exact(total, payers, "payer_sum");
+): SplitResult {
+  if (total === 0n) return failure({ code: "nothing_to_share" });
+  return splitExactly(total, payers, "payer_sum");
 }
 
-function equalWeights(members: readonly string[]): readonly Weight[] {
+function equalWeights(members: readonly string[]): readonly MemberWeight[] {
   return members.map((member) => ({ member, weight: 1n }));
 }
 
-function byWeight(total: bigint, weights: readonly Weight[], share: Sharing): Parts {
-  const repeated = memberTwice(weights);
-  if (repeated !== undefined) return refused({ code: "member_twice", member: repeated });
-  if (weights.length === 0) return refused({ code: "nobody_to_share" });
+function splitByWeight(
+  total: bigint,
+  weights: readonly MemberWeight[],
+  apportioner: Apportioner,
+): SplitResult {
+  const repeated = findDuplicateMember(weights);
+  if (repeated !== undefined) return failure({ code: "member_twice", member: repeated });
+  if (weights.length === 0) return failure({ code: "nobody_to_share" });
   const negative = weights.find(({ weight }) => weight < 0n);
-  if (negative !== undefined) return refused({ code: "negative_weight", ...negative });
-  if (weights.every(({ weight }) => weight === 0n)) return refused({ code: "no_weight" });
-  return done(share(total, weights));
+  if (negative !== undefined) return failure({ code: "negative_weight", ...negative });
+  if (weights.every(({ weight }) => weight === 0n)) return failure({ code: "no_weight" });
+  return success(apportioner(total, weights));
 }
 
-function byPercent(
+function splitByPercent(
   total: bigint,
   percents: readonly { readonly member: string; readonly percent: string }[],
-  share: Sharing,
-): Parts {
-  const weights: Weight[] = [];
+  apportioner: Apportioner,
+): SplitResult {
+  const weights: MemberWeight[] = [];
   for (const { member, percent } of percents) {
-    const weight = millionths(percent);
-    if (weight === undefined) return refused({ code: "malformed_percent", member, percent });
+    const weight = parsePercent(percent);
+    if (weight === undefined) return failure({ code: "malformed_percent", member, percent });
     weights.push({ member, weight });
   }
   const sum = weights.reduce((rest, { weight }) => rest + weight, 0n);
   const hundred = 100n * PARTS_PER_PERCENT;
   if (sum !== hundred) {
-    const difference = percentText(sum - hundred);
-    return refused({ code: "percent_sum", sum: percentText(sum), difference });
+    const difference = formatPercent(sum - hundred);
+    return failure({ code: "percent_sum", sum: formatPercent(sum), difference });
   }
-  return byWeight(total, weights, share);
+  return splitByWeight(total, weights, apportioner);
 }
 
-function millionths(percent: string): bigint | undefined {
+function parsePercent(percent: string): bigint | undefined {
   const digits = /^(\d{1,3})(?:\.(\d{1,6}))?$/.exec(percent);
   if (digits === null) return undefined;
   return BigInt(`${digits[1] ?? ""}${(digits[2] ?? "").padEnd(6, "0")}`);
 }
 
-function percentText(parts: bigint): string {
-  const size = parts < 0n ? -parts : parts;
-  const decimals = String(PARTS_PER_PERCENT + (size % PARTS_PER_PERCENT)).slice(1);
-  const text = `${size / PARTS_PER_PERCENT}.${decimals}`.replace(/\.?0+$/, "");
+function formatPercent(parts: bigint): string {
+  const magnitude = parts < 0n ? -parts : parts;
+  const decimals = String(PARTS_PER_PERCENT + (magnitude % PARTS_PER_PERCENT)).slice(1);
+  const text = `${magnitude / PARTS_PER_PERCENT}.${decimals}`.replace(/\.?0+$/, "");
   return parts < 0n ? `-${text}` : text;
 }
 
-function exact(
+function splitExactly(
   total: bigint,
   amounts: readonly { readonly member: string; readonly minor: bigint }[],
   code: "exact_sum" | "payer_sum",
-): Parts {
+): SplitResult {
   const parts = amounts.map(({ member, minor }) => ({ member, amount: minor }));
   const sum = parts.reduce((rest, { amount }) => rest + amount, 0n);
-  if (sum !== total) return refused({ code, sum, total, difference: sum - total });
-  return allOfOneSign(total, parts);
+  if (sum !== total) return failure({ code, sum, total, difference: sum - total });
+  return validateParts(total, parts);
 }
 
 /** Sets each member's surcharge or discount aside and splits the rest equally. */
-function adjusted(
+function splitWithAdjustments(
   total: bigint,
   { among, adjustments }: Extract<Split, { readonly mode: "adjustments" }>,
-  share: Sharing,
-): Parts {
+  apportioner: Apportioner,
+): SplitResult {
   const rest = adjustments.reduce((left, { minor }) => left - minor, total);
-  const shared = byWeight(rest, equalWeights(among), share);
+  const shared = splitByWeight(rest, equalWeights(among), apportioner);
   if (!shared.ok) return shared;
-  const own = adjustments.map(({ member, minor }) => ({ member, amount: minor }));
-  const twice = memberTwice(own);
-  if (twice !== undefined) return refused({ code: "member_twice", member: twice });
+  const adjustmentParts = adjustments.map(({ member, minor }) => ({ member, amount: minor }));
+  const duplicate = findDuplicateMember(adjustmentParts);
+  if (duplicate !== undefined) return failure({ code: "member_twice", member: duplicate });
   const amounts = new Map<string, bigint>();
-  for (const { member, amount } of [...shared.value, ...own]) {
+  for (const { member, amount } of [...shared.value, ...adjustmentParts]) {
     amounts.set(member, (amounts.get(member) ?? 0n) + amount);
   }
-  return allOfOneSign(
+  return validateParts(
     total,
     [...amounts].map(([member, amount]) => ({ member, amount })),
   );
 }
 
-function allOfOneSign(total: bigint, parts: readonly Part[]): Parts {
-  const repeated = memberTwice(parts);
-  if (repeated !== undefined) return refused({ code: "member_twice", member: repeated });
-  const against = parts.find(({ amount }) => (total > 0n ? amount < 0n : amount > 0n));
-  if (against !== undefined) return refused({ code: "wrong_sign", ...against, total });
-  return done([...parts].sort((a, b) => (a.member < b.member ? -1 : 1)));
+function validateParts(total: bigint, parts: readonly MemberShare[]): SplitResult {
+  const repeated = findDuplicateMember(parts);
+  if (repeated !== undefined) return failure({ code: "member_twice", member: repeated });
+  const wrongSign = parts.find(({ amount }) => (total > 0n ? amount < 0n : amount > 0n));
+  if (wrongSign !== undefined) return failure({ code: "wrong_sign", ...wrongSign, total });
+  return success([...parts].sort((a, b) => (a.member < b.member ? -1 : 1)));
 }
 
-function memberTwice(entries: readonly { readonly member: string }[]): string | undefined {
+function findDuplicateMember(entries: readonly { readonly member: string }[]): string | undefined {
   const seen = new Set<string>();
   for (const { member } of entries) {
     if (seen.has(member)) return member;

@@ -1,11 +1,11 @@
 /** The currencies that a symbol can stand for, and the one that it means without any context. */
 export type CurrencySymbol = { readonly codes: readonly string[]; readonly usual?: string };
 
-const dollars =
+const dollarCodes =
   "USD ARS AUD BBD BMD BND BRL BSD BZD CAD CLP COP CUP DOP FJD GYD HKD JMD KYD LRD MXN NAD NZD SBD SGD SRD TTD TWD UYU XCD";
 
-const shared: readonly (readonly [symbol: string, codes: string, usual?: string])[] = [
-  ["$", dollars, "USD"],
+const ambiguousSymbols: readonly (readonly [symbol: string, codes: string, usual?: string])[] = [
+  ["$", dollarCodes, "USD"],
   ["£", "GBP EGP FKP GIP SHP", "GBP"],
   ["¥", "JPY CNY", "JPY"],
   ["元", "CNY TWD", "CNY"],
@@ -13,16 +13,16 @@ const shared: readonly (readonly [symbol: string, codes: string, usual?: string]
   ["RS", "INR LKR MUR NPR PKR"],
 ];
 
-const unique =
+const uniqueSymbols =
   "€=EUR 円=JPY ₩=KRW 원=KRW ₹=INR ₽=RUB ₺=TRY ₪=ILS ₫=VND ฿=THB ₱=PHP ₴=UAH ₦=NGN ZŁ=PLN KČ=CZK FT=HUF US$=USD CA$=CAD A$=AUD AU$=AUD NZ$=NZD HK$=HKD S$=SGD NT$=TWD MX$=MXN R$=BRL";
 
 /** Currency symbols, in upper case. */
 export const currencySymbols: ReadonlyMap<string, CurrencySymbol> = new Map([
-  ...shared.map(([symbol, codes, usual]): [string, CurrencySymbol] => [
+  ...ambiguousSymbols.map(([symbol, codes, usual]): [string, CurrencySymbol] => [
     symbol,
     { codes: codes.split(" "), ...(usual === undefined ? {} : { usual }) },
   ]),
-  ...unique.split(" ").map((pair): [string, CurrencySymbol] => {
+  ...uniqueSymbols.split(" ").map((pair): [string, CurrencySymbol] => {
     const [symbol = "", code = ""] = pair.split("=");
     return [symbol, { codes: [code], usual: code }];
   }),

@@ -1,14 +1,14 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import type { Database } from "../store/database.ts";
-import { textOf, textOrNull, wholeOf } from "../store/row.ts";
+import { getBigInt, getText, getTextOrNull } from "../store/row.ts";
 
-const current = `
+const currentBalancesQuery = `
   select group_id, member_id, currency, amount_minor::numeric as amount
   from balances
   where $1::text is null and $2::timestamptz is null`;
 
-/** A reversal counts on the day of what it takes back, so a mistake is gone from every day. */
-const before = `
+/** A reversal has the date of the journal that it reverses, so a mistake disappears from every day's balances. */
+const pastBalancesQuery = `
   select p.group_id, p.member_id, p.currency, sum(p.amount_minor) as amount
   from postings as p
   join journals as j using (journal_id)
@@ -16,8 +16,8 @@ const before = `
     and ($2::timestamptz is null or j.recorded_at <= $2::timestamptz)
   group by p.group_id, p.member_id, p.currency`;
 
-/** Null: without that limit. */
-export type Until = {
+/** Time limits for reading balances. Null means no limit. */
+export type BalanceCutoff = {
   /** Counts entries dated up to and including this day. */
   readonly asOf: string | null;
   /** Counts journals recorded up to this instant. */
@@ -25,15 +25,15 @@ export type Until = {
 };
 
 /**
- * Reads what one group or each owes its members, per currency: from the balances table, or from the postings
- * when a time limit is given.
+ * Reads what one group, or every group, owes its members per currency. It reads the balances table, or the postings if
+ * a time limit is given.
  */
 export async function readBalances(
   database: Database,
-  { asOf, recordedUntil }: Until = { asOf: null, recordedUntil: null },
-  ofGroup?: string,
+  { asOf, recordedUntil }: BalanceCutoff = { asOf: null, recordedUntil: null },
+  groupId?: string,
 ): Promise<Balances> {
-  const source = asOf === null && recordedUntil === null ? current : before;
+  const source = asOf === null && recordedUntil === null ? currentBalancesQuery : pastBalancesQuery;
   const rows = await database.transaction("snapshot", (session) =>
     session.query(
       `
@@ -45,22 +45,22 @@ export async function readBalances(
       left join members as m using (group_id, member_id)
       where $3::uuid is null or b.group_id = $3::uuid
       order by b.group_id, b.currency collate "C", b.member_id`,
-      [asOf, recordedUntil, ofGroup ?? null],
+      [asOf, recordedUntil, groupId ?? null],
     ),
   );
-  const groups = Map.groupBy(rows, (row) => textOf(row, "group"));
+  const groups = Map.groupBy(rows, (row) => getText(row, "group"));
   return {
     schema: "evenly.balances/1",
     asOf,
     recordedUntil,
     groups: [...groups].map(([group, members]) => ({
       group,
-      name: members[0] === undefined ? null : textOrNull(members[0], "group_name"),
+      name: members[0] === undefined ? null : getTextOrNull(members[0], "group_name"),
       balances: members.map((row) => ({
-        member: textOf(row, "member"),
-        name: textOrNull(row, "member_name"),
-        currency: textOf(row, "currency"),
-        minor: wholeOf(row, "amount"),
+        member: getText(row, "member"),
+        name: getTextOrNull(row, "member_name"),
+        currency: getText(row, "currency"),
+        minor: getBigInt(row, "amount"),
       })),
     })),
   };

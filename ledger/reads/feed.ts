@@ -1,51 +1,64 @@
-import type { Book, BookGroup, BookJournal } from "@receipts/formats/ledger/book.ts";
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
-import { amountText } from "../report/words.ts";
-import type { FeedWords, Told } from "./feed-words.ts";
-import { feedWords } from "./feed-words.ts";
+import type {
+  LedgerSnapshot,
+  SnapshotGroup,
+  SnapshotJournal,
+} from "@receipts/formats/ledger/snapshot.ts";
+import { formatMoney } from "../report/problem-messages.ts";
+import type { FeedMessages, FeedValues } from "./feed-messages.ts";
+import { feedMessages } from "./feed-messages.ts";
 
-/** Describes a book in sentences, in recording order. */
-export function feedOf(book: Book, language: Feed["language"]): Feed {
+/** Builds the activity feed of a ledger snapshot, in recording order. */
+export function buildFeed(snapshot: LedgerSnapshot, language: Feed["language"]): Feed {
   return {
     schema: "evenly.feed/1",
     language,
-    groups: book.groups.map((group) => ({
+    groups: snapshot.groups.map((group) => ({
       group: group.group,
       name: group.name,
-      entries: feedEntriesOf(group, language),
+      entries: buildFeedEntries(group, language),
     })),
   };
 }
 
-/** Describes one group's journals in sentences. */
-export function feedEntriesOf(group: BookGroup, language: Feed["language"]): Entry[] {
-  return tellings(group.journals).map((journals) => entryOf(group, journals, feedWords[language]));
+/** Builds the feed entries for one group's journals. */
+export function buildFeedEntries(group: SnapshotGroup, language: Feed["language"]): FeedEntry[] {
+  return groupIntoEntries(group.journals).map((journals) =>
+    toFeedEntry(group, journals, feedMessages[language]),
+  );
 }
 
-type Entry = Feed["groups"][number]["entries"][number];
-/** What one event made: a journal, or a reversal and the version that takes its place. */
-type Telling = { readonly first: BookJournal; readonly next: BookJournal | undefined };
+type FeedEntry = Feed["groups"][number]["entries"][number];
+/** The journals of one event: a single journal, or a reversal and the version that replaces it. */
+type EntryJournals = {
+  readonly first: SnapshotJournal;
+  readonly next: SnapshotJournal | undefined;
+};
 
 /** Groups journals into entries. A reversal and the version that replaces it form one amendment. */
-function tellings(journals: readonly BookJournal[]): readonly Telling[] {
-  const found: Telling[] = [];
-  const taken = new Set<string>();
+function groupIntoEntries(journals: readonly SnapshotJournal[]): readonly EntryJournals[] {
+  const entries: EntryJournals[] = [];
+  const consumed = new Set<string>();
   for (const [index, journal] of journals.entries()) {
-    if (taken.has(journal.journal)) continue;
+    if (consumed.has(journal.journal)) continue;
     const next = journals[index + 1];
-    const amends = next !== undefined && replaces(next, journal);
-    if (amends) taken.add(next.journal);
-    found.push({ first: journal, next: amends ? next : undefined });
+    const isAmendment = next !== undefined && isReplacement(next, journal);
+    if (isAmendment) consumed.add(next.journal);
+    entries.push({ first: journal, next: isAmendment ? next : undefined });
   }
-  return found;
+  return entries;
 }
 
-function replaces(next: BookJournal, reversal: BookJournal): boolean {
-  const undone = /^(.*):v(\d+):reversal$/.exec(reversal.key);
-  return undone !== null && next.key === `${undone[1]}:v${Number(undone[2]) + 1}`;
+function isReplacement(next: SnapshotJournal, reversal: SnapshotJournal): boolean {
+  const match = /^(.*):v(\d+):reversal$/.exec(reversal.key);
+  return match !== null && next.key === `${match[1]}:v${Number(match[2]) + 1}`;
 }
 
-function entryOf(group: BookGroup, { first, next }: Telling, words: FeedWords): Entry {
+function toFeedEntry(
+  group: SnapshotGroup,
+  { first, next }: EntryJournals,
+  messages: FeedMessages,
+): FeedEntry {
   const last = next ?? first;
   return {
     date: last.date,
@@ -53,51 +66,58 @@ function entryOf(group: BookGroup, { first, next }: Telling, words: FeedWords): 
     journals: next === undefined ? [first.journal] : [first.journal, next.journal],
     text:
       next === undefined
-        ? sentence(told(group, first), first, words)
-        : words.changed(told(group, next)),
+        ? formatEntry(getFeedValues(group, first), first, messages)
+        : messages.amended(getFeedValues(group, next)),
   };
 }
 
-function sentence(facts: Told, { kind }: BookJournal, words: FeedWords): string {
+function formatEntry(
+  values: FeedValues,
+  { kind }: SnapshotJournal,
+  messages: FeedMessages,
+): string {
   switch (kind) {
     case "EXPENSE":
-      return words.spent(facts);
+      return messages.spent(values);
     case "EXPENSE_REVERSAL":
-      return words.deleted(facts);
+      return messages.deleted(values);
     case "SETTLEMENT":
-      return words.settled(facts);
+      return messages.settled(values);
     case "SETTLEMENT_REVERSAL":
-      return words.unsettled(facts);
+      return messages.settlementReversed(values);
     case "WRITE_OFF":
-      return words.writtenOff(facts);
+      return messages.writtenOff(values);
     case "WRITE_OFF_REVERSAL":
-      return words.owedAgain(facts);
+      return messages.writeOffReversed(values);
     case "EXCHANGE":
-      return words.exchanged(facts);
+      return messages.exchanged(values);
     case "EXCHANGE_REVERSAL":
-      return words.unexchanged(facts);
+      return messages.exchangeReversed(values);
   }
 }
 
 /** Extracts a sentence's values from a journal. For a reversal they describe the original. */
-function told(group: BookGroup, journal: BookJournal): Told {
+function getFeedValues(group: SnapshotGroup, journal: SnapshotJournal): FeedValues {
   const names = new Map(group.members.map(({ member, name }) => [member, name]));
-  const nameOf = (member: string) => names.get(member) ?? member;
+  const getName = (member: string) => names.get(member) ?? member;
   const sign = journal.reverses === null ? 1n : -1n;
   const currency = journal.postings[0]?.currency ?? "";
   // The second currency of an exchange is reported separately.
   const postings = journal.postings.filter((posting) => posting.currency === currency);
-  const back = journal.postings.find((posting) => posting.currency !== currency);
-  const giving = postings.filter(({ kind }) =>
+  const counterPosting = journal.postings.find((posting) => posting.currency !== currency);
+  const payingPostings = postings.filter(({ kind }) =>
     ["EXPENSE_PAID", "SETTLE_PAY", "WRITE_OFF_DEBTOR", "EXCHANGE_GIVE"].includes(kind),
   );
-  const using = postings.filter((posting) => !giving.includes(posting));
+  const receivingPostings = postings.filter((posting) => !payingPostings.includes(posting));
   return {
     title: journal.title ?? "",
-    total: giving.reduce((sum, { minor }) => sum + minor * sign, 0n),
+    total: payingPostings.reduce((sum, { minor }) => sum + minor * sign, 0n),
     currency,
-    worth: back === undefined ? "" : amountText(back.minor * sign, back.currency),
-    from: giving.map(({ member }) => nameOf(member)),
-    to: using.map(({ member }) => nameOf(member)),
+    exchangedFor:
+      counterPosting === undefined
+        ? ""
+        : formatMoney(counterPosting.minor * sign, counterPosting.currency),
+    from: payingPostings.map(({ member }) => getName(member)),
+    to: receivingPostings.map(({ member }) => getName(member)),
   };
 }

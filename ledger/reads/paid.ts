@@ -1,16 +1,16 @@
-import type { Paid } from "@receipts/formats/ledger/paid.ts";
+import type { PaidReport } from "@receipts/formats/ledger/paid.ts";
 import type { Database } from "../store/database.ts";
-import { textOf, textOrNull, wholeOf } from "../store/row.ts";
+import { getBigInt, getText, getTextOrNull } from "../store/row.ts";
 
 /**
- * Reads what members really paid each other, per pair and currency. A reversal takes its settlement out; a
- * write-off moves the same amounts and nobody paid, so only lines of settlements are read.
+ * Reads the actual payments between members, per pair and currency. A reversal cancels its settlement. A write-off
+ * changes balances in the same way without a payment, so only settlement postings are read.
  */
 export async function readPaid(
   database: Database,
   asOf: string | null,
-  ofGroup?: string,
-): Promise<Paid> {
+  groupId?: string,
+): Promise<PaidReport> {
   const rows = await database.transaction("snapshot", (session) =>
     session.query(
       `
@@ -31,23 +31,23 @@ export async function readPaid(
       group by 1, 2, 3, 4, 5, 6, 7
       having sum(payer.amount_minor) <> 0
       order by 1, payer.currency collate "C", 3, 5`,
-      [asOf, ofGroup ?? null],
+      [asOf, groupId ?? null],
     ),
   );
-  const groups = Map.groupBy(rows, (row) => textOf(row, "group"));
+  const groups = Map.groupBy(rows, (row) => getText(row, "group"));
   return {
     schema: "evenly.paid/1",
     asOf,
     groups: [...groups].map(([group, transfers]) => ({
       group,
-      name: transfers[0] === undefined ? null : textOrNull(transfers[0], "group_name"),
+      name: transfers[0] === undefined ? null : getTextOrNull(transfers[0], "group_name"),
       paid: transfers.map((row) => ({
-        from: textOf(row, "from_member"),
-        fromName: textOrNull(row, "from_name"),
-        to: textOf(row, "to_member"),
-        toName: textOrNull(row, "to_name"),
-        currency: textOf(row, "currency"),
-        minor: wholeOf(row, "amount"),
+        from: getText(row, "from_member"),
+        fromName: getTextOrNull(row, "from_name"),
+        to: getText(row, "to_member"),
+        toName: getTextOrNull(row, "to_name"),
+        currency: getText(row, "currency"),
+        minor: getBigInt(row, "amount"),
       })),
     })),
   };

@@ -1,78 +1,86 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
-import type { SettleUp, Transfer } from "@receipts/formats/ledger/paid.ts";
+import type { MemberTransfer, SettleUpReport } from "@receipts/formats/ledger/paid.ts";
 
-/** What the group owes somebody; negative: what somebody owes the group. */
-export type Open = { readonly member: string; readonly minor: bigint };
+/** What the group owes a member. It is negative if the member owes the group. */
+export type MemberBalance = { readonly member: string; readonly minor: bigint };
 
-export type Payment = { readonly from: string; readonly to: string; readonly minor: bigint };
+export type PlannedPayment = { readonly from: string; readonly to: string; readonly minor: bigint };
 
-export type Part = { readonly members: readonly string[]; readonly payments: readonly Payment[] };
+export type SettlementSubset = {
+  readonly members: readonly string[];
+  readonly payments: readonly PlannedPayment[];
+};
 
-export type Plan = { readonly method: "exact" | "greedy"; readonly parts: readonly Part[] };
+export type SettlementPlan = {
+  readonly method: "exact" | "greedy";
+  readonly parts: readonly SettlementSubset[];
+};
 
-/** Up to here all subsets are tried: 2^16 of them. The problem is NP-hard in the number of people. */
-const EXACT_MAX = 16;
+/** Up to this many members, all subsets are tried (2^16 of them). The problem is NP-hard in the number of members. */
+const MAX_EXACT_MEMBERS = 16;
 
 /**
- * Plans payments that clear all balances, which must sum to 0. A subset of n people that cancels out needs n −
- * 1 payments, so the best plan has the most such subsets (Verhoeff, "Settling Multiple Debts Efficiently",
- * 2004). Beyond `EXACT_MAX` people, only cancelling pairs are separated. The order of `balances` does not
- * matter.
+ * Plans payments that clear all balances, which must sum to 0. A subset of n members that sums to zero needs n − 1
+ * payments, so the best plan has the most such subsets (Verhoeff, "Settling Multiple Debts Efficiently", 2004). Above
+ * `MAX_EXACT_MEMBERS`, only pairs that cancel out are separated. The order of `balances` does not matter.
  */
-export function settleUp(balances: readonly Open[]): Plan {
-  const open = balances
+export function planSettlement(balances: readonly MemberBalance[]): SettlementPlan {
+  const unsettled = balances
     .filter(({ minor }) => minor !== 0n)
     .sort((a, b) => (a.member < b.member ? -1 : 1));
-  const sum = open.reduce((total, { minor }) => total + minor, 0n);
+  const sum = unsettled.reduce((total, { minor }) => total + minor, 0n);
   if (sum !== 0n) throw new Error(`balances add up to ${sum} and can never be settled`);
-  const exact = open.length <= EXACT_MAX;
-  const parts = exact ? mostParts(open) : pairsFirst(open);
+  const exact = unsettled.length <= MAX_EXACT_MEMBERS;
+  const parts = exact ? partitionExactly(unsettled) : partitionByPairs(unsettled);
   return {
     method: exact ? "exact" : "greedy",
     parts: parts.map((part) => ({
       members: part.map(({ member }) => member),
-      payments: paymentsWithin(part),
+      payments: planPayments(part),
     })),
   };
 }
 
 /**
- * Partitions people into the most subsets that sum to zero. `most[set]` is the highest number of zero sums met
- * while removing the set's people one by one.
+ * Partitions members into the most subsets that sum to zero. `maxSubsets[set]` is the highest number of zero sums
+ * reached while removing the set's members one by one.
  */
-function mostParts(open: readonly Open[]): readonly (readonly Open[])[] {
-  const size = 2 ** open.length;
+function partitionExactly(
+  unsettled: readonly MemberBalance[],
+): readonly (readonly MemberBalance[])[] {
+  const size = 2 ** unsettled.length;
   const sums = new Array<bigint>(size).fill(0n);
-  const most = new Uint8Array(size);
+  const maxSubsets = new Uint8Array(size);
   for (let set = 1; set < size; set += 1) {
     let best = 0;
-    for (const [index, { minor }] of open.entries()) {
+    for (const [index, { minor }] of unsettled.entries()) {
       if ((set & (1 << index)) === 0) continue;
       const rest = set ^ (1 << index);
       sums[set] = (sums[rest] ?? 0n) + minor;
-      best = Math.max(best, most[rest] ?? 0);
+      best = Math.max(best, maxSubsets[rest] ?? 0);
     }
-    most[set] = best + (sums[set] === 0n ? 1 : 0);
+    maxSubsets[set] = best + (sums[set] === 0n ? 1 : 0);
   }
-  return wayDown(open, sums, most);
+  return reconstructPartition(unsettled, sums, maxSubsets);
 }
 
-function wayDown(
-  open: readonly Open[],
+function reconstructPartition(
+  unsettled: readonly MemberBalance[],
   sums: readonly bigint[],
-  most: Uint8Array,
-): readonly (readonly Open[])[] {
-  const parts: Open[][] = [];
-  let part: Open[] = [];
-  let set = 2 ** open.length - 1;
+  maxSubsets: Uint8Array,
+): readonly (readonly MemberBalance[])[] {
+  const parts: MemberBalance[][] = [];
+  let part: MemberBalance[] = [];
+  let set = 2 ** unsettled.length - 1;
   while (set !== 0) {
-    const wanted = (most[set] ?? 0) - (sums[set] === 0n ? 1 : 0);
-    const index = open.findIndex(
-      (_, each) => (set & (1 << each)) !== 0 && most[set ^ (1 << each)] === wanted,
+    const target = (maxSubsets[set] ?? 0) - (sums[set] === 0n ? 1 : 0);
+    const index = unsettled.findIndex(
+      (_, candidate) =>
+        (set & (1 << candidate)) !== 0 && maxSubsets[set ^ (1 << candidate)] === target,
     );
-    const taken = open[index];
-    if (taken === undefined) throw new Error(`no partition found for ${set}`);
-    part.push(taken);
+    const removed = unsettled[index];
+    if (removed === undefined) throw new Error(`no partition found for ${set}`);
+    part.push(removed);
     set ^= 1 << index;
     if (sums[set] === 0n) {
       parts.push(part);
@@ -82,58 +90,60 @@ function wayDown(
   return parts;
 }
 
-function pairsFirst(open: readonly Open[]): readonly (readonly Open[])[] {
-  const left = [...open];
-  const parts: Open[][] = [];
-  for (const each of open) {
-    const here = left.indexOf(each);
-    const there = left.findIndex(({ minor }) => minor === -each.minor);
-    const other = left[there];
-    if (here === -1 || other === undefined) continue;
-    parts.push([each, other]);
-    left.splice(Math.max(here, there), 1);
-    left.splice(Math.min(here, there), 1);
+function partitionByPairs(
+  unsettled: readonly MemberBalance[],
+): readonly (readonly MemberBalance[])[] {
+  const remaining = [...unsettled];
+  const parts: MemberBalance[][] = [];
+  for (const balance of unsettled) {
+    const index = remaining.indexOf(balance);
+    const otherIndex = remaining.findIndex(({ minor }) => minor === -balance.minor);
+    const other = remaining[otherIndex];
+    if (index === -1 || other === undefined) continue;
+    parts.push([balance, other]);
+    remaining.splice(Math.max(index, otherIndex), 1);
+    remaining.splice(Math.min(index, otherIndex), 1);
   }
-  return left.length === 0 ? parts : [...parts, left];
+  return remaining.length === 0 ? parts : [...parts, remaining];
 }
 
 /** Pays the largest claim from the largest debt until none is left. Each payment clears a balance. */
-function paymentsWithin(part: readonly Open[]): readonly Payment[] {
-  const left = new Map(part.map(({ member, minor }) => [member, minor]));
-  const payments: Payment[] = [];
+function planPayments(part: readonly MemberBalance[]): readonly PlannedPayment[] {
+  const remaining = new Map(part.map(({ member, minor }) => [member, minor]));
+  const payments: PlannedPayment[] = [];
   for (;;) {
-    const order = [...left].sort(([a, x], [b, y]) => compare(x, y) || (a < b ? -1 : 1));
-    const [debtor] = order;
-    const creditor = order.at(-1);
+    const sorted = [...remaining].sort(([a, x], [b, y]) => compareBigInt(x, y) || (a < b ? -1 : 1));
+    const [debtor] = sorted;
+    const creditor = sorted.at(-1);
     if (debtor === undefined || creditor === undefined || debtor[1] === 0n) return payments;
-    const minor = smaller(-debtor[1], creditor[1]);
+    const minor = minBigInt(-debtor[1], creditor[1]);
     payments.push({ from: debtor[0], to: creditor[0], minor });
-    left.set(debtor[0], debtor[1] + minor);
-    left.set(creditor[0], creditor[1] - minor);
+    remaining.set(debtor[0], debtor[1] + minor);
+    remaining.set(creditor[0], creditor[1] - minor);
   }
 }
 
-function smaller(a: bigint, b: bigint): bigint {
+function minBigInt(a: bigint, b: bigint): bigint {
   if (a < b) return a;
   return b;
 }
 
-function compare(a: bigint, b: bigint): number {
+function compareBigInt(a: bigint, b: bigint): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;
 }
 
-/** Returns a plan per group and currency, for the balances as they stand. */
-export function settleUpOf({ groups }: Balances): SettleUp {
+/** Returns a settlement plan per group and currency for these balances. */
+export function buildSettleUpReport({ groups }: Balances): SettleUpReport {
   return {
     schema: "evenly.settle-up/1",
     groups: groups.map(({ group, name, balances }) => ({
       group,
       name,
-      plans: [...Map.groupBy(balances, ({ currency }) => currency)].map(([currency, open]) => {
-        const names = new Map(open.map((each) => [each.member, each.name]));
-        const { method, parts } = settleUp(open);
-        const transfer = ({ from, to, minor }: Payment): Transfer => ({
+      plans: [...Map.groupBy(balances, ({ currency }) => currency)].map(([currency, unsettled]) => {
+        const names = new Map(unsettled.map((balance) => [balance.member, balance.name]));
+        const { method, parts } = planSettlement(unsettled);
+        const toTransfer = ({ from, to, minor }: PlannedPayment): MemberTransfer => ({
           from,
           fromName: names.get(from) ?? null,
           to,
@@ -146,7 +156,7 @@ export function settleUpOf({ groups }: Balances): SettleUp {
           method,
           parts: parts.map(({ members, payments }) => ({
             members: [...members],
-            payments: payments.map(transfer),
+            payments: payments.map(toTransfer),
           })),
         };
       }),

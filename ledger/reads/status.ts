@@ -1,8 +1,15 @@
-import type { Status } from "@receipts/formats/ledger/status.ts";
+import type { RelayStatus } from "@receipts/formats/ledger/status.ts";
 import type { Database, Session } from "../store/database.ts";
-import { countOf, onlyRow, textOf, textOrNull, wholeOf, wholeOrNull } from "../store/row.ts";
+import {
+  getBigInt,
+  getBigIntOrNull,
+  getInt,
+  getOnlyRow,
+  getText,
+  getTextOrNull,
+} from "../store/row.ts";
 
-/** Rows behind the ledger's checkpoint are read off the index; before the first round, all are. */
+/** Counts the rows after the ledger's checkpoint, using the index. Before the first relay round, that is every row. */
 const outboxQuery = `
   with checkpoint as (
     select epoch, inserted_xid, event_id from relay_checkpoints where consumer = 'ledger'
@@ -48,39 +55,39 @@ const holdersQuery = `
  * Reads the relay's lag and the transactions that cause it. Runs as the login, because the application's role
  * cannot see other sessions. Ages use the server's clock.
  */
-export function readStatus(database: Database): Promise<Status> {
+export function readStatus(database: Database): Promise<RelayStatus> {
   return database.transaction("owner", async (session) => {
-    const outbox = onlyRow(await session.query(outboxQuery));
-    const horizon = onlyRow(await session.query(horizonQuery));
+    const outbox = getOnlyRow(await session.query(outboxQuery));
+    const horizon = getOnlyRow(await session.query(horizonQuery));
     return {
       schema: "evenly.status/1",
-      undelivered: Number(wholeOf(outbox, "undelivered")),
-      oldestMs: milliseconds(wholeOrNull(outbox, "oldest_ms")),
-      waiting: Number(wholeOf(horizon, "waiting")),
-      parked: Number(wholeOf(horizon, "parked")),
-      epoch: countOf(horizon, "epoch"),
-      oldestRunning: textOf(horizon, "oldest_running"),
-      next: textOf(horizon, "next"),
-      holders: await holdersOf(session),
+      undelivered: Number(getBigInt(outbox, "undelivered")),
+      oldestMs: clampAge(getBigIntOrNull(outbox, "oldest_ms")),
+      waiting: Number(getBigInt(horizon, "waiting")),
+      parked: Number(getBigInt(horizon, "parked")),
+      epoch: getInt(horizon, "epoch"),
+      oldestRunning: getText(horizon, "oldest_running"),
+      next: getText(horizon, "next"),
+      holders: await readWatermarkHolders(session),
     };
   });
 }
 
-async function holdersOf(session: Session): Promise<Status["holders"]> {
+async function readWatermarkHolders(session: Session): Promise<RelayStatus["holders"]> {
   const rows = await session.query(holdersQuery);
   return rows.map((row) => ({
-    pid: row["pid"] === null ? null : countOf(row, "pid"),
-    prepared: textOrNull(row, "prepared"),
-    database: textOrNull(row, "database"),
-    user: textOrNull(row, "user"),
-    application: textOrNull(row, "application"),
-    state: textOrNull(row, "state"),
-    query: textOrNull(row, "query"),
-    sinceMs: milliseconds(wholeOrNull(row, "since_ms")),
+    pid: row["pid"] === null ? null : getInt(row, "pid"),
+    prepared: getTextOrNull(row, "prepared"),
+    database: getTextOrNull(row, "database"),
+    user: getTextOrNull(row, "user"),
+    application: getTextOrNull(row, "application"),
+    state: getTextOrNull(row, "state"),
+    query: getTextOrNull(row, "query"),
+    sinceMs: clampAge(getBigIntOrNull(row, "since_ms")),
   }));
 }
 
-/** Clocks of one server can step back; an age is never negative. */
-function milliseconds(age: bigint | null): number | null {
+/** Clamps an age to zero or more, because the server's clock can step back. */
+function clampAge(age: bigint | null): number | null {
   return age === null ? null : Math.max(0, Number(age));
 }

@@ -1,28 +1,31 @@
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
-import type { Names } from "../reads/names.ts";
-import { amountText } from "./words.ts";
+import type { NameLookup } from "../reads/names.ts";
+import { formatMoney } from "./problem-messages.ts";
 
-/** One thing that a verification found. */
-export type Finding = {
-  /** The list of `evenly.verification/1` that it stands in. */
+/** A problem that a verification found. */
+export type VerificationFinding = {
+  /** The name of the list in `evenly.verification/1` that contains the finding. */
   readonly code: string;
   /** The report heading: a currency, or a part of the history. */
   readonly heading: string;
-  /** The id of what is wrong, or the name of a guard or a currency. */
+  /** The id of the affected object, or the name of a guard or a currency. */
   readonly place: string;
   readonly message: string;
 };
 
-/** Lists all findings as sentences: amounts by currency first, then history. */
-export function findingsOf(verification: Verification, names: Names): readonly Finding[] {
+/** Lists all findings with their messages: amounts by currency first, then history. */
+export function listFindings(
+  verification: Verification,
+  names: NameLookup,
+): readonly VerificationFinding[] {
   return [
-    ...moneyFindings(verification, names),
-    ...list("parkedEvents", "parked", verification.parkedEvents, (it) => [
+    ...listAmountFindings(verification, names),
+    ...toFindings("parkedEvents", "parked", verification.parkedEvents, (it) => [
       it.event,
       `event ${it.event} of ${names.group(it.group)}: ${it.reason}, since ${it.since}`,
     ]),
-    ...historyFindings(verification, names),
-    ...list("anchor", "heads", verification.anchor?.lost ?? [], (it) => {
+    ...listHistoryFindings(verification, names),
+    ...toFindings("anchor", "heads", verification.anchor?.lost ?? [], (it) => {
       const now =
         it.found === null
           ? "the chain now ends before it"
@@ -35,48 +38,54 @@ export function findingsOf(verification: Verification, names: Names): readonly F
   ];
 }
 
-function moneyFindings(verification: Verification, names: Names): readonly Finding[] {
+function listAmountFindings(
+  verification: Verification,
+  names: NameLookup,
+): readonly VerificationFinding[] {
   const findings = [
     ...verification.unbalancedJournals.map(({ journal, currency, sum }) => ({
       code: "unbalancedJournals",
       heading: currency,
       place: journal,
-      message: `journal ${journal} adds up to ${amountText(sum, currency)} instead of 0`,
+      message: `journal ${journal} adds up to ${formatMoney(sum, currency)} instead of 0`,
     })),
     ...verification.unbalancedGroups.map(({ group, currency, sum }) => ({
       code: "unbalancedGroups",
       heading: currency,
       place: group,
-      message: `all postings of ${names.group(group)} add up to ${amountText(sum, currency)} instead of 0`,
+      message: `all postings of ${names.group(group)} add up to ${formatMoney(sum, currency)} instead of 0`,
     })),
     ...verification.driftedBalances.map((drifted) => ({
       code: "driftedBalances",
       heading: drifted.currency,
       place: drifted.member,
-      message: driftText(drifted, names),
+      message: formatDrift(drifted, names),
     })),
   ];
   const currencies = [...new Set(findings.map(({ heading }) => heading))].sort();
   return currencies.flatMap((currency) => findings.filter(({ heading }) => heading === currency));
 }
 
-function driftText(
+function formatDrift(
   { group, member, currency, projected, computed }: Verification["driftedBalances"][number],
-  names: Names,
+  names: NameLookup,
 ): string {
-  const who = `${names.member(member)} in ${names.group(group)}`;
+  const memberLabel = `${names.member(member)} in ${names.group(group)}`;
   if (projected === null) {
-    return `${who} has no balance, but the postings sum to ${amountText(computed ?? 0n, currency)}`;
+    return `${memberLabel} has no balance, but the postings sum to ${formatMoney(computed ?? 0n, currency)}`;
   }
-  const table = `the balance of ${who} is ${amountText(projected, currency)}`;
-  if (computed === null) return `${table}, but there are no postings`;
-  const off = amountText(projected - computed, currency);
-  return `${table}, but the postings sum to ${amountText(computed, currency)}: off by ${off}`;
+  const balanceClause = `the balance of ${memberLabel} is ${formatMoney(projected, currency)}`;
+  if (computed === null) return `${balanceClause}, but there are no postings`;
+  const difference = formatMoney(projected - computed, currency);
+  return `${balanceClause}, but the postings sum to ${formatMoney(computed, currency)}: off by ${difference}`;
 }
 
-function historyFindings({ deep }: Verification, names: Names): readonly Finding[] {
+function listHistoryFindings(
+  { deep }: Verification,
+  names: NameLookup,
+): readonly VerificationFinding[] {
   return [
-    ...list(
+    ...toFindings(
       "unsealedJournals",
       "journals with a wrong posting count",
       deep.unsealedJournals,
@@ -85,57 +94,57 @@ function historyFindings({ deep }: Verification, names: Names): readonly Finding
         `journal ${it.journal} declares ${it.declared} postings but has ${it.found}`,
       ],
     ),
-    ...list("strayPostings", "orphaned postings", deep.strayPostings, (it) => {
+    ...toFindings("strayPostings", "orphaned postings", deep.strayPostings, (it) => {
       const where =
         it.journalGroup === null
           ? "no such journal"
           : `the journal belongs to group ${it.journalGroup}`;
       return [it.journal, `line ${it.line} of journal ${it.journal}: ${where}`];
     }),
-    ...list("faultyReversals", "reversals", deep.faultyReversals, (it) => [
+    ...toFindings("faultyReversals", "reversals", deep.faultyReversals, (it) => [
       it.journal,
       `journal ${it.journal}: ${it.problem.replaceAll("_", " ")}`,
     ]),
-    ...list("faultyVersions", "versions", deep.faultyVersions, (it) => {
+    ...toFindings("faultyVersions", "versions", deep.faultyVersions, (it) => {
       const problem = it.problem === "gap" ? "a gap in its versions:" : "several live versions:";
       return [it.expense, `${it.expense} has ${problem} ${it.versions.join(", ")}`];
     }),
-    ...list("misstampedBalances", "stamps", deep.misstampedBalances, (it) => [
+    ...toFindings("misstampedBalances", "stamps", deep.misstampedBalances, (it) => [
       it.member,
       `the ${it.currency} balance of ${names.member(it.member)} refers to journal ${it.projected}, but was last changed by ${it.computed}`,
     ]),
-    ...list("brokenChains", "digests", deep.brokenChains, (it) => [
+    ...toFindings("brokenChains", "digests", deep.brokenChains, (it) => [
       it.journal,
       `the chain of ${names.group(it.group)} breaks at journal ${it.journal}: ${it.problem}`,
     ]),
-    ...list("eventlessJournals", "events", deep.eventlessJournals, (it) => [
+    ...toFindings("eventlessJournals", "events", deep.eventlessJournals, (it) => [
       it.journal,
       `journal ${it.journal} refers to event ${it.event}, which is not in the outbox`,
     ]),
-    ...list("futureEvents", "outbox", deep.futureEvents, (it) => [
+    ...toFindings("futureEvents", "outbox", deep.futureEvents, (it) => [
       it.event,
       `event ${it.event} has a transaction id that this database has not reached`,
     ]),
-    ...list("exponentFaults", "decimals", deep.exponentFaults, (it) => [
+    ...toFindings("exponentFaults", "decimals", deep.exponentFaults, (it) => [
       it.currency,
       `${it.currency}: ${it.stored ?? "none"} stored, ${it.expected ?? "none"} expected`,
     ]),
-    ...list("weakGuards", "guards", deep.weakGuards, (it) => [
+    ...toFindings("weakGuards", "guards", deep.weakGuards, (it) => [
       it.guard,
       `${it.guard}: ${it.problem}`,
     ]),
   ];
 }
 
-/** Builds findings of one kind, each by its place and its sentence. */
-function list<Item>(
+/** Builds the findings of one kind. `describeItem` returns each item's location and message. */
+function toFindings<Item>(
   code: string,
   heading: string,
   items: readonly Item[],
-  told: (item: Item) => readonly [place: string, message: string],
-): readonly Finding[] {
+  describeItem: (item: Item) => readonly [place: string, message: string],
+): readonly VerificationFinding[] {
   return items.map((item) => {
-    const [place, message] = told(item);
+    const [place, message] = describeItem(item);
     return { code, heading, place, message };
   });
 }

@@ -1,14 +1,14 @@
 import type { BalanceExplanation, Log } from "../types.ts";
-import { amountText } from "./words.ts";
+import { formatMoney } from "./problem-messages.ts";
 
-export function logText(logs: readonly Log[]): string {
+export function formatLog(logs: readonly Log[]): string {
   const lines = logs.flatMap(({ groupName, entries }) => {
     const width = String(entries[0]?.number ?? "").length;
     return [
       groupName,
       ...entries.map(({ number, date, text, undoneBy }) => {
-        const later = undoneBy === null ? "" : ` (superseded by ${undoneBy})`;
-        return `  ${String(number).padStart(width)}  ${date}  ${text}${later}`;
+        const supersededNote = undoneBy === null ? "" : ` (superseded by ${undoneBy})`;
+        return `  ${String(number).padStart(width)}  ${date}  ${text}${supersededNote}`;
       }),
     ];
   });
@@ -16,14 +16,14 @@ export function logText(logs: readonly Log[]): string {
 }
 
 /** Formats each balance as a column of amounts above their sum. */
-export function whyText(reasons: readonly BalanceExplanation[]): string {
-  const lines = reasons.flatMap(({ name, groupName, text, currency, parts }) => {
-    const amounts = parts.map(({ minor }) => amountText(minor, currency));
+export function formatBalanceExplanations(explanations: readonly BalanceExplanation[]): string {
+  const lines = explanations.flatMap(({ name, groupName, text, currency, parts }) => {
+    const amounts = parts.map(({ minor }) => formatMoney(minor, currency));
     const width = Math.max(text.length, ...amounts.map((amount) => amount.length));
     return [
       `${name} in ${groupName}`,
       ...parts.map(
-        (part, at) => `  ${part.date}  ${(amounts[at] ?? "").padStart(width)}  ${part.text}`,
+        (part, index) => `  ${part.date}  ${(amounts[index] ?? "").padStart(width)}  ${part.text}`,
       ),
       `  ${"total".padEnd("2026-10-03".length)}  ${text.padStart(width)}`,
     ];

@@ -1,15 +1,15 @@
 import type { ParkedEvent } from "@receipts/formats/ledger/parked.ts";
 import type { RelayReport } from "@receipts/formats/ledger/relay.ts";
-import type { Status } from "@receipts/formats/ledger/status.ts";
-import type { ForeignIds } from "../delivery/outbox.ts";
-import type { Retried } from "../delivery/parked.ts";
-import { inWords } from "./words.ts";
+import type { RelayStatus } from "@receipts/formats/ledger/status.ts";
+import type { ForeignIdsProblem } from "../delivery/outbox.ts";
+import type { RetryResult } from "../delivery/parked.ts";
+import { formatLedgerProblem } from "./problem-messages.ts";
 
-export function relayText({ read, applied, known, waiting, parked }: RelayReport): string {
+export function formatRelayReport({ read, applied, known, waiting, parked }: RelayReport): string {
   return `read ${read}: ${applied} applied, ${known} known, ${waiting} waiting, ${parked} parked\n`;
 }
 
-export function parkedText(events: readonly ParkedEvent[]): string {
+export function formatParkedEvents(events: readonly ParkedEvent[]): string {
   const lines = events.map(({ event, type, subject, reason, since }) => {
     return `${event}  ${type} of ${subject}: ${reason}, since ${since}`;
   });
@@ -17,12 +17,12 @@ export function parkedText(events: readonly ParkedEvent[]): string {
 }
 
 /** Explains why an event is parked, and what a person can do. */
-export function parkedAdvice({ event, reason }: ParkedEvent): string {
-  const why = reasons.get(reason) ?? `the ledger rejected it (${reason})`;
-  return `Parked because ${why}. \`evenly parked retry ${event}\` retries it, and \`evenly parked drop ${event} --because WHY\` skips it permanently.\n`;
+export function formatParkedAdvice({ event, reason }: ParkedEvent): string {
+  const explanation = reasonMessages.get(reason) ?? `the ledger rejected it (${reason})`;
+  return `Parked because ${explanation}. \`evenly parked retry ${event}\` retries it, and \`evenly parked drop ${event} --because WHY\` skips it permanently.\n`;
 }
 
-const reasons: ReadonlyMap<string, string> = new Map([
+const reasonMessages: ReadonlyMap<string, string> = new Map([
   ["predecessor_missing", "the entry that it amends or reverses is not in the ledger"],
   ["undone_already", "the entry that it reverses was already reversed by another event"],
   ["waits_behind", "an earlier event for the same entry is not in the ledger"],
@@ -30,39 +30,39 @@ const reasons: ReadonlyMap<string, string> = new Map([
   ["unreadable", "this version of evenly cannot read it: a newer version may have written it"],
 ]);
 
-export function retriedText(retried: readonly Retried[]): string {
+export function formatRetriedEvents(retried: readonly RetryResult[]): string {
   const lines = retried.map(({ event, delivery }) =>
     delivery.tag === "applied"
       ? `applied ${event}: ${delivery.journals.map(({ key }) => key).join(", ")}`
-      : `parked  ${event}: ${inWords(delivery.reason)}`,
+      : `parked  ${event}: ${formatLedgerProblem(delivery.reason)}`,
   );
   return [...lines, ""].join("\n");
 }
 
-/** Describes the outbox, what waits, and who holds the watermark, in sentences. */
-export function statusText(status: Status): string {
+/** Describes the outbox, the events that await a retry, and the transactions that hold back the watermark. */
+export function formatRelayStatus(status: RelayStatus): string {
   const { undelivered, oldestMs, waiting, parked, epoch, oldestRunning, next } = status;
   const age = oldestMs === null ? "" : `, the oldest for ${oldestMs} ms`;
   return [
     `${undelivered} ${undelivered === 1 ? "event is" : "events are"} undelivered${age}`,
     `${waiting} ${waiting === 1 ? "is" : "are"} awaiting retry, ${parked} ${parked === 1 ? "is" : "are"} parked`,
     `epoch ${epoch}: events below transaction ${oldestRunning} can be delivered; the next transaction id is ${next}`,
-    ...status.holders.map(holderText),
+    ...status.holders.map(formatWatermarkHolder),
     "",
   ].join("\n");
 }
 
-function holderText(holder: Status["holders"][number]): string {
+function formatWatermarkHolder(holder: RelayStatus["holders"][number]): string {
   const { pid, prepared, database, application, state, sinceMs } = holder;
-  const who = pid === null ? `prepared transaction ${prepared}` : `process ${pid}`;
+  const holderLabel = pid === null ? `prepared transaction ${prepared}` : `process ${pid}`;
   const where = `in ${database}${application ? ` (${application})` : ""}`;
   const since =
     sinceMs === null ? "duration unknown (requires pg_read_all_stats)" : `for ${sinceMs} ms`;
-  return `blocked by ${who} ${where}: ${state ?? "running"}, ${since}`;
+  return `blocked by ${holderLabel} ${where}: ${state ?? "running"}, ${since}`;
 }
 
-/** Explains why a restored ledger hands nothing over, and what can be done. */
-export function foreignWords({ code, outbox, cluster }: ForeignIds): string {
+/** Explains why a restored ledger delivers no events, and how to fix it. */
+export function formatForeignIdsProblem({ code, outbox, cluster }: ForeignIdsProblem): string {
   return [
     code === "another_cluster"
       ? `the outbox has transaction ids from cluster ${outbox} but this is cluster ${cluster}: the database was restored`

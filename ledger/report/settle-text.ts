@@ -1,49 +1,49 @@
-import type { Paid, SettleUp, Transfer } from "@receipts/formats/ledger/paid.ts";
-import { amountText } from "./words.ts";
+import type { MemberTransfer, PaidReport, SettleUpReport } from "@receipts/formats/ledger/paid.ts";
+import { formatMoney } from "./problem-messages.ts";
 
-export function paidText({ asOf, groups }: Paid): string {
+export function formatPaidReport({ asOf, groups }: PaidReport): string {
   const heading = asOf === null ? [] : [`until the end of ${asOf}`];
   const lines = groups.flatMap(({ group, name, paid }) => [
     name ?? group,
-    ...paid.map((transfer) => `  ${transferText(transfer, "paid")}`),
+    ...paid.map((transfer) => `  ${formatTransfer(transfer, "paid")}`),
   ]);
   return [...heading, ...(lines.length === 0 ? ["no payments"] : lines), ""].join("\n");
 }
 
-/** Describes the payments, and why there are no fewer. */
-export function settleUpText({ groups }: SettleUp): string {
+/** Describes the payments that settle each group, and whether their number is proven to be the minimum. */
+export function formatSettleUp({ groups }: SettleUpReport): string {
   const lines = groups.flatMap(({ group, name, plans }) => [
     name ?? group,
-    ...plans.flatMap(planLines),
+    ...plans.flatMap(formatPlan),
   ]);
   return [...(lines.length === 0 ? ["nothing to settle"] : lines), ""].join("\n");
 }
 
-function planLines({
+function formatPlan({
   currency,
   method,
   parts,
-}: SettleUp["groups"][number]["plans"][number]): readonly string[] {
+}: SettleUpReport["groups"][number]["plans"][number]): readonly string[] {
   const people = parts.reduce((sum, { members }) => sum + members.length, 0);
   if (people === 0) return [`  ${currency}: settled`];
   const payments = people - parts.length;
-  const why =
+  const explanation =
     method === "exact"
-      ? `${counted(people, "person", "people")} in ${counted(parts.length, "zero-sum subgroup", "zero-sum subgroups")}, so the minimum is ${counted(payments, "payment", "payments")}`
-      : `${counted(people, "person", "people")}, ${counted(payments, "payment", "payments")}: too many people to prove that this is the minimum`;
+      ? `${pluralize(people, "person", "people")} in ${pluralize(parts.length, "zero-sum subgroup", "zero-sum subgroups")}, so the minimum is ${pluralize(payments, "payment", "payments")}`
+      : `${pluralize(people, "person", "people")}, ${pluralize(payments, "payment", "payments")}: too many people to prove that this is the minimum`;
   return [
-    `  ${currency}: ${why}`,
-    ...parts.flatMap((part) => part.payments.map((each) => `    ${transferText(each, "pays")}`)),
+    `  ${currency}: ${explanation}`,
+    ...parts.flatMap((part) => part.payments.map((each) => `    ${formatTransfer(each, "pays")}`)),
   ];
 }
 
-function transferText(
-  { from, fromName, to, toName, currency, minor }: Transfer,
+function formatTransfer(
+  { from, fromName, to, toName, currency, minor }: MemberTransfer,
   verb: string,
 ): string {
-  return `${fromName ?? from} ${verb} ${toName ?? to} ${amountText(minor, currency)}`;
+  return `${fromName ?? from} ${verb} ${toName ?? to} ${formatMoney(minor, currency)}`;
 }
 
-function counted(count: number, one: string, many: string): string {
-  return `${count} ${count === 1 ? one : many}`;
+function pluralize(count: number, singular: string, plural: string): string {
+  return `${count} ${count === 1 ? singular : plural}`;
 }

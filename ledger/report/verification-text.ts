@@ -1,19 +1,19 @@
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
-import { findingCount } from "@receipts/formats/ledger/verification.ts";
-import type { Names } from "../reads/names.ts";
-import { findingsOf } from "./findings.ts";
+import { countFindings } from "@receipts/formats/ledger/verification.ts";
+import type { NameLookup } from "../reads/names.ts";
+import { listFindings } from "./findings.ts";
 
 /** Formats a verification, with findings grouped under headings. */
-export function verificationText(verification: Verification, names: Names): string {
+export function formatVerification(verification: Verification, names: NameLookup): string {
   const { journals, postings, balances } = verification.scanned;
-  const findings = findingsOf(verification, names);
+  const findings = listFindings(verification, names);
   const sections = [...Map.groupBy(findings, ({ heading }) => heading)];
-  const count = findingCount(verification);
+  const count = countFindings(verification);
   return [
     `scanned ${journals} journals, ${postings} postings and ${balances} balances`,
-    ...sections.flatMap(([heading, found]) => [
+    ...sections.flatMap(([heading, sectionFindings]) => [
       heading,
-      ...found.map(({ message }) => `  ${message}`),
+      ...sectionFindings.map(({ message }) => `  ${message}`),
     ]),
     count === 0 ? "clean" : `${count} ${count === 1 ? "finding" : "findings"}`,
     "",

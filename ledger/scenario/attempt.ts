@@ -1,44 +1,48 @@
-import type { Attempt, Script, Step } from "@receipts/formats/ledger/attempts.ts";
+import type { AttemptScript, ScriptStep, StepAttempt } from "@receipts/formats/ledger/attempts.ts";
 import type { Event } from "@receipts/formats/ledger/events.ts";
-import { deliverPatiently } from "../delivery/deliver.ts";
-import { record } from "../delivery/record.ts";
-import { PATIENCE_MS } from "../delivery/relay.ts";
+import { deliverWithRetry } from "../delivery/deliver.ts";
+import { recordEvent } from "../delivery/record.ts";
+import { DEFAULT_RETRY_MS } from "../delivery/relay.ts";
 import { imbalance } from "../journal/build-postings.ts";
-import { stampsFrom } from "../journal/stamps.ts";
+import { createIdsAndClock } from "../journal/ids-and-clock.ts";
 import { seededBits } from "../journal/uuidv7.ts";
-import { inWords } from "../report/words.ts";
+import { formatLedgerProblem } from "../report/problem-messages.ts";
 import type { Database } from "../store/database.ts";
-import { rowText } from "../store/row.ts";
-import { sqlStateOf } from "../store/sql-state.ts";
+import { stringifyRow } from "../store/row.ts";
+import { getSqlState } from "../store/sql-state.ts";
 
-type Came = Pick<Attempt, "outcome"> &
-  Partial<Pick<Attempt, "at" | "sqlstate" | "message" | "rows">>;
+type StepResult = Pick<StepAttempt, "outcome"> &
+  Partial<Pick<StepAttempt, "at" | "sqlstate" | "message" | "rows">>;
 
 /**
- * Tries the steps of a script one after the other; each stands or falls alone. Ids and times come
- * from the script, so the same script gives the same answers.
+ * Runs the steps of a script in order. Each step succeeds or fails independently. Ids and times come from the script,
+ * so the same script gives the same results.
  */
 export async function attemptSteps(
   database: Database,
-  script: Script,
-): Promise<readonly Attempt[]> {
-  const attempts: Attempt[] = [];
+  script: AttemptScript,
+): Promise<readonly StepAttempt[]> {
+  const attempts: StepAttempt[] = [];
   for (const step of script.steps) {
-    const came = await tried(database, script, step);
+    const result = await runStep(database, script, step);
     attempts.push({
       title: step.title,
       expected: step.expect,
-      outcome: came.outcome,
-      at: came.at ?? null,
-      sqlstate: came.sqlstate ?? null,
-      message: came.message ?? null,
-      rows: came.rows ?? [],
+      outcome: result.outcome,
+      at: result.at ?? null,
+      sqlstate: result.sqlstate ?? null,
+      message: result.message ?? null,
+      rows: result.rows ?? [],
     });
   }
   return attempts;
 }
 
-async function tried(database: Database, script: Script, step: Step): Promise<Came> {
+async function runStep(
+  database: Database,
+  script: AttemptScript,
+  step: ScriptStep,
+): Promise<StepResult> {
   if ("sql" in step) return runStatements(database, step);
   if ("query" in step) return runQuery(database, step.query);
   if ("lines" in step) {
@@ -46,29 +50,29 @@ async function tried(database: Database, script: Script, step: Step): Promise<Ca
     const problem = imbalance(lines);
     return problem === undefined
       ? { outcome: "done" }
-      : { outcome: "refused", message: inWords(problem) };
+      : { outcome: "refused", message: formatLedgerProblem(problem) };
   }
   if ("record" in step) {
-    const recorded = await record(database, eventOf(script, step.record));
+    const recorded = await recordEvent(database, getEvent(script, step.record));
     return recorded.ok
       ? { outcome: "done", message: recorded.value }
-      : { outcome: "refused", message: inWords(recorded.problem) };
+      : { outcome: "refused", message: formatLedgerProblem(recorded.problem) };
   }
-  return deliverAt(database, eventOf(script, step.deliver), step.at);
+  return deliverAt(database, getEvent(script, step.deliver), step.at);
 }
 
-function eventOf({ events }: Script, id: string): Event {
+function getEvent({ events }: AttemptScript, id: string): Event {
   const event = events.find((each) => each.id === id);
   if (event === undefined)
     throw new Error(`the script refers to event ${id} but does not define it`);
   return event;
 }
 
-async function deliverAt(database: Database, event: Event, at: string): Promise<Came> {
-  const stamps = stampsFrom(() => Date.parse(at), seededBits(event.id));
-  const delivery = await deliverPatiently(database, event, stamps, PATIENCE_MS);
+async function deliverAt(database: Database, event: Event, at: string): Promise<StepResult> {
+  const idsAndClock = createIdsAndClock(() => Date.parse(at), seededBits(event.id));
+  const delivery = await deliverWithRetry(database, event, idsAndClock, DEFAULT_RETRY_MS);
   if (delivery.tag !== "applied") {
-    return { outcome: delivery.tag, message: inWords(delivery.reason) };
+    return { outcome: delivery.tag, message: formatLedgerProblem(delivery.reason) };
   }
   const rows = delivery.journals.map(({ key, replayed }) => ({ key, replayed: String(replayed) }));
   return { outcome: "done", rows };
@@ -77,7 +81,7 @@ async function deliverAt(database: Database, event: Event, at: string): Promise<
 async function runStatements(
   database: Database,
   { role, sql }: { readonly role: "app" | "owner"; readonly sql: readonly string[] },
-): Promise<Came> {
+): Promise<StepResult> {
   let at = "COMMIT";
   try {
     await database.transaction(role === "app" ? "append" : "owner", async (session) => {
@@ -89,21 +93,21 @@ async function runStatements(
     });
     return { outcome: "done" };
   } catch (error) {
-    return refusal(error, at);
+    return toRejection(error, at);
   }
 }
 
-async function runQuery(database: Database, query: string): Promise<Came> {
+async function runQuery(database: Database, query: string): Promise<StepResult> {
   try {
     const rows = await database.transaction("snapshot", (session) => session.query(query));
-    return { outcome: "done", rows: rows.map(rowText) };
+    return { outcome: "done", rows: rows.map(stringifyRow) };
   } catch (error) {
-    return refusal(error, "statement 1 of 1");
+    return toRejection(error, "statement 1 of 1");
   }
 }
 
-function refusal(error: unknown, at: string): Came {
-  const sqlstate = sqlStateOf(error);
+function toRejection(error: unknown, at: string): StepResult {
+  const sqlstate = getSqlState(error);
   if (sqlstate === undefined || !(error instanceof Error)) throw error;
   return { outcome: "refused", at, sqlstate, message: error.message };
 }

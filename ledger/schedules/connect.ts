@@ -1,8 +1,8 @@
 import { connectAsPsql } from "@receipts/postgres/connect.ts";
-import type { Connection } from "./execute-schedule.ts";
+import type { ScheduleConnection } from "./execute-schedule.ts";
 
-/** Returns a function that opens a new connection. Values come as text. */
-export function connectorTo(url: string): () => Promise<Connection> {
+/** Returns a function that opens a new connection. Values are returned as text. */
+export function createConnector(url: string): () => Promise<ScheduleConnection> {
   return async () => {
     const client = await connectAsPsql(url, (Client) =>
       new Client({
@@ -10,13 +10,13 @@ export function connectorTo(url: string): () => Promise<Connection> {
         types: { getTypeParser: () => (text: string) => text },
       }).connect(),
     );
-    const run: Connection["run"] = async (sql) => {
+    const run: ScheduleConnection["run"] = async (sql) => {
       const { rows } = await client.query<unknown[]>({ text: sql, rowMode: "array" });
       const value = rows[0]?.[0];
       return typeof value === "string" ? value : undefined;
     };
     return {
-      process: Number(await run("select pg_backend_pid()")),
+      pid: Number(await run("select pg_backend_pid()")),
       run,
       close: () => client.end(),
     };

@@ -1,11 +1,11 @@
-import type { HeldValue, InterleavingStep } from "@receipts/formats/solver/interleaving.ts";
+import type { CellValue, InterleavingStep } from "@receipts/formats/solver/interleaving.ts";
 import type { ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 
 /** Runs one statement and returns its first value as text. */
 export type RunStatement = (sql: string) => Promise<string | undefined>;
 
 /** Returns the statements of a step. Throws when the scenario has none for it. */
-export function statementsOf(
+export function getStepStatements(
   { steps }: ScenarioDatabase,
   { operation, step }: Pick<InterleavingStep, "operation" | "step">,
 ): readonly string[] {
@@ -15,11 +15,11 @@ export function statementsOf(
 }
 
 /** Reads the cells that the scenario has a query for, as the tables hold them now. */
-export async function observe(
+export async function observeCells(
   run: RunStatement,
   { observe: queries }: ScenarioDatabase,
-): Promise<readonly HeldValue[]> {
-  const state: HeldValue[] = [];
+): Promise<readonly CellValue[]> {
+  const state: CellValue[] = [];
   for (const [cell, query] of Object.entries(queries)) {
     const text = await run(query);
     state.push({ cell, value: text === undefined ? null : JSON.parse(text) });
@@ -28,15 +28,16 @@ export async function observe(
 }
 
 /** Describes the first cell whose value differs from the model's, if any. */
-export function otherState(
-  seen: readonly HeldValue[],
-  expected: readonly HeldValue[],
+export function findStateMismatch(
+  observed: readonly CellValue[],
+  expected: readonly CellValue[],
 ): string | undefined {
-  for (const { cell, value } of seen) {
-    const model = expected.find((held) => held.cell === cell);
+  for (const { cell, value } of observed) {
+    const model = expected.find((entry) => entry.cell === cell);
     if (model === undefined) throw new Error(`the schedule has no cell ${cell}`);
-    const [there, here] = [JSON.stringify(value), JSON.stringify(model.value)];
-    if (there !== here) return `${cell} should be ${here}, but is ${there}`;
+    const [actualJson, expectedJson] = [JSON.stringify(value), JSON.stringify(model.value)];
+    if (actualJson !== expectedJson)
+      return `${cell} should be ${expectedJson}, but is ${actualJson}`;
   }
   return undefined;
 }

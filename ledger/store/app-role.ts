@@ -5,7 +5,7 @@ import { APP_ROLE } from "./database.ts";
  * Selects the ledger's application role: the one that may insert journals. Roles are server-wide, so a second
  * ledger may have its own, named with the default as a prefix.
  */
-export const ROLE_OF_LEDGER = `
+export const LEDGER_ROLE_QUERY = `
   select a.grantee::regrole::text as role
   from pg_class as c, aclexplode(c.relacl) as a
   where c.oid = to_regclass('journals')
@@ -19,7 +19,7 @@ export const ROLE_OF_LEDGER = `
  * Selects the role for a new ledger. That is the default, unless it serves another owner's ledger, whose
  * logins could then read this one. A grant WITH ADMIN OPTION counts as consent to share it.
  */
-export const ROLE_FOR_NEW_LEDGER = `
+export const NEW_LEDGER_ROLE_QUERY = `
   select name as role
   from pg_database as here
   join pg_roles as me on me.rolname = current_user
@@ -56,23 +56,26 @@ export const ROLE_FOR_NEW_LEDGER = `
   order by place
   limit 1`;
 
-type Ask = (sql: string) => Promise<readonly Readonly<Record<string, unknown>>[]>;
+type RunQuery = (sql: string) => Promise<readonly Readonly<Record<string, unknown>>[]>;
 
 /**
  * Returns a cached lookup of the application role. An owner's transaction clears the cache, since it may
  * create the ledger. Without a ledger the role is the default.
  */
-export function appRoles(): (mode: TransactionMode, ask: Ask) => Promise<string | undefined> {
-  let known: string | undefined;
-  return async (mode, ask) => {
+export function createAppRoleLookup(): (
+  mode: TransactionMode,
+  runQuery: RunQuery,
+) => Promise<string | undefined> {
+  let cachedRole: string | undefined;
+  return async (mode, runQuery) => {
     if (mode === "owner") {
-      known = undefined;
+      cachedRole = undefined;
       return undefined;
     }
-    if (known === undefined) {
-      const role = (await ask(ROLE_OF_LEDGER))[0]?.["role"];
-      known = typeof role === "string" ? role : APP_ROLE;
+    if (cachedRole === undefined) {
+      const role = (await runQuery(LEDGER_ROLE_QUERY))[0]?.["role"];
+      cachedRole = typeof role === "string" ? role : APP_ROLE;
     }
-    return known;
+    return cachedRole;
   };
 }

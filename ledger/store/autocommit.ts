@@ -1,10 +1,10 @@
 import type { Database, Session } from "./database.ts";
 
 /**
- * Returns a session of the application in which each call is a whole transaction. On a direct connection to a
+ * Returns a session with the application role, in which each call is its own transaction. On a direct connection to a
  * server, a query then takes one round trip.
  */
-export function autocommit(database: Database): Session {
+export function createAutocommitSession(database: Database): Session {
   return {
     query: (sql, parameters) =>
       database.transaction("append", (session) => session.query(sql, parameters), {

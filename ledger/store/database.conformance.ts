@@ -1,11 +1,11 @@
 import { beforeAll, describe, expect, test } from "vitest";
 import { inSchema } from "../testing/fresh-ledger.ts";
 import type { Database } from "./database.ts";
-import { SQL_STATE, sqlStateOf } from "./sql-state.ts";
+import { getSqlState, SQL_STATE } from "./sql-state.ts";
 
-/** What every adapter must do, whatever engine is behind it. */
+/** Tests the behavior that every database adapter must have, whatever its engine. */
 export function databaseConformance(engine: () => Database): void {
-  describe("the door", () => {
+  describe("the Database interface", () => {
     let database: Database;
     beforeAll(async () => {
       await engine().transaction("owner", (session) => session.script("create schema door"));
@@ -24,8 +24,8 @@ export function databaseConformance(engine: () => Database): void {
       );
     });
 
-    /** A buffer is a Uint8Array too, and not equal to one. */
-    const one = async (expression: string) => {
+    /** Selects one value. A Buffer is copied to a plain Uint8Array, because the two do not compare as equal. */
+    const selectValue = async (expression: string) => {
       const rows = await database.transaction("snapshot", (session) =>
         session.query(`select ${expression} as value`),
       );
@@ -49,11 +49,11 @@ export function databaseConformance(engine: () => Database): void {
       ["null::bigint", null],
       ["'\\x00ff'::bytea", new Uint8Array([0, 255])],
       [`'01990000-0000-7000-8000-00000000000a'::uuid`, "01990000-0000-7000-8000-00000000000a"],
-    ])("%s comes back exactly", async (expression, expected) => {
-      expect(await one(expression)).toEqual(expected);
+    ])("returns the exact value of %s", async (expression, expected) => {
+      expect(await selectValue(expression)).toEqual(expected);
     });
 
-    test("parameters arrive exactly", async () => {
+    test("passes parameters without loss of precision", async () => {
       const rows = await database.transaction("snapshot", (session) =>
         session.query(
           "select $1::bigint as a, $2::bigint[]::text as b, $3::text as c, $4::boolean as d",
@@ -65,26 +65,26 @@ export function databaseConformance(engine: () => Database): void {
       ]);
     });
 
-    test("a transaction that throws leaves nothing", async () => {
+    test("rolls back a transaction that throws", async () => {
       const thrown = new Error("no");
       const work = database.transaction("append", async (session) => {
         await session.query("insert into kept values (1, 1)");
         throw thrown;
       });
       await expect(work).rejects.toBe(thrown);
-      expect(await one("(select count(*) from kept)")).toBe(0n);
+      expect(await selectValue("(select count(*) from kept)")).toBe(0n);
     });
 
-    test("a failure that the work keeps to itself does not become a commit", async () => {
+    test("does not commit a transaction whose callback swallows an SQL error", async () => {
       const work = database.transaction("append", async (session) => {
         await session.query("insert into kept values (5, 5)");
         await session.query("select 1 / 0").catch(() => undefined);
       });
       await expect(work).rejects.toThrow();
-      expect(await one("(select count(*) from kept)")).toBe(0n);
+      expect(await selectValue("(select count(*) from kept)")).toBe(0n);
     });
 
-    test("transactions that are asked for at once do not mix", async () => {
+    test("isolates concurrent transactions from each other", async () => {
       const work = Array.from({ length: 5 }, (_, index) =>
         database.transaction("owner", async (session) => {
           await session.script(
@@ -97,7 +97,7 @@ export function databaseConformance(engine: () => Database): void {
       expect(await Promise.all(work)).toEqual([0, 1, 2, 3, 4]);
     });
 
-    test("append and snapshot act as the application, owner does not", async () => {
+    test("append and snapshot transactions use the application role, and owner transactions do not", async () => {
       const role = (mode: "append" | "snapshot" | "owner") =>
         database.transaction(mode, async (session) => {
           const [row] = await session.query(
@@ -118,16 +118,16 @@ export function databaseConformance(engine: () => Database): void {
       ["append", "create table own (id integer)", SQL_STATE.notPermitted],
       ["snapshot", "insert into kept values (2, 2)", "25006"],
       ["owner", "insert into kept values (3, 9223372036854775807 + 1)", SQL_STATE.outOfRange],
-    ] as const)("%s: %s is refused with %s", async (mode, sql, state) => {
+    ] as const)("in %s mode, rejects %s with SQLSTATE %s", async (mode, sql, state) => {
       const work = database.transaction(mode, (session) => session.script(sql));
       const error = await work.then(
         () => undefined,
         (thrown: unknown) => thrown,
       );
-      expect(sqlStateOf(error)).toBe(state);
+      expect(getSqlState(error)).toBe(state);
     });
 
-    test("a check at commit makes the transaction throw", async () => {
+    test("throws if a deferred constraint fails at commit", async () => {
       await database.transaction("owner", (session) =>
         session.script(`
           create function refuse_kept() returns trigger language plpgsql as $$
@@ -143,8 +143,8 @@ export function databaseConformance(engine: () => Database): void {
       });
       const error = await work.catch((thrown: unknown) => thrown);
       expect(reached).toBe(true);
-      expect(sqlStateOf(error)).toBe(SQL_STATE.check);
-      expect(await one("(select count(*) from kept)")).toBe(0n);
+      expect(getSqlState(error)).toBe(SQL_STATE.check);
+      expect(await selectValue("(select count(*) from kept)")).toBe(0n);
     });
   });
 }

@@ -1,7 +1,10 @@
 /** A column value, identical on every engine (see the conformance suite). Arrays are not supported. */
 export type SqlValue = string | bigint | number | boolean | null | Uint8Array;
 
-/** Exact values only. A list is an array of the type that the statement casts it to. */
+/**
+ * A query parameter. Only exact values are allowed. A list becomes an array of the type that the statement casts it
+ * to.
+ */
 export type SqlParameter = string | bigint | number | boolean | null | readonly (string | null)[];
 
 export type Row = Readonly<Record<string, SqlValue>>;
@@ -17,10 +20,9 @@ export type Session = {
 };
 
 /**
- * Who acts, and what they see:
- * `append` is the application's own role at READ COMMITTED, which may add and never rewrite;
- * `snapshot` is the same role, reading only, with one view of the data for all its statements;
- * `owner` is whoever opened the database, for migrations and repairs.
+ * The role and isolation level of a transaction.\n`append`: the application role at READ COMMITTED, which may add rows
+ * but never rewrite them.\n`snapshot`: the same role, read-only, with one view of the data for all its
+ * statements.\n`owner`: the role that opened the database, for migrations and repairs.
  */
 export type TransactionMode = "append" | "snapshot" | "owner";
 
@@ -44,15 +46,15 @@ export type Database = {
   close(): Promise<void>;
 };
 
-/** The role of the application, made by the migrations; `app-role.ts` tells when it has another name. */
+/** The application role, which the migrations create. See `app-role.ts` for when it has another name. */
 export const APP_ROLE = "ledger_app";
 
-/** What starts a transaction of a mode, right after BEGIN and before the role is taken on. */
+/** The first statement of a transaction in each mode. It runs right after BEGIN, before the role is set. */
 export const TRANSACTION_START: Readonly<Record<TransactionMode, string>> = {
   append: "set transaction isolation level read committed",
   snapshot: "set transaction isolation level repeatable read read only",
   owner: "set transaction isolation level read committed",
 };
 
-/** PGlite's major version of PostgreSQL. It cannot read folders of another version. */
+/** PGlite's major version of PostgreSQL. It cannot read data directories of another version. */
 export const ENGINE_VERSION = "18";

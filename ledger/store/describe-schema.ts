@@ -1,6 +1,6 @@
 import type { Database, Session } from "./database.ts";
 import { APP_ROLE } from "./database.ts";
-import { textOf } from "./row.ts";
+import { getText } from "./row.ts";
 
 /**
  * Returns SQL that recreates the schema, without rows or migration history. Equal schemas give equal text,
@@ -9,26 +9,26 @@ import { textOf } from "./row.ts";
 export function describeSchema(database: Database): Promise<string> {
   return database.transaction("owner", async (session) => {
     const parts = [
-      heading,
-      ...(await list(session, domains)),
-      ...(await list(session, tables)),
+      header,
+      ...(await queryStatements(session, domains)),
+      ...(await queryStatements(session, tables)),
       "set check_function_bodies = off;\n",
-      ...(await list(session, functions)),
-      ...(await list(session, defaults)),
-      ...(await list(session, constraints)),
-      ...(await list(session, indexes)),
-      ...(await list(session, triggers)),
-      ...(await list(session, grants)),
+      ...(await queryStatements(session, functions)),
+      ...(await queryStatements(session, defaults)),
+      ...(await queryStatements(session, constraints)),
+      ...(await queryStatements(session, indexes)),
+      ...(await queryStatements(session, triggers)),
+      ...(await queryStatements(session, grants)),
     ];
     return `${parts.map((part) => part.trimEnd()).join("\n\n")}\n`;
   });
 }
 
-const heading = `-- Written by \`evenly migrate --schema ledger/schema.sql\`: add a migration instead of editing.
+const header = `-- Written by \`evenly migrate --schema ledger/schema.sql\`: add a migration instead of editing.
 -- What all migrations add up to. The role ${APP_ROLE} must exist.`;
 
-/** Tables of ours, with what identifies them. */
-const ours = `
+/** Selects the ledger's tables, with their oid, name and owner. */
+const ledgerTables = `
   select c.oid, c.relname::text as name, c.relowner
   from pg_class as c
   where c.relnamespace = current_schema()::regnamespace
@@ -58,7 +58,7 @@ const domains = `
   having count(*) > 0`;
 
 const tables = `
-  with ours as (${ours})
+  with ours as (${ledgerTables})
   select format(
     E'create table %I (\\n%s\\n);', o.name,
     string_agg(
@@ -85,7 +85,7 @@ const functions = `
   order by p.proname::text collate "C", pg_get_function_identity_arguments(p.oid) collate "C"`;
 
 const defaults = `
-  with ours as (${ours})
+  with ours as (${ledgerTables})
   select string_agg(
     format(
       'alter table %I alter column %I set default %s;',
@@ -98,9 +98,9 @@ const defaults = `
   join pg_attrdef as d on d.adrelid = o.oid and d.adnum = a.attnum
   having count(*) > 0`;
 
-/** Keys before what refers to them. NOT NULL stands with the columns. */
+/** Keys come before the foreign keys that refer to them. NOT NULL is part of the column definitions. */
 const constraints = `
-  with ours as (${ours}), found as (
+  with ours as (${ledgerTables}), found as (
     select
       case k.contype when 'p' then 1 when 'u' then 2 when 'c' then 3 else 4 end as place,
       o.name, k.conname::text as constraint_name, pg_get_constraintdef(k.oid, true) as definition
@@ -117,7 +117,7 @@ const constraints = `
   order by place`;
 
 const indexes = `
-  with ours as (${ours})
+  with ours as (${ledgerTables})
   select string_agg(pg_get_indexdef(i.indexrelid) || ';', E'\\n' order by c.relname::text collate "C")
     as statement
   from ours as o
@@ -127,7 +127,7 @@ const indexes = `
   having count(*) > 0`;
 
 const triggers = `
-  with ours as (${ours})
+  with ours as (${ledgerTables})
   select string_agg(
     pg_get_triggerdef(t.oid) || ';' || case t.tgenabled
       when 'A' then format(E'\\nalter table %I enable always trigger %I;', o.name, t.tgname)
@@ -140,7 +140,7 @@ const triggers = `
   having count(*) > 0`;
 
 const grants = `
-  with ours as (${ours}), granted as (
+  with ours as (${ledgerTables}), granted as (
     select
       o.name, g.grantee::regrole::text as grantee,
       string_agg(lower(g.privilege_type), ', ' order by g.privilege_type) as privileges
@@ -156,6 +156,6 @@ const grants = `
   from granted
   having count(*) > 0`;
 
-async function list(session: Session, sql: string): Promise<readonly string[]> {
-  return (await session.query(sql)).map((row) => textOf(row, "statement"));
+async function queryStatements(session: Session, sql: string): Promise<readonly string[]> {
+  return (await session.query(sql)).map((row) => getText(row, "statement"));
 }

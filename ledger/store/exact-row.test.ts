@@ -1,19 +1,19 @@
 import { describe, expect, test } from "vitest";
-import { exactNumeric, exactRow } from "./exact-row.ts";
+import { parseNumeric, toExactRow } from "./exact-row.ts";
 
-describe("a row of a driver", () => {
-  test("of exact values is given as it is", () => {
+describe("toExactRow", () => {
+  test("returns a row of supported values unchanged", () => {
     const row = { a: "1", b: 1n, c: 1, d: true, e: null, f: new Uint8Array([1]) };
-    expect(exactRow(row)).toBe(row);
+    expect(toExactRow(row)).toBe(row);
   });
 
   test.each([
-    ["a list", [1]],
-    ["a day", new Date(0)],
-    ["nothing at all", undefined],
+    ["an array", [1]],
+    ["a Date", new Date(0)],
+    ["undefined", undefined],
     ["an object", { amount: 1 }],
-  ])("with %s is refused by the name of its column", (_name, value) => {
-    expect(() => exactRow({ first: 1n, second: value })).toThrow(
+  ])("rejects a column that contains %s, and names the column", (_name, value) => {
+    expect(() => toExactRow({ first: 1n, second: value })).toThrow(
       "column second has a type that the ledger does not read",
     );
   });
@@ -23,6 +23,9 @@ test.each([
   ["-12", -12n],
   ["1.50", "1.50"],
   ["NaN", "NaN"],
-])("numeric %s", (text, value) => {
-  expect(exactNumeric(text)).toBe(value);
-});
+])(
+  "parseNumeric reads %s as a bigint if it is an integer, and otherwise keeps the text",
+  (text, value) => {
+    expect(parseNumeric(text)).toBe(value);
+  },
+);

@@ -1,17 +1,17 @@
 import type { Row, SqlValue } from "./database.ts";
 
-/** Parses a whole numeric, such as a sum of int8, as a BigInt. Other numerics stay text. */
-export function exactNumeric(text: string): bigint | string {
+/** Parses an integer `numeric`, such as a sum of int8, as a BigInt. Other numerics stay text. */
+export function parseNumeric(text: string): bigint | string {
   return /^-?\d+$/.test(text) ? BigInt(text) : text;
 }
 
 /** Keeps the engine's text, for times, dates and JSON. */
-export function asIs(text: string): string {
+export function keepAsText(text: string): string {
   return text;
 }
 
 /** Returns a driver's row unchanged. Throws if a column has an unsupported type. */
-export function exactRow(row: Readonly<Record<string, unknown>>): Row {
+export function toExactRow(row: Readonly<Record<string, unknown>>): Row {
   if (isExact(row)) return row;
   const name = Object.keys(row).find((column) => !isSqlValue(row[column]));
   throw new TypeError(`column ${name} has a type that the ledger does not read`);

@@ -1,21 +1,21 @@
 import type { Outcome } from "../outcome.ts";
-import { done, refused } from "../outcome.ts";
-import { ROLE_OF_LEDGER } from "./app-role.ts";
+import { failure, success } from "../outcome.ts";
+import { LEDGER_ROLE_QUERY } from "./app-role.ts";
 import type { Database, Row, Session } from "./database.ts";
 import { APP_ROLE } from "./database.ts";
 import type { Migration, MigrationProblem } from "./migrate.ts";
-import { departure, readHistory } from "./migrate.ts";
-import { countOf, onlyRow, textOf, textOrNull, truthOf } from "./row.ts";
-import { SQL_STATE, sqlStateOf } from "./sql-state.ts";
+import { checkMigrationHistory, readMigrationHistory } from "./migrate.ts";
+import { getBoolean, getInt, getOnlyRow, getText, getTextOrNull } from "./row.ts";
+import { getSqlState, SQL_STATE } from "./sql-state.ts";
 
-/** The oldest schema that is read as it is: an older one is migrated first. */
-export const OLDEST_READ = "0014_2026-12-01_balances_found_first.sql";
+/** The oldest schema version that can be read. An older one must be migrated first. */
+export const OLDEST_READABLE_MIGRATION = "0014_2026-12-01_balances_found_first.sql";
 
-/** Why a database cannot be read as a ledger. */
-export type FindProblem =
-  /** It has no tables of evenly; `tables` counts those of others. */
+/** The reason that a database cannot be read as a ledger. */
+export type FindLedgerProblem =
+  /** The database has no evenly tables. `tables` counts the other tables. */
   | { readonly code: "no_ledger"; readonly database: string; readonly tables: number }
-  /** There is a ledger, and this login may not act as the application. */
+  /** There is a ledger, but this login may not use the application role. */
   | { readonly code: "no_rights"; readonly login: string; readonly role: string }
   /** The schema is too old to read. Its owner has to migrate it. */
   | { readonly code: "older"; readonly name: string }
@@ -25,39 +25,43 @@ export type FindProblem =
 export async function findLedger(
   database: Database,
   migrations: readonly Migration[],
-): Promise<Outcome<string, FindProblem>> {
-  const { mayAct, row } = await look(database);
-  if (!truthOf(row, "visible") && textOrNull(row, "hidden") === null) {
-    return refused({
+): Promise<Outcome<string, FindLedgerProblem>> {
+  const { canUseAppRole, row } = await probeDatabase(database);
+  if (!getBoolean(row, "visible") && getTextOrNull(row, "hidden") === null) {
+    return failure({
       code: "no_ledger",
-      database: textOf(row, "database"),
-      tables: countOf(row, "tables"),
+      database: getText(row, "database"),
+      tables: getInt(row, "tables"),
     });
   }
-  if (!mayAct || !truthOf(row, "visible")) {
-    return refused({ code: "no_rights", login: textOf(row, "login"), role: textOf(row, "role") });
+  if (!canUseAppRole || !getBoolean(row, "visible")) {
+    return failure({ code: "no_rights", login: getText(row, "login"), role: getText(row, "role") });
   }
-  const applied = await database.transaction("snapshot", readHistory);
-  const problem = await departure(applied, migrations);
-  if (problem !== undefined) return refused(problem);
+  const applied = await database.transaction("snapshot", readMigrationHistory);
+  const problem = await checkMigrationHistory(applied, migrations);
+  if (problem !== undefined) return failure(problem);
   const newest = applied.at(-1)?.name ?? "no migration";
-  return newest < OLDEST_READ ? refused({ code: "older", name: newest }) : done(newest);
+  return newest < OLDEST_READABLE_MIGRATION
+    ? failure({ code: "older", name: newest })
+    : success(newest);
 }
 
 /** Queries as the application role, or as the login if that role is missing or not granted. */
-async function look(database: Database): Promise<{ readonly mayAct: boolean; readonly row: Row }> {
-  const facts = async (session: Session) => onlyRow(await session.query(factsQuery));
+async function probeDatabase(
+  database: Database,
+): Promise<{ readonly canUseAppRole: boolean; readonly row: Row }> {
+  const runProbe = async (session: Session) => getOnlyRow(await session.query(probeQuery));
   try {
-    return { mayAct: true, row: await database.transaction("snapshot", facts) };
+    return { canUseAppRole: true, row: await database.transaction("snapshot", runProbe) };
   } catch (error) {
-    const state = sqlStateOf(error);
+    const state = getSqlState(error);
     if (state !== SQL_STATE.notPermitted && state !== SQL_STATE.invalidParameter) throw error;
-    return { mayAct: false, row: await database.transaction("owner", facts) };
+    return { canUseAppRole: false, row: await database.transaction("owner", runProbe) };
   }
 }
 
-/** Other programs have a table `schema_migrations` as well: that of evenly keeps digests. */
-const factsQuery = `
+/** Other programs also have a `schema_migrations` table. evenly's is recognized by its `digest` column. */
+const probeQuery = `
   with histories as (
     select c.oid, c.relnamespace
     from pg_class as c
@@ -66,7 +70,7 @@ const factsQuery = `
   )
   select
     session_user::text as login,
-    coalesce((${ROLE_OF_LEDGER}), '${APP_ROLE}') as role,
+    coalesce((${LEDGER_ROLE_QUERY}), '${APP_ROLE}') as role,
     current_database()::text as database,
     exists (select from histories where oid = to_regclass('schema_migrations')) as visible,
     (

@@ -3,27 +3,34 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { verifyLedger } from "../audit/verify.ts";
-import { apply } from "../delivery/apply.ts";
-import { consume } from "../delivery/consume.ts";
-import { record } from "../delivery/record.ts";
+import { applyEventsFile } from "../delivery/apply.ts";
+import { consumeEvent } from "../delivery/consume.ts";
+import { recordEvent } from "../delivery/record.ts";
 import { migrationSources } from "../migrations/sources.ts";
-import type { Ledgers } from "../testing/fresh-ledger.ts";
-import { expense, id, settlement, story, testStamps, writeOff } from "../testing/story.ts";
+import {
+  eventsFile,
+  expense,
+  id,
+  settlement,
+  testIdsAndClock,
+  writeOff,
+} from "../testing/event-fixtures.ts";
+import type { TestLedgers } from "../testing/fresh-ledger.ts";
 import { describeSchema } from "./describe-schema.ts";
 import { migrate } from "./migrate.ts";
-import { retrying } from "./retry.ts";
-import { textOf } from "./row.ts";
-import { sqlStateOf } from "./sql-state.ts";
+import { withRetries } from "./retry.ts";
+import { getText } from "./row.ts";
+import { getSqlState } from "./sql-state.ts";
 
-/** Migrations add up, and their history cannot be edited. */
-export function migrateConformance({ engine, fresh }: Ledgers): void {
+/** Tests that the migrations produce `schema.sql`, and that their history cannot be edited. */
+export function migrateConformance({ engine, fresh }: TestLedgers): void {
   describe("migrate", () => {
     const golden = readFileSync(
       join(dirname(fileURLToPath(import.meta.url)), "../schema.sql"),
       "utf8",
     );
 
-    test("the migrations add up to schema.sql, and schema.sql to the same again", async () => {
+    test("the migrations produce schema.sql, and loading schema.sql reproduces it", async () => {
       const migrated = await migrate(engine(), migrationSources);
       expect(migrated.ok && migrated.value).toEqual(migrationSources.map(({ name }) => name));
       expect(await describeSchema(engine())).toBe(golden);
@@ -50,26 +57,29 @@ export function migrateConformance({ engine, fresh }: Ledgers): void {
       ["edited", [first, { name: "0001_b.sql", text: "" }, second], second.name],
       ["newer", [first], second.name],
       ["newer", [first, { ...second, name: "0002_c.sql" }], second.name],
-    ])("%s: a history that differs is refused at %s", async (code, migrations, name) => {
-      const ledger = await fresh([first, second]);
-      const outcome = await migrate(ledger, migrations);
-      expect(outcome.ok ? "applied" : outcome.problem).toMatchObject({ code, name });
-    });
+    ])(
+      "reports a changed migration history as %s (migrations: %s)",
+      async (code, migrations, name) => {
+        const ledger = await fresh([first, second]);
+        const outcome = await migrate(ledger, migrations);
+        expect(outcome.ok ? "applied" : outcome.problem).toMatchObject({ code, name });
+      },
+    );
 
-    test("a digest covers all that came before it", async () => {
+    test("a migration's digest covers all earlier migrations", async () => {
       const digestOfSecond = async (before: string) => {
         const ledger = await fresh([{ ...first, text: before }, second]);
         const rows = await ledger.transaction("owner", (session) =>
           session.query("select digest from schema_migrations where name = $1", [second.name]),
         );
-        return textOf(rows[0] ?? {}, "digest");
+        return getText(rows[0] ?? {}, "digest");
       };
       const digest = await digestOfSecond(first.text);
       expect(await digestOfSecond(first.text)).toBe(digest);
       expect(await digestOfSecond(`${first.text} -- otherwise`)).not.toBe(digest);
     });
 
-    test("a migration that fails takes all of its run back", async () => {
+    test("a failing migration rolls back all migrations of the same run", async () => {
       const ledger = await fresh([first]);
       const broken = { name: "0003_broken.sql", text: "create table a (id integer);" };
       await expect(migrate(ledger, [first, second, broken])).rejects.toThrow("already exists");
@@ -77,19 +87,19 @@ export function migrateConformance({ engine, fresh }: Ledgers): void {
       expect(await migrate(ledger, [first, second])).toEqual({ ok: true, value: [second.name] });
     });
 
-    test("a write-off is refused before its migration and accepted after, on the same data", async () => {
+    test("a write-off is rejected before its migration and accepted after it, on the same data", async () => {
       const before = migrationSources.filter(({ name }) => name < "0008");
-      // As commands have it: statements that were prepared before the migration are prepared again.
-      const ledger = retrying(await fresh(before));
-      await apply(ledger, story(), { live: testStamps("old") });
+      // Retry as the commands do, so that statements prepared before the migration are prepared again.
+      const ledger = withRetries(await fresh(before));
+      await applyEventsFile(ledger, eventsFile(), { live: testIdsAndClock("old") });
       for (const event of [
         expense({ event: id("e1"), expense: id("1"), minor: 900n }),
         settlement(id("2"), { event: id("e2"), minor: 100n }),
       ]) {
-        await record(ledger, event);
-        // Not delivered as it is today: that needs tables of today.
+        await recordEvent(ledger, event);
+        // Call `consume` directly, because full delivery needs tables from later migrations.
         const consumed = await ledger.transaction("append", (session) =>
-          consume(session, event, testStamps(event.id)),
+          consumeEvent(session, event, testIdsAndClock(event.id)),
         );
         expect(consumed.ok).toBe(true);
       }
@@ -102,21 +112,21 @@ export function migrateConformance({ engine, fresh }: Ledgers): void {
       '${id("f1")}', '${id("90")}', 3, 'WRITE_OFF', 'write_off:${id("3")}', '${id("e3")}',
       '2026-10-06', now(), 2, sha256('x'), sha256('x')
     )`;
-      const early = await ledger
+      const earlyError = await ledger
         .transaction("append", (session) => session.script(insert))
         .catch((thrown: unknown) => thrown);
-      expect(sqlStateOf(early)).toBe("23514");
-      expect(String(early)).toContain("journals_kind");
+      expect(getSqlState(earlyError)).toBe("23514");
+      expect(String(earlyError)).toContain("journals_kind");
 
       expect(await migrate(ledger, migrationSources)).toEqual({
         ok: true,
         value: migrationSources.filter(({ name }) => name >= "0008").map(({ name }) => name),
       });
-      const late = story(writeOff(id("3"), { event: id("e3"), minor: 50n }));
-      const after = await apply(ledger, late, { live: testStamps("late") });
+      const laterEvents = eventsFile(writeOff(id("3"), { event: id("e3"), minor: 50n }));
+      const after = await applyEventsFile(ledger, laterEvents, { live: testIdsAndClock("late") });
       expect(after.ok && after.value.map(({ tag }) => tag)).toEqual(["applied"]);
-      const { deep, ...four } = await verifyLedger(ledger);
-      expect({ ...four, ...deep }).toMatchObject({
+      const { deep, ...basicChecks } = await verifyLedger(ledger);
+      expect({ ...basicChecks, ...deep }).toMatchObject({
         unbalancedJournals: [],
         driftedBalances: [],
         brokenChains: [],

@@ -5,7 +5,7 @@ import { openPglite } from "./pglite.ts";
 
 storeConformance("PGlite in memory", () => openPglite());
 
-describe("an engine of its own", () => {
+describe("openPglite", () => {
   let engine: Database;
   const asOwner = (sql: string) => engine.transaction("owner", (session) => session.script(sql));
   const read = () =>
@@ -17,7 +17,7 @@ describe("an engine of its own", () => {
   });
   afterAll(() => engine.close());
 
-  test("the engine is of the version whose folders it is said to read", async () => {
+  test("the server's major version equals ENGINE_VERSION", async () => {
     const [row] = await engine.transaction("owner", (session) =>
       session.query("show server_version"),
     );
@@ -30,13 +30,13 @@ describe("an engine of its own", () => {
     expect(await read()).toEqual([{ a: 1, b: 2 }]);
   });
 
-  test("statements that somebody drops are prepared again", async () => {
+  test("prepares statements again after DEALLOCATE ALL", async () => {
     await read();
     await engine.transaction("append", (session) => session.script("deallocate all"));
     expect(await read()).toHaveLength(1);
   });
 
-  test("a session runs nothing once its transaction is over", async () => {
+  test("a session rejects queries after its transaction has ended", async () => {
     const session = await engine.transaction("append", async (own) => own);
     await expect(session.query("select $1::integer", [1])).rejects.toThrow("closed");
   });

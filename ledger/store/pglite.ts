@@ -1,26 +1,26 @@
 import type { PGliteOptions } from "@electric-sql/pglite";
 import { PGlite, types } from "@electric-sql/pglite";
-import { appRoles } from "./app-role.ts";
+import { createAppRoleLookup } from "./app-role.ts";
 import type { Database, Session, SqlParameter } from "./database.ts";
 import { TRANSACTION_START } from "./database.ts";
 import { emptyCluster } from "./empty-cluster.ts";
-import { asIs, exactNumeric, exactRow } from "./exact-row.ts";
-import { type Statements, statementsOn } from "./pglite-statements.ts";
-import { SQL_STATE, sqlStateOf } from "./sql-state.ts";
+import { keepAsText, parseNumeric, toExactRow } from "./exact-row.ts";
+import { getStatementCache, type StatementCache } from "./pglite-statements.ts";
+import { getSqlState, SQL_STATE } from "./sql-state.ts";
 
 /**
- * The engine's own parsers give a bigint column as number or BigInt by its size, and dates in the
- * zone of the machine. Ours are exact: int8 is a BigInt, and so is a whole numeric, such as the sum
- * of int8; times, dates and JSON stay the text that the engine wrote.
+ * PGlite's own parsers return a bigint column as a number or a BigInt depending on its size, and dates in the
+ * machine's time zone. These parsers are exact: int8 is a BigInt, and so is an integer numeric, such as a sum of int8.
+ * Times, dates and JSON stay as the text that the engine returned.
  */
 const parsers = {
   [types.INT8]: BigInt,
-  [types.NUMERIC]: exactNumeric,
-  [types.DATE]: asIs,
-  [types.TIMESTAMP]: asIs,
-  [types.TIMESTAMPTZ]: asIs,
-  [types.JSON]: asIs,
-  [types.JSONB]: asIs,
+  [types.NUMERIC]: parseNumeric,
+  [types.DATE]: keepAsText,
+  [types.TIMESTAMP]: keepAsText,
+  [types.TIMESTAMPTZ]: keepAsText,
+  [types.JSON]: keepAsText,
+  [types.JSONB]: keepAsText,
 };
 
 /** PGlite's files, for a page, where it cannot locate them itself. */
@@ -29,44 +29,44 @@ export type EngineFiles = {
   readonly engine: WebAssembly.Module;
   /** `pglite.data` of the package. */
   readonly bundle: Blob;
-  /** A cluster as `initdb` makes one, as a tar: starting from it takes a fraction of the time. */
+  /** A tar of a cluster created by `initdb`. Starting from it takes a fraction of the time. */
   readonly image: Blob;
 };
 
 /**
- * Opens PostgreSQL inside this process. A string names persistent storage: a folder under Node, or
- * `idb://name` in a browser. Otherwise the data is in memory. Transactions share one connection and run one at
- * a time.
+ * Opens PostgreSQL inside this process. A string names persistent storage: a directory under Node, or `idb://name` in
+ * a browser. Otherwise the data is in memory. Transactions share one connection and run one at a time.
  */
 export async function openPglite(from?: string | EngineFiles): Promise<Database> {
-  return databaseOn(await startPglite(from));
+  return createPgliteDatabase(await startPglite(from));
 }
 
 /** Starts the bare engine, for callers that issue BEGIN and COMMIT themselves. */
 export async function startPglite(from?: string | EngineFiles): Promise<PGlite> {
-  const place = typeof from === "object" ? startFrom(from) : await placeOf(from);
-  return PGlite.create({ ...place, parsers });
+  const storageOptions =
+    typeof from === "object" ? getOptionsFromFiles(from) : await getStorageOptions(from);
+  return PGlite.create({ ...storageOptions, parsers });
 }
 
-export function databaseOn(engine: PGlite): Database {
-  const roleFor = appRoles();
-  const statements = statementsOn(engine);
-  const once: Database["transaction"] = (mode, work) =>
+export function createPgliteDatabase(engine: PGlite): Database {
+  const resolveRole = createAppRoleLookup();
+  const statements = getStatementCache(engine);
+  const runTransaction: Database["transaction"] = (mode, work) =>
     engine.transaction(async (transaction) => {
       await transaction.exec(TRANSACTION_START[mode]);
-      const ask = async (sql: string) =>
+      const runQuery = async (sql: string) =>
         (await transaction.query<Record<string, unknown>>(sql)).rows;
-      const role = await roleFor(mode, ask);
+      const role = await resolveRole(mode, runQuery);
       if (role !== undefined) await transaction.exec(`set local role ${role}`);
-      if (mode !== "owner") return work(sessionOf(transaction, statements));
-      await statements.forget();
-      return work(sessionOf(transaction));
+      if (mode !== "owner") return work(createSession(transaction, statements));
+      await statements.clear();
+      return work(createSession(transaction));
     });
   return {
     transaction: (mode, work) =>
-      once(mode, work).catch((error: unknown) => {
-        // A reader's own SQL may have dropped the prepared statements, which the second run makes anew.
-        if (sqlStateOf(error) === SQL_STATE.noSuchStatement) return once(mode, work);
+      runTransaction(mode, work).catch((error: unknown) => {
+        // SQL entered by the user may have dropped the prepared statements. The second attempt prepares them again.
+        if (getSqlState(error) === SQL_STATE.noSuchStatement) return runTransaction(mode, work);
         throw error;
       }),
     close: () => engine.close(),
@@ -80,7 +80,7 @@ export function databaseOn(engine: PGlite): Database {
 const sharedBuffers = "shared_buffers=16MB";
 
 /** Returns the storage options. Only a database in memory starts from the prebuilt cluster. */
-async function placeOf(dataDir: string | undefined) {
+async function getStorageOptions(dataDir: string | undefined) {
   if (dataDir !== undefined) {
     return { dataDir, startParams: [...PGlite.defaultStartParams, "-c", sharedBuffers] };
   }
@@ -88,12 +88,12 @@ async function placeOf(dataDir: string | undefined) {
 }
 
 /** An empty WebAssembly module replaces initdb, which would otherwise be fetched and never called. */
-const nothing = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
+const emptyWasmModule = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
 
-function startFrom({ engine, bundle, image }: EngineFiles): PGliteOptions {
+function getOptionsFromFiles({ engine, bundle, image }: EngineFiles): PGliteOptions {
   return {
     pgliteWasmModule: engine,
-    initdbWasmModule: new WebAssembly.Module(nothing),
+    initdbWasmModule: new WebAssembly.Module(emptyWasmModule),
     fsBundle: bundle,
     loadDataDir: image,
   };
@@ -102,15 +102,15 @@ function startFrom({ engine, bundle, image }: EngineFiles): PGliteOptions {
 type Transaction = Parameters<Parameters<PGlite["transaction"]>[0]>[0];
 
 /** Wraps a transaction as a session. With `statements`, those that have parameters are prepared, as on a server. */
-function sessionOf(transaction: Transaction, statements?: Statements): Session {
+function createSession(transaction: Transaction, statements?: StatementCache): Session {
   return {
     query: async (sql: string, parameters: readonly SqlParameter[] = []) => {
-      // The engine itself refuses a query of a transaction that is over.
+      // Let PGlite itself reject a query on a transaction that has ended.
       const rows =
         statements === undefined || parameters.length === 0 || transaction.closed
           ? (await transaction.query<Record<string, unknown>>(sql, [...parameters])).rows
           : await statements.run(sql, parameters);
-      return rows.map(exactRow);
+      return rows.map(toExactRow);
     },
     script: async (sql: string) => {
       await transaction.exec(sql);

@@ -1,16 +1,16 @@
 import { afterAll, describe, expect, test } from "vitest";
 import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
-import { disconnecting } from "../testing/fault.ts";
-import { ledgersOn } from "../testing/fresh-ledger.ts";
-import { wrongWithLedger } from "../testing/judge.ts";
+import { disconnectFault } from "../testing/fault.ts";
+import { findLedgerViolations } from "../testing/final-checks.ts";
+import { createTestLedgers } from "../testing/fresh-ledger.ts";
 import { simulateGroup } from "../testing/simulate.ts";
 import { concurrencyConformance } from "./concurrency.conformance.ts";
 import type { Database, Session } from "./database.ts";
 import { openPostgres } from "./postgres.ts";
-import { retrying } from "./retry.ts";
+import { withRetries } from "./retry.ts";
 
-/** A ledger behind PgBouncer in transaction mode, with the settings that it has when none are given. */
+/** Tests a ledger behind PgBouncer in transaction mode, with its default settings. */
 
 const program = findPgbouncer();
 const [installation] = await listInstallations();
@@ -23,52 +23,53 @@ describe.skipIf(program === undefined || installation === undefined)(
     const pooler = await startPooler(program, server, { connections: 2 });
     afterAll(() => pooler.stop().then(server.stop));
 
-    test("who asks twice gets the answer to the question, on whichever connection", async () => {
+    test("each query gets its own result, whichever pooled connection serves it", async () => {
       const ledgers = [await openPostgres(pooler.url()), await openPostgres(pooler.url())] as const;
-      const ask = (question: string) => async (session: Session) =>
-        (await session.query(`select '${question} ' || $1::text as answer`, ["Ann"]))[0]?.[
-          "answer"
-        ];
-      /** Both at once, so that each has a connection of its own. */
-      const together = async (questions: readonly [string, string]) => {
+      const selectLabel = (label: string) => async (session: Session) =>
+        (await session.query(`select '${label} ' || $1::text as answer`, ["Ann"]))[0]?.["answer"];
+      /** Runs both queries at once, so that each has its own connection. */
+      const queryConcurrently = async (labels: readonly [string, string]) => {
         let arrived = 0;
-        let open: (value?: unknown) => void = () => undefined;
-        const both = new Promise((resolve) => {
-          open = resolve;
+        let release: (value?: unknown) => void = () => undefined;
+        const bothArrived = new Promise((resolve) => {
+          release = resolve;
         });
-        const one = (ledger: Database, question: string) =>
+        const queryAndWait = (ledger: Database, label: string) =>
           ledger.transaction("owner", async (session) => {
-            const answer = await ask(question)(session);
+            const result = await selectLabel(label)(session);
             arrived += 1;
-            if (arrived === 2) open();
-            await both;
-            return answer;
+            if (arrived === 2) release();
+            await bothArrived;
+            return result;
           });
-        return Promise.all([one(ledgers[0], questions[0]), one(ledgers[1], questions[1])]);
+        return Promise.all([
+          queryAndWait(ledgers[0], labels[0]),
+          queryAndWait(ledgers[1], labels[1]),
+        ]);
       };
       for (const [one, two] of [
         ["balance of", "debts of"],
         ["debts of", "balance of"],
         ["balance of", "balance of"],
       ] as const) {
-        expect(await together([one, two])).toEqual([`${one} Ann`, `${two} Ann`]);
+        expect(await queryConcurrently([one, two])).toEqual([`${one} Ann`, `${two} Ann`]);
       }
       for (const ledger of ledgers) {
-        expect(await ledger.transaction("owner", ask("balance of"))).toBe("balance of Ann");
+        expect(await ledger.transaction("owner", selectLabel("balance of"))).toBe("balance of Ann");
       }
       await Promise.all(ledgers.map((ledger) => ledger.close()));
     });
 
-    test("connections end while people work: nothing is lost or counted twice", async () => {
+    test("no event is lost or duplicated when connections drop during writes", async () => {
       const engine = await openPostgres(pooler.url());
-      const ledger = await ledgersOn(() => retrying(engine), "pooled").fresh();
-      const fault = disconnecting();
+      const ledger = await createTestLedgers(() => withRetries(engine), "pooled").fresh();
+      const fault = disconnectFault();
       for (let seed = 1; seed <= 10; seed += 1) {
-        const { wrong } = await simulateGroup(ledger, `pooled ${seed}`, fault);
-        expect(wrong, `seed ${seed}`).toEqual([]);
+        const { violations } = await simulateGroup(ledger, `pooled ${seed}`, fault);
+        expect(violations, `seed ${seed}`).toEqual([]);
       }
-      expect(await wrongWithLedger(ledger)).toEqual([]);
-      expect(fault.struck?.()).toBeGreaterThan(10);
+      expect(await findLedgerViolations(ledger)).toEqual([]);
+      expect(fault.injectedCount?.()).toBeGreaterThan(10);
       await engine.close();
     });
 

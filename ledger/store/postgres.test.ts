@@ -2,18 +2,18 @@ import pg from "pg";
 import { afterAll, expect, test } from "vitest";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { verifyLedger } from "../audit/verify.ts";
-import { apply } from "../delivery/apply.ts";
-import { overtakingConformance } from "../delivery/overtaking.conformance.ts";
+import { applyEventsFile } from "../delivery/apply.ts";
+import { transactionOrderConformance } from "../delivery/transaction-order.conformance.ts";
 import { migrationSources } from "../migrations/sources.ts";
-import { answer } from "../testing/attempts.ts";
+import { eventsFile, expense, id, testIdsAndClock } from "../testing/event-fixtures.ts";
 import { inSchema } from "../testing/fresh-ledger.ts";
 import { storeConformance } from "../testing/store.conformance.ts";
-import { expense, id, story, testStamps } from "../testing/story.ts";
-import { autocommit } from "./autocommit.ts";
+import { tryScript } from "../testing/try-script.ts";
+import { createAutocommitSession } from "./autocommit.ts";
 import { concurrencyConformance } from "./concurrency.conformance.ts";
 import { migrate } from "./migrate.ts";
 import { openPostgres } from "./postgres.ts";
-import { countOf, onlyRow } from "./row.ts";
+import { getInt, getOnlyRow } from "./row.ts";
 
 const servers = await Promise.all(
   (await listInstallations()).map(async (installation) => ({
@@ -23,14 +23,14 @@ const servers = await Promise.all(
 );
 afterAll(() => Promise.all(servers.map(({ server }) => server.stop())));
 
-test("there is a server to test against", () => {
+test("at least one PostgreSQL server is available", () => {
   expect(servers.length).toBeGreaterThan(0);
 });
 
 for (const { name, server } of servers) {
   storeConformance(name, () => openPostgres(server.url()));
 
-  test(`an application with a login of its own on ${name} appends, and rewrites nothing`, async () => {
+  test(`on ${name}, an application's own login can append but cannot rewrite history`, async () => {
     const superuser = await openPostgres(server.url());
     await superuser.transaction("owner", (session) => session.script("create schema shop"));
     const owner = inSchema(superuser, "shop");
@@ -41,8 +41,8 @@ for (const { name, server } of servers) {
     const login = await openPostgres(server.url("shop"));
     const shop = inSchema(login, "shop");
     expect(await migrate(shop, migrationSources)).toEqual({ ok: true, value: [] });
-    const events = story(expense({ event: id("e1"), expense: id("1"), minor: 900n }));
-    const applied = await apply(shop, events, { live: testStamps("shop") });
+    const events = eventsFile(expense({ event: id("e1"), expense: id("1"), minor: 900n }));
+    const applied = await applyEventsFile(shop, events, { live: testIdsAndClock("shop") });
     expect(applied.ok && applied.value.map(({ tag }) => tag)).toEqual(["applied"]);
     for (const sql of [
       "update postings set amount_minor = 1",
@@ -53,7 +53,7 @@ for (const { name, server } of servers) {
       "set session authorization postgres",
       "alter table postings disable trigger postings_append_only",
     ]) {
-      expect(await answer(shop, "owner", sql), sql).toMatch(/^42501/);
+      expect(await tryScript(shop, "owner", sql), sql).toMatch(/^42501/);
     }
     const { deep, scanned } = await verifyLedger(shop);
     expect(deep.weakGuards).toEqual([]);
@@ -61,18 +61,18 @@ for (const { name, server } of servers) {
     await Promise.all([superuser.close(), login.close()]);
   });
 
-  test(`a connection that ends between two statements on ${name} fails its transaction alone`, async () => {
+  test(`on ${name}, a connection killed between two statements fails only its own transaction`, async () => {
     const [ledger, other] = [await openPostgres(server.url()), await openPostgres(server.url())];
-    const sessionsWith = async (pid: number) =>
+    const findSessions = async (pid: number) =>
       other.transaction("owner", (session) =>
         session.query("select from pg_stat_activity where pid = $1::integer", [pid]),
       );
     const work = ledger.transaction("owner", async (session) => {
-      const pid = countOf(onlyRow(await session.query("select pg_backend_pid() as pid")), "pid");
+      const pid = getInt(getOnlyRow(await session.query("select pg_backend_pid() as pid")), "pid");
       await other.transaction("owner", (killer) =>
         killer.query("select pg_terminate_backend($1::integer)", [pid]),
       );
-      while ((await sessionsWith(pid)).length > 0);
+      while ((await findSessions(pid)).length > 0);
       await session.query("select 1");
     });
     await expect(work).rejects.toThrow();
@@ -80,71 +80,85 @@ for (const { name, server } of servers) {
     await Promise.all([ledger.close(), other.close()]);
   });
 
-  test(`who acts on ${name} is the mode's own, whatever the connection did before`, async () => {
-    const maker = new pg.Client(server.url());
-    await maker.connect();
-    await maker.query("create database acting");
-    await maker.end();
+  test(`on ${name}, a transaction uses the role of its mode, whatever the connection ran before`, async () => {
+    const adminClient = new pg.Client(server.url());
+    await adminClient.connect();
+    await adminClient.query("create database acting");
+    await adminClient.end();
     const ledger = await openPostgres(server.url("postgres", "acting"));
     expect((await migrate(ledger, migrationSources)).ok).toBe(true);
-    const who = (mode: "append" | "snapshot" | "owner") =>
+    const getRoleAndIsolation = (mode: "append" | "snapshot" | "owner") =>
       ledger.transaction(mode, async (session) => {
         const [row] = await session.query(
           "select current_user::text || ' ' || current_setting('transaction_isolation') as who",
         );
         return row?.["who"];
       });
-    const application = await who("append");
-    // The second ledger of a server has a role with a name of its own.
+    const application = await getRoleAndIsolation("append");
+    // The second ledger on a server has its own role name.
     expect(application).toMatch(/^ledger_app\w* read committed$/);
     const reader = String(application).replace("read committed", "repeatable read");
     const owner = "postgres read committed";
     for (let round = 0; round < 2; round += 1) {
-      expect([await who("append"), await who("append")]).toEqual([application, application]);
-      expect([await who("owner"), await who("append")]).toEqual([owner, application]);
-      expect([await who("snapshot"), await who("append")]).toEqual([reader, application]);
+      expect([await getRoleAndIsolation("append"), await getRoleAndIsolation("append")]).toEqual([
+        application,
+        application,
+      ]);
+      expect([await getRoleAndIsolation("owner"), await getRoleAndIsolation("append")]).toEqual([
+        owner,
+        application,
+      ]);
+      expect([await getRoleAndIsolation("snapshot"), await getRoleAndIsolation("append")]).toEqual([
+        reader,
+        application,
+      ]);
       await ledger.transaction("append", (session) => session.script("reset role"));
-      expect(await who("append")).toBe(application);
+      expect(await getRoleAndIsolation("append")).toBe(application);
       for (const mode of ["append", "owner", "snapshot"] as const) {
         const failing = ledger.transaction(mode, (session) => session.query("select 1 / 0"));
         await expect(failing).rejects.toThrow("division by zero");
-        expect([await who("owner"), await who("append")]).toEqual([owner, application]);
+        expect([await getRoleAndIsolation("owner"), await getRoleAndIsolation("append")]).toEqual([
+          owner,
+          application,
+        ]);
       }
     }
     await ledger.close();
   });
 
-  test(`a query without BEGIN on ${name} runs as the application, at read committed`, async () => {
-    const maker = new pg.Client(server.url());
-    await maker.connect();
-    await maker.query("create database strict");
-    await maker.query("alter database strict set default_transaction_isolation = serializable");
-    await maker.end();
+  test(`on ${name}, a query without BEGIN runs with the application role at read committed`, async () => {
+    const adminClient = new pg.Client(server.url());
+    await adminClient.connect();
+    await adminClient.query("create database strict");
+    await adminClient.query(
+      "alter database strict set default_transaction_isolation = serializable",
+    );
+    await adminClient.end();
     const ledger = await openPostgres(server.url("postgres", "strict"));
     expect((await migrate(ledger, migrationSources)).ok).toBe(true);
-    const { query } = autocommit(ledger);
-    const facts = `select current_user ~ '^ledger_app' as app, now() = statement_timestamp() as alone,
+    const { query } = createAutocommitSession(ledger);
+    const settingsQuery = `select current_user ~ '^ledger_app' as app, now() = statement_timestamp() as alone,
       current_setting('transaction_isolation') as isolation`;
     for (const disturb of [
       () => ledger.transaction("owner", async () => undefined),
       () => ledger.transaction("snapshot", async () => undefined),
-      () => autocommit(ledger).script("reset role"),
+      () => createAutocommitSession(ledger).script("reset role"),
     ]) {
       await disturb();
       const expected = { app: true, isolation: "read committed" };
-      expect(await query(facts)).toMatchObject([expected]);
+      expect(await query(settingsQuery)).toMatchObject([expected]);
       await expect(query("delete from journals")).rejects.toThrow("permission denied");
-      expect(await query(facts)).toEqual([{ ...expected, alone: true }]);
+      expect(await query(settingsQuery)).toEqual([{ ...expected, alone: true }]);
     }
     await ledger.close();
   });
 
-  overtakingConformance(name, (database) => openPostgres(server.url("postgres", database)));
+  transactionOrderConformance(name, (database) => openPostgres(server.url("postgres", database)));
 
   concurrencyConformance(name, () => openPostgres(server.url()));
 }
 
-test("a server that is not there is said to be not there", async () => {
+test("openPostgres rejects with ENOENT if the server's socket does not exist", async () => {
   await expect(openPostgres("postgresql://postgres@/postgres?host=/nowhere")).rejects.toThrow(
     /ENOENT/,
   );

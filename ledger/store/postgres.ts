@@ -2,17 +2,16 @@ import { createHash } from "node:crypto";
 import { type ClientClass, connectAsPsql, isDirect } from "@receipts/postgres/connect.ts";
 import pg from "pg";
 import type { Client } from "../types.ts";
-import { appRoles } from "./app-role.ts";
+import { createAppRoleLookup } from "./app-role.ts";
 import type { Database, Session, SqlParameter, TransactionMode } from "./database.ts";
 import { TRANSACTION_START } from "./database.ts";
-import { asIs, exactNumeric, exactRow } from "./exact-row.ts";
-import { SQL_STATE, sqlStateOf } from "./sql-state.ts";
-import { within } from "./within.ts";
+import { keepAsText, parseNumeric, toExactRow } from "./exact-row.ts";
+import { withinTransaction } from "./savepoints.ts";
+import { getSqlState, SQL_STATE } from "./sql-state.ts";
 
 /**
- * The driver's own parsers give int8 and numeric as text and a date as midnight in the zone of the
- * machine. Ours, by the engine's number for the type, are those of every adapter; a type that is not
- * listed stays text.
+ * The driver's own parsers return int8 and numeric as text, and a date as midnight in the machine's time zone. These
+ * parsers, keyed by type OID, return the same values as every other adapter. A type that is not listed stays text.
  */
 const PARSERS: ReadonlyMap<number, (text: string) => unknown> = new Map<
   number,
@@ -23,99 +22,105 @@ const PARSERS: ReadonlyMap<number, (text: string) => unknown> = new Map<
   [20, BigInt],
   [21, Number],
   [23, Number],
-  [1700, exactNumeric],
+  [1700, parseNumeric],
 ]);
 
-/** How many transactions run at once at most; others wait for one to end. */
-const CONNECTIONS_MAX = 20;
+/** The maximum number of concurrent transactions. Further ones wait for a free connection. */
+const MAX_CONNECTIONS = 20;
 
 /**
- * Ends an idle transaction, which would hold back the outbox watermark. Set inside the transaction, because a
- * pooler refuses or forgets connection settings.
+ * Ends an idle transaction, which would hold back the outbox watermark. Set inside the transaction, because a pooler
+ * rejects or drops connection settings.
  */
-const PATIENCE = "set local idle_in_transaction_session_timeout = '60s'";
+const SET_IDLE_TIMEOUT = "set local idle_in_transaction_session_timeout = '60s'";
 
 /**
- * Connects to PostgreSQL 15 or newer, reading the address as psql does (`postgres://user@host/database`, or
- * with `?host=/folder` over a socket). Throws when it cannot be reached.
+ * Connects to PostgreSQL 15 or newer, reading the URL as psql does (`postgres://user@host/database`, or with
+ * `?host=/directory` over a socket). Throws if the server cannot be reached.
  */
 export function openPostgres(url: string): Promise<Database> {
-  return connectAsPsql(url, openAt);
+  return connectAsPsql(url, openPool);
 }
 
-async function openAt(Client: ClientClass): Promise<Database> {
+async function openPool(Client: ClientClass): Promise<Database> {
   const pool = new pg.Pool({
     Client,
-    max: CONNECTIONS_MAX,
+    max: MAX_CONNECTIONS,
     application_name: "evenly",
     // Sends statements without waiting for the replies to earlier ones.
     pipeline: true,
   });
-  // A connection that breaks while idle is replaced; one that breaks at work fails its query.
+  // A connection that breaks while idle is replaced. One that breaks while in use fails its query.
   pool.on("error", () => undefined);
   const direct = await withClient(pool, isDirect).catch(async (error: unknown) => {
     await pool.end();
     throw error;
   });
-  return onPool(pool, { isDirect: direct, roleFor: appRoles() });
+  return createPoolDatabase(pool, { isDirect: direct, resolveRole: createAppRoleLookup() });
 }
 
 type PoolDetails = {
   /** Whether each connection keeps one backend, so that prepared statements can be used. */
   readonly isDirect: boolean;
-  readonly roleFor: ReturnType<typeof appRoles>;
+  readonly resolveRole: ReturnType<typeof createAppRoleLookup>;
 };
 
 /** Wraps a pool as a `Database`. Closing it ends the pool. */
-export function onPool(pool: pg.Pool, { isDirect: direct, roleFor }: PoolDetails): Database {
-  const applications: Applications = new WeakMap();
+export function createPoolDatabase(
+  pool: pg.Pool,
+  { isDirect: direct, resolveRole }: PoolDetails,
+): Database {
+  const connectionRoles: ConnectionRoles = new WeakMap();
   return {
     transaction: (mode, work, hints) =>
       withClient(pool, async (client) => {
-        const role = await roleFor(mode, async (sql) => (await client.query(sql)).rows);
+        const role = await resolveRole(mode, async (sql) => (await client.query(sql)).rows);
         const hasRole =
-          mode === "append" && role !== undefined && applications.get(client) === role;
-        if (hints?.isOneQuery && hasRole) return work(sessionOf(client, nameOf));
+          mode === "append" && role !== undefined && connectionRoles.get(client) === role;
+        if (hints?.isOneQuery && hasRole) return work(createSession(client, getStatementName));
         const session = direct
-          ? startDirect(client, applications, { mode, role })
-          : await startAnywhere(client, { mode, role });
+          ? startDirect(client, connectionRoles, { mode, role })
+          : await startBehindPooler(client, { mode, role });
         const result = await work(session);
         await session.started;
         const { command } = await client.query("commit");
         // COMMIT of a transaction in which a statement failed rolls back and raises nothing.
         if (command !== "COMMIT")
           throw new Error("the transaction was rolled back because a statement failed");
-        session.committed();
+        session.onCommitted();
         return result;
       }),
     close: () => pool.end(),
   };
 }
 
-/** Who acts in a transaction. */
-type Actor = { readonly mode: TransactionMode; readonly role: string | undefined };
+/** The mode and role of a transaction. */
+type TransactionSettings = { readonly mode: TransactionMode; readonly role: string | undefined };
 
-type Started = Session & {
+type StartedSession = Session & {
   /** Fails when the transaction could not be started. */
   readonly started: Promise<unknown>;
-  readonly committed: () => void;
+  readonly onCommitted: () => void;
 };
 
 /**
  * The application role that each connection is known to have. Empty if it had one, but a later transaction may
  * have changed it.
  */
-type Applications = WeakMap<pg.PoolClient, string>;
+type ConnectionRoles = WeakMap<pg.PoolClient, string>;
 
 /** Starts a transaction behind a pooler, repeating every setting since the backend may have changed. */
-async function startAnywhere(client: pg.PoolClient, actor: Actor): Promise<Started> {
-  const started = client.query(startOf(actor));
+async function startBehindPooler(
+  client: pg.PoolClient,
+  settings: TransactionSettings,
+): Promise<StartedSession> {
+  const started = client.query(buildBeginSql(settings));
   await started;
-  return { ...sessionOf(client), started, committed: () => undefined };
+  return { ...createSession(client), started, onCommitted: () => undefined };
 }
 
-function startOf({ mode, role }: Actor): string {
-  const start = ["begin", TRANSACTION_START[mode], PATIENCE];
+function buildBeginSql({ mode, role }: TransactionSettings): string {
+  const start = ["begin", TRANSACTION_START[mode], SET_IDLE_TIMEOUT];
   if (role !== undefined) start.push(`set local role ${role}`);
   return start.join("; ");
 }
@@ -124,20 +129,24 @@ function startOf({ mode, role }: Actor): string {
  * Starts a transaction on a direct connection without waiting for the reply. The application role is set once,
  * and again after anything that may change it: another mode, a script or a rollback.
  */
-function startDirect(client: pg.PoolClient, applications: Applications, actor: Actor): Started {
-  const { mode, role } = actor;
-  const before = applications.get(client);
+function startDirect(
+  client: pg.PoolClient,
+  connectionRoles: ConnectionRoles,
+  settings: TransactionSettings,
+): StartedSession {
+  const { mode, role } = settings;
+  const previousRole = connectionRoles.get(client);
   const isApplication = mode === "append" && role !== undefined;
-  if (isApplication || before !== undefined) applications.set(client, "");
+  if (isApplication || previousRole !== undefined) connectionRoles.set(client, "");
   const started = client.query(
     isApplication
-      ? startOfApplication(role, before)
-      : `${before === undefined ? "" : "reset role; "}${startOf(actor)}`,
+      ? buildAppBeginSql(role, previousRole)
+      : `${previousRole === undefined ? "" : "reset role; "}${buildBeginSql(settings)}`,
   );
   // The first query, or else the commit, reports this failure.
   started.catch(() => undefined);
-  const session = sessionOf(client, nameOf);
-  let stays = isApplication;
+  const session = createSession(client, getStatementName);
+  let keepsRole = isApplication;
   return {
     started,
     query: async (sql, parameters) => {
@@ -145,34 +154,34 @@ function startDirect(client: pg.PoolClient, applications: Applications, actor: A
       return rows;
     },
     script: async (sql) => {
-      stays = false;
+      keepsRole = false;
       await Promise.all([started, session.script(sql)]);
     },
-    committed: () => {
-      if (stays && role !== undefined) applications.set(client, role);
+    onCommitted: () => {
+      if (keepsRole && role !== undefined) connectionRoles.set(client, role);
     },
   };
 }
 
-function startOfApplication(role: string, before: string | undefined): string {
+function buildAppBeginSql(role: string, previousRole: string | undefined): string {
   const begin = "begin isolation level read committed";
-  if (before === role) return begin;
+  if (previousRole === role) return begin;
   // For queries without BEGIN: after waiting for a lock, an append has to see what its holder wrote.
   const isolation = "set default_transaction_isolation = 'read committed'";
-  return `${begin}; ${isolation}; ${PATIENCE.replace("set local", "set")}; set role ${role}`;
+  return `${begin}; ${isolation}; ${SET_IDLE_TIMEOUT.replace("set local", "set")}; set role ${role}`;
 }
 
 /** The number of schema changes seen: so far for a pool, and at first use for a connection. */
-const migrations = new WeakMap<pg.Pool | pg.PoolClient, number>();
+const schemaGenerations = new WeakMap<pg.Pool | pg.PoolClient, number>();
 
 /** Returns a connection, discarding any whose prepared statements predate a known schema change. */
 async function connect(pool: pg.Pool): Promise<pg.PoolClient> {
   for (;;) {
     const client = await pool.connect();
-    const now = migrations.get(pool) ?? 0;
-    const then = migrations.get(client) ?? now;
-    migrations.set(client, then);
-    if (then === now) return client;
+    const poolGeneration = schemaGenerations.get(pool) ?? 0;
+    const clientGeneration = schemaGenerations.get(client) ?? poolGeneration;
+    schemaGenerations.set(client, clientGeneration);
+    if (clientGeneration === poolGeneration) return client;
     client.release(true);
   }
 }
@@ -193,8 +202,8 @@ async function withClient<Result>(
     return result;
   } catch (error) {
     // Discard a connection that cannot roll back, or whose prepared statements predate a migration.
-    const isStale = sqlStateOf(error) === SQL_STATE.stalePlan;
-    if (isStale) migrations.set(pool, (migrations.get(pool) ?? 0) + 1);
+    const isStale = getSqlState(error) === SQL_STATE.stalePlan;
+    if (isStale) schemaGenerations.set(pool, (schemaGenerations.get(pool) ?? 0) + 1);
     const broken = await client.query("rollback").then(
       () => false,
       () => true,
@@ -206,22 +215,23 @@ async function withClient<Result>(
 }
 
 /** Names a prepared statement by the digest of its text, so that names cannot clash on a shared connection. */
-function nameOf(sql: string): string {
+function getStatementName(sql: string): string {
   const name =
-    names.get(sql) ?? `evenly_${createHash("sha256").update(sql).digest("hex")}`.slice(0, 63);
-  names.set(sql, name);
+    statementNames.get(sql) ??
+    `evenly_${createHash("sha256").update(sql).digest("hex")}`.slice(0, 63);
+  statementNames.set(sql, name);
   return name;
 }
 
-const names = new Map<string, string>();
+const statementNames = new Map<string, string>();
 
-const types = { getTypeParser: (type: number) => PARSERS.get(type) ?? asIs };
+const types = { getTypeParser: (type: number) => PARSERS.get(type) ?? keepAsText };
 
-/** Wraps a client as a session. Without `naming`, statements are not prepared, as a pooler requires. */
-function sessionOf(client: Client, naming?: (sql: string) => string): Session {
+/** Wraps a client as a session. Without `nameStatement`, statements are not prepared, as a pooler requires. */
+function createSession(client: Client, nameStatement?: (sql: string) => string): Session {
   return {
     query: async (sql: string, parameters: readonly SqlParameter[] = []) => {
-      const name = parameters.length === 0 ? undefined : naming?.(sql);
+      const name = parameters.length === 0 ? undefined : nameStatement?.(sql);
       const named = name === undefined ? {} : { name };
       const values = [...parameters];
       const { rows } = await client.query({
@@ -230,7 +240,7 @@ function sessionOf(client: Client, naming?: (sql: string) => string): Session {
         types,
         ...named,
       });
-      return rows.map(exactRow);
+      return rows.map(toExactRow);
     },
     script: async (sql: string) => {
       await client.query({ text: sql });
@@ -239,6 +249,6 @@ function sessionOf(client: Client, naming?: (sql: string) => string): Session {
 }
 
 /** Wraps the open transaction of a caller's connection, keeping its role. */
-export function joining(client: Client): Database {
-  return within({ ...sessionOf(client), isJoined: true });
+export function joinTransaction(client: Client): Database {
+  return withinTransaction({ ...createSession(client), isJoined: true });
 }

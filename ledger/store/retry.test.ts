@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
 import type { Database } from "./database.ts";
-import { retrying } from "./retry.ts";
+import { withRetries } from "./retry.ts";
 
-/** Fails that many times with a state, then answers how often it was run. */
-function failing(times: number, code: string): { readonly database: Database; runs: () => number } {
+/** Creates a retrying database that fails `times` times with the SQLSTATE `code`, and counts its attempts. */
+function createFailingDatabase(
+  times: number,
+  code: string,
+): { readonly database: Database; runs: () => number } {
   let runs = 0;
   const database: Database = {
     transaction: async (_mode, work) => {
@@ -13,7 +16,7 @@ function failing(times: number, code: string): { readonly database: Database; ru
     },
     close: async () => undefined,
   };
-  return { database: retrying(database), runs: () => runs };
+  return { database: withRetries(database), runs: () => runs };
 }
 
 test.each([
@@ -22,10 +25,13 @@ test.each([
   ["40001", 10, "given up", 10],
   ["23514", 1, "given up", 1],
   ["57P01", 1, "given up", 1],
-])("%s, %i times: %s after %i runs", async (state, times, answer, runs) => {
-  const failed = failing(times, state);
-  const outcome = await failed.database
-    .transaction("append", async () => "done")
-    .catch((error: Error) => error.message);
-  expect([outcome, failed.runs()]).toEqual([answer, runs]);
-});
+])(
+  'a transaction that fails with SQLSTATE %s %i times ends as "%s" after %i attempts',
+  async (state, times, expected, runs) => {
+    const failed = createFailingDatabase(times, state);
+    const outcome = await failed.database
+      .transaction("append", async () => "done")
+      .catch((error: Error) => error.message);
+    expect([outcome, failed.runs()]).toEqual([expected, runs]);
+  },
+);

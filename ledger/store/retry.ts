@@ -1,21 +1,21 @@
 import type { Database } from "./database.ts";
-import { SQL_STATE, sqlStateOf } from "./sql-state.ts";
+import { getSqlState, SQL_STATE } from "./sql-state.ts";
 
-/** The most attempts at one transaction. */
-const RUNS_MAX = 10;
+/** The maximum number of attempts at one transaction. */
+const MAX_ATTEMPTS = 10;
 
 /**
  * Wraps a database to retry a transaction after a serialization failure (40001), a deadlock (40P01) or a stale
  * prepared statement (0A000). The work's effects outside its session must be safe to repeat.
  */
-export function retrying(database: Database): Database {
+export function withRetries(database: Database): Database {
   return {
     transaction: async (mode, work, hints) => {
-      for (let run = 1; ; run += 1) {
+      for (let attemptNumber = 1; ; attemptNumber += 1) {
         try {
           return await database.transaction(mode, work, hints);
         } catch (error) {
-          if (run === RUNS_MAX || !isTransient(error)) throw error;
+          if (attemptNumber === MAX_ATTEMPTS || !isTransient(error)) throw error;
         }
       }
     },
@@ -24,7 +24,7 @@ export function retrying(database: Database): Database {
 }
 
 function isTransient(error: unknown): boolean {
-  const state = sqlStateOf(error);
+  const state = getSqlState(error);
   return (
     state === SQL_STATE.serialization ||
     state === SQL_STATE.deadlock ||

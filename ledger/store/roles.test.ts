@@ -2,20 +2,20 @@ import pg from "pg";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Server } from "../../scripts/servers/postgres.ts";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
-import { weakGuards } from "../audit/verify-guards.ts";
-import { apply } from "../delivery/apply.ts";
+import { findWeakGuards } from "../audit/verify-guards.ts";
+import { applyEventsFile } from "../delivery/apply.ts";
 import { migrationSources } from "../migrations/sources.ts";
-import { answer } from "../testing/attempts.ts";
-import { expense, id, story, testStamps } from "../testing/story.ts";
-import { ROLE_OF_LEDGER } from "./app-role.ts";
+import { eventsFile, expense, id, testIdsAndClock } from "../testing/event-fixtures.ts";
+import { tryScript } from "../testing/try-script.ts";
+import { LEDGER_ROLE_QUERY } from "./app-role.ts";
 import { migrate } from "./migrate.ts";
 import { openPostgres } from "./postgres.ts";
-import { textOf } from "./row.ts";
+import { getText } from "./row.ts";
 
-const told = story(expense({ event: id("e1"), expense: id("1"), minor: 900n }));
+const events = eventsFile(expense({ event: id("e1"), expense: id("1"), minor: 900n }));
 const before0015 = migrationSources.filter(({ name }) => name < "0015");
 
-/** Ledgers whose owners are no superusers, on one server of each version that is here. */
+/** Tests ledgers whose owners are not superusers, on one server of each installed version. */
 describe.for(await listInstallations())("on $name", (installation) => {
   let server: Server;
   beforeAll(async () => {
@@ -23,7 +23,7 @@ describe.for(await listInstallations())("on $name", (installation) => {
   });
   afterAll(() => server.stop());
 
-  /** One statement each, and no transaction around them: a database is made outside of any. */
+  /** Runs statements one by one outside a transaction, which CREATE DATABASE requires. */
   async function asSuperuser(database: string, ...statements: readonly string[]): Promise<void> {
     const client = new pg.Client({ connectionString: server.url("postgres", database) });
     await client.connect();
@@ -31,43 +31,49 @@ describe.for(await listInstallations())("on $name", (installation) => {
     await client.end();
   }
 
-  /** A ledger in a separate databaseer's name, and the role of its application. */
-  async function ledgerOf(owner: string, migrations = migrationSources, ...first: string[]) {
+  /** Creates a ledger in a separate database named after its owner, and returns it with its application role. */
+  async function createLedger(
+    owner: string,
+    migrations = migrationSources,
+    ...setupStatements: string[]
+  ) {
     await asSuperuser(
       "postgres",
       `create role ${owner} login createrole`,
       `create database ${owner} owner ${owner}`,
     );
-    await asSuperuser(owner, ...first);
+    await asSuperuser(owner, ...setupStatements);
     const database = await openPostgres(server.url(owner, owner));
     expect((await migrate(database, migrations)).ok).toBe(true);
-    const [row] = await database.transaction("owner", (session) => session.query(ROLE_OF_LEDGER));
-    return { database, role: textOf(row ?? {}, "role") };
+    const [row] = await database.transaction("owner", (session) =>
+      session.query(LEDGER_ROLE_QUERY),
+    );
+    return { database, role: getText(row ?? {}, "role") };
   }
 
-  test("two owners have a ledger each, and the login of one reads nothing of the other", async () => {
-    const [alice, bob] = [await ledgerOf("alice"), await ledgerOf("bob")];
+  test("with two owners on one server, a login of one ledger cannot read the other", async () => {
+    const [alice, bob] = [await createLedger("alice"), await createLedger("bob")];
     expect([alice.role, bob.role]).toEqual(["ledger_app", "ledger_app_bob"]);
     for (const { database } of [alice, bob]) {
-      const applied = await apply(database, told, { live: testStamps("roles") });
+      const applied = await applyEventsFile(database, events, { live: testIdsAndClock("roles") });
       expect(applied.ok && applied.value.map(({ tag }) => tag)).toEqual(["applied"]);
-      expect(await database.transaction("snapshot", weakGuards)).toEqual([]);
+      expect(await database.transaction("snapshot", findWeakGuards)).toEqual([]);
     }
     await asSuperuser("postgres", `create role shop login in role ${alice.role}`);
     const postings = "select from postings";
-    for (const [place, expected] of [
+    for (const [databaseName, expected] of [
       ["alice", /^ok$/],
       ["bob", /^42501 permission denied/],
     ] as const) {
-      const login = await openPostgres(server.url("shop", place));
-      expect(await answer(login, "owner", postings)).toMatch(expected);
+      const login = await openPostgres(server.url("shop", databaseName));
+      expect(await tryScript(login, "owner", postings)).toMatch(expected);
       await login.close();
     }
     await Promise.all([alice.database.close(), bob.database.close()]);
   });
 
-  test("what default privileges gave to others is taken back, and found until then", async () => {
-    const carol = await ledgerOf(
+  test("rights granted by default privileges are reported until migration 0015 revokes them", async () => {
+    const carol = await createLedger(
       "carol",
       before0015,
       "create role anon",
@@ -79,13 +85,13 @@ describe.for(await listInstallations())("on $name", (installation) => {
     await database.transaction("owner", (session) =>
       session.script("grant select, update on members to reader"),
     );
-    const found = await database.transaction("snapshot", weakGuards);
-    expect(found).toContainEqual({ guard: "members", problem: "anon may update" });
-    expect(found).toContainEqual({ guard: "deliveries", problem: "anon may delete" });
+    const findings = await database.transaction("snapshot", findWeakGuards);
+    expect(findings).toContainEqual({ guard: "members", problem: "anon may update" });
+    expect(findings).toContainEqual({ guard: "deliveries", problem: "anon may delete" });
 
     expect(await migrate(database, migrationSources)).toMatchObject({ ok: true });
-    expect(await database.transaction("snapshot", weakGuards)).toEqual([]);
-    const rights = async (role: string) =>
+    expect(await database.transaction("snapshot", findWeakGuards)).toEqual([]);
+    const getPrivileges = async (role: string) =>
       (
         await database.transaction("owner", (session) =>
           session.query(
@@ -94,7 +100,7 @@ describe.for(await listInstallations())("on $name", (installation) => {
           ),
         )
       )[0]?.["rights"];
-    expect([await rights("anon"), await rights("reader")]).toEqual([null, "select"]);
+    expect([await getPrivileges("anon"), await getPrivileges("reader")]).toEqual([null, "select"]);
     await database.close();
   });
 });

@@ -1,10 +1,10 @@
-/** SQLSTATEs by what they mean here. */
+/** The SQLSTATEs that the ledger handles, named by their meaning here. */
 export const SQL_STATE = {
-  /** Somebody tried to rewrite history: raised by the append-only triggers. */
+  /** An attempt to rewrite history. Raised by the append-only triggers. */
   appendOnly: "LG001",
-  /** A balance would leave int8. Raised by balance_after; the detail says whose, as JSON. */
+  /** A balance would overflow int8. Raised by balance_after; the DETAIL identifies the balance, as JSON. */
   overflow: "LG002",
-  /** A journal that does not cancel out, or is not the number of lines it declared. */
+  /** A journal does not sum to zero, or does not have the number of postings that it declared. */
   check: "23514",
   foreignKey: "23503",
   unique: "23505",
@@ -17,12 +17,12 @@ export const SQL_STATE = {
   deadlock: "40P01",
   /** Among others: a prepared statement whose columns have changed. */
   stalePlan: "0A000",
-  /** A prepared statement is not there. */
+  /** A prepared statement does not exist. */
   noSuchStatement: "26000",
 } as const;
 
 /** Returns a database error's SQLSTATE, or undefined for any other error. */
-export function sqlStateOf(error: unknown): string | undefined {
+export function getSqlState(error: unknown): string | undefined {
   if (!(error instanceof Error) || !("code" in error)) return undefined;
   return typeof error.code === "string" && /^[0-9A-Z]{5}$/.test(error.code)
     ? error.code
@@ -30,7 +30,7 @@ export function sqlStateOf(error: unknown): string | undefined {
 }
 
 /** Returns a database error's DETAIL, or an empty string. */
-export function detailOf(error: unknown): string {
+export function getErrorDetail(error: unknown): string {
   if (!(error instanceof Error) || !("detail" in error)) return "";
   return typeof error.detail === "string" ? error.detail : "";
 }

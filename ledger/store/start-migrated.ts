@@ -2,7 +2,7 @@ import type { PGlite } from "@electric-sql/pglite";
 import { migrationSources } from "../migrations/sources.ts";
 import { migrate } from "./migrate.ts";
 import type { EngineFiles } from "./pglite.ts";
-import { databaseOn, startPglite } from "./pglite.ts";
+import { createPgliteDatabase, startPglite } from "./pglite.ts";
 
 /** The current phase, for a progress display. */
 export type StartStep = "starting" | "migrating";
@@ -18,7 +18,7 @@ export async function startMigrated({
   progress("starting");
   const engine = await startPglite(from);
   progress("migrating");
-  const migrated = await migrate(databaseOn(engine), migrationSources);
+  const migrated = await migrate(createPgliteDatabase(engine), migrationSources);
   if (migrated.ok) return engine;
   await engine.close();
   throw new Error(`${migrated.problem.code}: ${migrated.problem.name}`);

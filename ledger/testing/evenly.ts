@@ -1,30 +1,33 @@
 import type { NamedText } from "@receipts/command-line/memory-files.ts";
-import { runOverFiles } from "@receipts/command-line/run-over-files.ts";
-import { thisMachine } from "../commands/this-machine.ts";
-import type { LedgerNeeds } from "../commands/world.ts";
+import { runInMemory } from "@receipts/command-line/run-in-memory.ts";
+import type { LedgerServices } from "../commands/context.ts";
+import { createNodeServices } from "../commands/node-services.ts";
 import { evenlyInShell as program } from "../shell-commands.ts";
 
 /** What a command printed and wrote, and its exit status. */
-export type Did = {
+export type CommandResult = {
   readonly status: number;
   readonly out: string;
   readonly err: string;
   readonly written: ReadonlyMap<string, string>;
 };
 
-/** Runs a command on real servers and folders, in this process: it starts sooner than a new one. */
-export function evenly(...words: readonly string[]): Promise<Did> {
-  return evenlyWith({}, words);
+/**
+ * Runs a command against real servers and directories. It runs in this process, which is faster than starting a new
+ * one.
+ */
+export function runEvenly(...args: readonly string[]): Promise<CommandResult> {
+  return runEvenlyWith({}, args);
 }
 
-/** Like `evenly`, with the given files or a replacement for `open`. */
-export async function evenlyWith(
-  { files = [], ...needs }: Partial<LedgerNeeds> & { readonly files?: readonly NamedText[] },
+/** Like `runEvenly`, with the given files or a replacement for `open`. */
+export async function runEvenlyWith(
+  { files = [], ...overrides }: Partial<LedgerServices> & { readonly files?: readonly NamedText[] },
   args: readonly string[],
-): Promise<Did> {
+): Promise<CommandResult> {
   // Tests must not touch the user's default ledger.
-  const needed = { ...thisMachine(), person: undefined, ...needs };
-  const finished = await runOverFiles(program, { args, files }, needed);
+  const dependencies = { ...createNodeServices(), user: undefined, ...overrides };
+  const finished = await runInMemory(program, { args, files }, dependencies);
   return {
     status: finished.exitCode,
     out: finished.stdout,

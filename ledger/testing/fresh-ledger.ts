@@ -25,27 +25,30 @@ export function inSchema(database: Database, schema: string): Database {
 }
 
 /** Ledgers for tests, on one engine that a test file starts and stops. */
-export type Ledgers = {
+export type TestLedgers = {
   readonly engine: () => Database;
-  /** A new, migrated, empty ledger at each call. */
+  /** Returns a new, migrated, empty ledger. */
   readonly fresh: (migrations?: readonly Migration[]) => Promise<Database>;
   /** Runs `work` on a fresh ledger, which it must not keep. */
   readonly withFresh: (work: (ledger: Database) => Promise<void>) => Promise<void>;
-  /** The schema that fresh ledgers are copies of. It is there from the first of them on, and is never used. */
+  /**
+   * The template schema that fresh ledgers are copied from. It is created with the first of them, and is never used as
+   * a ledger.
+   */
   readonly sample: string;
 };
 
-/** `prefix` keeps two of these on one server apart. */
-export function ledgersOn(engine: () => Database, prefix = "ledger"): Ledgers {
+/** Creates a source of test ledgers. `prefix` keeps the schemas of two sources on one server apart. */
+export function createTestLedgers(engine: () => Database, prefix = "ledger"): TestLedgers {
   const sample = `${prefix}_sample`;
   let count = 0;
-  let making: Promise<(schema: string) => string> | undefined;
-  const empty = async (schema: string) => {
+  let copySqlPromise: Promise<(schema: string) => string> | undefined;
+  const createEmptySchema = async (schema: string) => {
     await engine().transaction("owner", (session) => session.script(`create schema ${schema}`));
     return inSchema(engine(), schema);
   };
-  const migrated = async (schema: string, migrations: readonly Migration[]) => {
-    const ledger = await empty(schema);
+  const createMigratedSchema = async (schema: string, migrations: readonly Migration[]) => {
+    const ledger = await createEmptySchema(schema);
     const outcome = await migrate(ledger, migrations);
     if (!outcome.ok) throw new Error(`${outcome.problem.code}: ${outcome.problem.name}`);
     return ledger;
@@ -53,18 +56,23 @@ export function ledgersOn(engine: () => Database, prefix = "ledger"): Ledgers {
   const fresh = async (migrations: readonly Migration[] = migrationSources) => {
     count += 1;
     const schema = `${prefix}_${count}`;
-    if (migrations !== migrationSources) return migrated(schema, migrations);
-    making ??= migrated(sample, migrations).then((it) => likeSample(it, sample));
-    const likeIt = await making;
-    const ledger = await empty(schema);
-    await ledger.transaction("owner", (session) => session.script(likeIt(schema)));
+    if (migrations !== migrationSources) return createMigratedSchema(schema, migrations);
+    copySqlPromise ??= createMigratedSchema(sample, migrations).then((it) =>
+      createCopySqlBuilder(it, sample),
+    );
+    const buildCopySql = await copySqlPromise;
+    const ledger = await createEmptySchema(schema);
+    await ledger.transaction("owner", (session) => session.script(buildCopySql(schema)));
     return ledger;
   };
   return { engine, fresh, withFresh: async (work) => work(await fresh()), sample };
 }
 
 /** Returns a builder of SQL that copies an unused ledger into a schema, in half the time of migrating. */
-async function likeSample(ledger: Database, sample: string): Promise<(schema: string) => string> {
+async function createCopySqlBuilder(
+  ledger: Database,
+  sample: string,
+): Promise<(schema: string) => string> {
   const described = await describeSchema(ledger);
   const text = `
     create table schema_migrations (like ${sample}.schema_migrations including all);

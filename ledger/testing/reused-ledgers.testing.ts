@@ -1,13 +1,13 @@
 import { afterEach, beforeEach } from "vitest";
 import type { Database } from "../store/database.ts";
-import type { Ledgers } from "./fresh-ledger.ts";
+import type { TestLedgers } from "./fresh-ledger.ts";
 
 /**
- * Hands out the ledgers of finished tests again, reset: creating the tables costs more than most tests do.
- * A ledger is not reused if its test failed or may have changed its schema, or if `beforeAll` made it.
- * Registers hooks in the current suite.
+ * Resets and reuses the ledgers of finished tests, because creating the tables costs more than most tests do. A ledger
+ * is not reused if its test failed or may have changed its schema, or if `beforeAll` created it. Registers hooks in
+ * the current suite.
  */
-export function reusedLedgers({ engine, fresh, sample }: Ledgers): Ledgers {
+export function reuseLedgers({ engine, fresh, sample }: TestLedgers): TestLedgers {
   const spare: Database[] = [];
   let lent: Set<Database> | undefined;
   beforeEach(() => {
@@ -20,12 +20,12 @@ export function reusedLedgers({ engine, fresh, sample }: Ledgers): Ledgers {
   const take = async () => {
     const ledger = spare.pop();
     if (ledger === undefined) return fresh();
-    await ledger.transaction("owner", (session) => session.script(resetTo(sample)));
+    await ledger.transaction("owner", (session) => session.script(buildResetSql(sample)));
     return ledger;
   };
   const lend = (ledger: Database) => {
     lent?.add(ledger);
-    return watched(ledger, () => lent?.delete(ledger));
+    return watchForSchemaChanges(ledger, () => lent?.delete(ledger));
   };
   return {
     engine,
@@ -40,13 +40,13 @@ export function reusedLedgers({ engine, fresh, sample }: Ledgers): Ledgers {
   };
 }
 
-/** Matches SQL whose effect `resetTo` may not undo. */
-const lasting =
+/** Matches SQL whose effect `buildResetSql` may not undo. */
+const schemaChangePattern =
   /\b(alter(?! table \w+ (dis|en)able (always )?trigger \w+_)|create(?! temporary)|(?<!on commit )drop|grant|revoke|analyze)\s/i;
 
-function watched(ledger: Database, onLastingChange: () => void): Database {
-  const seen = (sql: string) => {
-    if (lasting.test(sql)) onLastingChange();
+function watchForSchemaChanges(ledger: Database, onSchemaChange: () => void): Database {
+  const inspect = (sql: string) => {
+    if (schemaChangePattern.test(sql)) onSchemaChange();
     return sql;
   };
   return {
@@ -54,15 +54,15 @@ function watched(ledger: Database, onLastingChange: () => void): Database {
     transaction: (mode, work) =>
       ledger.transaction(mode, (session) =>
         work({
-          query: (sql, parameters) => session.query(seen(sql), parameters),
-          script: (sql) => session.script(seen(sql)),
+          query: (sql, parameters) => session.query(inspect(sql), parameters),
+          script: (sql) => session.script(inspect(sql)),
         }),
       ),
   };
 }
 
 /** Returns SQL that gives the current schema the rows and trigger states of an unused one. */
-function resetTo(pristine: string): string {
+function buildResetSql(pristine: string): string {
   return `
     set local session_replication_role = replica;
     do $$

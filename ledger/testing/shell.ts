@@ -1,37 +1,40 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import { readBalances } from "../reads/balances.ts";
-import { amountText } from "../report/words.ts";
+import { formatMoney } from "../report/problem-messages.ts";
 import type { Database } from "../store/database.ts";
-import { type Did, evenlyWith } from "./evenly.ts";
-import { testStamps } from "./story.ts";
+import { type CommandResult, runEvenlyWith } from "./evenly.ts";
+import { testIdsAndClock } from "./event-fixtures.ts";
 
-/** What a command line is given besides its words. Without `answers` there is no terminal. */
-type Given = { readonly csv?: string; readonly answers?: readonly string[] };
+/** The inputs of a command besides its arguments. Without `answers`, the command runs as if there were no terminal. */
+type RunOptions = { readonly csv?: string; readonly answers?: readonly string[] };
 
 /** A user's shell on one open ledger. */
-export type Shell = {
-  /** Runs a command line, which may quote words. `csv` is the file `a.csv`. */
-  readonly run: (line: string, given?: Given) => Promise<Did & { readonly asked: string[] }>;
+export type TestShell = {
+  /** Runs a command line, which may contain quoted arguments. `csv` is the content of the file `a.csv`. */
+  readonly run: (
+    line: string,
+    options?: RunOptions,
+  ) => Promise<CommandResult & { readonly prompts: string[] }>;
   /** Runs each writing command with `--yes`, and returns the last output. Throws if one fails. */
   readonly write: (...lines: readonly string[]) => Promise<string>;
   /** Returns the nonzero balances of one group, or of all, as sorted lines such as `Ann 6.00 EUR`. */
   readonly balances: (group?: string) => Promise<readonly string[]>;
 };
 
-export function shellOn(ledger: Database): Shell {
+export function createTestShell(ledger: Database): TestShell {
   // Seeded ids make the members who get leftover cents repeatable.
-  const stamps = testStamps("shell");
-  const run: Shell["run"] = async (line, { csv = "", answers = [] } = {}) => {
-    const asked: string[] = [];
-    const person = {
-      ownFolder: () => ({ path: "own", hasLedger: true }),
+  const stamps = testIdsAndClock("shell");
+  const run: TestShell["run"] = async (line, { csv = "", answers = [] } = {}) => {
+    const prompts: string[] = [];
+    const user = {
+      getDefaultDirectory: () => ({ path: "own", hasLedger: true }),
       today: () => "2026-12-01",
-      ask: async (question: string) => answers[asked.push(question) - 1],
+      ask: async (question: string) => answers[prompts.push(question) - 1],
     };
-    const words = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
+    const args = [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
     const open = async () => ({ ...ledger, close: async () => undefined });
     const files = [{ name: "a.csv", text: csv }];
-    return { ...(await evenlyWith({ open, files, person, stamps }, words)), asked };
+    return { ...(await runEvenlyWith({ open, files, user, stamps }, args)), prompts };
   };
   return {
     run,
@@ -44,15 +47,15 @@ export function shellOn(ledger: Database): Shell {
       }
       return output;
     },
-    balances: async (group) => linesOf(await readBalances(ledger), group),
+    balances: async (group) => formatBalanceLines(await readBalances(ledger), group),
   };
 }
 
-function linesOf({ groups }: Balances, group: string | undefined): readonly string[] {
+function formatBalanceLines({ groups }: Balances, group: string | undefined): readonly string[] {
   return groups
     .filter(({ name }) => group === undefined || name === group)
     .flatMap(({ balances }) => balances)
     .filter(({ minor }) => minor !== 0n)
-    .map(({ name, minor, currency }) => `${name} ${amountText(minor, currency)}`)
+    .map(({ name, minor, currency }) => `${name} ${formatMoney(minor, currency)}`)
     .sort();
 }

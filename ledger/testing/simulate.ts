@@ -1,37 +1,37 @@
-import { apply } from "../delivery/apply.ts";
+import { applyEventsFile } from "../delivery/apply.ts";
 import { listParked, retryParked } from "../delivery/parked.ts";
 import { relayRound } from "../delivery/relay.ts";
-import type { Stamps } from "../journal/stamps.ts";
-import { stampsFrom } from "../journal/stamps.ts";
+import type { IdsAndClock } from "../journal/ids-and-clock.ts";
+import { createIdsAndClock } from "../journal/ids-and-clock.ts";
 import { seededBits } from "../journal/uuidv7.ts";
 import { readStatus } from "../reads/status.ts";
 import type { Database } from "../store/database.ts";
 import type { Fault } from "./fault.ts";
-import type { Wrong } from "./judge.ts";
-import { wrongWithGroup, wrongWithLedger } from "./judge.ts";
-import type { Experience } from "./people.ts";
-import { peopleAtWork } from "./people.ts";
-import { madeUp } from "./simulation.ts";
+import type { SimulationViolation } from "./final-checks.ts";
+import { findGroupViolations, findLedgerViolations } from "./final-checks.ts";
+import { generateHistory } from "./random-history.ts";
+import type { ClientFailureCounts } from "./simulated-clients.ts";
+import { runSimulatedClients } from "./simulated-clients.ts";
 
-export type SimulationResult = Experience & {
+export type SimulationResult = ClientFailureCounts & {
   readonly events: number;
-  /** What is wrong; empty when all holds. */
-  readonly wrong: readonly Wrong[];
+  /** The violated invariants. Empty if all hold. */
+  readonly violations: readonly SimulationViolation[];
 };
 
 /**
- * Runs one random group's history under a fault, lifts the fault, drains the relay and checks that no event is
- * lost or doubled. On PGlite the seed determines the whole run; on a server, scheduling varies. `work`
- * replaces the default clients.
+ * Runs one random group's history under a fault, lifts the fault, drains the relay and checks that no event is lost or
+ * duplicated. On PGlite the seed determines the whole run; on a server, scheduling varies. `runClients` replaces the
+ * default clients.
  */
 export async function simulate(
   ledger: Database,
   seed: string,
   fault: Fault,
-  work: typeof peopleAtWork = peopleAtWork,
+  runClients: typeof runSimulatedClients = runSimulatedClients,
 ): Promise<SimulationResult> {
-  const result = await simulateGroup(ledger, seed, fault, work);
-  return { ...result, wrong: [...result.wrong, ...(await wrongWithLedger(ledger))] };
+  const result = await simulateGroup(ledger, seed, fault, runClients);
+  return { ...result, violations: [...result.violations, ...(await findLedgerViolations(ledger))] };
 }
 
 /** Like `simulate`, for a caller who verifies the ledger once after many groups. */
@@ -39,45 +39,45 @@ export async function simulateGroup(
   ledger: Database,
   seed: string,
   fault: Fault,
-  work: typeof peopleAtWork = peopleAtWork,
+  runClients: typeof runSimulatedClients = runSimulatedClients,
 ): Promise<SimulationResult> {
   const random = seededBits(seed);
-  const { events, facts } = madeUp(random);
+  const { events, facts } = generateHistory(random);
   const clock = { at: Date.parse("2026-10-03T10:00:00.000Z") };
-  const stamps = stampsFrom(() => clock.at, random);
-  await apply(ledger, events, { live: stamps });
-  const experience = await work(ledger, { facts, random, clock, fault });
+  const idsAndClock = createIdsAndClock(() => clock.at, random);
+  await applyEventsFile(ledger, events, { live: idsAndClock });
+  const counts = await runClients(ledger, { facts, random, clock, fault });
   await fault.lift();
-  await finish(ledger, stamps);
+  await drainOutbox(ledger, idsAndClock);
   return {
     events: facts.length,
-    ...experience,
-    wrong: await wrongWithGroup(ledger, events.groups[0]?.id ?? "", facts),
+    ...counts,
+    violations: await findGroupViolations(ledger, events.groups[0]?.id ?? "", facts),
   };
 }
 
 /** The most polls for which a killed connection may still hold the watermark. */
-const LOOKS_MAX = 1000;
+const MAX_POLLS = 1000;
 
-/** Nothing dies any more: the relay hands over what is left, and a person retries what is parked. */
-async function finish(ledger: Database, stamps: Stamps): Promise<void> {
-  for (let looks = 1; ; looks += 1) {
-    const { read } = await relayRound(ledger, { stamps });
+/** Delivers the remaining events and retries the parked ones, after the fault has been lifted. */
+async function drainOutbox(ledger: Database, idsAndClock: IdsAndClock): Promise<void> {
+  for (let polls = 1; ; polls += 1) {
+    const { read } = await relayRound(ledger, { stamps: idsAndClock });
     if (read > 0) continue;
     const { undelivered, holders } = await readStatus(ledger);
     if (undelivered === 0) break;
-    if (looks > LOOKS_MAX) {
+    if (polls > MAX_POLLS) {
       throw new Error(`${undelivered} events stay undelivered behind ${JSON.stringify(holders)}`);
     }
     await new Promise((resolve) => setTimeout(resolve, 10));
   }
-  while (await retriedOne(ledger, stamps));
+  while (await retryOneParked(ledger, idsAndClock));
 }
 
 /** Retries parked events until one is applied, and returns whether one was. */
-async function retriedOne(ledger: Database, stamps: Stamps): Promise<boolean> {
+async function retryOneParked(ledger: Database, idsAndClock: IdsAndClock): Promise<boolean> {
   for (const { event } of await listParked(ledger)) {
-    const retried = await retryParked(ledger, event, stamps);
+    const retried = await retryParked(ledger, event, idsAndClock);
     if (retried.ok && retried.value[0]?.delivery.tag === "applied") return true;
   }
   return false;

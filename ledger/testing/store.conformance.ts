@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { brokenEverywhereConformance } from "../audit/broken-everywhere.conformance.ts";
-import { brokenHistoryConformance } from "../audit/broken-history.conformance.ts";
-import { brokenSumsConformance } from "../audit/broken-sums.conformance.ts";
+import { combinedCorruptionConformance } from "../audit/combined-corruption.conformance.ts";
 import { rebuildConformance } from "../audit/rebuild.conformance.ts";
-import { rebuildLawConformance } from "../audit/rebuild-law.conformance.ts";
+import { rebuildPropertyConformance } from "../audit/rebuild-property.conformance.ts";
+import { tamperedAmountsConformance } from "../audit/tampered-amounts.conformance.ts";
+import { tamperedHistoryConformance } from "../audit/tampered-history.conformance.ts";
 import { verifyConformance } from "../audit/verify.conformance.ts";
 import { weakGuardsConformance } from "../audit/weak-guards.conformance.ts";
 import { applyConformance } from "../delivery/apply.conformance.ts";
-import { manyConformance } from "../delivery/many.conformance.ts";
+import { batchingConformance } from "../delivery/batching.conformance.ts";
 import { relayConformance } from "../delivery/relay.conformance.ts";
 import { appendConformance } from "../journal/append.conformance.ts";
 import { appendAllConformance } from "../journal/append-all.conformance.ts";
@@ -16,11 +16,11 @@ import { readsConformance } from "../reads/reads.conformance.ts";
 import { databaseConformance } from "../store/database.conformance.ts";
 import type { Database } from "../store/database.ts";
 import { migrateConformance } from "../store/migrate.conformance.ts";
-import { answer } from "./attempts.ts";
-import { ledgersOn } from "./fresh-ledger.ts";
-import { reusedLedgers } from "./reused-ledgers.testing.ts";
+import { createTestLedgers } from "./fresh-ledger.ts";
+import { reuseLedgers } from "./reused-ledgers.testing.ts";
+import { tryScript } from "./try-script.ts";
 
-/** Everything that a ledger promises, on one store. The engine is started once for all of it. */
+/** Runs every conformance suite against one store. The engine is started once for all of them. */
 export function storeConformance(name: string, open: () => Promise<Database>): void {
   describe(name, () => {
     let engine: Database | undefined;
@@ -28,31 +28,31 @@ export function storeConformance(name: string, open: () => Promise<Database>): v
       engine = await open();
     });
     afterAll(() => engine?.close());
-    const opened = (): Database => {
+    const getEngine = (): Database => {
       if (engine === undefined) throw new Error("the engine is not started yet");
       return engine;
     };
-    const ledgers = reusedLedgers(ledgersOn(opened));
-    databaseConformance(opened);
+    const ledgers = reuseLedgers(createTestLedgers(getEngine));
+    databaseConformance(getEngine);
     migrateConformance(ledgers);
     guardsConformance(ledgers);
     appendConformance(ledgers);
     appendAllConformance(ledgers);
     applyConformance(ledgers);
-    manyConformance(ledgers);
+    batchingConformance(ledgers);
     relayConformance(ledgers);
     readsConformance(ledgers);
-    brokenEverywhereConformance(ledgers);
+    combinedCorruptionConformance(ledgers);
     verifyConformance(ledgers);
-    brokenSumsConformance(ledgers);
-    brokenHistoryConformance(ledgers);
+    tamperedAmountsConformance(ledgers);
+    tamperedHistoryConformance(ledgers);
     weakGuardsConformance(ledgers);
     rebuildConformance(ledgers);
-    rebuildLawConformance(ledgers);
-    test("a ledger that tests use again refuses changes as a new one does", async () => {
+    rebuildPropertyConformance(ledgers);
+    test("a reused test ledger rejects changes to history, as a new one does", async () => {
       for (const use of ["first", "second"]) {
         await ledgers.withFresh(async (ledger) => {
-          expect(await answer(ledger, "owner", "delete from journals"), use).toMatch(/^LG001/);
+          expect(await tryScript(ledger, "owner", "delete from journals"), use).toMatch(/^LG001/);
         });
       }
     });

@@ -1,34 +1,45 @@
 import { describe, expect, test } from "vitest";
-import { readArguments } from "./read-arguments.ts";
-import { runOverFiles } from "./run-over-files.ts";
-import { command, group, type Program } from "./table.ts";
-import { CannotRun } from "./world.ts";
+import { command, group, type Program } from "./command-table.ts";
+import { CannotRunError } from "./context.ts";
+import { parseArguments } from "./parse-arguments.ts";
+import { runInMemory } from "./run-in-memory.ts";
 
-const place = { folder: { takes: "folder", about: "where it is" } } as const;
+const directoryFlag = { folder: { valueName: "folder", description: "where it is" } } as const;
 
-/** Says what it was given. */
+/** Prints its parsed arguments as JSON. */
 const copy = command({
   name: "copy",
-  about: "copy files",
+  description: "copy files",
   notes: "\nExit status: 0 copied.\n.hidden\n",
   operands: {
-    from: { about: "the first file", reads: true },
-    more: { takes: "file", about: "and others", isMany: true, reads: true, ending: ".txt" },
+    from: { description: "the first file", reads: true },
+    more: {
+      valueName: "file",
+      description: "and others",
+      isMany: true,
+      reads: true,
+      ending: ".txt",
+    },
   },
   flags: {
-    to: { takes: "file", about: "where to", writes: true },
-    log: { takes: "file", about: "what was done before, and now", reads: true, writes: true },
-    mode: { takes: "mode", about: "how", choices: ["fast", "safe"], otherwise: "safe" },
-    timesMax: { takes: "n", about: "how often", whole: [0, 20], otherwise: 8 },
-    words: { takes: "word", about: "to be added", many: "in a row" },
-    note: { takes: "text", about: "to be kept", many: "repeated" },
-    quiet: { about: "say nothing" },
+    to: { valueName: "file", description: "where to", writes: true },
+    log: {
+      valueName: "file",
+      description: "what was done before, and now",
+      reads: true,
+      writes: true,
+    },
+    mode: { valueName: "mode", description: "how", choices: ["fast", "safe"], default: "safe" },
+    timesMax: { valueName: "n", description: "how often", range: [0, 20], default: 8 },
+    words: { valueName: "word", description: "to be added", many: "in a row" },
+    note: { valueName: "text", description: "to be kept", many: "repeated" },
+    quiet: { description: "say nothing" },
   },
-  run: (given, world) => {
-    world.out(JSON.stringify(given));
-    world.write([
-      { path: given.to, text: "copied" },
-      { path: given.log, text: ["cop", "ied"] },
+  run: (args, context) => {
+    context.out(JSON.stringify(args));
+    context.write([
+      { path: args.to, text: "copied" },
+      { path: args.log, text: ["cop", "ied"] },
     ]);
     return 0;
   },
@@ -37,19 +48,22 @@ const copy = command({
 const tool: Program = {
   name: "tool",
   version: "1.2.3",
-  about: "Does things.",
+  description: "Does things.",
   commands: [
     copy,
     command({
       name: "go",
-      about: "go somewhere",
-      operands: { where: { about: "a place", isOptional: true } },
-      flags: { ...place, speed: { takes: "n", about: "how fast", isRequired: true } },
+      description: "go somewhere",
+      operands: { where: { description: "a place", isOptional: true } },
+      flags: {
+        ...directoryFlag,
+        speed: { valueName: "n", description: "how fast", isRequired: true },
+      },
       commands: [
         command({
           name: "back",
-          about: "go back",
-          flags: place,
+          description: "go back",
+          flags: directoryFlag,
           run: ({ folder }, { out }) => {
             out(`back in ${folder}`);
             return 1;
@@ -57,15 +71,15 @@ const tool: Program = {
         }),
       ],
       run: ({ where = "nowhere" }) => {
-        throw new CannotRun(`there is no way to ${where}`);
+        throw new CannotRunError(`there is no way to ${where}`);
       },
     }),
-    group({ name: "list", about: "lists of things", commands: [{ ...copy, name: "all" }] }),
+    group({ name: "list", description: "lists of things", commands: [{ ...copy, name: "all" }] }),
   ],
 };
 
 const run = (line: string, files: readonly string[] = []) =>
-  runOverFiles(
+  runInMemory(
     tool,
     { args: line.split(" ").filter(Boolean), files: files.map((name) => ({ name, text: "" })) },
     {},
@@ -91,19 +105,19 @@ test.each([
   ["copy --words=x a b", { from: "a", more: ["b"], words: ["x"] }],
   ["copy a b --note x --note y", { from: "a", more: ["b"], note: ["x", "y"] }],
   ["list all a b", { from: "a", more: ["b"] }],
-])("%s", async (line, given) => {
+])("parses the command line: %s", async (line, expectedArgs) => {
   const { exitCode, stdout, stderr } = await run(line);
   expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: "" });
-  expect(JSON.parse(stdout)).toEqual({ ...defaults, ...given });
+  expect(JSON.parse(stdout)).toEqual({ ...defaults, ...expectedArgs });
 });
 
-test("a command below another takes the flags of both, before and after its name", async () => {
+test("a subcommand accepts its own and its parent's flags, before or after its name", async () => {
   for (const line of ["go back --folder f", "go --folder f back", "go --speed 3 back --folder=f"]) {
     expect(await run(line)).toMatchObject({ exitCode: 1, stdout: "back in f" });
   }
 });
 
-describe("what cannot be followed ends with status 2 and says why", () => {
+describe("an invalid command line exits with status 2 and prints the reason", () => {
   test.each([
     ["", "Usage: tool [options] <command>"],
     ["list", "Usage: tool list [options] <command>"],
@@ -126,20 +140,20 @@ describe("what cannot be followed ends with status 2 and says why", () => {
     ["go", "tool go: missing required option --speed <n>."],
     ["go --speed 1 a b", 'tool go: unexpected argument "b".'],
     ["go --speed 1 home", "tool: there is no way to home\n"],
-  ])("%s", async (line, why) => {
+  ])("rejects the command line: %s", async (line, message) => {
     expect(await run(line)).toEqual({
       exitCode: 2,
       stdout: "",
-      stderr: expect.stringContaining(why),
+      stderr: expect.stringContaining(message),
       files: [],
     });
   });
 });
 
-test("help is asked for in several ways, at every level", async () => {
-  const general = await run("--help");
-  expect(general).toMatchObject({ exitCode: 0, stderr: "" });
-  expect(general.stdout).toBe(`Usage: tool [options] <command>
+test("-h, --help and the help command print the same text, for the program and for a subcommand", async () => {
+  const topLevelHelp = await run("--help");
+  expect(topLevelHelp).toMatchObject({ exitCode: 0, stderr: "" });
+  expect(topLevelHelp.stdout).toBe(`Usage: tool [options] <command>
 
 Does things.
 
@@ -154,23 +168,23 @@ Commands:
   list                   lists of things
 `);
   for (const line of ["-h", "help", "nothing --help", "help --help"]) {
-    expect(await run(line)).toEqual(general);
+    expect(await run(line)).toEqual(topLevelHelp);
   }
-  const all = await run("list all --help");
-  expect(all.stdout).toContain("Usage: tool list all [options] <from> <file...>");
-  expect(all.stdout).toContain("--mode <mode>      how (fast or safe; default: safe)");
+  const subcommandHelp = await run("list all --help");
+  expect(subcommandHelp.stdout).toContain("Usage: tool list all [options] <from> <file...>");
+  expect(subcommandHelp.stdout).toContain("--mode <mode>      how (fast or safe; default: safe)");
   for (const line of [
     "help list all",
     "list help all",
     "list all a --help",
     "list all --to x -h",
   ]) {
-    expect(await run(line)).toEqual(all);
+    expect(await run(line)).toEqual(subcommandHelp);
   }
   expect(await run("copy a -V")).toMatchObject({ exitCode: 0, stdout: "1.2.3\n" });
 });
 
-test("the manual page names all of it, and nothing in it is a request of the formatter's", async () => {
+test("the man page lists every command and flag, and escapes lines that roff would read as requests", async () => {
   const { stdout } = await run("--manual");
   expect(stdout.split("\n")).toEqual(
     expect.arrayContaining([
@@ -185,11 +199,15 @@ test("the manual page names all of it, and nothing in it is a request of the for
   );
 });
 
-test("an output that is an input or another output is refused before the command begins", async () => {
+test("an output path that is also an input or another output is rejected before the command runs", async () => {
   const files = ["a", "b/c.txt", "b/d"];
-  const refused = { exitCode: 2, stdout: "", stderr: expect.stringContaining("cannot be written") };
+  const rejection = {
+    exitCode: 2,
+    stdout: "",
+    stderr: expect.stringContaining("cannot be written"),
+  };
   for (const to of ["a", "./a", "b/../b/c.txt", "log --log ./log"]) {
-    expect(await run(`copy a b --to ${to}`, files)).toEqual({ ...refused, files: [] });
+    expect(await run(`copy a b --to ${to}`, files)).toEqual({ ...rejection, files: [] });
   }
   const { files: written } = await run("copy a b --to b/d --log log", [...files, "log"]);
   expect(written).toEqual([
@@ -198,9 +216,9 @@ test("an output that is an input or another output is refused before the command
   ]);
 });
 
-test("a table is plain data but for what its commands do", () => {
-  const asked = readArguments(tool, ["copy", "a", "b"]);
-  if (asked.asks !== "run") throw new Error("not run");
-  const { run: _, ...rest } = asked.command;
+test("a command definition is plain, cloneable data apart from its run function", () => {
+  const parsed = parseArguments(tool, ["copy", "a", "b"]);
+  if (parsed.asks !== "run") throw new Error("not run");
+  const { run: _, ...rest } = parsed.command;
   expect(structuredClone(rest)).toEqual(rest);
 });

@@ -1,72 +1,81 @@
-import type { Command, Flag } from "./table.ts";
-import { flagText, operandsText, ownFlags } from "./words.ts";
+import type { Command, Flag } from "./command-table.ts";
+import { builtInFlags, formatFlag, formatOperands } from "./usage.ts";
 
 const widthMax = 80;
 
 /** Returns the `--help` text of a command. `path` leads from the program to that command. */
-export function helpOf<More extends object>(path: readonly Command<More>[]): string {
+export function formatHelp<Extra extends object>(path: readonly Command<Extra>[]): string {
   const command = path.at(-1);
   if (command === undefined) return "";
-  const { about, notes, operands, flags, commands, run } = command;
-  const own = path.length === 1 ? Object.values(ownFlags) : [ownFlags.help];
-  const sections: readonly (readonly [string, readonly Row[]])[] = [
-    ["Arguments", Object.entries(operands).map(([name, it]) => [it.takes ?? name, it.about])],
+  const { description, notes, operands, flags, commands, run } = command;
+  const builtIns = path.length === 1 ? Object.values(builtInFlags) : [builtInFlags.help];
+  const sections: readonly (readonly [string, readonly HelpRow[]])[] = [
+    [
+      "Arguments",
+      Object.entries(operands).map(([name, it]) => [it.valueName ?? name, it.description]),
+    ],
     [
       "Options",
       [
         ...Object.entries(flags).map(
-          ([name, flag]): Row => [flagText(name, flag), flagAbout(flag)],
+          ([name, flag]): HelpRow => [formatFlag(name, flag), describeFlag(flag)],
         ),
-        ...own.map((it): Row => [it.names.join(", "), it.about]),
+        ...builtIns.map((it): HelpRow => [it.names.join(", "), it.description]),
       ],
     ],
-    ["Commands", commands.map((it) => [commandText(it), it.about])],
+    ["Commands", commands.map((it) => [formatCommand(it), it.description])],
   ];
   const usage = [
     ...path.map(({ name, typedAs }) => typedAs ?? name),
     "[options]",
     ...(commands.length === 0 ? [] : [run === undefined ? "<command>" : "[command]"]),
-    operandsText(operands),
+    formatOperands(operands),
   ];
-  const texts = [
+  const paragraphs = [
     `Usage: ${usage.join(" ").trimEnd()}`,
-    wrapped(about, widthMax).join("\n"),
+    wrapText(description, widthMax).join("\n"),
     ...sections.flatMap(([title, rows]) =>
-      rows.length === 0 ? [] : [`${title}:\n${table(rows)}`],
+      rows.length === 0 ? [] : [`${title}:\n${formatTable(rows)}`],
     ),
     ...(notes === undefined ? [] : [notes.trim()]),
   ];
-  return `${texts.join("\n\n")}\n`;
+  return `${paragraphs.join("\n\n")}\n`;
 }
 
 /** Returns a flag's description with its choices and its default. */
-export function flagAbout({ about, choices, otherwise, isRequired, many }: Flag): string {
-  const more = [
+export function describeFlag({
+  description,
+  choices,
+  default: defaultValue,
+  isRequired,
+  many,
+}: Flag): string {
+  const details = [
     ...(choices === undefined ? [] : [choices.join(" or ")]),
-    ...(otherwise === undefined ? [] : [`default: ${otherwise}`]),
+    ...(defaultValue === undefined ? [] : [`default: ${defaultValue}`]),
     ...(isRequired === true ? ["required"] : []),
     ...(many === "repeated" ? ["may be repeated"] : []),
   ];
-  return more.length === 0 ? about : `${about} (${more.join("; ")})`;
+  return details.length === 0 ? description : `${description} (${details.join("; ")})`;
 }
 
-export function commandText<More extends object>({ name, operands }: Command<More>): string {
-  return `${name} ${operandsText(operands)}`.trimEnd();
+export function formatCommand<Extra extends object>({ name, operands }: Command<Extra>): string {
+  return `${name} ${formatOperands(operands)}`.trimEnd();
 }
 
-type Row = readonly [name: string, about: string];
+type HelpRow = readonly [name: string, description: string];
 
-function table(rows: readonly Row[]): string {
-  const left = Math.max(...rows.map(([name]) => name.length)) + 4;
+function formatTable(rows: readonly HelpRow[]): string {
+  const nameWidth = Math.max(...rows.map(([name]) => name.length)) + 4;
   return rows
-    .map(([name, about]) => {
-      const lines = wrapped(about, widthMax - left).join(`\n${" ".repeat(left)}`);
-      return `  ${name}`.padEnd(left) + lines;
+    .map(([name, description]) => {
+      const lines = wrapText(description, widthMax - nameWidth).join(`\n${" ".repeat(nameWidth)}`);
+      return `  ${name}`.padEnd(nameWidth) + lines;
     })
     .join("\n");
 }
 
-function wrapped(text: string, width: number): readonly string[] {
+function wrapText(text: string, width: number): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(" ")) {
     const line = lines.at(-1);

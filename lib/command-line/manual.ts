@@ -1,52 +1,58 @@
-import { commandText, flagAbout } from "./help.ts";
-import type { Command, Program } from "./table.ts";
-import { flagText, ownFlags } from "./words.ts";
+import type { Command, Program } from "./command-table.ts";
+import { describeFlag, formatCommand } from "./help.ts";
+import { builtInFlags, formatFlag } from "./usage.ts";
 
 /** Writes the manual page of a program in man(7) format, with each of its commands. */
-export function manualOf<More extends object>(program: Program<More>): string {
-  const { name, version, about, notes, commands } = program;
+export function formatManPage<Extra extends object>(program: Program<Extra>): string {
+  const { name, version, description, notes, commands } = program;
   return [
     `.TH ${name.toUpperCase()} 1 "" "${name} ${version}"`,
     ".SH NAME",
-    `${name} \\- ${escaped(about)}`,
+    `${name} \\- ${escapeRoff(description)}`,
     ".SH SYNOPSIS",
     `.B ${name}`,
     "command [options]",
-    ...(notes === undefined ? [] : [".SH DESCRIPTION", ...asWritten(notes)]),
+    ...(notes === undefined ? [] : [".SH DESCRIPTION", ...formatPreformatted(notes)]),
     ".SH OPTIONS",
-    ...Object.values(ownFlags).flatMap((own) => item(own.names.join(", "), own.about)),
+    ...Object.values(builtInFlags).flatMap((builtIn) =>
+      formatItem(builtIn.names.join(", "), builtIn.description),
+    ),
     ".SH COMMANDS",
-    ...commands.flatMap((command) => commandLines(command, [name])),
+    ...commands.flatMap((command) => formatCommandSection(command, [name])),
     "",
   ].join("\n");
 }
 
-function commandLines<More extends object>(
-  command: Command<More>,
-  above: readonly string[],
+function formatCommandSection<Extra extends object>(
+  command: Command<Extra>,
+  parentNames: readonly string[],
 ): readonly string[] {
-  const { name, about, notes, operands, flags, commands } = command;
+  const { name, description, notes, operands, flags, commands } = command;
   return [
-    `.SS ${escaped([...above, commandText(command)].join(" "))}`,
-    escaped(`${about}.`),
-    ...Object.entries(operands).flatMap(([key, it]) => item(it.takes ?? key, it.about)),
-    ...Object.entries(flags).flatMap(([key, flag]) => item(flagText(key, flag), flagAbout(flag))),
-    ...(notes === undefined ? [] : [".PP", ...asWritten(notes)]),
-    ...commands.flatMap((below) => commandLines(below, [...above, name])),
+    `.SS ${escapeRoff([...parentNames, formatCommand(command)].join(" "))}`,
+    escapeRoff(`${description}.`),
+    ...Object.entries(operands).flatMap(([key, it]) =>
+      formatItem(it.valueName ?? key, it.description),
+    ),
+    ...Object.entries(flags).flatMap(([key, flag]) =>
+      formatItem(formatFlag(key, flag), describeFlag(flag)),
+    ),
+    ...(notes === undefined ? [] : [".PP", ...formatPreformatted(notes)]),
+    ...commands.flatMap((subcommand) => formatCommandSection(subcommand, [...parentNames, name])),
   ];
 }
 
-function item(name: string, about: string): readonly string[] {
-  return [".TP", `.B ${escaped(name)}`, escaped(about)];
+function formatItem(name: string, description: string): readonly string[] {
+  return [".TP", `.B ${escapeRoff(name)}`, escapeRoff(description)];
 }
 
 /** Keeps the line breaks of notes, which are already laid out for a terminal. */
-function asWritten(notes: string): readonly string[] {
-  return [".nf", ...notes.trim().split("\n").map(escaped), ".fi"];
+function formatPreformatted(notes: string): readonly string[] {
+  return [".nf", ...notes.trim().split("\n").map(escapeRoff), ".fi"];
 }
 
-/** A backslash starts an escape, and a line that begins with a dot or a quote would be a request. */
-function escaped(text: string): string {
+/** Escapes text for roff, where a backslash starts an escape and a line that begins with a dot or a quote is a request. */
+function escapeRoff(text: string): string {
   const safe = text.replaceAll("\\", "\\e").replaceAll("-", "\\-");
   return /^[.']/.test(safe) ? `\\&${safe}` : safe;
 }

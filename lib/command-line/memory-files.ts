@@ -1,38 +1,41 @@
-import { normalized } from "./files.ts";
-import type { Files, FolderEntry } from "./world.ts";
+import type { DirectoryEntry, FileReader } from "./context.ts";
+import { normalizePath } from "./files.ts";
 
-/** A file in memory, named by its path from the command's folder. */
+/** A file in memory, named by its path relative to the command's working directory. */
 export type NamedText = { readonly name: string; readonly text: string };
 
 /** Returns an in-memory file system that holds these files. Paths are normalized before lookup. */
-export function memoryFiles(files: readonly NamedText[]): Files {
-  const texts = new Map(files.map(({ name, text }) => [normalized(name), text]));
-  const read: Files["read"] = (path) => {
-    const text = texts.get(normalized(path));
+export function createMemoryFiles(files: readonly NamedText[]): FileReader {
+  const texts = new Map(files.map(({ name, text }) => [normalizePath(name), text]));
+  const read: FileReader["read"] = (path) => {
+    const text = texts.get(normalizePath(path));
     if (text === undefined) return { ok: false, why: "no such file was provided" };
     return { ok: true, text };
   };
   return {
     kind: (path) => {
-      const place = normalized(path);
-      if (texts.has(place)) return "file";
-      return entriesOf(place, texts).length > 0 ? "folder" : undefined;
+      const normalizedPath = normalizePath(path);
+      if (texts.has(normalizedPath)) return "file";
+      return listEntries(normalizedPath, texts).length > 0 ? "folder" : undefined;
     },
-    list: (folder) => entriesOf(normalized(folder), texts),
+    list: (directory) => listEntries(normalizePath(directory), texts),
     read,
-    octets: (path) => {
-      const handed = read(path);
-      return handed.ok ? { ok: true, octets: new TextEncoder().encode(handed.text) } : handed;
+    readBytes: (path) => {
+      const result = read(path);
+      return result.ok ? { ok: true, bytes: new TextEncoder().encode(result.text) } : result;
     },
   };
 }
 
-function entriesOf(folder: string, texts: ReadonlyMap<string, string>): readonly FolderEntry[] {
-  const within = folder === "." ? "" : `${folder}/`;
-  const entries = new Map<string, FolderEntry>();
+function listEntries(
+  directory: string,
+  texts: ReadonlyMap<string, string>,
+): readonly DirectoryEntry[] {
+  const prefix = directory === "." ? "" : `${directory}/`;
+  const entries = new Map<string, DirectoryEntry>();
   for (const path of texts.keys()) {
-    if (!path.startsWith(within) || path.startsWith("../", within.length)) continue;
-    const [name = "", ...deeper] = path.slice(within.length).split("/");
+    if (!path.startsWith(prefix) || path.startsWith("../", prefix.length)) continue;
+    const [name = "", ...deeper] = path.slice(prefix.length).split("/");
     entries.set(name, { name, kind: deeper.length > 0 ? "folder" : "file" });
   }
   return [...entries.values()];

@@ -1,44 +1,44 @@
-import { type FileUse, fileUseOf } from "./files.ts";
-import { readArguments } from "./read-arguments.ts";
-import type { Program } from "./table.ts";
-import { CannotRun, type World } from "./world.ts";
+import type { Program } from "./command-table.ts";
+import { CannotRunError, type CommandContext } from "./context.ts";
+import { type FileUse, getFileUse } from "./files.ts";
+import { parseArguments } from "./parse-arguments.ts";
 
-/** A command's environment. It gets its `write` from `claim`, once its outputs are known. */
-export type Surroundings<More extends object> = {
-  readonly world: Omit<World, "write"> & More;
-  /** Throws `CannotRun` where an output would overwrite an input or another output. */
-  readonly claim: (use: FileUse) => World["write"];
+/** The environment in which a command runs. The context's `write` comes from `claim`, once the outputs are known. */
+export type CommandEnvironment<Extra extends object> = {
+  readonly context: Omit<CommandContext, "write"> & Extra;
+  /** Throws `CannotRunError` where an output would overwrite an input or another output. */
+  readonly claim: (fileUse: FileUse) => CommandContext["write"];
 };
 
 /** Parses a command line, runs its command and returns the exit status. Throws on an internal error. */
-export async function runCommand<More extends object>(
-  program: Program<More>,
-  words: readonly string[],
-  { world, claim }: Surroundings<More>,
+export async function runCommand<Extra extends object>(
+  program: Program<Extra>,
+  argv: readonly string[],
+  { context, claim }: CommandEnvironment<Extra>,
 ): Promise<number> {
-  const asked = readArguments(program, words);
-  if (asked.asks === "text") {
-    world.out(asked.text);
+  const parsed = parseArguments(program, argv);
+  if (parsed.asks === "text") {
+    context.out(parsed.text);
     return 0;
   }
-  if (asked.asks === "nothing") {
-    world.error(asked.why);
+  if (parsed.asks === "nothing") {
+    context.error(parsed.why);
     return 2;
   }
-  const { command, given } = asked;
+  const { command, args } = parsed;
   try {
-    const write = claim(fileUseOf(command, given, world.files));
-    return (await command.run?.(given, { ...world, write })) ?? 0;
+    const write = claim(getFileUse(command, args, context.files));
+    return (await command.run?.(args, { ...context, write })) ?? 0;
   } catch (error) {
-    if (!(error instanceof CannotRun)) throw error;
-    world.error(`${program.name}: ${error.message}\n`);
+    if (!(error instanceof CannotRunError)) throw error;
+    context.error(`${program.name}: ${error.message}\n`);
     return 2;
   }
 }
 
 /** Returns the outputs for which the user gave a path, each with its text in pieces. */
-export function filesOf(
-  outputs: Parameters<World["write"]>[0],
+export function toOutputFiles(
+  outputs: Parameters<CommandContext["write"]>[0],
 ): readonly { readonly path: string; readonly pieces: Iterable<string> }[] {
   return outputs.flatMap(({ path, text }) =>
     path === undefined ? [] : [{ path, pieces: typeof text === "string" ? [text] : text }],
@@ -46,6 +46,12 @@ export function filesOf(
 }
 
 /** Returns the message for a file that cannot be written. */
-export function unwritable({ path, why }: { readonly path: string; readonly why: string }): string {
+export function formatWriteError({
+  path,
+  why,
+}: {
+  readonly path: string;
+  readonly why: string;
+}): string {
   return `${path}: cannot be written: ${why}.`;
 }

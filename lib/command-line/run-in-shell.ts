@@ -1,21 +1,31 @@
 import { readdirSync, readSync, statSync, writeSync } from "node:fs";
+import { describeFsError } from "@receipts/disk/fs-error.ts";
 import { claimOutputs } from "@receipts/disk/outputs.ts";
-import { readOctets, readUtf8 } from "@receipts/disk/read.ts";
-import { whyNot } from "@receipts/disk/why.ts";
-import type { WriteFault } from "@receipts/disk/write.ts";
-import { filesOf, runCommand, type Surroundings, unwritable } from "./run-command.ts";
-import type { Program } from "./table.ts";
-import { CannotRun, type Files, type Streams, type World } from "./world.ts";
+import { readBytes, readUtf8 } from "@receipts/disk/read.ts";
+import type { WriteError } from "@receipts/disk/write.ts";
+import type { Program } from "./command-table.ts";
+import {
+  CannotRunError,
+  type CommandContext,
+  type FileReader,
+  type StandardStreams,
+} from "./context.ts";
+import {
+  type CommandEnvironment,
+  formatWriteError,
+  runCommand,
+  toOutputFiles,
+} from "./run-command.ts";
 
 /**
  * Runs this process's command line and sets the exit status: the command's own, 2 when it could not
  * run, or 3 after an internal error.
  */
-export async function runInShell<More extends object>(
-  program: Program<More>,
-  more: More,
+export async function runInShell<Extra extends object>(
+  program: Program<Extra>,
+  extra: Extra,
 ): Promise<void> {
-  // A reader such as `head` may close the pipe early. That is no error, and the command goes on.
+  // A reader such as `head` may close the pipe early. That is not an error, and the command continues.
   process.stdout.on("error", (error: NodeJS.ErrnoException) => {
     if (error.code === "EPIPE") return;
     process.stderr.write(`${program.name}: standard output cannot be written: ${error.code}.\n`);
@@ -23,10 +33,10 @@ export async function runInShell<More extends object>(
   });
   // Exceeding the file size limit raises a fatal signal. With a handler, only the write fails.
   process.on("SIGXFSZ", () => undefined);
-  const terminal = thisTerminal();
+  const terminal = createTerminal();
   try {
     process.exitCode = await runCommand(program, process.argv.slice(2), {
-      world: { files: thisDisk, streams: thisProcess, ...terminal, ...more },
+      context: { files: diskFiles, streams: processStreams, ...terminal, ...extra },
       claim,
     });
   } catch (error) {
@@ -38,44 +48,44 @@ export async function runInShell<More extends object>(
 }
 
 /** Returns this process's output functions. Progress is one line, erased before any other output. */
-function thisTerminal(): Pick<World, "out" | "error" | "progress" | "watched"> {
+function createTerminal(): Pick<CommandContext, "out" | "error" | "progress" | "watched"> {
   const { stdout, stderr } = process;
-  let shown = "";
+  let progressText = "";
   const progress = (text: string): void => {
-    if (!stderr.isTTY || text === shown) return;
+    if (!stderr.isTTY || text === progressText) return;
     stderr.write(`\r\u001b[K${text}`);
-    shown = text;
+    progressText = text;
   };
-  const saying = (stream: NodeJS.WriteStream) => (text: string) => {
+  const createWriter = (stream: NodeJS.WriteStream) => (text: string) => {
     progress("");
     stream.write(text);
   };
-  const said = { out: saying(stdout), error: saying(stderr), progress };
-  return stdout.isTTY ? { ...said, watched: () => performance.now() } : said;
+  const writers = { out: createWriter(stdout), error: createWriter(stderr), progress };
+  return stdout.isTTY ? { ...writers, watched: () => performance.now() } : writers;
 }
 
-const claim: Surroundings<object>["claim"] = (use) => {
-  const outputs = claimOutputs(use);
-  if (!outputs.ok) throw new CannotRun(unwritable(outputs.fault));
-  return (files) => refuse(outputs.write(filesOf(files)));
+const claim: CommandEnvironment<object>["claim"] = (fileUse) => {
+  const outputs = claimOutputs(fileUse);
+  if (!outputs.ok) throw new CannotRunError(formatWriteError(outputs.error));
+  return (files) => assertWritten(outputs.write(toOutputFiles(files)));
 };
 
-function refuse(fault: WriteFault | undefined): void {
-  if (fault !== undefined) throw new CannotRun(unwritable(fault));
+function assertWritten(writeError: WriteError | undefined): void {
+  if (writeError !== undefined) throw new CannotRunError(formatWriteError(writeError));
 }
 
-const thisProcess: Streams = {
-  write: (stream, octets) => {
-    const file = stream === "stdout" ? 1 : 2;
-    for (let at = 0; at < octets.length; ) at += writeSync(file, octets, at);
+const processStreams: StandardStreams = {
+  write: (stream, bytes) => {
+    const fd = stream === "stdout" ? 1 : 2;
+    for (let offset = 0; offset < bytes.length; ) offset += writeSync(fd, bytes, offset);
   },
   read: (max) => {
-    const octets = new Uint8Array(max);
-    return octets.subarray(0, readSync(0, octets));
+    const bytes = new Uint8Array(max);
+    return bytes.subarray(0, readSync(0, bytes));
   },
 };
 
-const thisDisk: Files = {
+const diskFiles: FileReader = {
   kind: (path) => {
     try {
       return statSync(path).isDirectory() ? "folder" : "file";
@@ -84,15 +94,15 @@ const thisDisk: Files = {
       return undefined;
     }
   },
-  list: (folder) => {
+  list: (directory) => {
     try {
-      return readdirSync(folder, { withFileTypes: true }).map((entry) => {
+      return readdirSync(directory, { withFileTypes: true }).map((entry) => {
         return { name: entry.name, kind: entry.isDirectory() ? "folder" : "file" };
       });
     } catch (error) {
-      throw new CannotRun(`${folder}: cannot be read: ${whyNot(error)}.`);
+      throw new CannotRunError(`${directory}: cannot be read: ${describeFsError(error)}.`);
     }
   },
   read: readUtf8,
-  octets: readOctets,
+  readBytes,
 };

@@ -9,9 +9,9 @@ export function startProgram(name, load) {
   const isBundled = typeof BUNDLED_FOR !== "undefined";
   const version = process.versions.node;
   const needed = isBundled ? BUNDLED_FOR : "22.12";
-  if (rank(version) >= rank(needed)) {
-    // Node keeps what it compiled in the system's temporary folder, by the digest of each source: the next
-    // start takes a third of the time. `NODE_DISABLE_COMPILE_CACHE=1` keeps nothing.
+  if (toVersionNumber(version) >= toVersionNumber(needed)) {
+    // Node caches compiled code in the system's temporary directory, keyed by the digest of each source, so the next
+    // start takes a third of the time. `NODE_DISABLE_COMPILE_CACHE=1` turns that off.
     const { enableCompileCache } = process.getBuiltinModule
       ? process.getBuiltinModule("module")
       : {};
@@ -26,7 +26,7 @@ export function startProgram(name, load) {
 }
 
 /** Returns a number that orders versions such as "20" and "20.12.1" by their major and minor parts. */
-function rank(version) {
+function toVersionNumber(version) {
   const [major, minor = 0] = version.split(".").map(Number);
   return major * 1000 + minor;
 }

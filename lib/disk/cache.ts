@@ -2,28 +2,28 @@ import { createHash, randomUUID } from "node:crypto";
 import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
 import path from "node:path";
 
-/** Returns the bytes that `make` gave for these inputs, and calls it only when none are kept. */
-export type Cache = (
+/** Returns the cached bytes for these inputs, and calls `compute` only on a cache miss. */
+export type DiskCache = (
   inputs: Iterable<string | Uint8Array>,
-  make: () => Uint8Array | Promise<Uint8Array>,
+  compute: () => Uint8Array | Promise<Uint8Array>,
 ) => Promise<Buffer>;
 
 /**
- * Opens a cache that keeps each entry as a file in `folder`, named by the digest of Node's version and the
- * inputs. The caller lists everything that the bytes depend on. Several processes may share the folder.
+ * Opens a cache that stores each entry as a file in `directory`, named by the digest of Node's version and the inputs.
+ * The caller lists everything that the bytes depend on. Several processes may share the directory.
  */
-export function cacheIn(folder: string): Cache {
-  return async (inputs, make) => {
+export function openDiskCache(directory: string): DiskCache {
+  return async (inputs, compute) => {
     const key = createHash("sha256").update(process.version);
     for (const input of inputs) key.update(`\n${Buffer.byteLength(input)}\n`).update(input);
-    const file = path.join(folder, key.digest("hex"));
-    const kept = await readFile(file).catch(() => undefined);
-    if (kept !== undefined) return kept;
-    const made = Buffer.from(await make());
-    const unfinished = `${file}.${randomUUID()}`;
-    await mkdir(folder, { recursive: true });
-    await writeFile(unfinished, made);
-    await rename(unfinished, file);
-    return made;
+    const file = path.join(directory, key.digest("hex"));
+    const cached = await readFile(file).catch(() => undefined);
+    if (cached !== undefined) return cached;
+    const bytes = Buffer.from(await compute());
+    const temporaryFile = `${file}.${randomUUID()}`;
+    await mkdir(directory, { recursive: true });
+    await writeFile(temporaryFile, bytes);
+    await rename(temporaryFile, file);
+    return bytes;
   };
 }

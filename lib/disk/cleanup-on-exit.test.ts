@@ -14,16 +14,16 @@ function isAlive(pid: number): boolean {
 }
 
 test.skipIf(!existsSync("/proc/self/stat")).for(["KILL", "QUIT", "TERM"])(
-  "a suspended child ends by SIG%s after its parent is killed",
+  "a suspended child process is terminated with SIG%s after its parent is killed",
   async (signal) => {
-    // The child handles the signal, as a server does, so it must be running to end.
+    // The child handles the signal, as a server does, so it must be resumed before it can exit.
     const script = `import { spawn } from "node:child_process";
       import { once } from "node:events";
       import { readFileSync, writeSync } from "node:fs";
-      import { endAfterUs } from ${module};
+      import { killOnExit } from ${module};
       const shell = "trap exit QUIT TERM; echo; while :; do sleep 0.1; done";
       const child = spawn("sh", ["-c", shell], { detached: true });
-      endAfterUs(child, "${signal}");
+      killOnExit(child, "${signal}");
       await once(child.stdout, "data");
       child.kill("SIGSTOP");
       while (!/\\) T /.test(readFileSync("/proc/" + child.pid + "/stat", "utf8")));

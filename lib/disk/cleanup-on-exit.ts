@@ -5,11 +5,11 @@ import { mkdirSync } from "node:fs";
 import { Socket } from "node:net";
 
 /**
- * A shell that reads what there is and waits. Its input ends when this process does, however that
- * happened, even by a signal that nobody can catch: then it ends the processes and removes the folders,
- * the youngest first. A folder that is gone by then is no trouble.
+ * A shell script that reads processes and directories from standard input. The input closes when this process exits
+ * for any reason, even an uncatchable signal. The script then kills the processes and removes the directories, newest
+ * first. It skips a directory that no longer exists.
  */
-const guardian = `
+const watchdogScript = `
 processes=
 while IFS= read -r line; do
   case $line in
@@ -37,46 +37,46 @@ for folder; do
 done
 `;
 
-let input: Socket | undefined;
+let watchdogInput: Socket | undefined;
 
 /**
- * Creates a directory as `mkdtemp` does, and has it removed when this process is over. The name is registered
- * first, so that a signal cannot leave the directory behind.
+ * Creates a directory as `mkdtemp` does, and removes it when this process exits. The name is registered first, so that
+ * a signal cannot leave the directory behind.
  */
-export function temporaryDirectory(prefix: string): string {
+export function createTemporaryDirectory(prefix: string): string {
   const directory = prefix + randomBytes(6).toString("hex");
-  removeAfterUs(directory);
+  removeOnExit(directory);
   mkdirSync(directory, { mode: 0o700 });
   return directory;
 }
 
-/** Has a folder removed, with a disk that is mounted there, when this process is over. */
-export function removeAfterUs(folder: string): void {
-  if (folder.includes("\n"))
-    throw new Error(`a temporary directory path contains a line break: ${folder}`);
-  tell(`folder ${folder}`);
+/** Registers a directory to be unmounted, if it is a mount point, and removed when this process exits. */
+export function removeOnExit(directory: string): void {
+  if (directory.includes("\n"))
+    throw new Error(`a temporary directory path contains a line break: ${directory}`);
+  sendToWatchdog(`folder ${directory}`);
 }
 
-/** Has a process, or the group that it leads, ended by a signal when this one is over and that one is not. */
-export function endAfterUs(
+/** Registers a child process, or its process group, to receive a signal if it is still running when this process exits. */
+export function killOnExit(
   child: ChildProcess,
   signal: "KILL" | "QUIT" | "TERM",
   { withGroup = false } = {},
 ): void {
   if (child.pid === undefined) return;
   const target = withGroup ? -child.pid : child.pid;
-  tell(`process ${signal}:${target}`);
-  void once(child, "exit").then(() => tell(`ended ${target}`));
+  sendToWatchdog(`process ${signal}:${target}`);
+  void once(child, "exit").then(() => sendToWatchdog(`ended ${target}`));
 }
 
-function tell(line: string): void {
-  input ??= guardianInput();
-  input?.write(`${line}\n`);
+function sendToWatchdog(line: string): void {
+  watchdogInput ??= startWatchdog();
+  watchdogInput?.write(`${line}\n`);
 }
 
-/** Starts the guardian out of reach of what is typed at this terminal. Without a shell there is none. */
-function guardianInput(): Socket | undefined {
-  const shell = spawn("sh", ["-c", guardian], {
+/** Starts the watchdog detached, so that the terminal's signals do not reach it. Without a shell there is no watchdog. */
+function startWatchdog(): Socket | undefined {
+  const shell = spawn("sh", ["-c", watchdogScript], {
     cwd: "/",
     detached: true,
     stdio: ["pipe", "ignore", "ignore"],

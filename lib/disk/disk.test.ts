@@ -12,102 +12,102 @@ import {
 import os from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { describeFsError } from "./fs-error.ts";
 import { fileBytesMax, readUtf8 } from "./read.ts";
-import { whyNot } from "./why.ts";
-import { writeWhole } from "./write.ts";
+import { writeFileAtomic } from "./write.ts";
 
-let folder = "";
+let directory = "";
 beforeEach(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), "receipts-disk-"));
+  directory = mkdtempSync(path.join(os.tmpdir(), "receipts-disk-"));
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
-const inFolder = (name: string) => path.join(folder, name);
+const resolvePath = (name: string) => path.join(directory, name);
 
-describe("reading", () => {
-  test("a byte order mark stays: the text has the bytes of the file", () => {
-    const octets = Buffer.from("\u{feff}één\r\n");
-    writeFileSync(inFolder("a"), octets);
-    const read = readUtf8(inFolder("a"));
-    expect(read.ok && Buffer.from(read.text).equals(octets)).toBe(true);
+describe("readUtf8", () => {
+  test("keeps a byte order mark, so the text has the same bytes as the file", () => {
+    const bytes = Buffer.from("\u{feff}één\r\n");
+    writeFileSync(resolvePath("a"), bytes);
+    const result = readUtf8(resolvePath("a"));
+    expect(result.ok && Buffer.from(result.text).equals(bytes)).toBe(true);
   });
 
   test.each<readonly [string, () => void, string]>([
-    ["nothing there", () => undefined, "no such file or directory"],
-    ["a folder", () => mkdirSync(inFolder("a")), "it is a directory"],
+    ["a missing file", () => undefined, "no such file or directory"],
+    ["a directory", () => mkdirSync(resolvePath("a")), "it is a directory"],
     [
-      "a link to itself",
-      () => symlinkSync("a", inFolder("a")),
+      "a symbolic link to itself",
+      () => symlinkSync("a", resolvePath("a")),
       "too many levels of symbolic links",
     ],
     [
-      "another encoding",
-      () => writeFileSync(inFolder("a"), Uint8Array.of(0x44, 0xe9)),
+      "a file that is not UTF-8",
+      () => writeFileSync(resolvePath("a"), Uint8Array.of(0x44, 0xe9)),
       "save it as UTF-8",
     ],
     [
-      "one byte too many",
+      "a file one byte over the size limit",
       () => {
-        writeFileSync(inFolder("a"), "");
-        truncateSync(inFolder("a"), fileBytesMax + 1);
+        writeFileSync(resolvePath("a"), "");
+        truncateSync(resolvePath("a"), fileBytesMax + 1);
       },
       `larger than ${fileBytesMax} bytes`,
     ],
-  ])("%s is told and not read", (_, make, why) => {
-    make();
-    const read = readUtf8(inFolder("a"));
-    expect(read).toEqual({ ok: false, why: expect.stringContaining(why) });
+  ])("fails with a reason for %s", (_, createFile, reason) => {
+    createFile();
+    const result = readUtf8(resolvePath("a"));
+    expect(result).toEqual({ ok: false, why: expect.stringContaining(reason) });
   });
 
-  test("a device without an end is left off at the limit", () => {
-    const read = readUtf8("/dev/zero");
-    expect(read).toEqual({ ok: false, why: `it is larger than ${fileBytesMax} bytes` });
+  test("stops reading an endless device at the size limit", () => {
+    const result = readUtf8("/dev/zero");
+    expect(result).toEqual({ ok: false, why: `it is larger than ${fileBytesMax} bytes` });
   });
 });
 
-describe("writing", () => {
-  test("what was there gives way to the whole new text, and nothing else is left", () => {
-    writeFileSync(inFolder("a"), "a longer old text");
-    expect(writeWhole(inFolder("a"), ["n", "ew"])).toBeUndefined();
-    expect(readFileSync(inFolder("a"), "utf8")).toBe("new");
-    expect(readdirSync(folder)).toEqual(["a"]);
+describe("writeFileAtomic", () => {
+  test("replaces the old contents and leaves no temporary file", () => {
+    writeFileSync(resolvePath("a"), "a longer old text");
+    expect(writeFileAtomic(resolvePath("a"), ["n", "ew"])).toBeUndefined();
+    expect(readFileSync(resolvePath("a"), "utf8")).toBe("new");
+    expect(readdirSync(directory)).toEqual(["a"]);
   });
 
-  test("pieces that fail in the middle leave the old text, and nothing else", () => {
-    writeFileSync(inFolder("a"), "old");
+  test("keeps the old contents and leaves no temporary file when producing the text throws", () => {
+    writeFileSync(resolvePath("a"), "old");
     const pieces = function* () {
       yield "ne";
       throw new Error("no more");
     };
-    expect(() => writeWhole(inFolder("a"), pieces())).toThrow("no more");
-    expect(readFileSync(inFolder("a"), "utf8")).toBe("old");
-    expect(readdirSync(folder)).toEqual(["a"]);
+    expect(() => writeFileAtomic(resolvePath("a"), pieces())).toThrow("no more");
+    expect(readFileSync(resolvePath("a"), "utf8")).toBe("old");
+    expect(readdirSync(directory)).toEqual(["a"]);
   });
 
-  test("a link stays one, and what it leads to is written", () => {
-    writeFileSync(inFolder("target"), "old");
-    symlinkSync("target", inFolder("link"));
-    expect(writeWhole(inFolder("link"), ["new"])).toBeUndefined();
-    expect(lstatSync(inFolder("link")).isSymbolicLink()).toBe(true);
-    expect(readFileSync(inFolder("target"), "utf8")).toBe("new");
+  test("writes to the target of a symbolic link and keeps the link", () => {
+    writeFileSync(resolvePath("target"), "old");
+    symlinkSync("target", resolvePath("link"));
+    expect(writeFileAtomic(resolvePath("link"), ["new"])).toBeUndefined();
+    expect(lstatSync(resolvePath("link")).isSymbolicLink()).toBe(true);
+    expect(readFileSync(resolvePath("target"), "utf8")).toBe("new");
   });
 
-  test("a device is written to and stays", () => {
-    expect(writeWhole("/dev/null", ["gone"])).toBeUndefined();
+  test("writes to a device without replacing it", () => {
+    expect(writeFileAtomic("/dev/null", ["gone"])).toBeUndefined();
     expect(lstatSync("/dev/null").isCharacterDevice()).toBe(true);
   });
 
   test.each<readonly [string, () => string, string]>([
-    ["into no folder", () => inFolder("no/a"), "no such file or directory"],
-    ["below a file", () => path.join(import.meta.filename, "a"), "not a directory"],
-    ["over a folder", () => folder, "it is a directory"],
-    ["under too long a name", () => inFolder("n".repeat(300)), "the file name is too long"],
-  ])("%s: told, and nothing is left", (_, place, why) => {
-    expect(writeWhole(place(), ["text"])).toContain(why);
-    expect(readdirSync(folder)).toEqual([]);
+    ["in a missing directory", () => resolvePath("no/a"), "no such file or directory"],
+    ["below a regular file", () => path.join(import.meta.filename, "a"), "not a directory"],
+    ["that is a directory", () => directory, "it is a directory"],
+    ["whose name is too long", () => resolvePath("n".repeat(300)), "the file name is too long"],
+  ])("fails with a reason and leaves no file for a path %s", (_, getPath, reason) => {
+    expect(writeFileAtomic(getPath(), ["text"])).toContain(reason);
+    expect(readdirSync(directory)).toEqual([]);
   });
 });
 
-test("what is no refusal of the system is thrown on", () => {
-  expect(() => whyNot(new RangeError("too deep"))).toThrow("too deep");
+test("describeFsError rethrows an error that does not come from the file system", () => {
+  expect(() => describeFsError(new RangeError("too deep"))).toThrow("too deep");
 });

@@ -16,29 +16,29 @@ import path from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { claimOutputs } from "./outputs.ts";
 
-const start = process.cwd();
-let folder = "";
+const originalCwd = process.cwd();
+let directory = "";
 beforeEach(() => {
-  folder = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-outputs-")));
-  mkdirSync(path.join(folder, "real"));
-  writeFileSync(path.join(folder, "real/in"), "input");
-  writeFileSync(path.join(folder, "real/old"), "an older output");
-  symlinkSync("real", path.join(folder, "linked"));
-  symlinkSync("real/in", path.join(folder, "link to in"));
-  symlinkSync("link to in", path.join(folder, "link to a link"));
-  symlinkSync("real/new", path.join(folder, "link to nothing"));
-  symlinkSync("/dev/null", path.join(folder, "link to null"));
-  linkSync(path.join(folder, "real/in"), path.join(folder, "second name of in"));
-  process.chdir(folder);
+  directory = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-outputs-")));
+  mkdirSync(path.join(directory, "real"));
+  writeFileSync(path.join(directory, "real/in"), "input");
+  writeFileSync(path.join(directory, "real/old"), "an older output");
+  symlinkSync("real", path.join(directory, "linked"));
+  symlinkSync("real/in", path.join(directory, "link to in"));
+  symlinkSync("link to in", path.join(directory, "link to a link"));
+  symlinkSync("real/new", path.join(directory, "link to nothing"));
+  symlinkSync("/dev/null", path.join(directory, "link to null"));
+  linkSync(path.join(directory, "real/in"), path.join(directory, "second name of in"));
+  process.chdir(directory);
 });
 afterEach(() => {
-  process.chdir(start);
-  rmSync(folder, { recursive: true, force: true });
+  process.chdir(originalCwd);
+  rmSync(directory, { recursive: true, force: true });
 });
 
-const isFolding = (): boolean => existsSync(path.join(folder, "REAL"));
-const everything = () =>
-  readdirSync(folder, { recursive: true, encoding: "utf8" })
+const isCaseInsensitive = (): boolean => existsSync(path.join(directory, "REAL"));
+const snapshotFiles = () =>
+  readdirSync(directory, { recursive: true, encoding: "utf8" })
     .sort()
     .map((name) =>
       statSync(name, { throwIfNoEntry: false })?.isFile()
@@ -46,7 +46,7 @@ const everything = () =>
         : [name],
     );
 
-describe("an output that is an input or another output is refused, and nothing is touched", () => {
+describe("claimOutputs rejects an output that is an input or another output, and changes no file", () => {
   test.each<readonly [readonly string[], readonly string[], string]>([
     [["real/in"], ["real/in"], "it would overwrite an input"],
     [["real/in"], ["new", "real/in"], "it would overwrite an input"],
@@ -63,25 +63,25 @@ describe("an output that is an input or another output is refused, and nothing i
     [[], ["real/new", "linked/new"], "it is the same file as the output real/new"],
     [[], ["link to nothing", "real/new"], "the output link to nothing"],
     [[], ["real/old", "second", "linked/old"], "the output real/old"],
-  ])("%j are read, %j written", (reads, writes, why) => {
-    const before = everything();
+  ])("rejects inputs %j with outputs %j", (reads, writes, reason) => {
+    const before = snapshotFiles();
     expect(claimOutputs({ reads, writes })).toEqual({
       ok: false,
-      fault: { path: writes.at(-1), why: expect.stringContaining(why) },
+      error: { path: writes.at(-1), why: expect.stringContaining(reason) },
     });
-    expect(everything()).toEqual(before);
+    expect(snapshotFiles()).toEqual(before);
   });
 
-  test("letter case and accents count as they do on the disk", () => {
+  test("compares letter case and Unicode normalization as the file system does", () => {
     for (const writes of [
       ["new", "NEW"],
       ["real/old", "real/Old"],
       ["\u00e9", "e\u0301"],
     ]) {
-      expect(claimOutputs({ reads: [], writes }).ok).toBe(!isFolding());
+      expect(claimOutputs({ reads: [], writes }).ok).toBe(!isCaseInsensitive());
     }
-    expect(claimOutputs({ reads: ["real/in"], writes: ["real/IN"] }).ok).toBe(!isFolding());
-    expect(readdirSync(folder).filter((name) => name.startsWith("."))).toEqual([]);
+    expect(claimOutputs({ reads: ["real/in"], writes: ["real/IN"] }).ok).toBe(!isCaseInsensitive());
+    expect(readdirSync(directory).filter((name) => name.startsWith("."))).toEqual([]);
   });
 });
 
@@ -90,9 +90,9 @@ test.each<readonly [readonly string[], readonly string[]]>([
   [["real/in", "none"], ["new"]],
   [["/dev/null"], ["/dev/null", "/dev/null", "link to null"]],
   [["real"], ["reality"]],
-])("%j are read, %j written: fine", (reads, writes) => {
+])("claimOutputs accepts inputs %j with outputs %j", (reads, writes) => {
   const outputs = claimOutputs({ reads, writes });
-  if (!outputs.ok) throw new Error(outputs.fault.why);
+  if (!outputs.ok) throw new Error(outputs.error.why);
   expect(
     outputs.write(writes.map((name) => ({ path: name, pieces: ["ne", "w"] }))),
   ).toBeUndefined();
@@ -101,10 +101,10 @@ test.each<readonly [readonly string[], readonly string[]]>([
   }
 });
 
-describe("outputs appear together or not at all", () => {
-  const claimed = (...writes: readonly string[]) => {
+describe("either all outputs are written or none", () => {
+  const claimWriter = (...writes: readonly string[]) => {
     const outputs = claimOutputs({ reads: [], writes });
-    if (!outputs.ok) throw new Error(outputs.fault.why);
+    if (!outputs.ok) throw new Error(outputs.error.why);
     return outputs.write;
   };
 
@@ -114,34 +114,37 @@ describe("outputs appear together or not at all", () => {
     ["real", "it is a directory"],
     ["new/", "no such file or directory"],
     ["n".repeat(300), "the file name is too long"],
-  ])("%s is refused before the work", (name, why) => {
+  ])("the unwritable path %s is rejected before the command runs", (name, reason) => {
     expect(claimOutputs({ reads: [], writes: ["new", name] })).toEqual({
       ok: false,
-      fault: { path: name, why },
+      error: { path: name, why: reason },
     });
   });
 
-  test.each(["real/old", "new"])("beside %s, one that cannot be moved to its place", (first) => {
-    const write = claimed(first, "second", "third");
-    const before = everything();
-    const pieces = (function* () {
-      yield "text";
-      // Somebody makes a folder there while the text is written.
-      mkdirSync("second");
-    })();
-    const files = [
-      { path: first, pieces: ["text"] },
-      { path: "second", pieces },
-      { path: "third", pieces: ["text"] },
-    ];
-    expect(write(files)).toEqual({ path: "second", why: "it is a directory" });
-    rmSync("second", { recursive: true });
-    expect(everything()).toEqual(before);
-  });
+  test.each(["real/old", "new"])(
+    "the output %s is rolled back when a later output cannot be renamed into place",
+    (first) => {
+      const write = claimWriter(first, "second", "third");
+      const before = snapshotFiles();
+      const pieces = (function* () {
+        yield "text";
+        // Simulate another process that creates a directory there while the text is written.
+        mkdirSync("second");
+      })();
+      const files = [
+        { path: first, pieces: ["text"] },
+        { path: "second", pieces },
+        { path: "third", pieces: ["text"] },
+      ];
+      expect(write(files)).toEqual({ path: "second", why: "it is a directory" });
+      rmSync("second", { recursive: true });
+      expect(snapshotFiles()).toEqual(before);
+    },
+  );
 
-  test("beside a device that takes no more", () => {
-    const write = claimed("real/old", "/dev/full");
-    const before = everything();
+  test("no file changes when another output is a full device", () => {
+    const write = claimWriter("real/old", "/dev/full");
+    const before = snapshotFiles();
     expect(
       write([
         { path: "/dev/full", pieces: ["text"] },
@@ -151,10 +154,10 @@ describe("outputs appear together or not at all", () => {
       path: "/dev/full",
       why: "the disk is full",
     });
-    expect(everything()).toEqual(before);
+    expect(snapshotFiles()).toEqual(before);
   });
 
-  test("an output that has become a link to an input meanwhile", () => {
+  test("an output that became a symbolic link to an input after the check is rejected", () => {
     const outputs = claimOutputs({ reads: ["real/in"], writes: ["new"] });
     symlinkSync("real/in", "new");
     expect(outputs.ok && outputs.write([{ path: "new", pieces: ["text"] }])).toMatchObject({
@@ -164,7 +167,7 @@ describe("outputs appear together or not at all", () => {
   });
 });
 
-test("who may read a file may read what takes its place, and nobody else", () => {
+test("an overwritten file keeps its permissions", () => {
   writeFileSync("secret", "old", { mode: 0o600 });
   const outputs = claimOutputs({ reads: [], writes: ["secret"] });
   expect(outputs.ok && outputs.write([{ path: "secret", pieces: ["new"] }])).toBeUndefined();

@@ -1,85 +1,89 @@
 import { realpathSync } from "node:fs";
 import { sep } from "node:path";
-import { isSameFile, isSameTarget, statOf, type Target, targetOf } from "./target.ts";
-import { whyNot } from "./why.ts";
-import { type NewFile, type WriteFault, writeTogether } from "./write.ts";
+import { describeFsError } from "./fs-error.ts";
+import { type NewFile, type WriteError, writeFilesAtomic } from "./write.ts";
+import {
+  isSameFile,
+  isSameTarget,
+  resolveWriteTarget,
+  statIfExists,
+  type WriteTarget,
+} from "./write-target.ts";
 
 /** The files that a command reads and those that it is going to write. */
 export type FileUse = {
-  /** A folder stands for all files in it. A file that is also overwritten belongs only in `writes`. */
+  /** A directory stands for all files in it. A file that is also overwritten belongs only in `writes`. */
   readonly reads: readonly string[];
   readonly writes: readonly string[];
 };
 
-/** What a command may write, or why it may not. */
-export type Outputs =
+/** A function that writes a command's outputs, or the reason why they cannot be written. */
+export type ClaimedOutputs =
   | {
       readonly ok: true;
       /** Writes all of these files or none. Returns the failure, if any. */
-      readonly write: (files: readonly NewFile[]) => WriteFault | undefined;
+      readonly write: (files: readonly NewFile[]) => WriteError | undefined;
     }
-  | { readonly ok: false; readonly fault: WriteFault };
+  | { readonly ok: false; readonly error: WriteError };
 
 /**
- * Looks, before a command begins, whether its outputs would overwrite one of its inputs or each other,
- * whatever links and spellings their paths are made of. Writes nothing itself:
+ * Checks, before a command runs, whether its outputs would overwrite one of its inputs or each other, through any
+ * links or alternative spellings of their paths. Writes nothing itself:
  *
  *     const outputs = claimOutputs({ reads: ["events.json"], writes: ["result.json", "book.json"] });
- *     if (!outputs.ok) return refuse(outputs.fault);
+ *     if (!outputs.ok) return reject(outputs.error);
  *     …
- *     const fault = outputs.write([{ path: "result.json", pieces: [result] }, …]);
+ *     const error = outputs.write([{ path: "result.json", pieces: [result] }, …]);
  */
-export function claimOutputs(use: FileUse): Outputs {
-  const fault = faultOf(use);
-  if (fault !== undefined) return { ok: false, fault };
-  // A link may lead elsewhere by the time that the command is done.
-  return { ok: true, write: (files) => faultOf(use) ?? writeTogether(files) };
+export function claimOutputs(fileUse: FileUse): ClaimedOutputs {
+  const conflict = findConflict(fileUse);
+  if (conflict !== undefined) return { ok: false, error: conflict };
+  // Check again, since a link may have changed while the command ran.
+  return { ok: true, write: (files) => findConflict(fileUse) ?? writeFilesAtomic(files) };
 }
 
-function faultOf({ reads, writes }: FileUse): WriteFault | undefined {
-  const taken: { readonly path: string; readonly place: Target }[] = [];
+function findConflict({ reads, writes }: FileUse): WriteError | undefined {
+  const claimed: { readonly path: string; readonly target: WriteTarget }[] = [];
   for (const path of writes) {
     try {
-      const place = targetOf(path);
-      const read = reads.find((it) => isRead(it, place));
-      if (read !== undefined) return { path, why: inputWords(path, read) };
-      const other = taken.find((it) => isSameTarget(it.place, place));
-      if (other !== undefined) return { path, why: outputWords(path, other.path) };
-      taken.push({ path, place });
+      const target = resolveWriteTarget(path);
+      const input = reads.find((it) => isInput(it, target));
+      if (input !== undefined) return { path, why: formatInputConflict(path, input) };
+      const other = claimed.find((it) => isSameTarget(it.target, target));
+      if (other !== undefined) return { path, why: formatOutputConflict(path, other.path) };
+      claimed.push({ path, target });
     } catch (error) {
-      return { path, why: whyNot(error) };
+      return { path, why: describeFsError(error) };
     }
   }
   return undefined;
 }
 
-/** Tells whether `place` is the input `path`, or lies inside that folder. */
-function isRead(path: string, place: Target): boolean {
-  const stat = statOf(path);
+/** Returns whether `target` is the input `path`, or lies inside that directory. */
+function isInput(path: string, target: WriteTarget): boolean {
+  const stat = statIfExists(path);
   if (stat?.isDirectory() === true) {
-    return place.path.startsWith(`${realpathSync.native(path).replace(/[/\\]$/, "")}${sep}`);
+    return target.path.startsWith(`${realpathSync.native(path).replace(/[/\\]$/, "")}${sep}`);
   }
-  if (stat === undefined) return isToBeThere(path, place);
-  return place.holds === "file" && isSameFile(stat, place.stat);
+  if (stat === undefined) return isFutureInput(path, target);
+  return target.kind === "file" && isSameFile(stat, target.stat);
 }
 
-/**
- * Tells whether `place` is an input that does not exist yet, such as a folder the command will create.
- */
-function isToBeThere(path: string, place: Target): boolean {
+/** Returns whether `target` is an input that does not exist yet, such as a directory that the command will create. */
+function isFutureInput(path: string, target: WriteTarget): boolean {
   try {
-    return isSameTarget(targetOf(path), place);
+    return isSameTarget(resolveWriteTarget(path), target);
   } catch {
     return false;
   }
 }
 
-function inputWords(path: string, input: string): string {
-  const which = path === input ? "an input" : `the input ${input}`;
-  return `it would overwrite ${which}; choose a different output path`;
+function formatInputConflict(path: string, input: string): string {
+  const subject = path === input ? "an input" : `the input ${input}`;
+  return `it would overwrite ${subject}; choose a different output path`;
 }
 
-function outputWords(path: string, other: string): string {
-  const which = path === other ? "used for two outputs" : `the same file as the output ${other}`;
-  return `it is ${which}; give each output its own path`;
+function formatOutputConflict(path: string, other: string): string {
+  const subject = path === other ? "used for two outputs" : `the same file as the output ${other}`;
+  return `it is ${subject}; give each output its own path`;
 }

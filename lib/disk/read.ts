@@ -1,42 +1,42 @@
 import { closeSync, fstatSync, openSync, readFileSync, readSync } from "node:fs";
-import { whyNot } from "./why.ts";
+import { describeFsError } from "./fs-error.ts";
 
 /** The largest file that is read: its text has to fit into one string. */
 export const fileBytesMax = 2 ** 28;
 
-/** `why` continues "cannot be read: ". */
+/** The result of reading a text file. `why` completes the message "cannot be read: ". */
 export type FileText =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly why: string };
 
-export type FileOctets =
-  | { readonly ok: true; readonly octets: Uint8Array }
+export type FileBytes =
+  | { readonly ok: true; readonly bytes: Uint8Array }
   | { readonly ok: false; readonly why: string };
 
 /** Reads a file or a device without decoding it. */
-export function readOctets(path: string): FileOctets {
+export function readBytes(path: string): FileBytes {
   try {
-    const octets = readAtMost(path);
-    if (octets === undefined) return { ok: false, why: `it is larger than ${fileBytesMax} bytes` };
-    return { ok: true, octets };
+    const bytes = readAtMost(path);
+    if (bytes === undefined) return { ok: false, why: `it is larger than ${fileBytesMax} bytes` };
+    return { ok: true, bytes };
   } catch (error) {
-    return { ok: false, why: whyNot(error) };
+    return { ok: false, why: describeFsError(error) };
   }
 }
 
 /**
- * Reads a file or a device as UTF-8, and refuses invalid bytes. Keeps a byte order mark, so that the
- * text has the file's digest.
+ * Reads a file or a device as UTF-8, and rejects invalid bytes. Keeps a byte order mark, so that the text has the
+ * file's digest.
  */
 export function readUtf8(path: string): FileText {
-  const read = readOctets(path);
-  if (!read.ok) return read;
-  const text = decoded(read.octets);
+  const result = readBytes(path);
+  if (!result.ok) return result;
+  const text = decodeUtf8(result.bytes);
   if (text === undefined) return { ok: false, why: "it is not UTF-8 text; save it as UTF-8" };
   return { ok: true, text };
 }
 
-function decoded(octets: Uint8Array): string | undefined {
+function decodeUtf8(octets: Uint8Array): string | undefined {
   try {
     return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(octets);
   } catch {
@@ -50,13 +50,13 @@ function readAtMost(path: string): Uint8Array | undefined {
   try {
     const stat = fstatSync(file);
     if (stat.isFile()) return stat.size > fileBytesMax ? undefined : readFileSync(file);
-    const pieces: Uint8Array[] = [];
+    const chunks: Uint8Array[] = [];
     let size = 0;
     for (;;) {
-      const piece = new Uint8Array(2 ** 20);
-      const count = readSync(file, piece);
-      if (count === 0) return Buffer.concat(pieces);
-      pieces.push(piece.subarray(0, count));
+      const chunk = new Uint8Array(2 ** 20);
+      const count = readSync(file, chunk);
+      if (count === 0) return Buffer.concat(chunks);
+      chunks.push(chunk.subarray(0, count));
       size += count;
       if (size > fileBytesMax) return undefined;
     }

@@ -9,18 +9,18 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { type Target, targetOf } from "./target.ts";
-import { whyNot } from "./why.ts";
+import { describeFsError } from "./fs-error.ts";
+import { resolveWriteTarget, type WriteTarget } from "./write-target.ts";
 
-/** A file to be written. Its text comes in pieces, as it may be too long for one string. */
+/** A file to be written. Its text comes in chunks, since it may be too long for one string. */
 export type NewFile = { readonly path: string; readonly pieces: Iterable<string> };
 
-/** A file that cannot be written; `why` continues "cannot be written: ". */
-export type WriteFault = { readonly path: string; readonly why: string };
+/** A file that cannot be written. `why` completes the message "cannot be written: ". */
+export type WriteError = { readonly path: string; readonly why: string };
 
-/** Writes one file atomically. On failure, returns words that follow "cannot be written: ". */
-export function writeWhole(path: string, pieces: Iterable<string>): string | undefined {
-  return writeTogether([{ path, pieces }])?.why;
+/** Writes one file atomically. On failure, returns a reason that follows "cannot be written: ". */
+export function writeFileAtomic(path: string, pieces: Iterable<string>): string | undefined {
+  return writeFilesAtomic([{ path, pieces }])?.why;
 }
 
 /**
@@ -28,72 +28,84 @@ export function writeWhole(path: string, pieces: Iterable<string>): string | und
  * complete. Links are followed, and devices and pipes are written directly. If producing the pieces
  * throws, the error is rethrown and no file changes.
  */
-export function writeTogether(files: readonly NewFile[]): WriteFault | undefined {
-  const drafts: Draft[] = [];
+export function writeFilesAtomic(files: readonly NewFile[]): WriteError | undefined {
+  const stagedFiles: StagedFile[] = [];
   let path = "";
-  const inTurn = <Item extends { readonly path: string }>(
+  const forEachFile = <Item extends { readonly path: string }>(
     items: readonly Item[],
-    work: (item: Item) => void,
+    action: (item: Item) => void,
   ) => {
     for (const item of items) {
       path = item.path;
-      work(item);
+      action(item);
     }
   };
   try {
     const devices: NewFile[] = [];
-    inTurn(files, (file) => {
-      const place = targetOf(file.path);
-      if (place.holds === "device") devices.push(file);
-      else drafts.push(draftOf(file, place));
+    forEachFile(files, (file) => {
+      const destination = resolveWriteTarget(file.path);
+      if (destination.kind === "device") devices.push(file);
+      else stagedFiles.push(stageFile(file, destination));
     });
-    inTurn(drafts, ({ draft, mode, pieces }) => writePieces(draft, pieces, mode));
-    // A write to a device cannot be undone, so it waits until all drafts are complete.
-    inTurn(devices, (file) => writePieces(file.path, file.pieces));
-    inTurn(drafts, (draft) => moveInto(draft, drafts.length > 1));
+    forEachFile(stagedFiles, ({ temporaryPath, mode, pieces }) =>
+      writePieces(temporaryPath, pieces, mode),
+    );
+    // A write to a device cannot be undone, so it waits until all temporary files are complete.
+    forEachFile(devices, (file) => writePieces(file.path, file.pieces));
+    forEachFile(stagedFiles, (staged) => moveIntoPlace(staged, stagedFiles.length > 1));
     return undefined;
   } catch (error) {
-    for (const draft of drafts) draft.undo();
-    return { path, why: whyNot(error) };
+    for (const staged of stagedFiles) staged.undo();
+    return { path, why: describeFsError(error) };
   } finally {
-    for (const { folder } of drafts) rmSync(folder, { recursive: true, force: true });
+    for (const { directory } of stagedFiles) rmSync(directory, { recursive: true, force: true });
   }
 }
 
-type Draft = NewFile & {
-  /** A temporary folder on the target's file system. */
-  readonly folder: string;
-  readonly draft: string;
+type StagedFile = NewFile & {
+  /** A temporary directory on the target's file system. */
+  readonly directory: string;
+  readonly temporaryPath: string;
   readonly target: string;
   /** The permissions of the old file, which the new one inherits. */
   readonly mode: number | undefined;
-  /** Puts back what was there. */
+  /** Restores the previous state of the target. */
   undo: () => void;
 };
 
-function draftOf(file: NewFile, { path: target, ...place }: Exclude<Target, Device>): Draft {
-  const folder = mkdtempSync(join(dirname(target), ".unfinished-"));
-  const mode = place.holds === "file" ? Number(place.stat.mode) & 0o777 : undefined;
-  return { ...file, folder, draft: join(folder, "new"), target, mode, undo: () => undefined };
+function stageFile(
+  file: NewFile,
+  { path: target, ...destination }: Exclude<WriteTarget, Device>,
+): StagedFile {
+  const directory = mkdtempSync(join(dirname(target), ".unfinished-"));
+  const mode = destination.kind === "file" ? Number(destination.stat.mode) & 0o777 : undefined;
+  return {
+    ...file,
+    directory,
+    temporaryPath: join(directory, "new"),
+    target,
+    mode,
+    undo: () => undefined,
+  };
 }
 
-type Device = { readonly holds: "device" };
+type Device = { readonly kind: "device" };
 
-function moveInto(draft: Draft, mayBeUndone: boolean): void {
-  const { folder, target, mode } = draft;
-  const old = join(folder, "old");
-  if (mayBeUndone && mode !== undefined) keep(target, old);
-  renameSync(draft.draft, target);
+function moveIntoPlace(staged: StagedFile, mayBeUndone: boolean): void {
+  const { directory, target, mode } = staged;
+  const backupPath = join(directory, "old");
+  if (mayBeUndone && mode !== undefined) backUp(target, backupPath);
+  renameSync(staged.temporaryPath, target);
   if (!mayBeUndone) return;
-  draft.undo = () => (mode === undefined ? rmSync(target) : renameSync(old, target));
+  staged.undo = () => (mode === undefined ? rmSync(target) : renameSync(backupPath, target));
 }
 
 /** Backs a file up by a hard link, or by a copy where the file system has no links. */
-function keep(file: string, as: string): void {
+function backUp(file: string, backupPath: string): void {
   try {
-    linkSync(file, as);
+    linkSync(file, backupPath);
   } catch {
-    copyFileSync(file, as);
+    copyFileSync(file, backupPath);
   }
 }
 

@@ -4,22 +4,22 @@ import { describe, expect, test } from "vitest";
 import * as z from "zod";
 import { documentSchemas } from "./documents.ts";
 import { decodeManifest } from "./engine/manifest.ts";
-import { schemaPath, schemaTexts } from "./json/published-schema.ts";
+import { getSchemaPath, renderJsonSchemas } from "./json/published-schema.ts";
 
 const root = path.resolve(import.meta.dirname, "../..");
 const manifest = decodeManifest(readFileSync(path.join(root, "deploy-manifest.json"), "utf8"));
-const texts = schemaTexts(documentSchemas);
+const texts = renderJsonSchemas(documentSchemas);
 
-/** Readers of the published texts alone, which know nothing of the schemas they were made from. */
-const readers = new Map(
+/** Validators built from the published JSON Schemas alone, independently of the Zod schemas that they came from. */
+const validators = new Map(
   [...documentSchemas.keys()].map((name) => {
-    const published = JSON.parse(texts.get(schemaPath(name)) ?? "null");
+    const published = JSON.parse(texts.get(getSchemaPath(name)) ?? "null");
     return [name, z.fromJSONSchema(published)] as const;
   }),
 );
 
-function admits(name: string, document: unknown): boolean {
-  return readers.get(name)?.safeParse(document).success === true;
+function isValid(name: string, document: unknown): boolean {
+  return validators.get(name)?.safeParse(document).success === true;
 }
 
 const accepted = manifest.runs.flatMap(({ id, products }) =>
@@ -31,52 +31,58 @@ const accepted = manifest.runs.flatMap(({ id, products }) =>
 );
 
 describe("published schemas", () => {
-  test("there is one for every document that a run writes, and for the manifest", () => {
+  test("cover every document that a run writes, and the manifest", () => {
     for (const name of [...accepted.map(({ schema }) => schema), manifest.schema]) {
       expect([...documentSchemas.keys()]).toContain(name);
     }
   });
 
-  test("there is one for every schema name that a format gives", () => {
+  test("cover every schema name that a format declares", () => {
     const formats = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf8" }).filter(
       (name) => name.endsWith(".ts"),
     );
-    const named = formats.flatMap((name) => {
+    const schemaNames = formats.flatMap((name) => {
       const text = readFileSync(path.join(import.meta.dirname, name), "utf8");
       return [...text.matchAll(/schema: z\.literal\("([^"]+)"\)/g)].map(([, literal]) => literal);
     });
-    expect(named.length).toBeGreaterThan(10);
-    expect([...documentSchemas.keys()].sort()).toEqual(named.sort());
+    expect(schemaNames.length).toBeGreaterThan(10);
+    expect([...documentSchemas.keys()].sort()).toEqual(schemaNames.sort());
   });
 
-  test.for([...documentSchemas.keys()])("%s says its own name", (name) => {
-    const published = JSON.parse(texts.get(schemaPath(name)) ?? "null");
-    expect(published.title).toBe(name);
-    expect(published.properties.schema.const).toBe(name);
-    expect(published.required).toContain("schema");
+  test.for([...documentSchemas.keys()])(
+    "%s contains its own name as its title and `schema` constant",
+    (name) => {
+      const published = JSON.parse(texts.get(getSchemaPath(name)) ?? "null");
+      expect(published.title).toBe(name);
+      expect(published.properties.schema.const).toBe(name);
+      expect(published.required).toContain("schema");
+    },
+  );
+
+  test.for(accepted)("$where is valid under $schema", ({ schema, document }) => {
+    expect(isValid(schema, document)).toBe(true);
   });
 
-  test.for(accepted)("$where is admitted by $schema", ({ schema, document }) => {
-    expect(admits(schema, document)).toBe(true);
-  });
+  test.for(accepted)(
+    "$where is rejected with a missing, mistyped or extra field",
+    ({ schema, document }) => {
+      for (const variant of invalidVariants(document)) expect(isValid(schema, variant)).toBe(false);
+    },
+  );
 
-  test.for(accepted)("$where with something wrong is refused", ({ schema, document }) => {
-    for (const wrong of spoiled(document)) expect(admits(schema, wrong)).toBe(false);
-  });
-
-  test("the manifest is admitted, and refused with a digest cut short or a run without command", () => {
-    expect(admits(manifest.schema, manifest)).toBe(true);
+  test("accept the manifest, and reject a truncated digest or a run without a command", () => {
+    expect(isValid(manifest.schema, manifest)).toBe(true);
     const [run] = manifest.runs;
     const short = { ...run, products: [{ ...run?.products[0], digest: { sha256: "0" } }] };
-    const { command: _, ...silent } = run ?? {};
-    for (const runs of [[short], [silent], [run, 1], {}]) {
-      expect(admits(manifest.schema, { ...manifest, runs })).toBe(false);
+    const { command: _, ...withoutCommand } = run ?? {};
+    for (const runs of [[short], [withoutCommand], [run, 1], {}]) {
+      expect(isValid(manifest.schema, { ...manifest, runs })).toBe(false);
     }
   });
 });
 
-/** The document with each field in turn left out or of another type, with one more, of another version. */
-function* spoiled(document: Record<string, unknown>): Generator<unknown> {
+/** Yields invalid variants of a document: each field omitted or mistyped in turn, an extra field, and another version. */
+function* invalidVariants(document: Record<string, unknown>): Generator<unknown> {
   for (const field of Object.keys(document)) {
     const { [field]: _, ...without } = document;
     if (field !== "schema") yield { ...document, [field]: true };

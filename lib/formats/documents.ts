@@ -3,60 +3,52 @@ import { buildersSchema } from "./engine/builders.ts";
 import { deployDiffSchema } from "./engine/deploy-diff.ts";
 import { executionSchema } from "./engine/execution.ts";
 import { historySchema } from "./engine/history.ts";
-import {
-  firstManifestSchema,
-  secondManifestSchema,
-  thirdManifestSchema,
-} from "./engine/manifest.ts";
+import { manifestV1Schema, manifestV2Schema, manifestV3Schema } from "./engine/manifest.ts";
 import { rerunReportSchema } from "./engine/rerun-report.ts";
 import { sandboxesSchema } from "./engine/sandboxes.ts";
-import { byName } from "./json/published-schema.ts";
+import { indexSchemasByName } from "./json/published-schema.ts";
 import { applicationsSchema } from "./ledger/application.ts";
 import { attemptsSchema, scriptSchema } from "./ledger/attempts.ts";
 import { balancesSchema } from "./ledger/balances.ts";
-import { bookSchema, firstBookSchema } from "./ledger/book.ts";
-import { eventsSchema, firstEventsSchema } from "./ledger/events.ts";
+import { eventsSchema, eventsV1Schema } from "./ledger/events.ts";
 import { executedSchedulesSchema } from "./ledger/executed-schedules.ts";
 import { feedSchema } from "./ledger/feed.ts";
 import { headsSchema } from "./ledger/heads.ts";
-import { logSchema, whySchema } from "./ledger/log.ts";
+import { balanceExplanationSchema, logSchema } from "./ledger/log.ts";
 import { paidSchema, settleUpSchema } from "./ledger/paid.ts";
 import { parkedSchema } from "./ledger/parked.ts";
 import { rebuildSchema } from "./ledger/rebuild.ts";
 import { relaySchema } from "./ledger/relay.ts";
+import { ledgerSnapshotSchema, ledgerSnapshotV1Schema } from "./ledger/snapshot.ts";
 import { statusSchema } from "./ledger/status.ts";
 import { verificationSchema } from "./ledger/verification.ts";
 import { benchmarkSchema } from "./site/benchmark.ts";
-import { admissionSchema, newerAdmissionSchema } from "./solver/admission.ts";
+import { admissionSchema, admissionV2Schema } from "./solver/admission.ts";
 import { compactSchema } from "./solver/compact.ts";
-import {
-  deferredOfStateSchema,
-  deferredSchema,
-  deferredWithIdsSchema,
-} from "./solver/deferred-schema.ts";
+import { deferredSchema, deferredV2Schema, deferredV3Schema } from "./solver/deferred-schema.ts";
 import { interleavingSchema } from "./solver/interleaving.ts";
 import { raceSchema } from "./solver/race.ts";
 import { referenceSchema } from "./solver/reference.ts";
 import { testsSchema } from "./solver/tests.ts";
 
-/** Every document that names its schema, by that name. */
-export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = byName([
+/** The schema of every document that has a `schema` field, keyed by that field's value. */
+export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = indexSchemasByName([
   admissionSchema,
-  newerAdmissionSchema,
+  admissionV2Schema,
   applicationsSchema,
   attemptsSchema,
   balancesSchema,
   benchmarkSchema,
-  bookSchema,
-  firstBookSchema,
+  ledgerSnapshotSchema,
+  ledgerSnapshotV1Schema,
   buildersSchema,
   compactSchema,
   deferredSchema,
-  deferredOfStateSchema,
-  deferredWithIdsSchema,
+  deferredV2Schema,
+  deferredV3Schema,
   deployDiffSchema,
   eventsSchema,
-  firstEventsSchema,
+  eventsV1Schema,
   executedSchedulesSchema,
   executionSchema,
   feedSchema,
@@ -64,9 +56,9 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = byName([
   historySchema,
   interleavingSchema,
   logSchema,
-  firstManifestSchema,
-  secondManifestSchema,
-  thirdManifestSchema,
+  manifestV1Schema,
+  manifestV2Schema,
+  manifestV3Schema,
   paidSchema,
   parkedSchema,
   raceSchema,
@@ -80,5 +72,5 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = byName([
   statusSchema,
   testsSchema,
   verificationSchema,
-  whySchema,
+  balanceExplanationSchema,
 ]);

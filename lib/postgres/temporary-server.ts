@@ -4,7 +4,7 @@ import { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
-import { endAfterUs, removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import { killOnExit, removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Installation } from "./installations.ts";
 
 /** A temporary directory for a cluster and its socket. Only this user and the server can enter it. */
@@ -51,7 +51,7 @@ let nobodyUserId: number | undefined;
  */
 export function createServerDirectory(prefix: string, parent = tmpdir()): ServerDirectory {
   const path = mkdtempSync(join(parent, prefix));
-  removeAfterUs(path);
+  removeOnExit(path);
   const env = { PATH: process.env["PATH"] ?? "", LC_ALL: "C", TZ: "UTC", HOME: path };
   const remove = () => rmSync(path, { recursive: true, force: true });
   const directory = { path, data: join(path, "data"), spawnOptions: { cwd: path, env }, remove };
@@ -65,7 +65,7 @@ export function createServerDirectory(prefix: string, parent = tmpdir()): Server
 /** Creates an empty cluster in `directory.data`. Rejects with the error output of initdb. */
 export async function initializeCluster({ initdb }: Installation, directory: ServerDirectory) {
   const child = spawnIn(directory, initdb, ["-D", directory.data, ...initdbArguments]);
-  endAfterUs(child, "KILL", { withGroup: true });
+  killOnExit(child, "KILL", { withGroup: true });
   const output = await readErrorOutput(child);
   if (child.exitCode !== 0) throw new Error(output);
 }
@@ -88,7 +88,7 @@ export async function launchServer(
     ...options,
   ]);
   // On SIGQUIT the server also kills its suspended backends.
-  endAfterUs(child, "QUIT");
+  killOnExit(child, "QUIT");
   const exited = new Promise((resolve) => child.once("exit", resolve));
   const readyMessage = "system is ready to accept";
   const output = await readErrorOutput(child, readyMessage);

@@ -15,8 +15,8 @@ test("audit.mjs keeps its comments and names no program of this site", () => {
 });
 
 test("audit.mjs keeps every export of the released file", async () => {
-  const exportsOf = async (file: string) => Object.keys(await import(pathToFileURL(file).href));
-  const released = await exportsOf(inRoot("tests/release/fixtures/published/audit.mjs"));
+  const listExports = async (file: string) => Object.keys(await import(pathToFileURL(file).href));
+  const released = await listExports(inRoot("tests/release/fixtures/published/audit.mjs"));
   expect(released).toContain("audit");
-  expect(await exportsOf(auditorFile)).toEqual(expect.arrayContaining(released));
+  expect(await listExports(auditorFile)).toEqual(expect.arrayContaining(released));
 });

@@ -7,52 +7,55 @@ import type { Program } from "receipts/runs/starting/index.ts";
 import { type Provided, programsOf } from "receipts/runs/starting/index.ts";
 
 /** The schemas of documents that carry a certificate. */
-const certified: readonly unknown[] = ["yichus.admission/1", "yichus.admission/2"];
+const certifiedSchemas: readonly unknown[] = ["yichus.admission/1", "yichus.admission/2"];
 
 /** Checks the certificates in a copy with `yichus verify-certificate`, which is bundled when first needed. */
-export function certificateCheck(provided: Provided): ResultCheck {
+export function createCertificateCheck(provided: Provided): ResultCheck {
   let programs: ReturnType<typeof programsOf> | undefined;
   return {
     gap: "certificates",
-    async check(place, run, folder) {
-      if (!run.products.some(({ schema }) => certified.includes(schema))) return [];
-      const verifier = verification("");
+    async check(copy, run, directory) {
+      if (!run.products.some(({ schema }) => certifiedSchemas.includes(schema))) return [];
+      const verifier = createVerificationRun("");
       programs ??= programsOf([verifier], provided);
-      return verifyCertificates(place, run, { program: (await programs).of(verifier), folder });
+      return verifyCertificates(copy, run, {
+        program: (await programs).of(verifier),
+        folder: directory,
+      });
     },
   };
 }
 
-/** Checks each certificate of a run as it lies in the copy; returns those that do not hold. */
+/** Verifies each of a run's certificates in the published copy, and returns a problem for each invalid one. */
 async function verifyCertificates(
-  place: PublishedCopy,
+  copy: PublishedCopy,
   run: Run,
-  { program, folder }: { readonly program: Program; readonly folder: string },
+  { program, folder: directory }: { readonly program: Program; readonly folder: string },
 ): Promise<readonly Problem[]> {
   const problems: Problem[] = [];
   for (const { name, schema, digest } of run.products) {
-    if (!certified.includes(schema)) continue;
+    if (!certifiedSchemas.includes(schema)) continue;
     const artifact = artifactName(run, name);
-    const bytes = await readPublished(place, artifact, digest);
+    const bytes = await readPublished(copy, artifact, digest);
     if (bytes === undefined) {
-      const sentence = `${artifact} cannot be read, so its certificate was not checked.`;
-      problems.push(problem("could not check", artifact, sentence));
+      const message = `${artifact} cannot be read, so its certificate was not checked.`;
+      problems.push(problem("could not check", artifact, message));
       continue;
     }
-    await writeInto(folder, name, bytes);
-    const { exitCode, stdout, stderr } = await execute(verification(name), program, {
+    await writeInto(directory, name, bytes);
+    const { exitCode, stdout, stderr } = await execute(createVerificationRun(name), program, {
       ...plainSurroundings,
-      materialsFolder: folder,
+      materialsFolder: directory,
     });
     if (exitCode === 0) continue;
-    const said = `${stdout}${stderr}`.trim();
-    const sentence = `${artifact} has an invalid certificate:\n${said}`;
-    problems.push(problem("wrong certificate", artifact, sentence));
+    const output = `${stdout}${stderr}`.trim();
+    const message = `${artifact} has an invalid certificate:\n${output}`;
+    problems.push(problem("wrong certificate", artifact, message));
   }
   return problems;
 }
 
-function verification(name: string): Run {
+function createVerificationRun(name: string): Run {
   return {
     id: "audit/certificate",
     title: { en: "Certificate", ja: "証明" },

@@ -10,9 +10,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { publishCopy } from "../../engine/publishing/copy.testing.ts";
 import { inRoot } from "../paths.ts";
 import { provided } from "../programs/provided.ts";
-import { certificateCheck } from "./certificates.ts";
+import { createCertificateCheck } from "./certificates.ts";
 
-// The real solver over the real sample; then copies that were forged whole, digests and all.
+// Audits a copy of the real solver's result for the real sample, then forged copies whose digests are consistent.
 
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-rerun-test-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
@@ -21,37 +21,42 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 const programs = await provided.programs(new Set(["yichus"]));
 const bundled = { ...provided, programs: async () => programs };
 
-let planned: Run;
-let honest: Execution;
+let manifestRun: Run;
+let genuineExecution: Execution;
 
 beforeAll(async () => {
   const { manifest } = await readManifest();
-  const found = manifest.runs.find(({ id }) => id === "admission/escrow");
+  const escrowRun = manifest.runs.find(({ id }) => id === "admission/escrow");
   const program = programs.get("yichus")?.program;
-  if (found === undefined || program === undefined) throw new Error("no admission to publish");
-  planned = found;
-  honest = await execute(planned, program);
+  if (escrowRun === undefined || program === undefined) throw new Error("no admission to publish");
+  manifestRun = escrowRun;
+  genuineExecution = await execute(manifestRun, program);
 });
 
-/** Publishes an execution as if it had happened, and audits that copy as a person does. */
-async function auditOf(execution: Execution, after?: (folder: string) => void) {
-  const folder = mkdtempSync(path.join(scratch, "copy-"));
-  const row = { ...rowOf(planned, execution), exitCode: execution.exitCode };
-  await publishCopy(folder, [[row, execution]]);
-  after?.(folder);
-  const told: string[] = [];
-  const report = await auditFurther(await folderPlace(folder), {
+/** Publishes an execution as if it were genuine, and audits the copy as a user would. */
+async function publishAndAudit(execution: Execution, modifyCopy?: (directory: string) => void) {
+  const directory = mkdtempSync(path.join(scratch, "copy-"));
+  const acceptedRun = { ...rowOf(manifestRun, execution), exitCode: execution.exitCode };
+  await publishCopy(directory, [[acceptedRun, execution]]);
+  modifyCopy?.(directory);
+  const progressLines: string[] = [];
+  const report = await auditFurther(await folderPlace(directory), {
     provided: bundled,
-    checks: [certificateCheck(bundled)],
+    checks: [createCertificateCheck(bundled)],
     rerun: true,
     digests: {},
     signatures: undefined,
-    tell: (line) => told.push(line),
+    tell: (line) => progressLines.push(line),
   });
-  return { folder, status: report.status, text: auditText(report), told };
+  return { folder: directory, status: report.status, text: auditText(report), told: progressLines };
 }
 
-function altered(execution: Execution, part: "products" | "materials", from: RegExp, to: string) {
+function tamperWith(
+  execution: Execution,
+  part: "products" | "materials",
+  from: RegExp,
+  to: string,
+) {
   const files = new Map(
     [...execution[part]].map(([name, bytes]) => [
       name,
@@ -61,43 +66,48 @@ function altered(execution: Execution, part: "products" | "materials", from: Reg
   return { ...execution, [part]: files };
 }
 
-test("an honest copy is clean, and rerun and certificates are no longer among the unchecked", async () => {
-  const { folder, status, text, told } = await auditOf(honest);
+test("a genuine copy is clean, and the report no longer lists reruns or certificates as unchecked", async () => {
+  const {
+    folder: directory,
+    status,
+    text,
+    told: progressLines,
+  } = await publishAndAudit(genuineExecution);
   expect(text).toMatch(/\nclean: .*\nreran 1 of 1\n$/);
   expect(text).not.toMatch(/certificates|--rerun/);
-  expect(told).toEqual(["same     admission/escrow"]);
+  expect(progressLines).toEqual(["same     admission/escrow"]);
   expect(status).toBe(0);
-  expect(audit(folder)).toMatchObject({ status: 0 });
+  expect(runAuditScript(directory)).toMatchObject({ status: 0 });
 });
 
-test("a result that no run gives is found by the rerun, with its place", async () => {
-  const forged = altered(honest, "products", /"searchBound": \d+/, '"searchBound": 1');
-  const { status, text } = await auditOf(forged);
+test("the rerun detects a forged output and reports its JSON pointer", async () => {
+  const forged = tamperWith(genuineExecution, "products", /"searchBound": \d+/, '"searchBound": 1');
+  const { status, text } = await publishAndAudit(forged);
   expect(text).toMatch(
     /other result: admission\/escrow rerun output differs from artifacts\/admission\/escrow\/admission\.json at byte \d+; \/searchBound: 1 → \d+\./,
   );
   expect(status).toBe(1);
 });
 
-test("a source that did not give the result is found by the rerun", async () => {
-  const forged = altered(honest, "materials", /"amount": "(\d+)"/, '"amount": "1$1"');
-  const { status, text } = await auditOf(forged);
+test("the rerun detects an input that did not produce the published output", async () => {
+  const forged = tamperWith(genuineExecution, "materials", /"amount": "(\d+)"/, '"amount": "1$1"');
+  const { status, text } = await publishAndAudit(forged);
   expect(text).toContain("other result: admission/escrow rerun output differs from");
   expect(status).toBe(1);
 });
 
-test("a sum that does not come out is found by the certificate, without a rerun too", async () => {
-  const forged = altered(honest, "products", /"final": "(\d+)"/, '"final": "1$1"');
-  const { status, text } = await auditOf(forged);
+test("the certificate check detects a wrong sum independently of the rerun", async () => {
+  const forged = tamperWith(genuineExecution, "products", /"final": "(\d+)"/, '"final": "1$1"');
+  const { status, text } = await publishAndAudit(forged);
   expect(text).toContain("wrong certificate: artifacts/admission/escrow/admission.json");
   expect(status).toBe(1);
 });
 
-test("another exit status, or another output, is found by the rerun", async () => {
-  const { text } = await auditOf({
-    ...honest,
+test("the rerun detects a different exit code and a different stdout", async () => {
+  const { text } = await publishAndAudit({
+    ...genuineExecution,
     exitCode: 1,
-    stdout: Buffer.concat([honest.stdout, Buffer.from("more\n")]),
+    stdout: Buffer.concat([genuineExecution.stdout, Buffer.from("more\n")]),
   });
   expect(text).toContain(
     "other result: admission/escrow exited with code 0 when rerun; the manifest expects 1.",
@@ -105,19 +115,19 @@ test("another exit status, or another output, is found by the rerun", async () =
   expect(text).toContain("rerun output differs from artifacts/admission/escrow/stdout.txt");
 });
 
-test("a source that is missing leaves the run without a verdict, beside the missing file", async () => {
-  const { status, text } = await auditOf(honest, (folder) =>
-    rmSync(path.join(folder, "sources/content/demos/admission/batch-sample.json")),
+test("a missing input is reported, and its run is not rerun", async () => {
+  const { status, text } = await publishAndAudit(genuineExecution, (directory) =>
+    rmSync(path.join(directory, "sources/content/demos/admission/batch-sample.json")),
   );
   expect(text).toContain("could not check: admission/escrow was not rerun");
   expect(text).toContain("missing: sources/content/demos/admission/batch-sample.json");
   expect(status).toBe(1);
 });
 
-test("a copy with Windows line endings gives the same results from its sources", async () => {
-  const { status, text } = await auditOf(honest, (folder) => {
+test("a copy with Windows line endings reports them, and its reruns give the same results", async () => {
+  const { status, text } = await publishAndAudit(genuineExecution, (directory) => {
     for (const name of ["batch-sample.json", "ledger.bosatsu"]) {
-      const file = path.join(folder, "sources/content/demos/admission", name);
+      const file = path.join(directory, "sources/content/demos/admission", name);
       writeFileSync(file, readFileSync(file, "utf8").replaceAll("\n", "\r\n"));
     }
   });
@@ -126,28 +136,30 @@ test("a copy with Windows line endings gives the same results from its sources",
   expect(status).toBe(1);
 });
 
-test("a folder without a manifest is not audited, nor is nothing at all", () => {
-  const folder = path.join(scratch, "empty");
-  mkdirSync(folder);
-  const ended = audit(folder);
-  expect(ended.stdout).toContain("deploy-manifest.json is missing");
-  expect(ended.status).toBe(2);
-  expect(audit()).toMatchObject({ status: 2 });
+test("audit exits with code 2 for a directory without a manifest, or without an argument", () => {
+  const directory = path.join(scratch, "empty");
+  mkdirSync(directory);
+  const result = runAuditScript(directory);
+  expect(result.stdout).toContain("deploy-manifest.json is missing");
+  expect(result.status).toBe(2);
+  expect(runAuditScript()).toMatchObject({ status: 2 });
 });
 
 test("a manifest that this checkout cannot read leaves certificates and runs unchecked", async () => {
-  const odd = { ...planned, requires: [7] };
-  const bytes = Buffer.from(JSON.stringify({ schema: "receipts.manifest/1", runs: [odd] }));
-  const { status, text } = await auditOf(honest, (folder) =>
-    writeFileSync(path.join(folder, "deploy-manifest.json"), bytes),
+  const malformedRun = { ...manifestRun, requires: [7] };
+  const bytes = Buffer.from(
+    JSON.stringify({ schema: "receipts.manifest/1", runs: [malformedRun] }),
+  );
+  const { status, text } = await publishAndAudit(genuineExecution, (directory) =>
+    writeFileSync(path.join(directory, "deploy-manifest.json"), bytes),
   );
   expect(text).toContain("could not check: deploy-manifest.json cannot be used");
   expect(text).toContain("- Whether the certificates inside the results are valid");
   expect(status).toBe(1);
 });
 
-/** `npm run audit` as a person starts it. */
-function audit(...args: readonly string[]) {
+/** Runs `npm run audit` as a user would. */
+function runAuditScript(...args: readonly string[]) {
   return spawnSync(process.execPath, [inRoot("scripts", "audit.ts"), ...args], {
     encoding: "utf8",
     cwd: scratch,

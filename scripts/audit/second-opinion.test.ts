@@ -8,7 +8,7 @@ import { inRoot } from "../paths.ts";
 const hasPython = spawnSync("python3", ["--version"]).status === 0;
 const program = inRoot("scripts", "audit", "second_opinion.py");
 
-/** One change to a result, and a part of what has to be said about it. */
+/** Each case is one change to a result and a fragment of the expected error. */
 const changes: readonly [string, string, string, string][] = [
   ["admission/escrow/admission.json", '"low": "70"', '"low": "71"', "the interval should be 70 to"],
   ["admission/escrow/admission.json", '"final": "70"', '"final": "60"', "at the end should be 70"],
@@ -25,53 +25,57 @@ const changes: readonly [string, string, string, string][] = [
   ["ledger/verify-broken/verification.json", '"-4200"', '"-4245"', "and has not"],
 ];
 
-/** One book was forged on purpose, and is named. */
-const agreed =
+/** The output for valid results. It names the one ledger snapshot that was forged on purpose. */
+const agreementPattern =
   /^\S+forgery\/without-trigger\/book\.json: not added up, .*\n\d+ results added up again, 0 objections\.\n$/;
 
-describe.skipIf(!hasPython)("the second opinion, in Python", () => {
-  let folder: string;
+describe.skipIf(!hasPython)("second_opinion.py", () => {
+  let directory: string;
 
   beforeAll(() => {
-    folder = mkdtempSync(path.join(tmpdir(), "second-opinion-"));
+    directory = mkdtempSync(path.join(tmpdir(), "second-opinion-"));
   });
 
   afterAll(() => {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   });
 
-  const ask = (place: string) => spawnSync("python3", [program, place], { encoding: "utf8" });
+  const runSecondOpinion = (target: string) =>
+    spawnSync("python3", [program, target], { encoding: "utf8" });
 
-  test("agrees with everything that was accepted", () => {
-    const { status, stdout } = ask(inRoot("accepted"));
-    expect(stdout).toMatch(agreed);
+  test("agrees with every accepted result", () => {
+    const { status, stdout } = runSecondOpinion(inRoot("accepted"));
+    expect(stdout).toMatch(agreementPattern);
     expect(status).toBe(0);
   });
 
-  test.each(changes)("objects to %s with %s as %s", (name, from, to, said) => {
-    const run = mkdtempSync(path.join(folder, "run-"));
-    cpSync(inRoot("accepted", path.dirname(name)), run, { recursive: true });
-    const file = path.join(run, path.basename(name));
-    const text = readFileSync(file, "utf8");
-    expect(text).toContain(from);
-    writeFileSync(file, text.replace(from, to));
-    const { status, stdout } = ask(run);
-    expect(stdout).toContain(said);
-    expect(status).toBe(1);
-  });
+  test.each(changes)(
+    "rejects %s when %s is replaced with %s",
+    (name, from, to, expectedMessage) => {
+      const run = mkdtempSync(path.join(directory, "run-"));
+      cpSync(inRoot("accepted", path.dirname(name)), run, { recursive: true });
+      const file = path.join(run, path.basename(name));
+      const text = readFileSync(file, "utf8");
+      expect(text).toContain(from);
+      writeFileSync(file, text.replace(from, to));
+      const { status, stdout } = runSecondOpinion(run);
+      expect(stdout).toContain(expectedMessage);
+      expect(status).toBe(1);
+    },
+  );
 
-  test("reads the artifacts of a whole site, and no page or source that has such a name", () => {
-    const site = path.join(folder, "site");
+  test("reads only the artifacts of a built site, and ignores pages and sources named *.json", () => {
+    const site = path.join(directory, "site");
     cpSync(inRoot("accepted"), path.join(site, "artifacts"), { recursive: true });
     mkdirSync(path.join(site, "artifacts", "a-page.json"));
     mkdirSync(path.join(site, "sources"));
     writeFileSync(path.join(site, "sources", "broken.json"), "{");
-    const { status, stdout } = ask(site);
-    expect(stdout).toMatch(agreed);
+    const { status, stdout } = runSecondOpinion(site);
+    expect(stdout).toMatch(agreementPattern);
     expect(status).toBe(0);
   });
 
-  test("says how to call it where there is nothing to read", () => {
+  test("exits with code 2 without an argument", () => {
     expect(spawnSync("python3", [program]).status).toBe(2);
   });
 });

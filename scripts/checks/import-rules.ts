@@ -16,12 +16,12 @@ const disk = ["@receipts/disk/**", "@receipts/postgres/**", "node:*"];
 const shell = "@receipts/command-line/run-in-shell.ts";
 const parent = "../**";
 /** The subdirectories of lib/formats/ share these names, and stay allowed. */
-const folders = (...names: readonly string[]) => [
+const denyDirectories = (...names: readonly string[]) => [
   ...names.map((name) => `**/${name}/**`),
   "!@receipts/formats/**",
 ];
-const outsideSolver = folders("ledger", "scripts", "site");
-const programSources = [...programs, ...folders("solver", "ledger")];
+const outsideSolver = denyDirectories("ledger", "scripts", "site");
+const programSources = [...programs, ...denyDirectories("solver", "ledger")];
 /** The decision procedures of the solver run in a browser, below its entry points. */
 const belowSolverApi = [
   ...disk,
@@ -55,20 +55,20 @@ const table: readonly (readonly [files: string, deny: readonly string[], message
   ["solver/bosatsu/evaluate/hosts/**", [...pure, parent, "!../*.ts", "!../../tree/**"], "A host function imports only tree/ and evaluate/."],
   ["solver/orders/**", [...pure, parent], "The order engine is independent of Bosatsu, batches and the file system."],
   ["solver/certificate/**", [...disk, ...programs, parent], "The certificate checker trusts no part of the solver: it imports only the formats."],
-  ["solver/program/**", [...belowSolverApi, ...folders("admission", "interleaving", "orders")], "program/ reads compiled packages and decides nothing."],
-  ["solver/admission/**", [...belowSolverApi, ...folders("interleaving")], "Admission imports only the formats, bosatsu/, program/ and orders/."],
-  ["solver/interleaving/**", [...belowSolverApi, ...folders("admission")], "The interleaving checker imports only the formats, bosatsu/, program/ and orders/."],
-  ["solver/postgres/**", ["@receipts/disk/**", shell, ...programs, ...outsideSolver, ...folders("interleaving", "race")], "The database writer imports only admission and the modules below it."],
-  ["solver/race/**", ["@receipts/disk/**", "@receipts/command-line/**", ...programs, ...outsideSolver, ...folders("admission", "bosatsu", "interleaving")], "The race checker is independent of Bosatsu and starts its own server."],
+  ["solver/program/**", [...belowSolverApi, ...denyDirectories("admission", "interleaving", "orders")], "program/ reads compiled packages and decides nothing."],
+  ["solver/admission/**", [...belowSolverApi, ...denyDirectories("interleaving")], "Admission imports only the formats, bosatsu/, program/ and orders/."],
+  ["solver/interleaving/**", [...belowSolverApi, ...denyDirectories("admission")], "The interleaving checker imports only the formats, bosatsu/, program/ and orders/."],
+  ["solver/postgres/**", ["@receipts/disk/**", shell, ...programs, ...outsideSolver, ...denyDirectories("interleaving", "race")], "The database writer imports only admission and the modules below it."],
+  ["solver/race/**", ["@receipts/disk/**", "@receipts/command-line/**", ...programs, ...outsideSolver, ...denyDirectories("admission", "bosatsu", "interleaving")], "The race checker is independent of Bosatsu and starts its own server."],
 
-  ["ledger/**", [...disk, shell, ...programs, ...folders("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],
-  ["ledger/main.ts ledger/commands/** ledger/store/postgres.ts ledger/schedules/connect.ts", [...yichus, ...folders("solver", "scripts", "site")], "The ledger does not import the solver."],
+  ["ledger/**", [...disk, shell, ...programs, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],
+  ["ledger/main.ts ledger/commands/** ledger/store/postgres.ts ledger/schedules/connect.ts", [...yichus, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver."],
 
-  ["engine/**", [...programSources, ...folders("scripts", "site")], "The engine runs any program: it imports none of ours, and no page."],
-  ["integrations/astro/**", [...programSources, ...folders("scripts", "site")], "The integration works for any site: it imports only the engine and lib/."],
-  ["scripts/**", [...programSources, ...folders("site")], "A script starts programs as processes and does not import them."],
-  ["site/**", [...programSources, ...folders("scripts")], "Pages read results. Only site/workers/ imports the programs."],
-  ["site/workers/**", ["yichus/**", "!yichus/command-line.ts", "!yichus/editor.ts", "evenly/**", "!evenly/command-line.ts", "!evenly/in-page.ts", "!evenly/worker.ts", "!evenly/schedules/one-connection.ts", ...folders("solver", "scripts")], "A worker imports only the browser entry points of the programs, and no script."],
+  ["engine/**", [...programSources, ...denyDirectories("scripts", "site")], "The engine runs any program: it imports none of ours, and no page."],
+  ["integrations/astro/**", [...programSources, ...denyDirectories("scripts", "site")], "The integration works for any site: it imports only the engine and lib/."],
+  ["scripts/**", [...programSources, ...denyDirectories("site")], "A script starts programs as processes and does not import them."],
+  ["site/**", [...programSources, ...denyDirectories("scripts")], "Pages read results. Only site/workers/ imports the programs."],
+  ["site/workers/**", ["yichus/**", "!yichus/command-line.ts", "!yichus/editor.ts", "evenly/**", "!evenly/command-line.ts", "!evenly/in-page.ts", "!evenly/worker.ts", "!evenly/schedules/single-connection.ts", ...denyDirectories("solver", "scripts")], "A worker imports only the browser entry points of the programs, and no script."],
 ];
 
 export const importRules: readonly ImportRule[] = table.map(([files, deny, message]) => ({

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { inRoot } from "../paths.ts";
-import { checkedIn, dependencies } from "./direct.ts";
+import { listDependencies, readDependencyFiles } from "./direct.ts";
 
 const lock = {
   packages: {
@@ -15,8 +15,8 @@ const lock = {
   },
 };
 
-test("what a folder of ours asks for is told as it is installed there, with its reason", () => {
-  const { direct, ...rest } = dependencies({
+test("a workspace's dependency is listed with the version installed in that workspace and its reason", () => {
+  const { direct, ...rest } = listDependencies({
     lock,
     reasons: { a: "For this.", gone: "For that." },
   });
@@ -26,13 +26,19 @@ test("what a folder of ours asks for is told as it is installed there, with its 
     ["a", "2.0.0", "ISC", "For this."],
     ["b", "1.0.0", "MIT", undefined],
   ]);
-  expect(rest).toEqual({ transitive: 2, installing: ["@c/d", "b"], unneeded: ["gone"] });
+  expect(rest).toEqual({
+    transitive: 2,
+    withInstallScripts: ["@c/d", "b"],
+    staleReasons: ["gone"],
+  });
 });
 
-test("nothing runs when it is installed beyond what package.json allows by name", () => {
+test("only the packages that package.json allows have install scripts", () => {
   const { allowScripts } = JSON.parse(readFileSync(inRoot("package.json"), "utf8"));
   const allowed = Object.keys(allowScripts).filter((name) => allowScripts[name] === true);
-  expect(dependencies(checkedIn()).installing.filter((name) => name !== "fsevents")).toEqual(
-    allowed,
-  );
+  expect(
+    listDependencies(readDependencyFiles()).withInstallScripts.filter(
+      (name) => name !== "fsevents",
+    ),
+  ).toEqual(allowed);
 });

@@ -4,24 +4,24 @@ import * as z from "zod";
 import { inRoot } from "../paths.ts";
 
 /** A direct dependency of one of our workspaces. */
-type Direct = {
+type DirectDependency = {
   readonly name: string;
   readonly version: string;
   readonly licence: string;
-  /** Where it is installed, from the top of the repository. */
-  readonly folder: string;
+  /** The install directory, relative to the repository root. */
+  readonly directory: string;
   /** Why the project needs it; undefined when `reasons.json` does not say. */
   readonly reason: string | undefined;
 };
 
 export type Dependencies = {
-  readonly direct: readonly Direct[];
+  readonly direct: readonly DirectDependency[];
   /** The number of indirect dependencies. */
   readonly transitive: number;
   /** Packages that have an install script. */
-  readonly installing: readonly string[];
+  readonly withInstallScripts: readonly string[];
   /** Entries of `reasons.json` that are no longer dependencies. */
-  readonly unneeded: readonly string[];
+  readonly staleReasons: readonly string[];
 };
 
 export const lockSchema = z.object({
@@ -40,74 +40,79 @@ export const lockSchema = z.object({
   ),
 });
 
-const installed = "node_modules/";
+const nodeModules = "node_modules/";
 
 /** A lock file and the reasons, as JSON. */
-export type Checked = { readonly lock: unknown; readonly reasons: unknown };
+export type DependencyFiles = { readonly lock: unknown; readonly reasons: unknown };
 
 /** Reads this repository's lock file and reasons. */
-export function checkedIn(): Checked {
+export function readDependencyFiles(): DependencyFiles {
   const json = (file: string): unknown => JSON.parse(readFileSync(inRoot(file), "utf8"));
   return { lock: json("package-lock.json"), reasons: json("scripts/dependencies/reasons.json") };
 }
 
 /** Lists the dependencies in a lock file, sorted by name. Throws a zod error on malformed input. */
-export function dependencies({ lock, reasons }: Checked): Dependencies {
-  const why = z.record(z.string(), z.string().min(1)).parse(reasons);
+export function listDependencies({ lock, reasons }: DependencyFiles): Dependencies {
+  const reasonByName = z.record(z.string(), z.string().min(1)).parse(reasons);
   const { packages } = lockSchema.parse(lock);
   const entries = Object.entries(packages);
-  const ours = new Set(entries.filter(([, { link }]) => link).map(([at]) => nameAt(at)));
-  const places = new Map(
+  const workspaceNames = new Set(
+    entries.filter(([, { link }]) => link).map(([location]) => getPackageName(location)),
+  );
+  const installPaths = new Map(
     entries
-      .filter(([at]) => !at.includes(installed))
-      .flatMap(([folder, each]) =>
+      .filter(([location]) => !location.includes(nodeModules))
+      .flatMap(([directory, each]) =>
         [each.dependencies, each.devDependencies, each.optionalDependencies]
-          .flatMap((some) => Object.keys(some ?? {}))
-          .filter((name) => !ours.has(name))
-          .map((name) => [name, placeOf(name, folder, packages)] as const),
+          .flatMap((group) => Object.keys(group ?? {}))
+          .filter((name) => !workspaceNames.has(name))
+          .map((name) => [name, findInstallPath(name, directory, packages)] as const),
       ),
   );
-  const foreign = entries.filter(([at, { link }]) => at.includes(installed) && link !== true);
+  const externalPackages = entries.filter(
+    ([location, { link }]) => location.includes(nodeModules) && link !== true,
+  );
   return {
-    direct: [...places].sort(byName).map(([name, at]): Direct => {
-      const { version = "?", license = "?" } = packages[at] ?? {};
-      return { name, version, licence: license, folder: at, reason: why[name] };
+    direct: [...installPaths].sort(byName).map(([name, location]): DirectDependency => {
+      const { version = "?", license = "?" } = packages[location] ?? {};
+      return { name, version, licence: license, directory: location, reason: reasonByName[name] };
     }),
-    transitive: foreign.length - places.size,
-    installing: foreign
+    transitive: externalPackages.length - installPaths.size,
+    withInstallScripts: externalPackages
       .filter(([, { hasInstallScript }]) => hasInstallScript)
-      .map(([at]) => nameAt(at))
+      .map(([location]) => getPackageName(location))
       .sort(),
-    unneeded: Object.keys(why).filter((name) => !places.has(name)),
+    staleReasons: Object.keys(reasonByName).filter((name) => !installPaths.has(name)),
   };
 }
 
 /** Returns where a workspace finds a package: in its own `node_modules`, or in the root's. */
-function placeOf(
+function findInstallPath(
   name: string,
-  folder: string,
+  directory: string,
   packages: Readonly<Record<string, unknown>>,
 ): string {
-  const near = `${folder}/${installed}${name}`;
-  return near in packages ? near : installed + name;
+  const nestedPath = `${directory}/${nodeModules}${name}`;
+  return nestedPath in packages ? nestedPath : nodeModules + name;
 }
 
 function byName([left]: readonly [string, string], [right]: readonly [string, string]): number {
   return left < right ? -1 : 1;
 }
 
-function nameAt(at: string): string {
-  return at.slice(at.lastIndexOf(installed) + installed.length);
+function getPackageName(location: string): string {
+  return location.slice(location.lastIndexOf(nodeModules) + nodeModules.length);
 }
 
 /** Returns the size of a package without its nested `node_modules`. */
-export function bytesIn(folder: string): number | undefined {
-  if (!existsSync(folder)) return undefined;
+export function measurePackageSize(directory: string): number | undefined {
+  if (!existsSync(directory)) return undefined;
   let bytes = 0;
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
-    const at = path.join(folder, entry.name);
-    if (entry.isFile()) bytes += statSync(at).size;
-    else if (entry.isDirectory() && entry.name !== "node_modules") bytes += bytesIn(at) ?? 0;
+  for (const entry of readdirSync(directory, { withFileTypes: true })) {
+    const location = path.join(directory, entry.name);
+    if (entry.isFile()) bytes += statSync(location).size;
+    else if (entry.isDirectory() && entry.name !== "node_modules")
+      bytes += measurePackageSize(location) ?? 0;
   }
   return bytes;
 }

@@ -5,10 +5,10 @@ import path from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { inRoot } from "../paths.ts";
 
-// The programs that come as packages are made for glibc, which neither says itself.
+// The packaged executables are built for glibc, which neither package declares.
 
-const folder = mkdtempSync(path.join(os.tmpdir(), "receipts-machine-"));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-machine-"));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const readJson = (file: string) => JSON.parse(readFileSync(inRoot(file), "utf8"));
 const { optionalDependencies } = readJson("scripts/dependencies/machine/package.json");
@@ -17,21 +17,24 @@ const { lockfileVersion, packages } = readJson("package-lock.json");
 test.for([
   ["glibc", Object.keys(optionalDependencies).length],
   ["musl", 0],
-] as const)("npm installs them where the C library is %s: %i", ([libc, count]) => {
-  const project = { name: "machine", version: "1.0.0", optionalDependencies };
-  const entries = Object.keys(optionalDependencies).map((name) => `node_modules/${name}`);
-  const lock = {
-    ...{ name: "machine", version: "1.0.0", lockfileVersion, requires: true },
-    packages: { "": project, ...Object.fromEntries(entries.map((key) => [key, packages[key]])) },
-  };
-  writeFileSync(path.join(folder, "package.json"), JSON.stringify(project));
-  writeFileSync(path.join(folder, "package-lock.json"), JSON.stringify(lock));
-  const machine = ["--os=linux", "--cpu=x64", `--libc=${libc}`];
-  const { status, stdout, stderr } = spawnSync(
-    "npm",
-    ["ci", "--dry-run", "--offline", ...machine],
-    { cwd: folder, encoding: "utf8" },
-  );
-  expect(status, stderr).toBe(0);
-  expect(stdout.match(/^add /gm) ?? []).toHaveLength(count);
-});
+] as const)(
+  "with the C library %s, npm installs %i of the packaged executables",
+  ([libc, count]) => {
+    const project = { name: "machine", version: "1.0.0", optionalDependencies };
+    const entries = Object.keys(optionalDependencies).map((name) => `node_modules/${name}`);
+    const lock = {
+      ...{ name: "machine", version: "1.0.0", lockfileVersion, requires: true },
+      packages: { "": project, ...Object.fromEntries(entries.map((key) => [key, packages[key]])) },
+    };
+    writeFileSync(path.join(directory, "package.json"), JSON.stringify(project));
+    writeFileSync(path.join(directory, "package-lock.json"), JSON.stringify(lock));
+    const machine = ["--os=linux", "--cpu=x64", `--libc=${libc}`];
+    const { status, stdout, stderr } = spawnSync(
+      "npm",
+      ["ci", "--dry-run", "--offline", ...machine],
+      { cwd: directory, encoding: "utf8" },
+    );
+    expect(status, stderr).toBe(0);
+    expect(stdout.match(/^add /gm) ?? []).toHaveLength(count);
+  },
+);

@@ -1,11 +1,11 @@
 import { globSync, readFileSync } from "node:fs";
 import { inRoot } from "../paths.ts";
-import { type Instrumented, instrument, type Mutant } from "./mutants.ts";
+import { type InstrumentedSource, instrument, type Mutant } from "./mutants.ts";
 
-/** A critical part of the programs, and the tests that must notice faults in it. */
-type Kernel = {
+/** A critical part of the programs, and the tests that must detect its mutants. */
+type MutationTarget = {
   readonly name: string;
-  /** Patterns of paths, from the top of the repository. */
+  /** Glob patterns, relative to the repository root. */
   readonly files: readonly string[];
   readonly tests: readonly string[];
   /**
@@ -19,7 +19,7 @@ type Kernel = {
 const conformance = "ledger/store/pglite.test.ts";
 
 /** Its sections that cover neither postings nor verification. */
-const elsewhere = [
+const unrelatedSections = [
   "the door",
   "migrate",
   "apply",
@@ -28,19 +28,19 @@ const elsewhere = [
   "a database restored from a dump",
   "reads",
   "status counts what is not handed over, what waits and what is parked",
-  "law: applying a file comes to the same as telling its events one by one",
-  "law: so does handing over, with patience",
-  "law: after any events the live table is the rebuilt one, row by row, and says what stands",
+  "property: applying a file comes to the same as telling its events one by one",
+  "property: so does handing over, with patience",
+  "property: after any events the live table is the rebuilt one, row by row, and says what stands",
 ];
 
-/** Laws of admission that cover neither escrow nor search. */
-const otherLaws = [
-  "law: a refusal names admitted operations only",
+/** Property tests of admission that cover neither escrow nor search. */
+const unrelatedProperties = [
+  "property: a refusal names admitted operations only",
   "the questions of these laws are worth asking",
 ];
 
 /** Files that only format messages are left out. */
-export const kernels: readonly Kernel[] = [
+export const mutationTargets: readonly MutationTarget[] = [
   {
     name: "money",
     files: ["ledger/money/{amount,apportion,convert,split}.ts"],
@@ -53,7 +53,7 @@ export const kernels: readonly Kernel[] = [
     ],
     tests: ["ledger/journal/*.test.ts", conformance],
     skipped: [
-      ...elsewhere,
+      ...unrelatedSections,
       "the second guard: a writer of raw SQL, stopped at COMMIT",
       "why it is deferred: an immediate check refuses every journal at its first line",
       "the third guard: code that rewrites history",
@@ -74,7 +74,7 @@ export const kernels: readonly Kernel[] = [
     files: ["ledger/audit/{heads,projection,verify,verify-chain,verify-guards,verify-history}.ts"],
     tests: [conformance],
     skipped: [
-      ...elsewhere,
+      ...unrelatedSections,
       "the guards",
       "append",
       "append many",
@@ -115,13 +115,13 @@ export const kernels: readonly Kernel[] = [
     tests: [
       "solver/admission/decide/{decide,initial-reasons}.test.ts",
       "solver/admission/decide/{ascending,holders}.law.test.ts",
-      "solver/admission/decide/ranges.law.test.ts",
-      "solver/admission/decide/decide.law.test.ts",
+      "solver/admission/decide/ranges.property.test.ts",
+      "solver/admission/decide/decide.property.test.ts",
     ],
     skipped: [
-      ...otherLaws,
-      "law: in the order given, a component keeps its properties, whatever else is admitted",
-      "law: a refusal by a property names as few as leave no order, and as few as give one",
+      ...unrelatedProperties,
+      "property: in the order given, a component keeps its properties, whatever else is admitted",
+      "property: a refusal by a property names as few as leave no order, and as few as give one",
     ],
   },
   {
@@ -133,15 +133,15 @@ export const kernels: readonly Kernel[] = [
     tests: [
       "solver/orders/{subset-table,subset-table.law,groups.law}.test.ts",
       "solver/admission/decide/{decide,components,readmission,balance-table.law}.test.ts",
-      "solver/admission/decide/maximum.law.test.ts",
-      "solver/admission/decide/decide.law.test.ts",
+      "solver/admission/decide/maximum.property.test.ts",
+      "solver/admission/decide/decide.property.test.ts",
     ],
     skipped: [
-      ...otherLaws,
-      "law: a refusal by a bound states a fact, and names as few as the fact needs",
-      "law: past the table, with floors alone, the smallest debits of each key are the proof",
-      "law: past the table, with floors and caps, what is chosen is within the bound",
-      "law: past the table, what is chosen of a searched component has an order",
+      ...unrelatedProperties,
+      "property: a refusal by a bound states a fact, and names as few as the fact needs",
+      "property: past the table, with floors alone, the smallest debits of each key are the proof",
+      "property: past the table, with floors and caps, what is chosen is within the bound",
+      "property: past the table, what is chosen of a searched component has an order",
     ],
   },
   {
@@ -165,39 +165,42 @@ export const kernels: readonly Kernel[] = [
   },
 ];
 
-/** A kernel ready to run: its instrumented files, and its test files in order. */
-export type KernelOnDisk = {
+/** A target that is ready to run: its instrumented files, and its test files in order. */
+export type LoadedTarget = {
   readonly name: string;
-  readonly files: ReadonlyMap<string, Instrumented>;
+  readonly files: ReadonlyMap<string, InstrumentedSource>;
   /** A mutant's number is its index. */
   readonly mutants: readonly Mutant[];
   readonly tests: readonly string[];
   readonly skipped: readonly string[];
 };
 
-/** Reads a kernel's files. Throws when no kernel has this name, or nothing matches a pattern. */
-export function readKernel(name: string): KernelOnDisk {
-  const kernel = kernels.find((each) => each.name === name);
-  if (kernel === undefined) throw new Error(`unknown mutation target "${name}"`);
+/** Reads and instruments a target's files. Throws if the name is unknown or a pattern matches nothing. */
+export function loadTarget(name: string): LoadedTarget {
+  const target = mutationTargets.find((each) => each.name === name);
+  if (target === undefined) throw new Error(`unknown mutation target "${name}"`);
   const mutants: Mutant[] = [];
-  const files = new Map<string, Instrumented>();
-  for (const file of matching(kernel.files)) {
+  const files = new Map<string, InstrumentedSource>();
+  for (const file of expandGlobs(target.files)) {
     const source = readFileSync(inRoot(file), "utf8");
     const instrumented = instrument(file, source, mutants.length);
     files.set(file, instrumented);
     mutants.push(...instrumented.mutants);
   }
-  const tests = matching(kernel.tests);
-  // Quick tests before the laws, which try many inputs.
-  const isLaw = (file: string) => file.endsWith(".law.test.ts");
-  const ordered = [...tests.filter((file) => !isLaw(file)), ...tests.filter(isLaw)];
-  return { name, files, mutants, tests: ordered, skipped: kernel.skipped ?? [] };
+  const tests = expandGlobs(target.tests);
+  // Run the quick tests before the property tests, which try many inputs.
+  const isPropertyTest = (file: string) => file.endsWith(".law.test.ts");
+  const ordered = [
+    ...tests.filter((file) => !isPropertyTest(file)),
+    ...tests.filter(isPropertyTest),
+  ];
+  return { name, files, mutants, tests: ordered, skipped: target.skipped ?? [] };
 }
 
-function matching(patterns: readonly string[]): readonly string[] {
+function expandGlobs(patterns: readonly string[]): readonly string[] {
   return patterns.flatMap((pattern) => {
-    const found = globSync(pattern, { cwd: inRoot() }).sort();
-    if (found.length === 0) throw new Error(`no file matches ${pattern}`);
-    return found;
+    const matches = globSync(pattern, { cwd: inRoot() }).sort();
+    if (matches.length === 0) throw new Error(`no file matches ${pattern}`);
+    return matches;
   });
 }

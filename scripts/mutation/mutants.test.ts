@@ -3,15 +3,15 @@ import { describe, expect, test } from "vitest";
 import { z } from "zod";
 import { instrument } from "./mutants.ts";
 
-/** The faults of a function's body, as `before → after`. */
-function faultsIn(body: string): readonly string[] {
+/** Returns the mutants of a function body, as `before → after`. */
+function listMutants(body: string): readonly string[] {
   const { mutants } = instrument("a.ts", `function f() {\n${body}\n}`, 0);
   return mutants.map(({ before, after }) => `${before} → ${after}`);
 }
 
 const path = `\`/a/\${a}\``;
 
-describe("the faults of", () => {
+describe("instrument generates the expected mutants for", () => {
   test.for<readonly [string, readonly string[]]>([
     ["return a < b;", ["< → <=", "< → >="]],
     ["return a && b;", ["&& → ||"]],
@@ -42,25 +42,25 @@ describe("the faults of", () => {
       ["not exists → exists", "= → <>", "> → >=", "and → or", "or → and"],
     ],
   ])("%s", ([body, expected]) => {
-    expect(faultsIn(body)).toEqual(expected);
+    expect(listMutants(body)).toEqual(expected);
   });
 });
 
-test("what a module does once, and its types, stay as they are", () => {
+test("top-level code and types are not mutated", () => {
   const source = 'const a = 1 + 2;\ntype A = "x";\nimport b from "b";\n';
   const { text, mutants } = instrument("a.ts", source, 0);
   expect(mutants).toEqual([]);
   expect(text).toContain(source);
 });
 
-test("a fault is named by its line, and numbers go on from the first", () => {
+test("a mutant records its line, and numbering starts at the given number", () => {
   const { text, mutants } = instrument("a.ts", "// one\nconst f = () =>\n  a - b;\n", 7);
   expect(mutants).toEqual([{ file: "a.ts", line: 3, code: "a - b;", before: "-", after: "+" }]);
   expect(text).toContain("on(7)");
   expect(text.split("\n")).toHaveLength(4);
 });
 
-test("each fault by itself changes what is computed, and none changes nothing", async () => {
+test("each mutant changes the result, and the result is unchanged when no mutant is active", async () => {
   const source = `
     export function f(list: readonly number[]): number {
       let sum = 0;
@@ -69,9 +69,9 @@ test("each fault by itself changes what is computed, and none changes nothing", 
     }`;
   const { text, mutants } = instrument("a.ts", source, 0);
   const computed: number[] = [];
-  for (const on of [-1, ...mutants.keys()]) computed.push(await resultOf(text, on));
+  for (const on of [-1, ...mutants.keys()]) computed.push(await runWithMutant(text, on));
   expect(
-    mutants.map(({ before, after }, at) => `${before} → ${after}: ${computed[at + 1]}`),
+    mutants.map(({ before, after }, index) => `${before} → ${after}: ${computed[index + 1]}`),
   ).toEqual([
     "0 → 1: 13",
     "2 → 3: 9",
@@ -85,7 +85,7 @@ test("each fault by itself changes what is computed, and none changes nothing", 
   expect(computed[0]).toBe(12);
 });
 
-test("the turns of a loop are counted from its start, also without braces", async () => {
+test("loop iterations are counted from the start of each loop, even without braces", async () => {
   const source = `export const f = () => {
     let n = 0;
     for (const m of [2, 1]) for (let k = 0; k < m; k += 1) n += 1;
@@ -93,36 +93,36 @@ test("the turns of a loop are counted from its start, also without braces", asyn
     return n;
   };`;
   const { text } = instrument("a.ts", source, 0);
-  const turns: number[] = [];
-  expect(await resultOf(text, -1, (of) => turns.push(of))).toBe(5);
-  expect(turns).toEqual([1, 1, 2, 2, 1, 1, 2]);
+  const iterations: number[] = [];
+  expect(await runWithMutant(text, -1, (count) => iterations.push(count))).toBe(5);
+  expect(iterations).toEqual([1, 1, 2, 2, 1, 1, 2]);
   await expect(
-    resultOf(text, -1, () => {
+    runWithMutant(text, -1, () => {
       throw new Error("ticked");
     }),
   ).rejects.toThrow("ticked");
 });
 
-test("the turns of a loop are counted also where its only statement is taken away", async () => {
+test("loop iterations are counted even when a mutant removes the loop's only statement", async () => {
   const source = `export const f = () => {
     let n = 0;
     for (let k = 0; k < 5; k += 1) n += 1;
     return n;
   };`;
   const { text, mutants } = instrument("a.ts", source, 0);
-  const gone = mutants.findIndex(({ after }) => after === "");
-  const turns: number[] = [];
-  expect(await resultOf(text, gone, (of) => turns.push(of))).toBe(0);
-  expect(turns).toEqual([1, 2, 3, 4, 5]);
+  const removalMutant = mutants.findIndex(({ after }) => after === "");
+  const iterations: number[] = [];
+  expect(await runWithMutant(text, removalMutant, (count) => iterations.push(count))).toBe(0);
+  expect(iterations).toEqual([1, 2, 3, 4, 5]);
 });
 
 let loads = 0;
 
-/** What the function gives for 1 to 5 with one fault switched on. */
-async function resultOf(
+/** Calls the instrumented function with the numbers 1 to 5 and one active mutant. */
+async function runWithMutant(
   text: string,
   on: number,
-  tick: (turns: number) => unknown = () => undefined,
+  tick: (iterations: number) => unknown = () => undefined,
 ): Promise<number> {
   Object.assign(globalThis, { __mutation: { on: (number: number) => number === on, tick } });
   loads += 1;

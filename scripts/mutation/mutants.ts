@@ -1,67 +1,67 @@
 import ts from "typescript";
-import { type Change, changesOf, isTypeFallback } from "./changes.ts";
+import { isTypeFallback, listMutations, type Mutation } from "./operators.ts";
 
-/** A source file with one fault. */
+/** A source file with one mutation. */
 export type Mutant = {
   readonly file: string;
-  /** From 1. */
+  /** The 1-based line number. */
   readonly line: number;
-  /** The text of that line, without its indentation: it survives when lines move. */
+  /** The text of that line without indentation, which identifies the mutant even when lines move. */
   readonly code: string;
   readonly before: string;
   readonly after: string;
 };
 
 /** A source text that contains all its mutants behind switches. */
-export type Instrumented = { readonly text: string; readonly mutants: readonly Mutant[] };
+export type InstrumentedSource = { readonly text: string; readonly mutants: readonly Mutant[] };
 
 /** The name of the switch in an instrumented file. */
 const switchName = "__mutation";
 
 /** The name of a loop's iteration counter in an instrumented file. */
-const turnsName = "__turns";
+const counterName = "__turns";
 
 /**
  * Rewrites a file so that it contains every mutant behind `__mutation.on(number)`, numbered from
  * `first`. Each loop calls `__mutation.tick(turns)`, to detect mutants that never end. Top-level code
  * and `throw` statements are not mutated.
  */
-export function instrument(file: string, source: string, first: number): Instrumented {
+export function instrument(file: string, source: string, first: number): InstrumentedSource {
   const tree = ts.createSourceFile(file, source, ts.ScriptTarget.ES2024, true);
   const lines = source.split("\n");
   const mutants: Mutant[] = [];
 
-  const numbered = (node: ts.Node, { before, after, at = 0 }: Change): number => {
-    const { line } = tree.getLineAndCharacterOfPosition(node.getStart() + at);
+  const registerMutant = (node: ts.Node, { before, after, offset = 0 }: Mutation): number => {
+    const { line } = tree.getLineAndCharacterOfPosition(node.getStart() + offset);
     mutants.push({ file, line: line + 1, code: lines[line]?.trim() ?? "", before, after });
     return first + mutants.length - 1;
   };
 
-  const withFaults = (node: ts.Node, text: string): string =>
-    changesOf(node).reduce((original, change) => {
-      const on = `${switchName}.on(${numbered(node, change)})`;
+  const wrapWithMutants = (node: ts.Node, text: string): string =>
+    listMutations(node).reduce((original, change) => {
+      const on = `${switchName}.on(${registerMutant(node, change)})`;
       return ts.isExpressionStatement(node)
         ? `{if(${on}){}else{${original}}}`
         : `(${on}?(${change.text}):(${original}))`;
     }, text);
 
   const render = (node: ts.Node, isReached: boolean): string => {
-    if (isLeftAlone(node)) return node.getText();
+    if (isExcluded(node)) return node.getText();
     const isInside = isReached || ts.isFunctionLike(node);
     let text = "";
-    let at = node.getStart();
-    for (const child of childrenOf(node)) {
-      text += source.slice(at, child.getStart()) + render(child, isInside);
-      at = child.end;
+    let position = node.getStart();
+    for (const child of getChildren(node)) {
+      text += source.slice(position, child.getStart()) + render(child, isInside);
+      position = child.end;
     }
-    text += source.slice(at, node.end);
-    if (ts.isIterationStatement(node, false)) text = `{let ${turnsName} = 0;${text}}`;
-    if (isReached) text = withFaults(node, text);
+    text += source.slice(position, node.end);
+    if (ts.isIterationStatement(node, false)) text = `{let ${counterName} = 0;${text}}`;
+    if (isReached) text = wrapWithMutants(node, text);
     // The tick goes outside the switches, so that it also counts when a mutant removes the body.
-    return isBodyOfLoop(node) ? `{${switchName}.tick(${turnsName} += 1);${text}}` : text;
+    return isBodyOfLoop(node) ? `{${switchName}.tick(${counterName} += 1);${text}}` : text;
   };
 
-  const text = childrenOf(tree).reduce(
+  const text = getChildren(tree).reduce(
     (done, child) => ({
       text: done.text + source.slice(done.at, child.getStart()) + render(child, false),
       at: child.end,
@@ -71,7 +71,7 @@ export function instrument(file: string, source: string, first: number): Instrum
   return { text, mutants };
 }
 
-function childrenOf(node: ts.Node): readonly ts.Node[] {
+function getChildren(node: ts.Node): readonly ts.Node[] {
   const children: ts.Node[] = [];
   node.forEachChild((child) => {
     children.push(child);
@@ -79,7 +79,7 @@ function childrenOf(node: ts.Node): readonly ts.Node[] {
   return children.sort((a, b) => a.pos - b.pos);
 }
 
-function isLeftAlone(node: ts.Node): boolean {
+function isExcluded(node: ts.Node): boolean {
   return (
     ts.isTypeNode(node) ||
     ts.isImportDeclaration(node) ||
@@ -88,7 +88,7 @@ function isLeftAlone(node: ts.Node): boolean {
     ts.isThrowStatement(node) ||
     isTypeFallback(node) ||
     (ts.isPropertyName(node) && isName(node)) ||
-    isHalfTemplate(node)
+    isTemplateFragment(node)
   );
 }
 
@@ -100,7 +100,7 @@ function isName(node: ts.Node): boolean {
   );
 }
 
-function isHalfTemplate(node: ts.Node): boolean {
+function isTemplateFragment(node: ts.Node): boolean {
   return ts.isTemplateHead(node) || ts.isTemplateMiddleOrTemplateTail(node);
 }
 

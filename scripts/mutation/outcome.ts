@@ -1,21 +1,21 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { decodeMutation, encodeMutation } from "@receipts/formats/site/hard-use.ts";
+import { decodeMutation, encodeMutation } from "@receipts/formats/site/stress-tests.ts";
 import { z } from "zod";
 import { inRoot } from "../paths.ts";
-import type { KernelOnDisk } from "./kernels.ts";
+import type { LoadedTarget } from "./kernels.ts";
 import type { Mutant } from "./mutants.ts";
 import type { Trial } from "./trials.ts";
 
-/** How many faults of one kernel the tests noticed. */
-export type Outcome = {
+/** How many mutants of one target the tests detected. */
+export type MutationOutcome = {
   readonly kernel: string;
   readonly faults: number;
   /** Some test failed. */
   readonly killed: number;
-  /** Timed out, which counts as noticed. */
+  /** Timed out, which counts as detected. */
   readonly endless: number;
   readonly survivors: readonly Survivor[];
-  /** Reasons for faults that did not survive, or are not there any more. */
+  /** Reasons for mutants that did not survive or no longer exist. */
   readonly stale: readonly string[];
 };
 
@@ -28,7 +28,7 @@ type Survivor = {
 const reasonsPath = inRoot("scripts", "mutation", "survivors.json");
 const resultsPath = inRoot("scripts", "mutation", "results.json");
 
-/** The format of `survivors.json`, which says why no test can notice a fault. */
+/** The format of `survivors.json`, which explains why no test can detect a mutant. */
 const reasonsSchema = z.array(
   z.strictObject({
     file: z.string(),
@@ -44,11 +44,11 @@ export function readReasons(): Reasons {
   return reasonsSchema.parse(JSON.parse(readFileSync(reasonsPath, "utf8")));
 }
 
-/** The percentage of faults that the tests must notice. */
-const noticedMin = 90;
+/** The percentage of mutants that the tests must detect. */
+const detectedPercentMin = 90;
 
-/** Returns the titles that a kernel skips but that none of its tests has. */
-export function unknownTitles(
+/** Returns the titles that a target skips but that none of its tests has. */
+export function findUnknownTitles(
   skipped: readonly string[],
   trials: readonly Trial[],
 ): readonly string[] {
@@ -56,75 +56,80 @@ export function unknownTitles(
   return skipped.filter((title) => !seen.has(title));
 }
 
-/** Adds up the trials of a kernel. */
-export function outcomeOf(
-  { name, files, mutants }: Pick<KernelOnDisk, "name" | "files" | "mutants">,
+/** Summarizes the trials of a target. */
+export function summarizeTrials(
+  { name, files, mutants }: Pick<LoadedTarget, "name" | "files" | "mutants">,
   trials: readonly Trial[],
-  given: Reasons,
-): Outcome {
-  const how = new Map(
+  survivorReasons: Reasons,
+): MutationOutcome {
+  const detections = new Map(
     trials.flatMap((trial) => (trial.kind === "noticed" ? [[trial.number, trial.how]] : [])),
   );
   const reached = new Set(
     trials.flatMap((trial) => (trial.kind === "reached" ? trial.numbers : [])),
   );
   const reasons = new Map(
-    given
+    survivorReasons
       .filter(({ file }) => files.has(file))
       .flatMap(({ file, reason, faults }) =>
-        faults.map((fault) => [keyOf({ file, ...fault }), reason] as const),
+        faults.map((mutation) => [toMutantKey({ file, ...mutation }), reason] as const),
       ),
   );
   const survivors = [...mutants.entries()]
-    .filter(([number]) => !how.has(number))
+    .filter(([number]) => !detections.has(number))
     .map(([number, mutant]) => ({
       mutant,
       isReached: reached.has(number),
-      reason: reasons.get(keyOf(mutant)),
+      reason: reasons.get(toMutantKey(mutant)),
     }));
-  const needed = new Set(survivors.map(({ mutant }) => keyOf(mutant)));
-  const endless = [...how.values()].filter((each) => each === "timed out").length;
+  const needed = new Set(survivors.map(({ mutant }) => toMutantKey(mutant)));
+  const endless = [...detections.values()].filter((each) => each === "timed out").length;
   return {
     kernel: name,
     faults: mutants.length,
-    killed: how.size - endless,
+    killed: detections.size - endless,
     endless,
     survivors,
     stale: [...reasons.keys()].filter((key) => !needed.has(key)),
   };
 }
 
-function keyOf({ file, code, before, after }: Omit<Mutant, "line">): string {
-  return `${file}: ${oneLine(before)} → ${oneLine(after)} in: ${code}`;
+function toMutantKey({ file, code, before, after }: Omit<Mutant, "line">): string {
+  return `${file}: ${toOneLine(before)} → ${toOneLine(after)} in: ${code}`;
 }
 
 /** Returns a message for each unexplained survivor, each stale reason, and a score that is too low. */
-export function problemsOf({ kernel, faults, survivors, stale }: Outcome): readonly string[] {
-  const share = (100 * (faults - survivors.length)) / faults;
+export function listOutcomeProblems({
+  kernel,
+  faults,
+  survivors,
+  stale,
+}: MutationOutcome): readonly string[] {
+  const detectedPercent = (100 * (faults - survivors.length)) / faults;
   return [
     ...survivors
       .filter(({ reason }) => reason === undefined)
       .map(({ mutant: { file, line, before, after }, isReached }) => {
-        const why = isReached ? "no test fails" : "no test covers it";
-        return `${file}:${line}: ${oneLine(before)} → ${oneLine(after)}: ${why}`;
+        const cause = isReached ? "no test fails" : "no test covers it";
+        return `${file}:${line}: ${toOneLine(before)} → ${toOneLine(after)}: ${cause}`;
       }),
     ...stale.map(
       (key) => `survivors.json lists a mutant that does not survive. Remove this entry: ${key}`,
     ),
-    ...(share < noticedMin
+    ...(detectedPercent < detectedPercentMin
       ? [
-          `${kernel}: ${share.toFixed(1)}% of the mutants are detected, below the minimum of ${noticedMin}%`,
+          `${kernel}: ${detectedPercent.toFixed(1)}% of the mutants are detected, below the minimum of ${detectedPercentMin}%`,
         ]
       : []),
   ];
 }
 
-function oneLine(text: string): string {
+function toOneLine(text: string): string {
   return text === "" ? "nothing" : text.replaceAll(/\s+/g, " ");
 }
 
-/** Updates a kernel's row in `results.json`, keeping the order of `names`. */
-export function writeRow(outcome: Outcome, names: readonly string[]): void {
+/** Updates a target's row in `results.json`, keeping the order of `names`. */
+export function saveOutcome(outcome: MutationOutcome, names: readonly string[]): void {
   const { kernel, faults, killed, endless, survivors } = outcome;
   const rows = decodeMutation(readFileSync(resultsPath, "utf8"));
   const row = { kernel, faults, killed, endless, survived: survivors.length };
@@ -134,6 +139,12 @@ export function writeRow(outcome: Outcome, names: readonly string[]): void {
 }
 
 /** Returns the counts as one line. */
-export function outcomeText({ kernel, faults, killed, endless, survivors }: Outcome): string {
+export function formatOutcome({
+  kernel,
+  faults,
+  killed,
+  endless,
+  survivors,
+}: MutationOutcome): string {
   return `${kernel}: ${faults} mutants, ${killed} killed, ${endless} timed out, ${survivors.length} survived`;
 }

@@ -3,11 +3,11 @@ import { z } from "zod";
 
 /** A line of the log through which the test process reports to `npm run mutation`. */
 const trialSchema = z.discriminatedUnion("kind", [
-  /** A test was skipped, because the kernel lists these titles of it or of the blocks around it. */
+  /** A test was skipped, because the target lists its title or that of an enclosing block. */
   z.strictObject({ kind: z.literal("skipped"), titles: z.array(z.string()) }),
-  /** A test runs through these faults; it was tried with those that no test had noticed so far. */
+  /** A test covers these mutants. It was rerun with each one that no earlier test had detected. */
   z.strictObject({ kind: z.literal("reached"), numbers: z.array(z.int()) }),
-  /** A test noticed the fault: it failed, or something in it did not end. */
+  /** A test detected the mutant by failing or timing out. */
   z.strictObject({
     kind: z.literal("noticed"),
     number: z.int(),

@@ -15,15 +15,15 @@ const { MUTATION_TRIALS: trials, MUTATION_COUNT: count } = z
 
 const skipped = z.array(z.string()).parse(JSON.parse(process.env["MUTATION_SKIPPED"] ?? "[]"));
 
-const none = -1;
-let active = none;
+const noMutant = -1;
+let active = noMutant;
 let reached = new Uint8Array(count);
 
-/** How long loops run: the longest one, and all together. */
-type Turns = { longest: number; all: number };
+/** Loop iteration counts: the longest single loop, and the total. */
+type IterationCounts = { longest: number; all: number };
 
-let turns: Turns = { longest: 0, all: 0 };
-let turnsMax: Readonly<Turns> | undefined;
+let iterations: IterationCounts = { longest: 0, all: 0 };
+let iterationsMax: Readonly<IterationCounts> | undefined;
 
 Object.assign(globalThis, {
   __mutation: {
@@ -31,33 +31,36 @@ Object.assign(globalThis, {
       reached[number] = 1;
       return number === active;
     },
-    tick(of: number): void {
-      turns.all += 1;
-      if (of > turns.longest) turns.longest = of;
-      if (isEndless()) throw new Error("the mutant timed out");
+    tick(iteration: number): void {
+      iterations.all += 1;
+      if (iteration > iterations.longest) iterations.longest = iteration;
+      if (hasTimedOut()) throw new Error("the mutant timed out");
     },
   },
 });
 
-function isEndless(): boolean {
-  return turnsMax !== undefined && (turns.longest > turnsMax.longest || turns.all > turnsMax.all);
+function hasTimedOut(): boolean {
+  return (
+    iterationsMax !== undefined &&
+    (iterations.longest > iterationsMax.longest || iterations.all > iterationsMax.all)
+  );
 }
 
-const noticed = new Set(
+const detected = new Set(
   readTrials(trials).flatMap((trial) => (trial.kind === "noticed" ? [trial.number] : [])),
 );
 
 beforeEach(({ task, skip }) => {
   reached = new Uint8Array(count);
-  turns = { longest: 0, all: 0 };
-  const titles = titlesOf(task).filter((title) => skipped.includes(title));
+  iterations = { longest: 0, all: 0 };
+  const titles = getTitlePath(task).filter((title) => skipped.includes(title));
   if (titles.length === 0) return;
   writeTrial(trials, { kind: "skipped", titles });
   skip();
 });
 
-function titlesOf({ name, suite }: RunnerTask): readonly string[] {
-  return [name, ...(suite === undefined ? [] : titlesOf(suite))];
+function getTitlePath({ name, suite }: RunnerTask): readonly string[] {
+  return [name, ...(suite === undefined ? [] : getTitlePath(suite))];
 }
 
 afterEach(async ({ task }) => {
@@ -67,21 +70,21 @@ afterEach(async ({ task }) => {
   writeTrial(trials, { kind: "reached", numbers });
   const run = TestRunner.getTestFn(task);
   const test = `${task.file.name}: ${task.name}`;
-  // Ten times as many turns, and some for tests that have few.
-  const most = { longest: turns.longest * 10 + 1_000, all: turns.all * 10 + 10_000 };
+  // Allow ten times as many iterations, plus a margin for tests that have few.
+  const limits = { longest: iterations.longest * 10 + 1_000, all: iterations.all * 10 + 10_000 };
   for (const number of numbers) {
-    if (noticed.has(number)) continue;
+    if (detected.has(number)) continue;
     active = number;
-    turns = { longest: 0, all: 0 };
-    turnsMax = most;
-    const isNoticed = await fails(run);
-    const how = isEndless() ? "timed out" : "killed";
-    active = none;
-    turnsMax = undefined;
-    if (!isNoticed) continue;
-    noticed.add(number);
+    iterations = { longest: 0, all: 0 };
+    iterationsMax = limits;
+    const isDetected = await fails(run);
+    const how = hasTimedOut() ? "timed out" : "killed";
+    active = noMutant;
+    iterationsMax = undefined;
+    if (!isDetected) continue;
+    detected.add(number);
     writeTrial(trials, { kind: "noticed", number, how, test });
-    // A test that fails from now on, with or without a fault, would notice anything.
+    // A test that keeps failing with no mutant active would appear to detect every mutant.
     if (await fails(run)) throw new Error(`mutant ${number} survives the test: ${test}`);
   }
 });

@@ -2,16 +2,17 @@ import path from "node:path";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { inRoot, root } from "../paths.ts";
-import { readKernel } from "./kernels.ts";
+import { loadTarget } from "./kernels.ts";
 
-// Runs the tests of one kernel over its instrumented files; try-mutants.ts switches faults on.
+// Runs the tests of one target on its instrumented files. try-mutants.ts activates the mutants.
 
-const { files, tests, skipped } = readKernel(process.env["MUTATION_KERNEL"] ?? "");
+const { files, tests, skipped } = loadTarget(process.env["MUTATION_KERNEL"] ?? "");
 
-class InGivenOrder extends BaseSequencer {
-  override async sort(found: TestSpecification[]): Promise<TestSpecification[]> {
-    const place = ({ moduleId }: TestSpecification) => tests.indexOf(path.relative(root, moduleId));
-    return found.sort((a, b) => place(a) - place(b));
+class ListedOrderSequencer extends BaseSequencer {
+  override async sort(specifications: TestSpecification[]): Promise<TestSpecification[]> {
+    const getPosition = ({ moduleId }: TestSpecification) =>
+      tests.indexOf(path.relative(root, moduleId));
+    return specifications.sort((a, b) => getPosition(a) - getPosition(b));
   }
 }
 
@@ -33,10 +34,10 @@ export default defineConfig({
     // Cached modules from an ordinary run are not instrumented.
     fsModuleCache: false,
     fileParallelism: false,
-    sequence: { sequencer: InGivenOrder },
-    // A loop that does not end is seen by its turns; a slow machine is no fault.
+    sequence: { sequencer: ListedOrderSequencer },
+    // Infinite loops are detected by counting iterations, so a slow machine must not cause a failure.
     testTimeout: 300_000,
-    // All faults of a test are tried in a hook.
+    // All the mutants that a test covers are tried in one hook.
     hookTimeout: 0,
   },
 });

@@ -2,24 +2,27 @@ import { readFile } from "node:fs/promises";
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { inRoot } from "../paths.ts";
 
-/** Files to write, by path from the top of the repository, and the manifest with its new row. */
-export type Plan = { readonly files: ReadonlyMap<string, string>; readonly manifest: Manifest };
+/** The files to write, by path relative to the repository root, and the updated manifest. */
+export type ScaffoldPlan = {
+  readonly files: ReadonlyMap<string, string>;
+  readonly manifest: Manifest;
+};
 
 const languages = ["en", "ja"] as const;
 const sources = ["model.bosatsu", "spec.bosatsu", "handlers.bosatsu"] as const;
 
 /** Plans the files of a new post that shows an existing run. `date` looks like `2026-11-30`. */
-export async function postPlan(
+export async function createPostPlan(
   name: string,
   { run, date }: { readonly run: Run; readonly date: string },
   manifest: Manifest,
-): Promise<Plan> {
-  const values = { TITLE: titleOf(name), DATE: date, RUN: run.id };
+): Promise<ScaffoldPlan> {
+  const values = { TITLE: toTitle(name), DATE: date, RUN: run.id };
   const pages = languages.map(
     async (language) =>
       [
         `content/posts/${language}/${name}.mdx`,
-        await filled(`post/page.${language}.mdx`, values),
+        await fillTemplate(`post/page.${language}.mdx`, values),
       ] as const,
   );
   const runs = manifest.runs.map((each) =>
@@ -28,38 +31,40 @@ export async function postPlan(
   return { files: new Map(await Promise.all(pages)), manifest: { ...manifest, runs } };
 }
 
-/**
- * Plans the files of a new demo: working sources, a batch, a page in each language, and a manifest row.
- */
-export async function demoPlan(name: string, order: number, manifest: Manifest): Promise<Plan> {
-  const folder = `content/demos/${name}`;
-  const values = { TITLE: titleOf(name), NAME: name, ORDER: String(order) };
+/** Plans the files of a new demo: working sources, a batch, a page in each language, and a manifest entry. */
+export async function createDemoPlan(
+  name: string,
+  order: number,
+  manifest: Manifest,
+): Promise<ScaffoldPlan> {
+  const directory = `content/demos/${name}`;
+  const values = { TITLE: toTitle(name), NAME: name, ORDER: String(order) };
   const inputs = [...sources, "batch.json"].map(
     async (file) =>
       [
-        `${folder}/${file}`,
-        (await template(`demo/${file}`)).replaceAll("Example/", `${packageOf(name)}/`),
+        `${directory}/${file}`,
+        (await readTemplate(`demo/${file}`)).replaceAll("Example/", `${toPackageName(name)}/`),
       ] as const,
   );
   const pages = languages.map(
     async (language) =>
       [
         `content/notes/${language}/${name}.mdx`,
-        await filled(`demo/page.${language}.mdx`, values),
+        await fillTemplate(`demo/page.${language}.mdx`, values),
       ] as const,
   );
   return {
     files: new Map(await Promise.all([...inputs, ...pages])),
-    manifest: { ...manifest, runs: [...manifest.runs, rowOf(name, folder)] },
+    manifest: { ...manifest, runs: [...manifest.runs, createDemoRun(name, directory)] },
   };
 }
 
-/** Returns the demo's manifest row, without digests until it is accepted. */
-function rowOf(name: string, folder: string): Run {
+/** Returns the demo's manifest entry, which has no digests until it is accepted. */
+function createDemoRun(name: string, directory: string): Run {
   return {
     id: `${name}/sample`,
-    title: { en: `${titleOf(name)}: the sample batch`, ja: `${titleOf(name)}：サンプルバッチ` },
-    directory: folder,
+    title: { en: `${toTitle(name)}: the sample batch`, ja: `${toTitle(name)}：サンプルバッチ` },
+    directory,
     command: [
       "yichus",
       "admit",
@@ -67,7 +72,7 @@ function rowOf(name: string, folder: string): Run {
       ...["--batch", "batch.json", "--result", "admission.json"],
     ],
     exitCode: 0,
-    materials: [...sources, "batch.json"].map((file) => ({ name: `${folder}/${file}` })),
+    materials: [...sources, "batch.json"].map((file) => ({ name: `${directory}/${file}` })),
     products: [
       { name: "admission.json", mediaType: "application/json", schema: "yichus.admission/1" },
     ],
@@ -78,24 +83,27 @@ function rowOf(name: string, folder: string): Run {
   };
 }
 
-async function filled(file: string, values: Readonly<Record<string, string>>): Promise<string> {
+async function fillTemplate(
+  file: string,
+  values: Readonly<Record<string, string>>,
+): Promise<string> {
   return Object.entries(values).reduce(
     (text, [placeholder, value]) => text.replaceAll(new RegExp(`\\b${placeholder}\\b`, "g"), value),
-    await template(file),
+    await readTemplate(file),
   );
 }
 
-function template(file: string): Promise<string> {
+function readTemplate(file: string): Promise<string> {
   return readFile(inRoot("scripts", "new", file), "utf8");
 }
 
 /** Turns `fruit-shelf` into `Fruit shelf`. */
-function titleOf(name: string): string {
+function toTitle(name: string): string {
   return `${name.slice(0, 1).toUpperCase()}${name.slice(1).replaceAll("-", " ")}`;
 }
 
 /** Turns `fruit-shelf` into the Bosatsu package name `FruitShelf`. */
-function packageOf(name: string): string {
+function toPackageName(name: string): string {
   return name
     .split("-")
     .map((part) => `${part.slice(0, 1).toUpperCase()}${part.slice(1)}`)

@@ -1,17 +1,17 @@
 import { gzipSync } from "fflate";
 import { packTar } from "modern-tar";
-import { cached, sources } from "../cache.ts";
+import { cached, readSources } from "../cache.ts";
 
-const packer = sources("package-lock.json", "scripts/pack/archive.ts");
+const packerSources = readSources("package-lock.json", "scripts/pack/archive.ts");
 
-/** Since 1980, which is the first year that every tool accepts. */
+/** A fixed time after 1980, the earliest year that every tool accepts. */
 const mtime = new Date("1985-10-26T08:15:00Z");
 
 /**
  * Packs files as an npm package. The same files give the same bytes on every machine: order, times and owners
  * are fixed, and Node's own compression is avoided because it depends on the processor.
  */
-export async function archiveOf(files: ReadonlyMap<string, Uint8Array>): Promise<Buffer> {
+export async function createArchive(files: ReadonlyMap<string, Uint8Array>): Promise<Buffer> {
   const tar = await packTar(
     [...files.keys()].sort().map((name) => {
       const body = files.get(name) ?? new Uint8Array();
@@ -20,5 +20,5 @@ export async function archiveOf(files: ReadonlyMap<string, Uint8Array>): Promise
       return { header, body };
     }),
   );
-  return cached([...packer, tar], () => gzipSync(tar, { level: 6, mtime }));
+  return cached([...packerSources, tar], () => gzipSync(tar, { level: 6, mtime }));
 }

@@ -2,16 +2,19 @@ import { globSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { build, type Plugin } from "esbuild";
-import { cachedFrom, sources } from "../cache.ts";
+import { cacheWithStableInputs, readSources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
-import { declarationsOf } from "./declarations.ts";
-import { manifestIn, type NpmPackage, npmPackage } from "./npm-package.ts";
+import { bundleDeclarations } from "./declarations.ts";
+import { createNpmPackage, type NpmPackage, readPackageJson } from "./npm-package.ts";
 
-/** An import of a module of ours in an Astro file, by the way to it. */
-const ownImport = /(?<= from "\.{1,2}\/[^"]+)\.ts(?=";)/g;
+/** Matches the `.ts` extension of a relative import in an Astro file. */
+const relativeImportExtension = /(?<= from "\.{1,2}\/[^"]+)\.ts(?=";)/g;
 
-/** The engine is installed beside the integration, and what Vite makes is there only in a site. */
-const besides: Plugin = {
+/**
+ * Keeps two kinds of import external: the engine, which is installed beside the integration, and Vite's virtual
+ * modules, which exist only in a site.
+ */
+const externalModules: Plugin = {
   name: "besides",
   setup: ({ onResolve }) => {
     onResolve({ filter: /^(receipts|virtual:.*)$/ }, ({ path }) => ({ path, external: true }));
@@ -19,28 +22,28 @@ const besides: Plugin = {
 };
 
 /**
- * Returns the package of the integration for Astro: its components as they are, which a site compiles, and the
- * modules behind them in JavaScript with all that they need.
+ * Builds the npm package of the Astro integration: its components as source, which a site compiles, and the modules
+ * behind them as bundled JavaScript.
  */
-export async function astroPackage(): Promise<NpmPackage> {
-  const folder = inRoot("integrations", "astro");
-  const pages = globSync("{components,layouts,pages,parts}/*.astro", { cwd: folder }).sort();
+export async function buildAstroPackage(): Promise<NpmPackage> {
+  const directory = inRoot("integrations", "astro");
+  const pages = globSync("{components,layouts,pages,parts}/*.astro", { cwd: directory }).sort();
   const texts = new Map<string, string>();
   const modules = new Set(["index.ts"]);
   for (const page of pages) {
-    const text = await readFile(path.join(folder, page), "utf8");
+    const text = await readFile(path.join(directory, page), "utf8");
     for (const [, module = ""] of text.matchAll(
       /^import (?!type).* from "(\.{1,2}\/[^"]+\.ts)";$/gm,
     )) {
       modules.add(path.posix.join(path.posix.dirname(page), module));
     }
-    texts.set(page, text.replaceAll(ownImport, ".mjs"));
+    texts.set(page, text.replaceAll(relativeImportExtension, ".mjs"));
   }
   const { outputFiles, metafile } = await build({
     absWorkingDir: inRoot(),
-    entryPoints: [...modules].sort().map((module) => path.join(folder, module)),
-    outbase: folder,
-    outdir: folder,
+    entryPoints: [...modules].sort().map((module) => path.join(directory, module)),
+    outbase: directory,
+    outdir: directory,
     outExtension: { ".js": ".mjs" },
     chunkNames: "shared/[hash]",
     bundle: true,
@@ -50,19 +53,22 @@ export async function astroPackage(): Promise<NpmPackage> {
     target: "node20",
     write: false,
     metafile: true,
-    plugins: [besides],
+    plugins: [externalModules],
   });
   const files = new Map<string, Uint8Array>([
-    ["index.d.ts", await cachedFrom(() => sources(...typesFrom), types)],
+    [
+      "index.d.ts",
+      await cacheWithStableInputs(() => readSources(...declarationInputs), generateDeclarations),
+    ],
   ]);
   for (const name of ["styles.css", "components/index.ts"]) {
-    files.set(name, await readFile(path.join(folder, name)));
+    files.set(name, await readFile(path.join(directory, name)));
   }
   for (const [page, text] of texts) files.set(page, Buffer.from(text));
   for (const { path: file, contents } of outputFiles) {
-    files.set(path.relative(folder, file).split(path.sep).join("/"), contents);
+    files.set(path.relative(directory, file).split(path.sep).join("/"), contents);
   }
-  return npmPackage({
+  return createNpmPackage({
     workspace: "integrations/astro",
     readme: ["docs/receipts/astro.md", "docs/receipts/limitations.md"],
     oldestNode: "22.13",
@@ -72,8 +78,8 @@ export async function astroPackage(): Promise<NpmPackage> {
     },
     fields: {
       keywords: ["astro", "astro-integration", "withastro"],
-      peerDependencies: { astro: ">=5 <8", receipts: manifestIn("engine").version },
-      // npm would else ask its registry for a package of this name.
+      peerDependencies: { astro: ">=5 <8", receipts: readPackageJson("engine").version },
+      // Otherwise npm would request a package of this name from its registry.
       peerDependenciesMeta: { receipts: { optional: true } },
     },
     bundled: Object.keys(metafile.inputs),
@@ -81,15 +87,15 @@ export async function astroPackage(): Promise<NpmPackage> {
   });
 }
 
-const typesFrom = [
+const declarationInputs = [
   "package-lock.json",
   "tsconfig.json",
   "{integrations/astro,engine,lib,scripts/pack}/**/*.{ts,json}",
 ];
 
-/** Astro's own types are too many to be written into one file: it imports them. */
-async function types(): Promise<Buffer> {
-  const [options = ""] = await declarationsOf(["integrations/astro/integration/options.ts"]);
+/** Generates the package's declarations. Astro's own types are too large to inline, so they are imported. */
+async function generateDeclarations(): Promise<Buffer> {
+  const [options = ""] = await bundleDeclarations(["integrations/astro/integration/options.ts"]);
   return Buffer.from(`import type { AstroIntegration } from "astro";
 
 ${options}

@@ -6,7 +6,7 @@ import { inRoot, root } from "../paths.ts";
 /** The engine reads `Dirent.parentPath`, which Node 20.12 added. The bundle refuses to start on an older Node. */
 export const oldestNode = "20.12";
 
-/** Files that the engine hands on or gives to Node as they are; they lie beside the bundle. */
+/** Files that the engine publishes or passes to Node unchanged. They are copied beside the bundle. */
 const assets = [
   "audit/audit.mjs",
   "runs/starting/peak-memory.cjs",
@@ -38,9 +38,9 @@ export async function bundleEngine(
     platform: "node",
     format: "esm",
     target: `node${oldestNode}`,
-    inject: [inRoot("scripts", "programs", "since-node-20.ts")],
+    inject: [inRoot("scripts", "programs", "node-20-polyfills.ts")],
     define: { BUNDLED_FOR: JSON.stringify(oldestNode) },
-    // Packages written as CommonJS ask for node:* through require.
+    // Bundled CommonJS packages load node:* modules through require.
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
     },

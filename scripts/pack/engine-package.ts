@@ -1,13 +1,13 @@
 import { readFile } from "node:fs/promises";
 import { inRoot } from "../paths.ts";
 import { bundleEngine, oldestNode } from "./engine-bundle.ts";
-import { filesIn } from "./files-in.ts";
-import { type NpmPackage, npmPackage } from "./npm-package.ts";
+import { createNpmPackage, type NpmPackage } from "./npm-package.ts";
+import { readDirectoryFiles } from "./read-directory.ts";
 
-/** Makes the package of the engine, to be installed with npm anywhere; what it needs lies inside. */
-export async function enginePackage(): Promise<NpmPackage> {
+/** Builds the engine's self-contained npm package. */
+export async function buildEnginePackage(): Promise<NpmPackage> {
   const { files, inputs } = await bundleEngine();
-  return npmPackage({
+  return createNpmPackage({
     workspace: "engine",
     readme: [
       "quick-start",
@@ -30,7 +30,7 @@ export async function enginePackage(): Promise<NpmPackage> {
     files: new Map([
       ...[...files].map(([name, bytes]) => [`bin/${name}`, bytes] as const),
       ["bin/index.d.ts", await readFile(inRoot("scripts", "pack", "engine-types.d.ts"))],
-      ...(await filesIn(inRoot("examples", "any-program"), "example")),
+      ...(await readDirectoryFiles(inRoot("examples", "any-program"), "example")),
     ]),
   });
 }

@@ -3,18 +3,18 @@ import path from "node:path";
 import { inRoot } from "../paths.ts";
 import { bundleProgram } from "../programs/bundle.ts";
 import { bundleEngine } from "./engine-bundle.ts";
-import { thirdPartyNotice } from "./third-party.ts";
+import { renderThirdPartyNotice } from "./third-party.ts";
 
-// Bundles the three programs to where the root's package.json has its `bin`: what npm installs when it is given
-// the address of this repository.
+// Bundles the three programs for the `bin` entries of the root package.json. npm installs these when it is given this
+// repository's git URL.
 
-const folder = inRoot("build", "from-git");
-await rm(folder, { recursive: true, force: true });
+const directory = inRoot("build", "from-git");
+await rm(directory, { recursive: true, force: true });
 const engine = await bundleEngine();
 const inputs = [
   engine.inputs,
-  await bundleProgram("yichus", folder),
-  await bundleProgram("evenly", folder),
+  await bundleProgram("yichus", directory),
+  await bundleProgram("evenly", directory),
 ].flat();
-for (const [name, bytes] of engine.files) await writeFile(path.join(folder, name), bytes);
-await writeFile(path.join(folder, "THIRD-PARTY.txt"), thirdPartyNotice(inputs));
+for (const [name, bytes] of engine.files) await writeFile(path.join(directory, name), bytes);
+await writeFile(path.join(directory, "THIRD-PARTY.txt"), renderThirdPartyNotice(inputs));

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
-import { repositoryIn } from "@receipts/formats/site/repository-address.ts";
+import { parseRepositoryUrl } from "@receipts/formats/site/repository-url.ts";
 import * as z from "zod";
 import { inRoot } from "../paths.ts";
-import { archiveOf } from "./archive.ts";
+import { createArchive } from "./archive.ts";
 import { assembleReadme } from "./readme.ts";
-import { thirdPartyNotice } from "./third-party.ts";
+import { renderThirdPartyNotice } from "./third-party.ts";
 
 export type NpmPackage = {
   readonly name: string;
@@ -12,18 +12,20 @@ export type NpmPackage = {
   readonly bytes: Buffer;
 };
 
-type Target = { readonly types: string; readonly default: string };
+type ExportTarget = { readonly types: string; readonly default: string };
 
 /** A package's `exports`. Conditions are tried in order, so `require` must come first. */
-export type Modules = Readonly<Record<string, string | (Target & { readonly require?: Target })>>;
+export type PackageExports = Readonly<
+  Record<string, string | (ExportTarget & { readonly require?: ExportTarget })>
+>;
 
-type Contents = {
+type PackageContents = {
   /** The directory whose package.json gives the name, version, licence and description. */
   readonly workspace: string;
   /** The Markdown pages that are joined into README.md, relative to the repository. */
   readonly readme: readonly string[];
   readonly oldestNode: string;
-  readonly modules: Modules;
+  readonly modules: PackageExports;
   /** Further fields of package.json. */
   readonly fields: object;
   /** The inputs of the bundles. The licences of third-party packages among them are included. */
@@ -41,56 +43,56 @@ const manifestSchema = z.object({
 
 /**
  * Adds package.json, the README and the licences to a package's files, and archives them. The same contents and
- * repository address give the same bytes.
+ * repository URL give the same bytes.
  */
-export async function npmPackage(contents: Contents): Promise<NpmPackage> {
+export async function createNpmPackage(contents: PackageContents): Promise<NpmPackage> {
   const { workspace, readme, oldestNode, modules, fields, bundled, files } = contents;
-  const { name, version, license, description } = manifestIn(workspace);
+  const { name, version, license, description } = readPackageJson(workspace);
   const manifest = {
     name,
     version,
     license,
     description,
-    ...repositoryFields(workspace),
+    ...getRepositoryFields(workspace),
     type: "module",
     engines: { node: `>=${oldestNode}` },
     exports: { ...modules, "./package.json": "./package.json" },
-    ...node10Fields(modules),
+    ...getNode10Fields(modules),
     ...fields,
   };
   const pages = readme.map((file) => ({ file, text: readFileSync(inRoot(file), "utf8") }));
-  const all = new Map([
+  const packageFiles = new Map([
     ...files,
     ["package.json", Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`)],
-    ["README.md", Buffer.from(assembleReadme(name, pages, repositoryUrl()))],
+    ["README.md", Buffer.from(assembleReadme(name, pages, getRepositoryUrl()))],
     ["LICENSE", readFileSync(inRoot("LICENSE"))],
-    ["THIRD-PARTY.txt", Buffer.from(thirdPartyNotice(bundled))],
+    ["THIRD-PARTY.txt", Buffer.from(renderThirdPartyNotice(bundled))],
   ]);
-  return { name, version, bytes: await archiveOf(all) };
+  return { name, version, bytes: await createArchive(packageFiles) };
 }
 
 /** Reads the package.json of a workspace. */
-export function manifestIn(workspace: string): z.output<typeof manifestSchema> {
+export function readPackageJson(workspace: string): z.output<typeof manifestSchema> {
   return manifestSchema.parse(JSON.parse(readFileSync(inRoot(workspace, "package.json"), "utf8")));
 }
 
-/** Returns `repository`, `homepage` and `bugs`, or no fields when the repository's address is unknown. */
-export function repositoryFields(workspace: string): object {
-  const address = repositoryUrl();
-  if (address === undefined) return {};
+/** Returns `repository`, `homepage` and `bugs`, or no fields when the repository's URL is unknown. */
+export function getRepositoryFields(workspace: string): object {
+  const url = getRepositoryUrl();
+  if (url === undefined) return {};
   return {
-    repository: { type: "git", url: `git+${address}.git`, directory: workspace },
-    homepage: `${address}#readme`,
-    bugs: { url: `${address}/issues` },
+    repository: { type: "git", url: `git+${url}.git`, directory: workspace },
+    homepage: `${url}#readme`,
+    bugs: { url: `${url}/issues` },
   };
 }
 
-export function repositoryUrl(): string | undefined {
-  return repositoryIn(process.env)?.replace(/(?:\.git)?\/*$/, "");
+export function getRepositoryUrl(): string | undefined {
+  return parseRepositoryUrl(process.env)?.replace(/(?:\.git)?\/*$/, "");
 }
 
 /** Repeats `exports` in the fields that TypeScript reads with `moduleResolution: node10`. */
-function node10Fields({ ".": main, ...others }: Modules): object {
+function getNode10Fields({ ".": main, ...others }: PackageExports): object {
   const subpaths = Object.entries(others).map(([subpath, target]) => [
     subpath.slice("./".length),
     [typeof target === "string" ? target : target.types],

@@ -2,26 +2,31 @@ import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
-import type { programsTakenHome } from "@receipts/formats/site/take-home.ts";
-import { cachedFrom, sources } from "../cache.ts";
+import type { downloadablePrograms } from "@receipts/formats/site/take-home.ts";
+import { cacheWithStableInputs, readSources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
-import { bundleAsCommonJs, bundleProgram, librariesOf, oldestNode } from "../programs/bundle.ts";
-import { declarationsOf } from "./declarations.ts";
-import { filesIn } from "./files-in.ts";
 import {
-  type Modules,
-  manifestIn,
+  bundleAsCommonJs,
+  bundleProgram,
+  getLibraryModules,
+  oldestNode,
+} from "../programs/bundle.ts";
+import { bundleDeclarations } from "./declarations.ts";
+import {
+  createNpmPackage,
+  getRepositoryFields,
   type NpmPackage,
-  npmPackage,
-  repositoryFields,
+  type PackageExports,
+  readPackageJson,
 } from "./npm-package.ts";
+import { readDirectoryFiles } from "./read-directory.ts";
 
-type Program = (typeof programsTakenHome)[number];
+type Program = (typeof downloadablePrograms)[number];
 
-/** Each program's folder, the dependencies that stay outside its bundle, its example, and the pages of its README. */
+/** Each program's directory, the dependencies that stay outside its bundle, its example, and the pages of its README. */
 const contents = {
   yichus: {
-    folder: "solver",
+    directory: "solver",
     readme: [
       "docs/admit/quick-start.md",
       "docs/admit/postgresql.md",
@@ -48,12 +53,12 @@ const contents = {
       "docs/bosatsu/README.md",
       "docs/bosatsu/tools.md",
     ],
-    kept: [],
+    unbundled: [],
     example: "content/demos/admission",
   },
   evenly: {
-    folder: "ledger",
-    kept: ["@electric-sql/pglite"],
+    directory: "ledger",
+    unbundled: ["@electric-sql/pglite"],
     example: "content/demos/ledger/kyoto",
     readme: ["quick-start", "everyday-use", "import-export", "library", "limitations"].map(
       (page) => `docs/evenly/${page}.md`,
@@ -62,13 +67,13 @@ const contents = {
 } as const satisfies Record<Program, unknown>;
 
 /** Modules that tests import. Jest loads only CommonJS unless it is given a flag, so they come in both formats. */
-const alsoCommonJs = ["race"];
+const commonJsModules = ["race"];
 
 /** Files dropped from those dependencies: other builds of the same code, and unused extensions. */
-const leftOut = /\.(?:map|cjs|cts|tar\.gz)$/;
+const excludedFiles = /\.(?:map|cjs|cts|tar\.gz)$/;
 
 /** The inputs of a package, except its npm dependencies, which the lock file pins. */
-const madeFrom = [
+const packageInputs = [
   "package-lock.json",
   "tsconfig.json",
   "LICENSE",
@@ -80,18 +85,22 @@ const madeFrom = [
  * Returns a program's npm package, which installs without a network. It is cached, since the same sources
  * give the same bytes.
  */
-export async function programPackage(program: Program): Promise<NpmPackage> {
-  const { folder, readme } = contents[program];
-  const { name, version } = manifestIn(folder);
-  const bytes = await cachedFrom(
-    () => [program, JSON.stringify(repositoryFields(folder)), ...sources(...madeFrom, ...readme)],
-    async () => (await makePackage(program)).bytes,
+export async function getProgramPackage(program: Program): Promise<NpmPackage> {
+  const { directory, readme } = contents[program];
+  const { name, version } = readPackageJson(directory);
+  const bytes = await cacheWithStableInputs(
+    () => [
+      program,
+      JSON.stringify(getRepositoryFields(directory)),
+      ...readSources(...packageInputs, ...readme),
+    ],
+    async () => (await buildProgramPackage(program)).bytes,
   );
   return { name, version, bytes };
 }
 
 /** Builds a program's npm package without the cache. Several processes may do so at once. */
-export async function makePackage(program: Program): Promise<NpmPackage> {
+export async function buildProgramPackage(program: Program): Promise<NpmPackage> {
   await mkdir(inRoot("build", "packages"), { recursive: true });
   // Source maps have paths relative to this directory, so its depth is fixed.
   const staging = await mkdtemp(inRoot("build", "packages", `${program}-staging-`));
@@ -103,10 +112,10 @@ export async function makePackage(program: Program): Promise<NpmPackage> {
 }
 
 async function packFrom(bin: string, program: Program): Promise<NpmPackage> {
-  const { folder, kept, example, readme } = contents[program];
+  const { directory, unbundled, example, readme } = contents[program];
   const bundled = [...(await bundleProgram(program, bin, { asPackage: true }))];
-  for (const [name, module] of Object.entries(librariesOf(program))) {
-    if (!alsoCommonJs.includes(name)) continue;
+  for (const [name, module] of Object.entries(getLibraryModules(program))) {
+    if (!commonJsModules.includes(name)) continue;
     bundled.push(...(await bundleAsCommonJs(module, path.join(bin, `${name}.cjs`))));
   }
   const manual = await promisify(execFile)(process.execPath, [
@@ -115,38 +124,38 @@ async function packFrom(bin: string, program: Program): Promise<NpmPackage> {
   ]);
   const files = new Map<string, Buffer>([
     [`man/${program}.1`, Buffer.from(manual.stdout)],
-    ...(await typesOf(program)),
-    ...(await filesIn(bin, "bin")),
-    ...(await filesIn(inRoot(example), "example")),
+    ...(await buildDeclarations(program)),
+    ...(await readDirectoryFiles(bin, "bin")),
+    ...(await readDirectoryFiles(inRoot(example), "example")),
   ]);
-  for (const name of kept) {
-    const within = `node_modules/${name}`;
-    for (const [file, bytes] of await filesIn(inRoot(within), within)) {
-      if (!leftOut.test(file)) files.set(file, bytes);
+  for (const name of unbundled) {
+    const packagePath = `node_modules/${name}`;
+    for (const [file, bytes] of await readDirectoryFiles(inRoot(packagePath), packagePath)) {
+      if (!excludedFiles.test(file)) files.set(file, bytes);
     }
   }
-  const { dependencies } = manifestIn(folder);
-  return npmPackage({
-    workspace: folder,
+  const { dependencies } = readPackageJson(directory);
+  return createNpmPackage({
+    workspace: directory,
     readme,
     oldestNode,
-    modules: modulesOf(program),
+    modules: getPackageExports(program),
     fields: {
       bin: { [program]: `bin/${program}.mjs` },
       man: [`man/${program}.1`],
-      dependencies: Object.fromEntries(kept.map((name) => [name, dependencies[name]])),
-      bundleDependencies: kept,
+      dependencies: Object.fromEntries(unbundled.map((name) => [name, dependencies[name]])),
+      bundleDependencies: unbundled,
     },
     bundled,
     files,
   });
 }
 
-function modulesOf(program: Program): Modules {
-  const modules = Object.keys(librariesOf(program)).map((name) => [
+function getPackageExports(program: Program): PackageExports {
+  const modules = Object.keys(getLibraryModules(program)).map((name) => [
     name === "index" ? "." : `./${name}`,
     {
-      ...(alsoCommonJs.includes(name)
+      ...(commonJsModules.includes(name)
         ? { require: { types: `./bin/${name}.d.cts`, default: `./bin/${name}.cjs` } }
         : {}),
       types: `./bin/${name}.d.ts`,
@@ -157,12 +166,14 @@ function modulesOf(program: Program): Modules {
 }
 
 /** Returns one self-contained declaration file for each module and format. */
-async function typesOf(program: Program): Promise<readonly (readonly [string, Buffer])[]> {
-  const modules = Object.entries(librariesOf(program));
-  const types = await declarationsOf(modules.map(([, file]) => file));
+async function buildDeclarations(
+  program: Program,
+): Promise<readonly (readonly [string, Buffer])[]> {
+  const modules = Object.entries(getLibraryModules(program));
+  const types = await bundleDeclarations(modules.map(([, file]) => file));
   return modules.flatMap(([name], index) =>
-    (alsoCommonJs.includes(name) ? ["d.ts", "d.cts"] : ["d.ts"]).map(
-      (ending) => [`bin/${name}.${ending}`, Buffer.from(types[index] ?? "")] as const,
+    (commonJsModules.includes(name) ? ["d.ts", "d.cts"] : ["d.ts"]).map(
+      (extension) => [`bin/${name}.${extension}`, Buffer.from(types[index] ?? "")] as const,
     ),
   );
 }

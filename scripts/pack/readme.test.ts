@@ -40,6 +40,6 @@ test.each([
     "![chart](chart.png)",
     "docs/a.md: a packaged page can refer to chart.png only with an inline link.",
   ],
-])("a README is not assembled from a page that contains %s", (text, message) => {
+])("assembleReadme throws on a page that contains %s", (text, message) => {
   expect(() => assembleReadme("tool", [{ file: "docs/a.md", text }], undefined)).toThrow(message);
 });

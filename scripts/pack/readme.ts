@@ -1,15 +1,15 @@
 import {
   applyEdits,
-  type Edit,
-  type Link,
-  linkTarget,
-  outlineOf,
+  type MarkdownLink,
+  parseOutline,
+  resolveLinkTarget,
+  type TextEdit,
 } from "@receipts/formats/site/markdown-outline.ts";
 import GithubSlugger from "github-slugger";
 
 type Page = { readonly file: string; readonly text: string };
 
-/** For each page, the anchor in the README of each of its anchors. The empty anchor is the top of the page. */
+/** Maps each page's anchors to their anchors in the README. The empty anchor is the top of the page. */
 type Anchors = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 /**
@@ -24,7 +24,7 @@ export function assembleReadme(
   repository: string | undefined,
 ): string {
   const titled = pages.length > 1;
-  const outlined = pages.map((page) => ({ ...page, ...outlineOf(page.text) }));
+  const outlined = pages.map((page) => ({ ...page, ...parseOutline(page.text) }));
   const slugger = new GithubSlugger();
   if (titled) slugger.slug(title);
   const anchors: Anchors = new Map(
@@ -48,11 +48,11 @@ export function assembleReadme(
 
 function relink(
   page: string,
-  { kind, url, label, start, end }: Link,
+  { kind, url, label, start, end }: MarkdownLink,
   anchors: Anchors,
   repository: string | undefined,
-): readonly Edit[] {
-  const target = linkTarget(page, url);
+): readonly TextEdit[] {
+  const target = resolveLinkTarget(page, url);
   if (target === undefined) return [];
   if (kind !== "link") {
     throw new Error(`${page}: a packaged page can refer to ${url} only with an inline link.`);

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { thirdPartyNotice } from "./third-party.ts";
+import { renderThirdPartyNotice } from "./third-party.ts";
 
 /** Installs packages, given as their files by directory. Returns one source file of each. */
 function installPackages(packages: Record<string, Record<string, string>>): readonly string[] {
@@ -34,12 +34,12 @@ test("each version of a nested package gets one notice, whatever the order of th
     "inner 1.0.0\n\nLicence of inner 1.0.0\n",
     "inner 2.0.0\n\nLicence of inner 2.0.0\n",
   ].join("\n");
-  expect(thirdPartyNotice([...inputs, "solver/index.ts"])).toBe(expected);
-  expect(thirdPartyNotice(inputs.toReversed())).toBe(expected);
+  expect(renderThirdPartyNotice([...inputs, "solver/index.ts"])).toBe(expected);
+  expect(renderThirdPartyNotice(inputs.toReversed())).toBe(expected);
 });
 
 test("a package without a licence is refused by name", () => {
   const manifest = JSON.stringify({ name: "bare", version: "1.0.0" });
   const inputs = installPackages({ bare: { "package.json": manifest } });
-  expect(() => thirdPartyNotice(inputs)).toThrow("bare has no licence");
+  expect(() => renderThirdPartyNotice(inputs)).toThrow("bare has no licence");
 });

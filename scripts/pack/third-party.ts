@@ -14,7 +14,7 @@ const manifestSchema = z.object({
  * Returns the licences of the packages whose files went into a bundle, sorted by name and version. `inputs` are
  * absolute or relative to the repository. Throws on a package without a licence, which must not be passed on.
  */
-export function thirdPartyNotice(inputs: readonly string[]): string {
+export function renderThirdPartyNotice(inputs: readonly string[]): string {
   const directories = new Set(inputs.flatMap((file) => findPackageDirectory(file) ?? []));
   // One version of a package may be installed in several places.
   return [...new Set([...directories].map(readNotice))].sort().join("\n");
@@ -22,8 +22,8 @@ export function thirdPartyNotice(inputs: readonly string[]): string {
 
 /** Returns the innermost package that contains a file, since npm nests packages whose versions conflict. */
 function findPackageDirectory(file: string): string | undefined {
-  const found = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(file)?.[0];
-  return found === undefined ? undefined : path.resolve(inRoot(), found);
+  const packageName = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(file)?.[0];
+  return packageName === undefined ? undefined : path.resolve(inRoot(), packageName);
 }
 
 function readNotice(directory: string): string {
@@ -39,14 +39,16 @@ function readNotice(directory: string): string {
     if (license === undefined) {
       throw new Error(`${directory}: ${name} has no licence, so it cannot be distributed.`);
     }
-    licences.push(`Its package.json names the licence: ${license}. Author: ${nameOf(author)}.`);
+    licences.push(
+      `Its package.json names the licence: ${license}. Author: ${formatAuthor(author)}.`,
+    );
   }
   // The Apache License requires that a NOTICE file is passed on too.
   const notices = readMatching(/^notice(?:\.(?:md|txt))?$/i);
   return `${[`${name} ${version}`, ...licences, ...notices].join("\n\n")}\n`;
 }
 
-function nameOf(author: z.output<typeof manifestSchema>["author"]): string {
+function formatAuthor(author: z.output<typeof manifestSchema>["author"]): string {
   if (author === undefined) return "not named";
   return typeof author === "string" ? author : author.name;
 }

@@ -1,17 +1,17 @@
 import { chromium } from "playwright-core";
 import { findOrInstallBrowser } from "../browser.ts";
-import { readWithAxe } from "./axe.ts";
+import { runAxe } from "./axe.ts";
 import { pageKinds } from "./page-kinds.ts";
 import { startPreview } from "./preview.ts";
 
-/** What axe says of one page in one colour scheme. */
+/** The axe results for one page in one colour scheme. */
 type PageReport = {
   readonly page: string;
   readonly colours: "light" | "dark";
-  /** Rules that apply to the page and are kept. */
+  /** The number of rules that apply to the page and pass. */
   readonly passes: number;
   readonly violations: readonly { readonly rule: string; readonly elements: readonly string[] }[];
-  /** Rules that a person has to look at. */
+  /** Rules that need manual review. */
   readonly undecided: readonly string[];
 };
 
@@ -21,8 +21,8 @@ export type AccessibilityReport = {
   readonly pages: readonly PageReport[];
 };
 
-/** Reads one page of each kind, in both languages and colour schemes, with every folded part open. */
-export async function accessibilityReport(out: string): Promise<AccessibilityReport> {
+/** Runs axe on one page of each kind, in both languages and colour schemes, with every `<details>` element open. */
+export async function createAccessibilityReport(out: string): Promise<AccessibilityReport> {
   const preview = await startPreview(out);
   const browser = await chromium.launch({
     executablePath: await findOrInstallBrowser(),
@@ -35,8 +35,8 @@ export async function accessibilityReport(out: string): Promise<AccessibilityRep
       const context = await browser.newContext({ colorScheme: colours });
       const tab = await context.newPage();
       for (const page of inBothLanguages(pageKinds)) {
-        await tab.goto(preview.address + page);
-        const result = await readWithAxe(tab);
+        await tab.goto(preview.url + page);
+        const result = await runAxe(tab);
         axe = result.testEngine.version;
         pages.push({
           page,

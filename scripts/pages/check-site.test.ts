@@ -8,8 +8,8 @@ const base = "/receipts/";
 const runs = [{ id: "a/one", pages: ["demos/a"] }];
 const link = (language: string) => `<a href="${base}${language}/runs/a/one/">one</a>`;
 
-/** A small site without fault. */
-const sound: Readonly<Record<string, string>> = {
+/** A small site with no problems. */
+const validSite: Readonly<Record<string, string>> = {
   "index.html": `<a href="${base}en/demos/a/#here">en</a> <a href="mailto:a@b.example">mail</a>`,
   "en/demos/a/index.html": `<h1 id="here">a</h1> ${link("en")} <a href="#here">up</a>`,
   "ja/demos/a/index.html": `<h1 id="ここ">a</h1> ${link("ja")} <a href="#%E3%81%93%E3%81%93">up</a>`,
@@ -22,26 +22,26 @@ const sound: Readonly<Record<string, string>> = {
   "_astro/text.woff2": "",
 };
 
-const folders: string[] = [];
+const directories: string[] = [];
 afterEach(() => {
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true });
+  for (const directory of directories.splice(0)) rmSync(directory, { recursive: true });
 });
 
-/** What is found in the sound site with some files changed, or taken away where the text is `null`. */
-function found(changes: Readonly<Record<string, string | null>>): readonly string[] {
-  const folder = mkdtempSync(path.join(os.tmpdir(), "receipts-site-"));
-  folders.push(folder);
-  for (const [name, text] of Object.entries({ ...sound, ...changes })) {
+/** Checks the valid site with some files changed, or removed where the text is `null`, and returns the problems. */
+function findProblems(changes: Readonly<Record<string, string | null>>): readonly string[] {
+  const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-site-"));
+  directories.push(directory);
+  for (const [name, text] of Object.entries({ ...validSite, ...changes })) {
     if (text === null) continue;
-    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
-    writeFileSync(path.join(folder, name), text);
+    mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
+    writeFileSync(path.join(directory, name), text);
   }
-  return checkSite(folder, base, runs).map(({ file, sentence }) => `${file} ${sentence}`);
+  return checkSite(directory, base, runs).map(({ file, message }) => `${file} ${message}`);
 }
 
-const rows: readonly (readonly [string, Readonly<Record<string, string | null>>, string])[] = [
+const cases: readonly (readonly [string, Readonly<Record<string, string | null>>, string])[] = [
   [
-    "a post that leads to a run from where it stands, whose row does not know of it",
+    "a relative link from a post to a run whose manifest entry does not list the post",
     {
       "en/blog/b/index.html": '<a href="../../runs/a/one/#x">one</a>',
       "en/runs/a/one/index.html": '<p id="x">1</p>',
@@ -49,7 +49,7 @@ const rows: readonly (readonly [string, Readonly<Record<string, string | null>>,
     "en/blog/b/index.html shows a/one, whose manifest entry does not list blog/b",
   ],
   [
-    "a post about a run whose row does not know of it",
+    "a post that shows a run whose manifest entry does not list the post",
     {
       "en/blog/b/index.html": link("en"),
       "en/blog/index.html": link("en"),
@@ -68,12 +68,12 @@ const rows: readonly (readonly [string, Readonly<Record<string, string | null>>,
     "index.html links to /receipts/en/demos/a/#there: no element of en/demos/a/index.html has the id there",
   ],
   [
-    "a link past the base",
+    "a link outside the base path",
     { "index.html": '<a href="/en/demos/a/">x</a>' },
     "index.html links to /en/demos/a/: the target is outside the base path /receipts/",
   ],
   [
-    "a missing picture among several",
+    "a missing image in a srcset",
     { "index.html": `<img srcset="${base}a.png 1x, ${base}b.png 2x">` },
     "index.html links to /receipts/b.png: b.png does not exist",
   ],
@@ -83,27 +83,27 @@ const rows: readonly (readonly [string, Readonly<Record<string, string | null>>,
     "_astro/style.css loads ./text.woff2: _astro/text.woff2 does not exist",
   ],
   [
-    "a script from elsewhere",
+    "a script from another origin",
     { "index.html": '<script src="https://elsewhere.example/a.js"></script>' },
     "index.html loads https://elsewhere.example/a.js from another origin",
   ],
   [
-    "an id twice",
+    "a duplicate id",
     { "index.html": '<p id="a"><p id="b"><p id="a"><p id="a">' },
     "index.html has the id a on more than one element",
   ],
   [
-    "a page that does not name the run whose row lists it",
+    "a page that does not show a run whose manifest entry lists it",
     { "en/demos/a/index.html": '<h1 id="here">a</h1>', "en/index.html": link("en") },
     "en/demos/a/index.html does not show a/one, whose manifest entry lists this page",
   ],
   [
-    "a page that a row lists and nobody made",
+    "a missing page that a manifest entry lists",
     { "ja/demos/a/index.html": null, "ja/audit/index.html": link("ja") },
     "ja/demos/a/index.html is missing, but the manifest entry of a/one lists it",
   ],
   [
-    "a run that only its own page names",
+    "a run that no page shows except its own",
     { "ja/demos/a/index.html": "nothing" },
     "ja/runs/a/one/index.html is the page of a run that no other page shows",
   ],
@@ -113,7 +113,7 @@ const rows: readonly (readonly [string, Readonly<Record<string, string | null>>,
     "ja/runs/a/one/index.html is missing: every run needs its own page",
   ],
   [
-    "a page left of a run that is gone",
+    "a leftover page of a removed run",
     { "en/runs/a/two/index.html": "" },
     "en/runs/a/two/index.html is the page of a/two, which is not in the manifest",
   ],
@@ -124,19 +124,19 @@ const rows: readonly (readonly [string, Readonly<Record<string, string | null>>,
   ],
 ];
 
-test("a sound site has no problem", () => {
-  expect(found({})).toEqual([]);
+test("checkSite finds no problem in a valid site", () => {
+  expect(findProblems({})).toEqual([]);
 });
 
-test.each(rows)("%s is found, with its file", (_, changes, problem) => {
-  expect(found(changes)).toContain(problem);
+test.each(cases)("checkSite reports %s, and names the file", (_, changes, problem) => {
+  expect(findProblems(changes)).toContain(problem);
 });
 
-test("a missing script is found in the pages and in the scripts that load it", () => {
-  expect(found({ "_astro/page.js": null, "_astro/other.js": null })).toEqual([
+test("a missing script is reported for the pages and scripts that load it", () => {
+  expect(findProblems({ "_astro/page.js": null, "_astro/other.js": null })).toEqual([
     "en/runs/a/one/index.html links to /receipts/_astro/page.js: _astro/page.js does not exist",
   ]);
-  expect(found({ "_astro/other.js": null })).toEqual([
+  expect(findProblems({ "_astro/other.js": null })).toEqual([
     "_astro/page.js loads ./other.js: _astro/other.js does not exist",
     "_astro/page.js loads /receipts/_astro/other.js: _astro/other.js does not exist",
   ]);

@@ -1,61 +1,63 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { type MadePage, madeFiles, madePages } from "./made-pages.ts";
+import { type BuiltPage, listBuiltFiles, readBuiltPages } from "./built-pages.ts";
 
-/** Something that a made site must not have: the file it is in, and a sentence about it. */
-export type SiteProblem = { readonly file: string; readonly sentence: string };
+/** A problem in a built site: the file that contains it, and a message. */
+export type SiteProblem = { readonly file: string; readonly message: string };
 
 type Site = {
-  readonly folder: string;
-  /** With a slash at both ends. */
+  readonly directory: string;
+  /** The base path, with a leading and a trailing slash. */
   readonly base: string;
   readonly files: ReadonlySet<string>;
-  readonly pages: ReadonlyMap<string, MadePage>;
+  readonly pages: ReadonlyMap<string, BuiltPage>;
 };
 
 const languages = ["en", "ja"];
 
 /**
- * Returns the problems of a built site, sorted by file: links, anchors and assets that lead nowhere, repeated
- * ids, files loaded from other hosts, and runs and pages that do not name each other. It reads only the
- * folder, so a stale file counts like any other.
+ * Returns the problems of a built site, sorted by file: broken links, anchors and assets, duplicate ids, files loaded
+ * from other origins, and runs and pages that do not refer to each other. It reads only the directory, so a stale file
+ * is checked like any other.
  */
 export function checkSite(
-  folder: string,
+  directory: string,
   base: string,
   runs: readonly Pick<Run, "id" | "pages">[],
 ): readonly SiteProblem[] {
-  const files = new Set(madeFiles(folder));
-  const made = madePages(folder, base).map((page) => [fileOf(base, page.address), page] as const);
-  const site = { folder, base, files, pages: new Map(made) };
+  const files = new Set(listBuiltFiles(directory));
+  const builtPages = readBuiltPages(directory, base).map(
+    (page) => [toFilePath(base, page.url), page] as const,
+  );
+  const site = { directory, base, files, pages: new Map(builtPages) };
   return [
-    ...made.flatMap(([file, page]) => [
-      ...referenceProblems(site, file, page),
-      ...idsTwice(file, page),
+    ...builtPages.flatMap(([file, page]) => [
+      ...checkReferences(site, file, page),
+      ...findDuplicateIds(file, page),
     ]),
-    ...assetProblems(site),
-    ...runProblems(site, runs),
+    ...checkAssets(site),
+    ...checkRunPages(site, runs),
   ].sort((left, right) => compare(left.file, right.file));
 }
 
-function referenceProblems(site: Site, file: string, page: MadePage): readonly SiteProblem[] {
+function checkReferences(site: Site, file: string, page: BuiltPage): readonly SiteProblem[] {
   const ids = new Set(page.ids);
   const problems = [...new Set(page.references)].flatMap((reference) => {
-    // Most references are line numbers, which lead to their own line.
+    // Most references are line numbers that link to their own line.
     if (/^#[\w.-]+$/.test(reference) && ids.has(reference.slice(1))) return [];
-    const problem = problemWith(site, page, reference);
+    const problem = checkReference(site, page, reference);
     return problem === undefined ? [] : [`links to ${reference}: ${problem}`];
   });
-  return [...problems, ...loadedFromElsewhere(page)].map((sentence) => ({ file, sentence }));
+  return [...problems, ...findCrossOriginLoads(page)].map((message) => ({ file, message }));
 }
 
-function problemWith(site: Site, page: MadePage, reference: string): string | undefined {
+function checkReference(site: Site, page: BuiltPage, reference: string): string | undefined {
   if (/^(https?:|mailto:|data:)/.test(reference)) return undefined;
-  if (!URL.canParse(reference, `http://localhost${page.address}`)) return "invalid URL";
-  const { pathname, hash } = new URL(reference, `http://localhost${page.address}`);
+  if (!URL.canParse(reference, `http://localhost${page.url}`)) return "invalid URL";
+  const { pathname, hash } = new URL(reference, `http://localhost${page.url}`);
   if (!pathname.startsWith(site.base)) return `the target is outside the base path ${site.base}`;
-  const name = fileOf(site.base, decodeURIComponent(pathname));
+  const name = toFilePath(site.base, decodeURIComponent(pathname));
   if (!site.files.has(name)) return `${name} does not exist`;
   const target = site.pages.get(name);
   if (hash === "" || target === undefined) return undefined;
@@ -63,7 +65,7 @@ function problemWith(site: Site, page: MadePage, reference: string): string | un
   return target.ids.includes(id) ? undefined : `no element of ${name} has the id ${id}`;
 }
 
-function loadedFromElsewhere({ html }: MadePage): readonly string[] {
+function findCrossOriginLoads({ html }: BuiltPage): readonly string[] {
   return [
     ...html.matchAll(/<(?:script|img|iframe|source|video|audio)\b[^>]*\ssrc="(https?:[^"]*)"/g),
     ...html.matchAll(
@@ -72,42 +74,47 @@ function loadedFromElsewhere({ html }: MadePage): readonly string[] {
   ].map((match) => `loads ${match[1]} from another origin`);
 }
 
-function idsTwice(file: string, { ids }: MadePage): readonly SiteProblem[] {
+function findDuplicateIds(file: string, { ids }: BuiltPage): readonly SiteProblem[] {
   const seen = new Set<string>();
-  const twice = new Set(ids.filter((id) => seen.size === seen.add(id).size));
-  return [...twice].map((id) => ({ file, sentence: `has the id ${id} on more than one element` }));
+  const duplicates = new Set(ids.filter((id) => seen.size === seen.add(id).size));
+  return [...duplicates].map((id) => ({
+    file,
+    message: `has the id ${id} on more than one element`,
+  }));
 }
 
 /** Finds missing files that style sheets and scripts load. */
-function assetProblems({ folder, base, files }: Site): readonly SiteProblem[] {
+function checkAssets({ directory, base, files }: Site): readonly SiteProblem[] {
   return [...files]
     .filter((file) => /\.(css|js)$/.test(file))
     .flatMap((file) => {
-      const text = readFileSync(path.join(folder, file), "utf8");
-      const wanted = file.endsWith(".css") ? cssReferences(text) : scriptReferences(text);
-      return [...new Set(wanted)]
-        .map((reference) => [reference, assetFile(file, base, reference)] as const)
+      const text = readFileSync(path.join(directory, file), "utf8");
+      const references = file.endsWith(".css")
+        ? findCssReferences(text)
+        : findScriptReferences(text);
+      return [...new Set(references)]
+        .map((reference) => [reference, resolveAsset(file, base, reference)] as const)
         .filter(([, name]) => !files.has(name))
         .map(([reference, name]) => ({
           file,
-          sentence: `loads ${reference}: ${name} does not exist`,
+          message: `loads ${reference}: ${name} does not exist`,
         }));
     });
 }
 
-function cssReferences(text: string): readonly string[] {
+function findCssReferences(text: string): readonly string[] {
   return [...text.matchAll(/url\(\s*["']?([^"')]+)["']?\s*\)/g)]
     .map((match) => match[1] ?? "")
     .filter((reference) => !/^(data:|#)/.test(reference));
 }
 
 /** Returns only paths in the bundler's form: a script may hold other text that looks like a path. */
-function scriptReferences(text: string): readonly string[] {
+function findScriptReferences(text: string): readonly string[] {
   const quoted = /["'`]((?:\.{1,2}\/|\/)?(?:[\w-]+\/)*_astro\/[\w.@-]+|\.\/[\w.@-]+\.js)["'`]/g;
   return [...text.matchAll(quoted)].map((match) => match[1] ?? "");
 }
 
-function assetFile(file: string, base: string, reference: string): string {
+function resolveAsset(file: string, base: string, reference: string): string {
   const bare = reference.replace(/[?#].*$/, "");
   if (bare.startsWith(base)) return bare.slice(base.length);
   if (bare.startsWith(".") || !bare.includes("/")) {
@@ -116,84 +123,103 @@ function assetFile(file: string, base: string, reference: string): string {
   return bare.startsWith("/") ? `..${bare}` : bare;
 }
 
-type ShownRun = Pick<Run, "id" | "pages">;
-/** The runs that each file of the site names. */
-type Named = ReadonlyMap<string, ReadonlySet<string>>;
+type RunPages = Pick<Run, "id" | "pages">;
+/** The runs that each file of the site links to. */
+type RunIdsByFile = ReadonlyMap<string, ReadonlySet<string>>;
 
 /**
- * Checks that each run has its own page and is shown on another, that its row lists exactly the posts, demos
- * and notes that name it, that each post and demo names a run, and that no page of a removed run is left.
+ * Checks that each run has its own page and is shown on another, that its manifest entry lists exactly the posts,
+ * demos and notes that link to it, that each post and demo links to a run, and that no page of a removed run is left.
  */
-function runProblems({ base, pages }: Site, runs: readonly ShownRun[]): readonly SiteProblem[] {
-  const named = new Map([...pages].map(([file, page]) => [file, runsNamedBy(base, page)] as const));
+function checkRunPages({ base, pages }: Site, runs: readonly RunPages[]): readonly SiteProblem[] {
+  const runIdsByFile = new Map(
+    [...pages].map(([file, page]) => [file, findLinkedRuns(base, page)] as const),
+  );
   const ids = new Set(runs.map(({ id }) => id));
   return [
     ...languages.flatMap((language) =>
       runs.flatMap((run) => [
-        ...unshown(named, language, run),
-        ...notOnItsPages(named, language, run),
-        ...notInItsRow(named, language, run),
+        ...checkRunIsShown(runIdsByFile, language, run),
+        ...checkListedPages(runIdsByFile, language, run),
+        ...findUnlistedPages(runIdsByFile, language, run),
       ]),
     ),
-    ...[...named].flatMap(([file, itsRuns]) => pageWithoutRun(file, itsRuns, ids)),
+    ...[...runIdsByFile].flatMap(([file, linkedRuns]) => checkPageHasRun(file, linkedRuns, ids)),
   ];
 }
 
-function unshown(named: Named, language: string, { id }: ShownRun): readonly SiteProblem[] {
-  const own = `${language}/runs/${id}/index.html`;
-  if (!named.has(own)) return [{ file: own, sentence: "is missing: every run needs its own page" }];
-  const isShown = [...named].some(
-    ([file, ids]) => file !== own && file.startsWith(`${language}/`) && ids.has(id),
+function checkRunIsShown(
+  runIdsByFile: RunIdsByFile,
+  language: string,
+  { id }: RunPages,
+): readonly SiteProblem[] {
+  const runPage = `${language}/runs/${id}/index.html`;
+  if (!runIdsByFile.has(runPage))
+    return [{ file: runPage, message: "is missing: every run needs its own page" }];
+  const isShown = [...runIdsByFile].some(
+    ([file, ids]) => file !== runPage && file.startsWith(`${language}/`) && ids.has(id),
   );
-  return isShown ? [] : [{ file: own, sentence: "is the page of a run that no other page shows" }];
+  return isShown
+    ? []
+    : [{ file: runPage, message: "is the page of a run that no other page shows" }];
 }
 
-function notOnItsPages(named: Named, language: string, run: ShownRun): readonly SiteProblem[] {
+function checkListedPages(
+  runIdsByFile: RunIdsByFile,
+  language: string,
+  run: RunPages,
+): readonly SiteProblem[] {
   return run.pages.flatMap((page) => {
     const file = `${language}/${page}/index.html`;
-    const ids = named.get(file);
+    const ids = runIdsByFile.get(file);
     if (ids === undefined) {
-      return [{ file, sentence: `is missing, but the manifest entry of ${run.id} lists it` }];
+      return [{ file, message: `is missing, but the manifest entry of ${run.id} lists it` }];
     }
     if (ids.has(run.id)) return [];
-    return [{ file, sentence: `does not show ${run.id}, whose manifest entry lists this page` }];
+    return [{ file, message: `does not show ${run.id}, whose manifest entry lists this page` }];
   });
 }
 
-/** Finds posts, demos and notes that name a run whose row does not list them. */
-function notInItsRow(named: Named, language: string, run: ShownRun): readonly SiteProblem[] {
-  return [...named].flatMap(([file, ids]) => {
-    const [, its, page = ""] =
+/** Finds posts, demos and notes that link to a run whose manifest entry does not list them. */
+function findUnlistedPages(
+  runIdsByFile: RunIdsByFile,
+  language: string,
+  run: RunPages,
+): readonly SiteProblem[] {
+  return [...runIdsByFile].flatMap(([file, ids]) => {
+    const [, pageLanguage, page = ""] =
       /^(\w+)\/((?:blog|demos|notes)\/[^/]+)\/index\.html$/.exec(file) ?? [];
-    if (its !== language || !ids.has(run.id) || run.pages.includes(page)) return [];
-    return [{ file, sentence: `shows ${run.id}, whose manifest entry does not list ${page}` }];
+    if (pageLanguage !== language || !ids.has(run.id) || run.pages.includes(page)) return [];
+    return [{ file, message: `shows ${run.id}, whose manifest entry does not list ${page}` }];
   });
 }
 
-function pageWithoutRun(
+function checkPageHasRun(
   file: string,
-  itsRuns: ReadonlySet<string>,
+  linkedRuns: ReadonlySet<string>,
   ids: ReadonlySet<string>,
 ): readonly SiteProblem[] {
   const id = /^(?:en|ja)\/runs\/(.+)\/index\.html$/.exec(file)?.[1];
   if (id !== undefined && !ids.has(id)) {
-    return [{ file, sentence: `is the page of ${id}, which is not in the manifest` }];
+    return [{ file, message: `is the page of ${id}, which is not in the manifest` }];
   }
-  const tellsOfResults = /^(?:en|ja)\/(?:blog|demos)\/[^/]+\/index\.html$/.test(file);
-  if (!tellsOfResults || itsRuns.size > 0) return [];
-  return [{ file, sentence: "describes results, but shows no run" }];
+  const describesResults = /^(?:en|ja)\/(?:blog|demos)\/[^/]+\/index\.html$/.test(file);
+  if (!describesResults || linkedRuns.size > 0) return [];
+  return [{ file, message: "describes results, but shows no run" }];
 }
 
-function runsNamedBy(base: string, { address, references }: MadePage): ReadonlySet<string> {
-  const here = new URL(address, "https://site.example");
-  const link = new RegExp(`^${here.origin}${base}(?:en|ja)/runs/([^#]+)/(?:#.*)?$`);
+function findLinkedRuns(base: string, { url, references }: BuiltPage): ReadonlySet<string> {
+  const pageUrl = new URL(url, "https://site.example");
+  const link = new RegExp(`^${pageUrl.origin}${base}(?:en|ja)/runs/([^#]+)/(?:#.*)?$`);
   return new Set(
-    references.flatMap((reference) => link.exec(URL.parse(reference, here)?.href ?? "")?.[1] ?? []),
+    references.flatMap(
+      (reference) => link.exec(URL.parse(reference, pageUrl)?.href ?? "")?.[1] ?? [],
+    ),
   );
 }
 
-/** Returns the file behind an address: `en/index.html` for `/receipts/en/`. */
-function fileOf(base: string, pathname: string): string {
+/** Returns the file for a URL path: `en/index.html` for `/receipts/en/`. */
+function toFilePath(base: string, pathname: string): string {
   const name = pathname.slice(base.length);
   return name === "" || name.endsWith("/") ? path.posix.join(name, "index.html") : name;
 }

@@ -1,4 +1,4 @@
-/** One page of each kind, by its path on the site: what is measured stands for all of its kind. */
+/** The path of one page of each kind. Its measurements represent all pages of that kind. */
 export const pageKinds: readonly string[] = [
   "en/",
   "ja/",

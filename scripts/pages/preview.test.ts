@@ -5,15 +5,15 @@ import { expect, test } from "vitest";
 import { startPreview } from "./preview.ts";
 
 test("a site can be served while another preview of it is open", async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), "receipts-preview-"));
-  writeFileSync(path.join(folder, "index.html"), "<title>here</title>");
-  const previews = [await startPreview(folder), await startPreview(folder)];
+  const directory = mkdtempSync(path.join(tmpdir(), "receipts-preview-"));
+  writeFileSync(path.join(directory, "index.html"), "<title>here</title>");
+  const previews = [await startPreview(directory), await startPreview(directory)];
   try {
-    for (const { address } of previews) {
-      expect(await (await fetch(address)).text()).toContain("<title>here</title>");
+    for (const { url } of previews) {
+      expect(await (await fetch(url)).text()).toContain("<title>here</title>");
     }
   } finally {
     for (const preview of previews) await preview.stop();
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 });

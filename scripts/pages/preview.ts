@@ -1,27 +1,27 @@
 import path from "node:path";
 import { preview } from "astro";
-import { freePort } from "../free-port.ts";
+import { findFreePort } from "../free-port.ts";
 import { inRoot } from "../paths.ts";
 
 /** A built site, served on this machine until it is stopped. */
-export type Preview = {
-  /** Of the home page, base included: `http://localhost:41234/receipts/`. */
-  readonly address: string;
+export type PreviewServer = {
+  /** The URL of the home page, including the base: `http://localhost:41234/receipts/`. */
+  readonly url: string;
   readonly stop: () => Promise<void>;
 };
 
 /**
- * Serves `out` as a plain host would, under `RECEIPTS_BASE`. Throws when nothing is built there. It runs in this
- * process: the command `astro preview` refuses to start while another one is open.
+ * Serves `out` like a static host, under `RECEIPTS_BASE`. Throws if nothing is built there. The server runs in this
+ * process, because the `astro preview` command refuses to start while another one is running.
  */
-export async function startPreview(out: string): Promise<Preview> {
+export async function startPreview(out: string): Promise<PreviewServer> {
   process.env["ASTRO_TELEMETRY_DISABLED"] = "1";
   const server = await preview({
     root: inRoot(),
     outDir: path.resolve(inRoot(), out),
     logLevel: "error",
-    server: { port: await freePort() },
+    server: { port: await findFreePort() },
   });
   const base = (process.env["RECEIPTS_BASE"] ?? "/").replace(/\/*$/, "/");
-  return { address: `http://localhost:${server.port}${base}`, stop: () => server.stop() };
+  return { url: `http://localhost:${server.port}${base}`, stop: () => server.stop() };
 }

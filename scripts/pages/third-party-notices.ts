@@ -2,7 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import type { AstroIntegration } from "astro";
 import type { Plugin } from "vite";
 import { siteFonts } from "../fonts.ts";
-import { thirdPartyNotice } from "../pack/third-party.ts";
+import { renderThirdPartyNotice } from "../pack/third-party.ts";
 import { inRoot } from "../paths.ts";
 
 const introduction = `Third-party licences
@@ -49,7 +49,7 @@ export function thirdPartyNotices(): AstroIntegration {
         const postgres = await readFile(inRoot("scripts/pages/postgresql.LICENSE.txt"), "utf8");
         const parts = [
           introduction,
-          thirdPartyNotice([...bundled, ...fonts]),
+          renderThirdPartyNotice([...bundled, ...fonts]),
           `PostgreSQL, as part of @electric-sql/pglite\n\n${postgres}`,
         ];
         await writeFile(new URL("THIRD-PARTY.txt", dir), parts.join("\n"));

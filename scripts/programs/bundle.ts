@@ -3,23 +3,23 @@ import { existsSync, realpathSync } from "node:fs";
 import { mkdir, rename, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { writeWhole } from "@receipts/disk/write.ts";
+import { writeFileAtomic } from "@receipts/disk/write.ts";
 import { type BuildOptions, build, type Plugin } from "esbuild";
-import { cachedFrom, sources } from "../cache.ts";
+import { cacheWithStableInputs, readSources } from "../cache.ts";
 import { inRoot, root } from "../paths.ts";
-import { emptyClusterTar } from "./empty-cluster.ts";
+import { getEmptyClusterTar } from "./empty-cluster.ts";
 
-/** The programs that a manifest row may name, each with what it must find at run time. */
+/** The entry points of the programs that a run in the manifest may name. */
 const entryPoints = {
   yichus: "solver/yichus.mjs",
   evenly: "ledger/evenly.mjs",
   "race-ledger": "examples/ledger-races/race-ledger.mjs",
 } as const;
 
-export type Program = keyof typeof entryPoints;
+export type BundledProgram = keyof typeof entryPoints;
 
 /** Returns whether the name is one of our programs. */
-export function isProgram(name: string): name is Program {
+export function isProgram(name: string): name is BundledProgram {
   return Object.hasOwn(entryPoints, name);
 }
 
@@ -30,7 +30,7 @@ export const oldestNode = "20";
  * Returns the modules that a program's package exports, by name: `index` is the `index.ts`
  * beside the program, where there is one.
  */
-export function librariesOf(program: Program): Readonly<Record<string, string>> {
+export function getLibraryModules(program: BundledProgram): Readonly<Record<string, string>> {
   const index = join(dirname(entryPoints[program]), "index.ts");
   return {
     ...(existsSync(inRoot(index)) ? { index } : {}),
@@ -43,25 +43,27 @@ export function librariesOf(program: Program): Readonly<Record<string, string>> 
 /** PGlite finds its WebAssembly beside its own files, so it stays a package. */
 const external = ["@electric-sql/pglite", "@electric-sql/pglite/*"];
 
-const shared = {
+const sharedOptions = {
   absWorkingDir: root,
   metafile: true,
   bundle: true,
   platform: "node",
   target: `node${oldestNode}`,
-  inject: [inRoot("scripts", "programs", "since-node-20.ts")],
+  inject: [inRoot("scripts", "programs", "node-20-polyfills.ts")],
   external,
   logLevel: "warning",
 } satisfies BuildOptions;
 
-/** The folder of the bundles that runs start, and of their data files. */
-export const bundles = inRoot("build", "programs");
+/** The directory of the bundles that runs execute, and of their data files. */
+export const bundleDirectory = inRoot("build", "programs");
 
-/** Returns the folders that a program may read besides the run's: its bundle and external packages. */
-export function programReads(): readonly string[] {
-  const folders = [bundles, inRoot("node_modules", "@electric-sql")];
-  // Packages may be links: they are looked up by one path and read by another.
-  const present = folders.filter(existsSync).flatMap((folder) => [folder, realpathSync(folder)]);
+/** Returns the directories that a program may read besides the run's own: its bundle and external packages. */
+export function getReadableDirectories(): readonly string[] {
+  const directories = [bundleDirectory, inRoot("node_modules", "@electric-sql")];
+  // Packages may be symlinks, which are resolved by one path and read by another.
+  const present = directories
+    .filter(existsSync)
+    .flatMap((directory) => [directory, realpathSync(directory)]);
   // Node 22.12 also needs permission for the location that it probes on the way up from the bundles.
   return [...present, inRoot("build", "node_modules", "@electric-sql", "pglite")];
 }
@@ -73,8 +75,8 @@ const libraryInterfaces: Plugin = {
     onLoad({ filter: /solver[\\/]bosatsu[\\/]library[\\/]interfaces\.ts$/ }, async () => {
       const args = [inRoot("solver", "print-interfaces.ts")];
       const inputs = () =>
-        sources("solver/print-interfaces.ts", "{solver/bosatsu,lib/formats}/**/*.ts");
-      const printed = await cachedFrom(inputs, async () => {
+        readSources("solver/print-interfaces.ts", "{solver/bosatsu,lib/formats}/**/*.ts");
+      const printed = await cacheWithStableInputs(inputs, async () => {
         const options = { encoding: "buffer", maxBuffer: 2 ** 26 } as const;
         return (await promisify(execFile)(process.execPath, args, options)).stdout;
       });
@@ -89,7 +91,7 @@ const libraryInterfaces: Plugin = {
 
 const clusterName = "empty-cluster.tar";
 
-/** The ledger starts each engine in memory from a cluster that was made once. */
+/** Makes the ledger start each in-memory database from a prebuilt empty cluster. */
 const emptyCluster: Plugin = {
   name: "empty-cluster",
   setup: ({ onLoad }) => {
@@ -103,43 +105,43 @@ const emptyCluster: Plugin = {
 };
 
 /**
- * Bundles one program into `folder` as `<program>.mjs`, beside what it loads on demand. `asPackage` adds
- * source maps and the modules that other programs import. Returns the files that went into it, as paths from the
- * top of the repository.
+ * Bundles one program into `directory` as `<program>.mjs`, beside the chunks that it loads on demand. `asPackage` adds
+ * source maps and the modules that other programs import. Returns the bundle's inputs, as paths relative to the
+ * repository root.
  */
 export async function bundleProgram(
-  program: Program,
-  folder: string,
+  program: BundledProgram,
+  directory: string,
   { asPackage = false }: { readonly asPackage?: boolean } = {},
 ): Promise<readonly string[]> {
-  await mkdir(folder, { recursive: true });
-  const made = program === "evenly" ? writeEmptyCluster(folder) : undefined;
-  const libraries = asPackage ? librariesOf(program) : {};
-  const script = program === "yichus" ? await bundleScript(folder, asPackage) : undefined;
+  await mkdir(directory, { recursive: true });
+  const clusterWritten = program === "evenly" ? writeEmptyCluster(directory) : undefined;
+  const libraries = asPackage ? getLibraryModules(program) : {};
+  const script = program === "yichus" ? await bundleScript(directory, asPackage) : undefined;
   const { metafile } = await build({
-    ...shared,
+    ...sharedOptions,
     entryPoints: { [program]: entryPoints[program], ...libraries },
     sourcemap: asPackage,
-    outdir: folder,
+    outdir: directory,
     outExtension: { ".js": ".mjs" },
     chunkNames: `${program}-[hash]`,
     splitting: true,
     format: "esm",
     plugins: [libraryInterfaces, emptyCluster, ...(script ? [script.launcher] : [])],
     define: { BUNDLED_FOR: JSON.stringify(oldestNode) },
-    // Packages written as CommonJS ask for node:* through require.
+    // Bundled CommonJS packages load node:* modules through require.
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
     },
   });
-  await made;
+  await clusterWritten;
   return Object.keys({ ...metafile.inputs, ...script?.inputs }).sort();
 }
 
 /** Bundles a library module into one CommonJS file. Returns its inputs, as `bundleProgram` does. */
 export async function bundleAsCommonJs(module: string, file: string): Promise<readonly string[]> {
   const { metafile } = await build({
-    ...shared,
+    ...sharedOptions,
     entryPoints: [module],
     outfile: file,
     format: "cjs",
@@ -153,13 +155,13 @@ export async function bundleAsCommonJs(module: string, file: string): Promise<re
  * Bundles the commands of `yichus` as one CommonJS script, whose bytecode `run-script.ts` can cache. Returns its
  * inputs, and a plugin that makes the entry point start that script.
  */
-async function bundleScript(folder: string, sourcemap: boolean) {
+async function bundleScript(directory: string, sourcemap: boolean) {
   const { metafile, outputFiles } = await build({
-    ...shared,
+    ...sharedOptions,
     write: false,
     entryPoints: ["solver/main.ts"],
     sourcemap,
-    outdir: folder,
+    outdir: directory,
     outExtension: { ".js": ".cjs" },
     entryNames: "yichus-[hash]",
     format: "cjs",
@@ -170,8 +172,8 @@ async function bundleScript(folder: string, sourcemap: boolean) {
   });
   for (const { path, text } of outputFiles) {
     // Another build may be running the script.
-    const why = writeWhole(path, [asAscii(text)]);
-    if (why !== undefined) throw new Error(`${path}: cannot be written: ${why}`);
+    const writeError = writeFileAtomic(path, [escapeNonAscii(text)]);
+    if (writeError !== undefined) throw new Error(`${path}: cannot be written: ${writeError}`);
   }
   const name = basename(Object.keys(metafile.outputs).find((it) => it.endsWith(".cjs")) ?? "");
   const launcher: Plugin = {
@@ -186,17 +188,17 @@ async function bundleScript(folder: string, sourcemap: boolean) {
 }
 
 /** Escapes what esbuild leaves in regular expressions. ASCII loads without decoding, in half the memory. */
-function asAscii(text: string): string {
+function escapeNonAscii(text: string): string {
   return text.replace(
     /[\x80-\uffff]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
 }
 
-/** Writes the cluster whole or not at all, since another build may be reading it. Throws when it cannot. */
-async function writeEmptyCluster(folder: string): Promise<void> {
-  const target = join(folder, clusterName);
-  const unfinished = `${target}.${process.pid}`;
-  await writeFile(unfinished, await emptyClusterTar());
-  await rename(unfinished, target);
+/** Writes the cluster atomically, since another build may be reading it. Throws on failure. */
+async function writeEmptyCluster(directory: string): Promise<void> {
+  const target = join(directory, clusterName);
+  const temporaryFile = `${target}.${process.pid}`;
+  await writeFile(temporaryFile, await getEmptyClusterTar());
+  await rename(temporaryFile, target);
 }

@@ -1,12 +1,12 @@
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { promisify } from "node:util";
-import { cached, sources } from "../cache.ts";
+import { cached, readSources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
 
-/** Returns an empty PGlite cluster as a tar. It starts a process only when none is kept. */
-export function emptyClusterTar(): Promise<Buffer> {
-  return keptOr(async () => {
+/** Returns an empty PGlite cluster as a tar. Starts a process only if it is not cached. */
+export function getEmptyClusterTar(): Promise<Buffer> {
+  return cacheEmptyCluster(async () => {
     const program = inRoot("scripts", "programs", "print-empty-cluster.ts");
     // NODE_OPTIONS carries the TypeScript loader, where Node needs one.
     const env = { TZ: "UTC", NODE_OPTIONS: process.env["NODE_OPTIONS"] };
@@ -15,11 +15,11 @@ export function emptyClusterTar(): Promise<Buffer> {
   });
 }
 
-/** Returns the cluster that is kept, or else keeps the one that `make` gives. */
-export function keptOr(make: () => Promise<Uint8Array>): Promise<Buffer> {
+/** Returns the cached cluster, or caches the one that `create` returns. */
+export function cacheEmptyCluster(create: () => Promise<Uint8Array>): Promise<Buffer> {
   const inputs = [
     readFileSync(inRoot("node_modules/@electric-sql/pglite/package.json")),
-    ...sources("scripts/programs/{print-empty-cluster,stand-still}.ts"),
+    ...readSources("scripts/programs/{print-empty-cluster,freeze-clock}.ts"),
   ];
-  return cached(inputs, make);
+  return cached(inputs, create);
 }

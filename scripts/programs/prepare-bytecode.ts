@@ -14,11 +14,11 @@ const sample = [
 ];
 
 /**
- * Admits the sample with the bundle of `yichus` in `folder`, and leaves the bytecode beside it for sandboxed runs,
- * which cannot use Node's compile cache. If the sample fails, runs only start more slowly.
+ * Runs `yichus admit` on the sample with the bundle in `directory`, and leaves the bytecode beside it for sandboxed
+ * runs, which cannot use Node's compile cache. If the sample fails, runs only start more slowly.
  */
-export async function prepareBytecode(folder: string): Promise<void> {
-  const cache = mkdtempSync(join(folder, "cache-"));
+export async function prepareBytecode(directory: string): Promise<void> {
+  const cache = mkdtempSync(join(directory, "cache-"));
   try {
     const args = sample.map((it) =>
       it.startsWith("--") ? it : inRoot("content", "demos", "admission", it),
@@ -26,12 +26,12 @@ export async function prepareBytecode(folder: string): Promise<void> {
     // V8 accepts bytecode only under the flags that produced it.
     const child = spawn(
       process.execPath,
-      [...forShortRuns, join(folder, "yichus.mjs"), "admit", ...args],
+      [...forShortRuns, join(directory, "yichus.mjs"), "admit", ...args],
       { env: { NODE_COMPILE_CACHE: cache }, stdio: "ignore" },
     );
     await once(child, "close");
     for (const file of globSync("*/*.cjs.admit", { cwd: cache })) {
-      renameSync(join(cache, file), join(folder, `${basename(file, ".admit")}.bytecode`));
+      renameSync(join(cache, file), join(directory, `${basename(file, ".admit")}.bytecode`));
     }
   } finally {
     rmSync(cache, { recursive: true });

@@ -14,50 +14,50 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { bundleProgram } from "./bundle.ts";
 import { prepareBytecode } from "./prepare-bytecode.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "run-script-"));
+const directory = mkdtempSync(join(tmpdir(), "run-script-"));
 beforeAll(async () => {
-  await bundleProgram("yichus", folder);
+  await bundleProgram("yichus", directory);
 });
-afterAll(() => rmSync(folder, { recursive: true }));
+afterAll(() => rmSync(directory, { recursive: true }));
 
 /** Runs a command that must succeed, and returns the bytecode files in the named cache. */
-function runWith(cache: string, env: Record<string, string> = {}): string[] {
-  const ran = spawnSync(process.execPath, [join(folder, "yichus.mjs"), "eval", '("é", ∞)'], {
-    env: { NODE_COMPILE_CACHE: join(folder, cache), ...env },
+function runWithCache(cache: string, env: Record<string, string> = {}): string[] {
+  const result = spawnSync(process.execPath, [join(directory, "yichus.mjs"), "eval", '("é", ∞)'], {
+    env: { NODE_COMPILE_CACHE: join(directory, cache), ...env },
     encoding: "utf8",
   });
-  expect(ran).toMatchObject({ status: 0, stdout: '("é", ∞)\n', stderr: "" });
-  return globSync(join(folder, cache, "*", "*.cjs.eval"));
+  expect(result).toMatchObject({ status: 0, stdout: '("é", ∞)\n', stderr: "" });
+  return globSync(join(directory, cache, "*", "*.cjs.eval"));
 }
 
 test("bytecode is written once, and again when it is damaged", () => {
-  const [file = ""] = runWith("used");
+  const [file = ""] = runWithCache("used");
   const { mtimeMs } = statSync(file);
-  runWith("used");
+  runWithCache("used");
   expect(statSync(file).mtimeMs).toBe(mtimeMs);
   for (const damaged of [readFileSync(file).fill(0xff, 1000, 9000), Buffer.alloc(0)]) {
     writeFileSync(file, damaged);
-    runWith("used");
+    runWithCache("used");
     expect(readFileSync(file).equals(damaged)).toBe(false);
   }
 });
 
 test("a cache that cannot be written does not fail the command", () => {
-  const [file = ""] = runWith("blocked");
+  const [file = ""] = runWithCache("blocked");
   rmSync(file);
   mkdirSync(file);
-  runWith("blocked");
+  runWithCache("blocked");
 });
 
 test.each<Record<string, string>>([
   { NODE_DISABLE_COMPILE_CACHE: "1" },
   { NODE_OPTIONS: "--enable-source-maps" },
 ])("no bytecode is written with %o", (env) => {
-  expect(runWith("unused", env)).toEqual([]);
+  expect(runWithCache("unused", env)).toEqual([]);
 });
 
 test("bytecode for sandboxed runs is left beside the script", async () => {
-  await prepareBytecode(folder);
-  const [script] = globSync(join(folder, "*.cjs"));
-  expect(globSync(join(folder, "*.bytecode"))).toEqual([`${script}.bytecode`]);
+  await prepareBytecode(directory);
+  const [script] = globSync(join(directory, "*.cjs"));
+  expect(globSync(join(directory, "*.bytecode"))).toEqual([`${script}.bytecode`]);
 });

@@ -17,7 +17,7 @@ const zlib: typeof import("node:zlib") = load("node:zlib");
 export function runScript(specifier: string): void {
   const file = load.resolve(specifier);
   const [command = "", ...args] = process.argv.slice(2);
-  const folder = modules.getCompileCacheDir?.();
+  const cacheDirectory = modules.getCompileCacheDir?.();
   // Source maps work only through Node's own loader.
   if (process.sourceMapsEnabled) {
     load(file);
@@ -25,10 +25,14 @@ export function runScript(specifier: string): void {
   }
   const name = `${path.basename(file)}.${/^[a-z-]+$/.test(command) ? command : "other"}`;
   // Without a compile cache, `prepare-bytecode.ts` may have left bytecode beside the script.
-  const cache = folder === undefined ? `${file}.bytecode` : path.join(folder, name);
+  const cache = cacheDirectory === undefined ? `${file}.bytecode` : path.join(cacheDirectory, name);
   const source = `(function (require, __filename) {${fs.readFileSync(file, "latin1")}\n})`;
   const script = new vm.Script(source, { filename: file, cachedData: readBytecode(cache) });
-  if (folder !== undefined && script.cachedDataRejected !== false && !args.includes("--help")) {
+  if (
+    cacheDirectory !== undefined &&
+    script.cachedDataRejected !== false &&
+    !args.includes("--help")
+  ) {
     process.once("exit", (status) => {
       // A command that could not run has compiled too little to be worth keeping.
       if (status < 2) writeBytecode(cache, script.createCachedData());

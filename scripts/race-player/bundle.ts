@@ -7,12 +7,12 @@ export const playerFile = inRoot("solver", "race", "page", "player.generated.jso
 /** Returns the text of that file: the script and the styles of a race report, as lines that diff and merge well. */
 export async function bundlePlayer(): Promise<string> {
   const [script, style] = await Promise.all(
-    ["site/islands/race/report-here.ts", "site/styles/race-report.css"].map(linesOf),
+    ["site/islands/race/report-player.ts", "site/styles/race-report.css"].map(bundleToLines),
   );
   return `${JSON.stringify({ script, style }, null, 1)}\n`;
 }
 
-async function linesOf(entry: string): Promise<readonly string[]> {
+async function bundleToLines(entry: string): Promise<readonly string[]> {
   const { outputFiles } = await build({
     absWorkingDir: root,
     entryPoints: [entry],

@@ -1,5 +1,5 @@
 import ts from "typescript";
-import { blocksOf, codeBlock, pageOf } from "./markdown.ts";
+import { renderCodeBlock, renderMarkdownPage, toMarkdownBlocks } from "./markdown.ts";
 
 type Declaration = {
   readonly name: string;
@@ -9,36 +9,43 @@ type Declaration = {
 };
 
 /** Returns the API reference of a module from its self-contained declaration file: values first, then types. */
-export function apiReference(module: string, declarations: string): string {
+export function renderApiReference(module: string, declarations: string): string {
   const source = ts.createSourceFile("module.d.ts", declarations, ts.ScriptTarget.Latest, true);
   // Overloads, and a value and a type of one name, share an entry.
-  const entries = [...Map.groupBy(source.statements.flatMap(declarationOf), ({ name }) => name)];
+  const entries = [
+    ...Map.groupBy(source.statements.flatMap(parseDeclarations), ({ name }) => name),
+  ];
   const sections = [
     {
       title: "Functions and values",
-      its: entries.filter(([, all]) => all.some((it) => !it.isType)),
+      members: entries.filter(([, overloads]) => overloads.some((it) => !it.isType)),
     },
-    { title: "Types", its: entries.filter(([, all]) => all.every((it) => it.isType)) },
+    {
+      title: "Types",
+      members: entries.filter(([, overloads]) => overloads.every((it) => it.isType)),
+    },
   ];
-  const blocks = sections.flatMap(({ title, its }) =>
-    its.length === 0 ? [] : [`## ${title}`, ...its.flatMap(([name, all]) => entryOf(name, all))],
+  const blocks = sections.flatMap(({ title, members }) =>
+    members.length === 0
+      ? []
+      : [`## ${title}`, ...members.flatMap(([name, overloads]) => renderEntry(name, overloads))],
   );
-  const opening = `This page lists the exports of the \`${module}\` module, and the types that they refer to.`;
-  return pageOf(`${module} API reference`, [opening, ...blocks]);
+  const introduction = `This page lists the exports of the \`${module}\` module, and the types that they refer to.`;
+  return renderMarkdownPage(`${module} API reference`, [introduction, ...blocks]);
 }
 
-function entryOf(name: string, declarations: readonly Declaration[]): readonly string[] {
+function renderEntry(name: string, declarations: readonly Declaration[]): readonly string[] {
   const comments = new Set(declarations.map(({ comment }) => comment));
   return [
     `### \`${name}\``,
-    codeBlock("ts", declarations.map(({ code }) => code).join("\n")),
-    ...[...comments].flatMap((comment) => blocksOf(comment, () => "ts")),
+    renderCodeBlock("ts", declarations.map(({ code }) => code).join("\n")),
+    ...[...comments].flatMap((comment) => toMarkdownBlocks(comment, () => "ts")),
   ];
 }
 
-function declarationOf(statement: ts.Statement): readonly Declaration[] {
+function parseDeclarations(statement: ts.Statement): readonly Declaration[] {
   if (ts.isImportDeclaration(statement)) return [];
-  const comment = commentOf(statement);
+  const comment = getDocComment(statement);
   if (ts.isExportDeclaration(statement)) {
     const { exportClause } = statement;
     const renamed = exportClause !== undefined && ts.isNamedExports(exportClause);
@@ -46,7 +53,7 @@ function declarationOf(statement: ts.Statement): readonly Declaration[] {
       name: element.name.text,
       isType: statement.isTypeOnly || element.isTypeOnly,
       code: `export { ${element.getText()} };`,
-      comment: commentOf(element) || comment,
+      comment: getDocComment(element) || comment,
     }));
   }
   const named = ts.isVariableStatement(statement)
@@ -62,7 +69,7 @@ function declarationOf(statement: ts.Statement): readonly Declaration[] {
   return [{ name, isType, code, comment }];
 }
 
-function commentOf(node: ts.Node): string {
+function getDocComment(node: ts.Node): string {
   const comment = node.getChildren().findLast(ts.isJSDoc)?.getText() ?? "";
   return comment
     .replaceAll(/^\/\*\*\s*(?:\* )?|\s*\*\/$|^[ \t]*\* ?/gm, "")

@@ -1,5 +1,5 @@
-import { schemaPath } from "@receipts/formats/json/published-schema.ts";
-import { codeBlock, pageOf } from "./markdown.ts";
+import { getSchemaPath } from "@receipts/formats/json/published-schema.ts";
+import { renderCodeBlock, renderMarkdownPage } from "./markdown.ts";
 
 /** The keywords of JSON Schema that determine a document's shape. */
 type Schema = {
@@ -58,63 +58,66 @@ const purposes: Readonly<Record<string, string>> = {
 const lineWidth = 76;
 
 /** Returns the reference of a program's JSON formats. `schemas` holds the published JSON Schemas by path. */
-export function formatReference(program: string, schemas: ReadonlyMap<string, string>): string {
+export function renderFormatReference(
+  program: string,
+  schemas: ReadonlyMap<string, string>,
+): string {
   const documents = [...schemas.values()]
     .map((text): Schema & { readonly title: string } => JSON.parse(text))
     .filter(({ title }) => title.startsWith(`${program}.`))
     .toSorted((a, b) => (a.title < b.title ? -1 : 1));
   const blocks = documents.flatMap(({ title, ...schema }) => {
     const definitions = Object.entries(schema.$defs ?? {}).map(
-      ([name, it]) => `${definitionName(name)} = ${shapeOf(it, "")}`,
+      ([name, it]) => `${definitionName(name)} = ${formatShape(it, "")}`,
     );
     const purpose = purposes[title.replace(/\/.*/, "")] ?? "";
     return [
       `## \`${title}\``,
-      `${purpose} [JSON Schema](/${schemaPath(title)})`.trim(),
-      codeBlock("text", [shapeOf(schema, ""), ...definitions].join("\n\n")),
+      `${purpose} [JSON Schema](/${getSchemaPath(title)})`.trim(),
+      renderCodeBlock("text", [formatShape(schema, ""), ...definitions].join("\n\n")),
     ];
   });
-  const opening =
+  const introduction =
     `This page shows the shape of each JSON format of \`${program}\`. A document names its format and version in ` +
     "its `schema` field. `?` marks an optional field, `[]` an array and `|` alternatives. The linked JSON Schemas " +
     "add the patterns and ranges.";
-  return pageOf(`${program} file formats`, [opening, ...blocks]);
+  return renderMarkdownPage(`${program} file formats`, [introduction, ...blocks]);
 }
 
 /** Writes a schema in the notation of TypeScript's types. */
-function shapeOf(schema: Schema, indent: string): string {
-  return alternativesOf(schema, indent).join(" | ");
+function formatShape(schema: Schema, indent: string): string {
+  return formatAlternatives(schema, indent).join(" | ");
 }
 
-function alternativesOf(schema: Schema, indent: string): readonly string[] {
+function formatAlternatives(schema: Schema, indent: string): readonly string[] {
   if (schema.$ref !== undefined) return [definitionName(schema.$ref)];
   if ("const" in schema) return [JSON.stringify(schema.const)];
   if (schema.enum !== undefined) return schema.enum.map((value) => JSON.stringify(value));
   const members = schema.anyOf ?? schema.oneOf;
   if (members !== undefined)
-    return [...new Set(members.flatMap((it) => alternativesOf(it, indent)))];
+    return [...new Set(members.flatMap((it) => formatAlternatives(it, indent)))];
   return [schema.type ?? "any"].flat().map((type) => {
-    if (type === "object") return objectShape(schema, indent);
-    return type === "array" ? arrayShape(schema, indent) : type;
+    if (type === "object") return formatObjectShape(schema, indent);
+    return type === "array" ? formatArrayShape(schema, indent) : type;
   });
 }
 
-function arrayShape({ items, prefixItems }: Schema, indent: string): string {
-  const first = prefixItems?.map((it) => shapeOf(it, indent));
+function formatArrayShape({ items, prefixItems }: Schema, indent: string): string {
+  const first = prefixItems?.map((it) => formatShape(it, indent));
   if (typeof items !== "object") return first === undefined ? "any[]" : `[${first.join(", ")}]`;
-  const each = alternativesOf(items, indent);
+  const each = formatAlternatives(items, indent);
   const list = each.length > 1 ? `(${each.join(" | ")})[]` : `${each.join("")}[]`;
   return first === undefined ? list : `[${[...first, `...${list}`].join(", ")}]`;
 }
 
-function objectShape(schema: Schema, indent: string): string {
+function formatObjectShape(schema: Schema, indent: string): string {
   const { properties = {}, required = [], additionalProperties: others } = schema;
   const inner = `${indent}  `;
   const fields = [
     ...Object.entries(properties).map(
-      ([name, it]) => `${name}${required.includes(name) ? "" : "?"}: ${shapeOf(it, inner)}`,
+      ([name, it]) => `${name}${required.includes(name) ? "" : "?"}: ${formatShape(it, inner)}`,
     ),
-    ...(typeof others === "object" ? [`[key]: ${shapeOf(others, inner)}`] : []),
+    ...(typeof others === "object" ? [`[key]: ${formatShape(others, inner)}`] : []),
   ];
   const oneLine = `{ ${fields.join(", ")} }`;
   if (!oneLine.includes("\n") && inner.length + oneLine.length <= lineWidth) return oneLine;

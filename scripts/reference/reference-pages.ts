@@ -1,13 +1,13 @@
 import { gunzipSync } from "node:zlib";
-import { manualOf } from "@receipts/command-line/manual.ts";
+import { formatManPage } from "@receipts/command-line/manual.ts";
 import { documentSchemas } from "@receipts/formats/documents.ts";
-import { schemaTexts } from "@receipts/formats/json/published-schema.ts";
+import { renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
 import { unpackTar } from "modern-tar";
 import { receipts } from "receipts/command-line.ts";
-import { cached, sources } from "../cache.ts";
+import { cached, readSources } from "../cache.ts";
 import type { NpmPackage } from "../pack/npm-package.ts";
-import { commandReference } from "./commands.ts";
-import { formatReference } from "./formats.ts";
+import { renderCommandReference } from "./commands.ts";
+import { renderFormatReference } from "./formats.ts";
 
 /** A page's name in docs/reference/, and its Markdown. */
 type Page = readonly [name: string, text: string];
@@ -18,30 +18,33 @@ type Manifest = { readonly exports: Readonly<Record<string, string | { readonly 
  * Returns the generated reference pages as Markdown, by the names that they would have in docs/. Commands and types
  * come from the packages that the site publishes.
  */
-export async function referencePages(
+export async function generateReferencePages(
   packages: readonly NpmPackage[],
 ): Promise<Readonly<Record<string, string>>> {
   const packaged = await cached(
-    [...sources("package-lock.json", "scripts/reference/*.ts"), ...packages.map((it) => it.bytes)],
-    async () => Buffer.from(JSON.stringify(await packagedPages(packages))),
+    [
+      ...readSources("package-lock.json", "scripts/reference/*.ts"),
+      ...packages.map((it) => it.bytes),
+    ],
+    async () => Buffer.from(JSON.stringify(await generatePackagePages(packages))),
   );
   const { commands, apis }: Record<"commands" | "apis", Page[]> = JSON.parse(packaged.toString());
-  const schemas = schemaTexts(documentSchemas);
+  const schemas = renderJsonSchemas(documentSchemas);
   const pages: readonly Page[] = [
     ...commands,
     // Its package has no man page.
-    ["receipts", commandReference("receipts", manualOf(receipts))],
+    ["receipts", renderCommandReference("receipts", formatManPage(receipts))],
     ...apis,
     ...["yichus", "evenly", "receipts"].map(
-      (program): Page => [`${program}-formats`, formatReference(program, schemas)],
+      (program): Page => [`${program}-formats`, renderFormatReference(program, schemas)],
     ),
   ];
   return Object.fromEntries(pages.map(([name, text]) => [`docs/reference/${name}.md`, text]));
 }
 
-async function packagedPages(packages: readonly NpmPackage[]) {
+async function generatePackagePages(packages: readonly NpmPackage[]) {
   // Importing it loads the compiler, which a build with cached pages does not need.
-  const { apiReference } = await import("./api.ts");
+  const { renderApiReference } = await import("./api.ts");
   const commands: Page[] = [];
   const apis: Page[] = [];
   for (const { name, bytes } of packages) {
@@ -51,7 +54,7 @@ async function packagedPages(packages: readonly NpmPackage[]) {
       return data === undefined ? undefined : Buffer.from(data).toString();
     };
     const manual = read(`man/${name}.1`);
-    if (manual !== undefined) commands.push([name, commandReference(name, manual)]);
+    if (manual !== undefined) commands.push([name, renderCommandReference(name, manual)]);
     const { exports }: Manifest = JSON.parse(read("package.json") ?? "");
     for (const [subpath, target] of Object.entries(exports)) {
       if (typeof target === "string") continue;
@@ -59,7 +62,7 @@ async function packagedPages(packages: readonly NpmPackage[]) {
       const declarations = read(target.types.slice("./".length));
       if (declarations === undefined) throw new Error(`${name} lacks ${target.types}`);
       const page = `${module.replace("@", "").replaceAll("/", "-")}-api`;
-      apis.push([page, apiReference(module, declarations)]);
+      apis.push([page, renderApiReference(module, declarations)]);
     }
   }
   return { commands, apis };

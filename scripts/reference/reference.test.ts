@@ -1,23 +1,28 @@
-import { manualOf } from "@receipts/command-line/manual.ts";
-import { command } from "@receipts/command-line/table.ts";
-import { byName, schemaTexts } from "@receipts/formats/json/published-schema.ts";
+import { command } from "@receipts/command-line/command-table.ts";
+import { formatManPage } from "@receipts/command-line/manual.ts";
+import { indexSchemasByName, renderJsonSchemas } from "@receipts/formats/json/published-schema.ts";
 import { expect, test } from "vitest";
 import * as z from "zod";
-import { apiReference } from "./api.ts";
-import { commandReference } from "./commands.ts";
-import { formatReference } from "./formats.ts";
+import { renderApiReference } from "./api.ts";
+import { renderCommandReference } from "./commands.ts";
+import { renderFormatReference } from "./formats.ts";
 
 test("the command reference has each command with its options and notes, and keeps markup as text", () => {
   const greet = command({
     name: "greet",
-    about: "greet <somebody>",
+    description: "greet <somebody>",
     notes: "Without --times it greets\nonce:\n  tool greet \\\n    Ann\n.Done",
-    operands: { who: { about: "a name, or *" } },
-    flags: { times: { takes: "n", about: "one | two", otherwise: 1 } },
+    operands: { who: { description: "a name, or *" } },
+    flags: { times: { valueName: "n", description: "one | two", default: 1 } },
     run: () => 0,
   });
-  const manual = manualOf({ name: "tool", version: "1", about: "Greets.", commands: [greet] });
-  const page = commandReference("tool", manual);
+  const manual = formatManPage({
+    name: "tool",
+    version: "1",
+    description: "Greets.",
+    commands: [greet],
+  });
+  const page = renderCommandReference("tool", manual);
   expect(page).toContain("\n\nGreets.\n\n");
   expect(page.slice(page.indexOf("## "))).toBe(
     [
@@ -33,7 +38,7 @@ test("the command reference has each command with its options and notes, and kee
 });
 
 test("the command reference rejects a man page request that it cannot convert", () => {
-  expect(() => commandReference("tool", ".IP x\n")).toThrow("unknown request .IP");
+  expect(() => renderCommandReference("tool", ".IP x\n")).toThrow("unknown request .IP");
 });
 
 test("the API reference lists values before types, with comments, examples and aliases", () => {
@@ -49,7 +54,7 @@ export declare function open(options: Options): void;
 export declare const start: typeof open;
 export { open as begin };
 export {};`;
-  const page = apiReference("tool", declarations);
+  const page = renderApiReference("tool", declarations);
   expect(page.slice(page.indexOf("## "))).toBe(
     [
       "## Functions and values",
@@ -78,7 +83,7 @@ test("the format reference shows optional fields, unions, arrays and maps of one
     byName: z.record(z.string(), z.object({ count: z.int() })),
   });
   const other = z.object({ schema: z.literal("other.list/1") });
-  const page = formatReference("tool", schemaTexts(byName([own, other])));
+  const page = renderFormatReference("tool", renderJsonSchemas(indexSchemasByName([own, other])));
   expect(page.slice(page.indexOf("## "))).toBe(`## \`tool.list/1\`
 
 [JSON Schema](/schemas/tool.list-1.json)

@@ -4,13 +4,13 @@ import { dirname, join } from "node:path";
 import type { Installation } from "@receipts/postgres/installations.ts";
 import { listInstallations } from "./postgres.ts";
 
-/** What comes with a PostgreSQL of the system beside its server, and not with every other. */
+/** The client programs that a system PostgreSQL has beside its server. Other installations may lack them. */
 export type ClientPrograms = {
   readonly installation: Installation;
-  /** Sends a script to the server behind an address. Throws with what is complained of at the first error. */
+  /** Runs a script on the server at `url`. Throws with psql's stderr at the first error. */
   readonly psql: (url: string, script: string) => string;
   readonly dump: (url: string, ...options: readonly string[]) => string;
-  /** The path of another program that lies there. */
+  /** Returns the path of another program in the same directory. */
   readonly path: (name: string) => string;
 };
 

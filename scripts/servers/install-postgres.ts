@@ -1,6 +1,6 @@
 import { statSync } from "node:fs";
 import path from "node:path";
-import { say } from "@receipts/command-line/terminal.ts";
+import { printLine } from "@receipts/command-line/terminal.ts";
 import {
   binDirVariable,
   cachedPrefix,
@@ -8,7 +8,7 @@ import {
   type Installation,
 } from "@receipts/postgres/installations.ts";
 import { hasMicromamba, installCondaPackage } from "../conda-packages.ts";
-import { canInstallPackages, endService, installPackages } from "../debian-packages.ts";
+import { canInstallPackages, disableService, installPackages } from "../debian-packages.ts";
 import { inRoot } from "../paths.ts";
 
 const condaPackage = "postgresql=18.6";
@@ -20,25 +20,27 @@ const condaPackage = "postgresql=18.6";
 export async function findOrInstallPostgres(): Promise<Installation | undefined> {
   const installed = findInstallation();
   if (installed !== undefined || process.env[binDirVariable]) return installed;
-  return (await fromCondaForge()) ?? (await fromDebian());
+  return (await installFromCondaForge()) ?? (await installFromDebian());
 }
 
-async function fromCondaForge(): Promise<Installation | undefined> {
+async function installFromCondaForge(): Promise<Installation | undefined> {
   if (!hasMicromamba() || !serverCanRead(inRoot("node_modules"))) return undefined;
   const prefix = path.join("node_modules", cachedPrefix);
-  say(`PostgreSQL was not found. Installing ${condaPackage} from conda-forge into ${prefix}.`);
+  printLine(
+    `PostgreSQL was not found. Installing ${condaPackage} from conda-forge into ${prefix}.`,
+  );
   await installCondaPackage(condaPackage, inRoot(prefix));
   return findInstallation();
 }
 
-async function fromDebian(): Promise<Installation | undefined> {
+async function installFromDebian(): Promise<Installation | undefined> {
   if (!canInstallPackages()) return undefined;
-  say("PostgreSQL was not found. Installing the postgresql package with apt-get.");
+  printLine("PostgreSQL was not found. Installing the postgresql package with apt-get.");
   // A service that was there before, such as that of an older version, is not ours to stop.
   const hadClusters = statSync("/etc/postgresql", { throwIfNoEntry: false }) !== undefined;
   await installPackages([["postgresql"]]);
   const installation = findInstallation();
-  if (installation !== undefined && !hadClusters) await endService("postgresql");
+  if (installation !== undefined && !hadClusters) await disableService("postgresql");
   return installation;
 }
 

@@ -4,10 +4,10 @@ import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "nod
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { endAfterUs, removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import { killOnExit, removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import { inRoot } from "../paths.ts";
 
-/** Debian's packages are unpacked here: installed, they would start a server for the whole machine. */
+/** Debian's packages are unpacked here, because installing them would start a system-wide server. */
 export const unpackedNginx = inRoot("build", "debian", "nginx");
 
 type Nginx = { readonly program: string; readonly types: string };
@@ -15,42 +15,42 @@ type Nginx = { readonly program: string; readonly types: string };
 /** Returns this machine's nginx and its list of media types, if there is one. */
 export function findNginx(): Nginx | undefined {
   return [unpackedNginx, "/"]
-    .map((top) => ({
-      program: join(top, "usr/sbin/nginx"),
-      types: join(top, "etc/nginx/mime.types"),
+    .map((prefix) => ({
+      program: join(prefix, "usr/sbin/nginx"),
+      types: join(prefix, "etc/nginx/mime.types"),
     }))
     .find(({ program, types }) => existsSync(types) && spawnSync(program, ["-v"]).status === 0);
 }
 
 /**
- * Serves a folder below `base` as nginx does with Debian's own settings, on this machine alone. The page
- * for what is not there is kept to itself, as its manual shows it.
+ * Serves a directory below `base` on localhost, using nginx with Debian's default settings. The 404 page is marked
+ * `internal`, as the nginx manual recommends.
  */
 export async function serveWithNginx(
   { program, types }: Nginx,
   site: string,
   base: string,
 ): Promise<{ readonly origin: string; readonly stop: () => Promise<void> }> {
-  const folder = mkdtempSync(join(tmpdir(), "receipts-nginx-"));
-  removeAfterUs(folder);
-  const port = await freePort();
-  // Its root is this folder, in which the site lies at its base.
-  if (base !== "/") symlinkSync(site, join(folder, base.slice(1, -1)));
-  const own = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
-  const settings = join(folder, "nginx.conf");
+  const directory = mkdtempSync(join(tmpdir(), "receipts-nginx-"));
+  removeOnExit(directory);
+  const port = await findFreePort();
+  // This directory is the document root, and the site is linked into it at its base path.
+  if (base !== "/") symlinkSync(site, join(directory, base.slice(1, -1)));
+  const tempPathKinds = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
+  const configFile = join(directory, "nginx.conf");
   writeFileSync(
-    settings,
-    `daemon off; worker_processes 1; pid ${folder}/pid; error_log ${folder}/errors;
+    configFile,
+    `daemon off; worker_processes 1; pid ${directory}/pid; error_log ${directory}/errors;
 ${process.getuid?.() === 0 ? "user root;" : ""}
 events {}
 http {
   include ${types};
   default_type application/octet-stream;
   access_log off; gzip on;
-  ${own.map((name) => `${name}_temp_path ${folder}/${name};`).join(" ")}
+  ${tempPathKinds.map((name) => `${name}_temp_path ${directory}/${name};`).join(" ")}
   server {
     listen 127.0.0.1:${port};
-    root ${base === "/" ? site : folder};
+    root ${base === "/" ? site : directory};
     index index.html;
     error_page 404 ${base}404.html;
     location = ${base}404.html { internal; }
@@ -59,25 +59,25 @@ http {
 }
 `,
   );
-  const args = ["-p", folder, "-e", join(folder, "errors"), "-c", settings];
+  const args = ["-p", directory, "-e", join(directory, "errors"), "-c", configFile];
   const server = spawn(program, args, { stdio: "ignore" });
-  endAfterUs(server, "QUIT");
-  const ended = once(server, "exit");
+  killOnExit(server, "QUIT");
+  const exited = once(server, "exit");
   const origin = `http://127.0.0.1:${port}`;
-  while (server.exitCode === null && !(await answers(origin))) await pause();
+  while (server.exitCode === null && !(await isResponding(origin))) await pause();
   if (server.exitCode !== null) throw new Error(`nginx exited with code ${server.exitCode}`);
   return {
     origin,
     stop: async () => {
       server.kill("SIGTERM");
-      await ended;
-      rmSync(folder, { recursive: true, force: true });
+      await exited;
+      rmSync(directory, { recursive: true, force: true });
     },
   };
 }
 
 /** Returns a port that was free a moment ago: nginx cannot choose one itself. */
-async function freePort(): Promise<number> {
+async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
   const address = server.address();
@@ -87,7 +87,7 @@ async function freePort(): Promise<number> {
   return address.port;
 }
 
-const answers = (origin: string) =>
+const isResponding = (origin: string) =>
   fetch(origin).then(
     () => true,
     () => false,

@@ -12,13 +12,13 @@ type PackageJson = {
  * Returns the files of some packages and their dependencies, by their paths in `modules`, a directory laid out like
  * `node_modules`. Throws `Unavailable` when a package is missing or has another version.
  */
-export function packageFiles(
+export function readPackageFiles(
   packages: readonly NpmRequirement[],
   modules: string,
 ): ReadonlyMap<string, Buffer> {
   const directories = new Set<string>();
   for (const { name, version } of packages) {
-    const installed = packageJsonIn(path.join(modules, name))?.version;
+    const installed = readPackageJson(path.join(modules, name))?.version;
     if (installed !== version) {
       throw new Unavailable(
         `the npm package ${name}@${version} is required, but ${installed ?? "no version"} is installed. Run \`npm ci\`, or update the run's "requires"`,
@@ -28,8 +28,8 @@ export function packageFiles(
   }
   // The loop also visits the entries that it adds.
   for (const directory of directories) {
-    for (const name of Object.keys(packageJsonIn(directory)?.dependencies ?? {})) {
-      directories.add(resolve(name, directory, modules));
+    for (const name of Object.keys(readPackageJson(directory)?.dependencies ?? {})) {
+      directories.add(resolveDependency(name, directory, modules));
     }
   }
   const files = [...directories].flatMap((directory) =>
@@ -40,14 +40,14 @@ export function packageFiles(
   return new Map(files.sort().map((file) => [path.relative(modules, file), readFileSync(file)]));
 }
 
-function packageJsonIn(directory: string): PackageJson | undefined {
+function readPackageJson(directory: string): PackageJson | undefined {
   const file = path.join(directory, "package.json");
   return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : undefined;
 }
 
 /** Finds a dependency as Node does, from the directory of the package that needs it. */
-function resolve(name: string, from: string, modules: string): string {
+function resolveDependency(name: string, from: string, modules: string): string {
   if (from === modules) return path.join(modules, name);
   const nested = path.join(from, "node_modules", name);
-  return existsSync(nested) ? nested : resolve(name, path.dirname(from), modules);
+  return existsSync(nested) ? nested : resolveDependency(name, path.dirname(from), modules);
 }

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { createServerDirectory } from "@receipts/postgres/temporary-server.ts";
 import type { Server } from "./postgres.ts";
 
-/** Debian has it outside the path of most users. */
+/** Debian installs it outside most users' `PATH`. */
 const programs = ["pgbouncer", "/usr/sbin/pgbouncer"];
 
 /** Returns the path of PgBouncer, if it is installed. */
@@ -14,39 +14,39 @@ export function findPgbouncer(): string | undefined {
 }
 
 export type Pooler = {
-  /** As a user of the server, whose password nobody asks for. */
+  /** Returns the connection URL for a user of the server. No password is required. */
   readonly url: (user?: string, database?: string) => string;
   readonly stop: () => Promise<void>;
 };
 
 /**
- * Starts PgBouncer before a server, in transaction mode and else with the settings that it has when none
- * are given, on a socket in a folder of its own. `connections` is how many it keeps for each user.
+ * Starts PgBouncer in front of a server, in transaction mode with otherwise default settings, on a socket in its own
+ * directory. `connections` is the pool size per user.
  */
 export async function startPooler(
   program: string,
   server: Server,
   { connections }: { readonly connections: number },
 ): Promise<Pooler> {
-  const { path: folder, spawnOptions: options } = createServerDirectory("evenly-pooler-");
-  const users = join(folder, "users");
+  const { path: directory, spawnOptions: options } = createServerDirectory("evenly-pooler-");
+  const users = join(directory, "users");
   writeFileSync(users, '"postgres" ""\n"shop" ""\n');
-  const settings = join(folder, "pgbouncer.ini");
+  const configFile = join(directory, "pgbouncer.ini");
   writeFileSync(
-    settings,
+    configFile,
     `[databases]
 * = host=${server.directory}
 [pgbouncer]
 listen_addr =
-unix_socket_dir = ${folder}
+unix_socket_dir = ${directory}
 auth_type = trust
 auth_file = ${users}
 pool_mode = transaction
 default_pool_size = ${connections}
 `,
   );
-  const pooler = spawn(program, [settings], { ...options, stdio: ["ignore", "ignore", "pipe"] });
-  const ended = once(pooler, "exit");
+  const pooler = spawn(program, [configFile], { ...options, stdio: ["ignore", "ignore", "pipe"] });
+  const exited = once(pooler, "exit");
   let log = "";
   await new Promise<void>((resolve, reject) => {
     pooler.once("exit", (code) => reject(new Error(`pgbouncer exited with code ${code}:\n${log}`)));
@@ -57,11 +57,11 @@ default_pool_size = ${connections}
   });
   return {
     url: (user = "postgres", database = "postgres") =>
-      `postgresql://${user}@/${database}?host=${folder}&port=6432`,
+      `postgresql://${user}@/${database}?host=${directory}&port=6432`,
     stop: async () => {
       pooler.kill("SIGINT");
-      await ended;
-      rmSync(folder, { recursive: true, force: true });
+      await exited;
+      rmSync(directory, { recursive: true, force: true });
     },
   };
 }

@@ -8,7 +8,7 @@ import {
   launchServer,
   type ServerDirectory,
 } from "@receipts/postgres/temporary-server.ts";
-import { keptCluster } from "./kept-cluster.ts";
+import { getCachedCluster } from "./cluster-cache.ts";
 
 export type Server = {
   /** The directory of its socket. */
@@ -91,7 +91,10 @@ function findFastTemporaryDirectory(): string {
 
 async function extractCachedCluster(installation: Installation, directory: ServerDirectory) {
   // The server's user may not be allowed to open the archive, but can read an inherited descriptor.
-  const archive = openSync(await keptCluster(installation, () => createCluster(installation)), "r");
+  const archive = openSync(
+    await getCachedCluster(installation, () => createCluster(installation)),
+    "r",
+  );
   try {
     runAsServerUser(directory, "sh", ["-c", "mkdir data && tar -C data -x"], archive);
   } finally {

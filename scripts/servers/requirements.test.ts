@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import project from "../../package.json" with { type: "json" };
 import { openRequirements } from "./requirements.ts";
 
-function answers(host: string): Promise<boolean> {
+function acceptsConnections(host: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(path.join(host, ".s.PGSQL.5432"));
     socket.once("connect", () => {
@@ -18,29 +18,29 @@ function answers(host: string): Promise<boolean> {
   });
 }
 
-test("a run that requires nothing is told nothing", async () => {
+test("a run without requirements gets no environment variables", async () => {
   const { provide } = openRequirements();
   expect(await provide({ requires: [] }, async (environment) => environment)).toEqual({});
 });
 
-test("runs that require postgres have each a server of its own for as long as they run", async () => {
+test("each run that requires postgres gets its own server, which stops when the run ends", async () => {
   const { provide, close } = openRequirements();
   const postgres = { requires: ["postgres" as const] };
   const hosts: string[] = [];
   const use = ({ PGHOST = "", PGUSER = "" }: Environment) => {
     hosts.push(PGHOST);
     expect(PGUSER).toBe("postgres");
-    return answers(PGHOST);
+    return acceptsConnections(PGHOST);
   };
   expect(await Promise.all([provide(postgres, use), provide(postgres, use)])).toEqual([true, true]);
   close();
   expect(new Set(hosts).size).toBe(2);
-  for (const host of hosts) expect(await answers(host)).toBe(false);
+  for (const host of hosts) expect(await acceptsConnections(host)).toBe(false);
 });
 
 test("postgres-programs puts initdb on PATH and starts no server", async () => {
   const { provide } = openRequirements();
-  const environment = await provide({ requires: ["postgres-programs"] }, async (given) => given);
+  const environment = await provide({ requires: ["postgres-programs"] }, async (env) => env);
   expect(Object.keys(environment)).toEqual(["PATH"]);
   expect(readdirSync(environment["PATH"] ?? "")).toContain("initdb");
 });
@@ -65,7 +65,7 @@ test.for(["npm:pg@1.0.0", "npm:not-installed@1.0.0", "npm:pg", "npm:../solver@0.
   },
 );
 
-test("where there is no PostgreSQL the run is unavailable, and in a deploy it failed", async () => {
+test("without PostgreSQL a run that requires it is unavailable, or fails in a deploy", async () => {
   const { provide } = openRequirements(async () => []);
   await expect(provide({ requires: ["postgres"] }, async () => "ran")).rejects.toThrow(Unavailable);
   const programs = provide({ requires: ["postgres-programs"] }, async () => "ran");

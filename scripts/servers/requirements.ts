@@ -1,43 +1,46 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import { removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import {
-  npmRequirement,
-  npmRequirements,
+  getNpmRequirements,
+  parseNpmRequirement,
   postgresPrograms,
   postgresServer,
 } from "@receipts/formats/site/run-requirements.ts";
 import { type Installation, notFoundMessage } from "@receipts/postgres/installations.ts";
 import type { ServerDirectory } from "@receipts/postgres/temporary-server.ts";
 import { type Requirements, Unavailable } from "receipts/runs/requirements.ts";
-import { packageFiles } from "./npm-packages.ts";
+import { readPackageFiles } from "./npm-packages.ts";
 import { createCluster, listInstallations, startServer } from "./postgres.ts";
 
-type Options = {
-  /** Whether the empty cluster is the one that a checkout keeps from run to run. */
-  readonly fromKept?: boolean;
+type RequirementsOptions = {
+  /** Whether to use the empty cluster that a checkout caches between runs. */
+  readonly useClusterCache?: boolean;
   /** The directory that npm packages are copied from. The default is the checkout's `node_modules`. */
   readonly modules?: string;
 };
 
-/** Opens requirements. Servers start from copies of one empty cluster, which is made when asked for. */
+/**
+ * Creates the provider of run requirements. Servers start from copies of one empty cluster, which is created on first
+ * use.
+ */
 export function openRequirements(
   find: typeof listInstallations = listInstallations,
   {
-    fromKept = false,
+    useClusterCache = false,
     modules = path.join(import.meta.dirname, "../../node_modules"),
-  }: Options = {},
+  }: RequirementsOptions = {},
 ): Requirements {
   let cluster: ServerDirectory | undefined;
   let creating: Promise<ServerDirectory> | undefined;
-  const preferred = async (): Promise<Installation> => {
+  const findPreferredInstallation = async (): Promise<Installation> => {
     const [installation] = await find();
     if (installation === undefined) throw new Unavailable(notFoundMessage());
     return installation;
   };
   const newServer = async (installation: Installation) => {
-    if (fromKept) return startServer(installation);
+    if (useClusterCache) return startServer(installation);
     creating ??= createCluster(installation);
     cluster = await creating;
     return startServer(installation, { cluster });
@@ -46,10 +49,12 @@ export function openRequirements(
     async provide({ requires }, work) {
       const unknown = requires.find((name) => !isProvided(name));
       if (unknown !== undefined) throw new Unavailable(`nothing here provides ${unknown}`);
-      const programs = requires.includes(postgresPrograms) ? await preferred() : undefined;
-      const files = packageFiles(npmRequirements({ requires }), modules);
+      const programs = requires.includes(postgresPrograms)
+        ? await findPreferredInstallation()
+        : undefined;
+      const files = readPackageFiles(getNpmRequirements({ requires }), modules);
       const server = requires.includes(postgresServer)
-        ? await newServer(await preferred())
+        ? await newServer(await findPreferredInstallation())
         : undefined;
       let packages: string | undefined;
       try {
@@ -69,13 +74,15 @@ export function openRequirements(
 }
 
 function isProvided(name: string): boolean {
-  return name === postgresServer || name === postgresPrograms || npmRequirement(name) !== undefined;
+  return (
+    name === postgresServer || name === postgresPrograms || parseNpmRequirement(name) !== undefined
+  );
 }
 
 /** Writes files into a new temporary directory, and returns it. */
 function writeTemporary(files: ReadonlyMap<string, Buffer>): string {
   const directory = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-packages-")));
-  removeAfterUs(directory);
+  removeOnExit(directory);
   for (const [name, bytes] of files) {
     const file = path.join(directory, name);
     mkdirSync(path.dirname(file), { recursive: true });

@@ -12,7 +12,7 @@ export type ProgramBuild = {
 };
 
 /** Returns one SHA-256 digest of the files. `read` returns undefined for a missing file. */
-export function digestOfFiles(
+export function hashFiles(
   files: readonly string[],
   read: (name: string) => Uint8Array | undefined,
 ): string {

@@ -1,25 +1,25 @@
-import { commandLines } from "@receipts/astro/reading/command.ts";
+import { formatCommandLines } from "@receipts/astro/reading/command.ts";
 import { mayStartProcesses } from "@receipts/formats/engine/child-processes.ts";
-import { type Run, titleOf } from "@receipts/formats/engine/manifest.ts";
-import { needsPostgres, npmRequirements } from "@receipts/formats/site/run-requirements.ts";
-import { archiveFile, programFile } from "@receipts/formats/site/take-home.ts";
+import { getRunTitle, type Run } from "@receipts/formats/engine/manifest.ts";
+import { getNpmRequirements, needsPostgres } from "@receipts/formats/site/run-requirements.ts";
+import { getArchivePath, getProgramPath } from "@receipts/formats/site/take-home.ts";
 import { build } from "esbuild";
 import { bytesOfContent, type Content, filesOf, type Outputs } from "receipts/runs/index.ts";
-import { archiveOf } from "../pack/archive.ts";
+import { createArchive } from "../pack/archive.ts";
 import { inRoot, root } from "../paths.ts";
-import { packageFiles } from "../servers/npm-packages.ts";
+import { readPackageFiles } from "../servers/npm-packages.ts";
 import type { ProgramBuild } from "./program-build.ts";
 
-/** A run that is published: what it was given and what it gave. */
-type Shown = Outputs & { readonly materials: ReadonlyMap<string, Content> };
+/** The inputs and outputs of a published run. */
+type PublishedRunFiles = Outputs & { readonly materials: ReadonlyMap<string, Content> };
 
 /**
- * Packs a run for npm: inputs, results, the packages that it requires, its manifest entry, its program's digest and
- * `rerun` from `rerunProgram()`.
+ * Packs a run for npm: its inputs, outputs, required packages, manifest entry and program digest, and `rerun` from
+ * `bundleRerunProgram()`.
  */
-export function runArchive(
+export function createRunArchive(
   run: Run,
-  { materials, ...outputs }: Shown,
+  { materials, ...outputs }: PublishedRunFiles,
   { rerun, program }: { readonly rerun: Uint8Array; readonly program: ProgramBuild },
 ): Promise<Buffer> {
   const { version } = program;
@@ -32,17 +32,17 @@ export function runArchive(
     bin: { rerun: "rerun.mjs" },
   };
   const json = (value: unknown) => Buffer.from(`${JSON.stringify(value, null, 2)}\n`);
-  return archiveOf(
+  return createArchive(
     new Map([
       ["package.json", json(manifest)],
       ["run.json", json(run)],
       ["program.json", json(program)],
       ["rerun.mjs", rerun],
-      ["README.md", Buffer.from(readme(run, version))],
+      ["README.md", Buffer.from(renderReadme(run, version))],
       ...[...materials].map(
         ([name, content]) => [`inputs/${name}`, bytesOfContent(content)] as const,
       ),
-      ...[...packageFiles(npmRequirements(run), inRoot("node_modules"))].map(
+      ...[...readPackageFiles(getNpmRequirements(run), inRoot("node_modules"))].map(
         ([name, bytes]) => [`packages/${name}`, bytes] as const,
       ),
       ...[...filesOf(outputs)].map(([name, bytes]) => [`expected/${name}`, bytes] as const),
@@ -51,7 +51,7 @@ export function runArchive(
 }
 
 /** Bundles the program that repeats an archive's run and compares the results. */
-export async function rerunProgram(): Promise<Uint8Array> {
+export async function bundleRerunProgram(): Promise<Uint8Array> {
   const { outputFiles } = await build({
     absWorkingDir: root,
     entryPoints: [inRoot("scripts", "take-home", "rerun.ts")],
@@ -68,9 +68,9 @@ export async function rerunProgram(): Promise<Uint8Array> {
   return file.contents;
 }
 
-function readme(run: Run, version: string): string {
+function renderReadme(run: Run, version: string): string {
   const [program] = run.command;
-  const [runFile, packageFile] = [archiveFile(run), programFile(program, version)].map(
+  const [runFile, packageFile] = [getArchivePath(run), getProgramPath(program, version)].map(
     (file) => file.split("/").at(-1) ?? file,
   );
   const needs = [
@@ -78,17 +78,17 @@ function readme(run: Run, version: string): string {
     ...(mayStartProcesses(run)
       ? ["It starts processes, inside bubblewrap where that works.\n"]
       : []),
-    ...npmRequirements(run).map(
+    ...getNpmRequirements(run).map(
       (each) =>
         `\`packages/\` has ${each.name} ${each.version} and its dependencies, under their own licenses.\n`,
     ),
   ].join("");
-  return `# ${titleOf(run)}
+  return `# ${getRunTitle(run)}
 
 This archive contains the run \`${run.id}\` of a published site. \`inputs/\` has its inputs and \`expected/\` its
 outputs. The command was:
 
-    ${commandLines(run.command).join("\n    ")}
+    ${formatCommandLines(run.command).join("\n    ")}
 
 To rerun it on any machine with Node 20 or newer and npm, download \`${packageFile}\` from \`programs/\` on
 the same site into the directory that has this archive, and run:

@@ -2,22 +2,22 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { npmRequirements } from "@receipts/formats/site/run-requirements.ts";
-import { archiveOf } from "../pack/archive.ts";
+import { getNpmRequirements } from "@receipts/formats/site/run-requirements.ts";
+import { createArchive } from "../pack/archive.ts";
 import { bundleEngine, oldestNode } from "../pack/engine-bundle.ts";
-import { filesIn } from "../pack/files-in.ts";
-import { manifestIn } from "../pack/npm-package.ts";
-import { thirdPartyNotice } from "../pack/third-party.ts";
+import { readPackageJson } from "../pack/npm-package.ts";
+import { readDirectoryFiles } from "../pack/read-directory.ts";
+import { renderThirdPartyNotice } from "../pack/third-party.ts";
 import { inRoot } from "../paths.ts";
 import { bundleProgram } from "../programs/bundle.ts";
-import { packageFiles } from "../servers/npm-packages.ts";
+import { readPackageFiles } from "../servers/npm-packages.ts";
 
 /**
  * Packs `site-audit.ts` for npm, with what the runs need besides yichus and evenly: `race-ledger` and the npm
  * packages that they require.
  */
 export async function packSiteAudit(runs: readonly Run[]): Promise<Buffer> {
-  const { version, license } = manifestIn("engine");
+  const { version, license } = readPackageJson("engine");
   const manifest = {
     name: "site-audit",
     version,
@@ -33,13 +33,13 @@ export async function packSiteAudit(runs: readonly Run[]): Promise<Buffer> {
       bundleEngine({ "site-audit": "scripts/take-home/site-audit.mjs" }),
       bundleProgram("race-ledger", staging),
     ]);
-    const packages = packageFiles(runs.flatMap(npmRequirements), inRoot("node_modules"));
-    return await archiveOf(
+    const packages = readPackageFiles(runs.flatMap(getNpmRequirements), inRoot("node_modules"));
+    return await createArchive(
       new Map<string, Uint8Array>([
         ["package.json", Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`)],
         ["LICENSE", await readFile(inRoot("LICENSE"))],
-        ["THIRD-PARTY.txt", Buffer.from(thirdPartyNotice([...engine.inputs, ...raceInputs]))],
-        ...(await filesIn(staging, "bin")),
+        ["THIRD-PARTY.txt", Buffer.from(renderThirdPartyNotice([...engine.inputs, ...raceInputs]))],
+        ...(await readDirectoryFiles(staging, "bin")),
         ...[...engine.files].map(([name, bytes]) => [`bin/${name}`, bytes] as const),
         ...[...packages].map(([name, bytes]) => [`packages/${name}`, bytes] as const),
       ]),

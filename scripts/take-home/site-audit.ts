@@ -1,13 +1,13 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { command } from "@receipts/command-line/command-table.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import { runInShell } from "@receipts/command-line/run-in-shell.ts";
-import { command } from "@receipts/command-line/table.ts";
-import { CannotRun } from "@receipts/command-line/world.ts";
-import { programsTakenHome } from "@receipts/formats/site/take-home.ts";
+import { downloadablePrograms } from "@receipts/formats/site/take-home.ts";
 import { audit } from "receipts/audit/index.ts";
 import { auditEntry, receipts } from "receipts/command-line.ts";
 import type { Provided } from "receipts/runs/starting/index.ts";
-import { certificateCheck } from "../audit/certificates.ts";
+import { createCertificateCheck } from "../audit/certificates.ts";
 import { listInstallations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 
@@ -17,7 +17,7 @@ import { openRequirements } from "../servers/requirements.ts";
 const home = path.dirname(import.meta.dirname);
 const packageDirectories = new Map([
   ["race-ledger", home],
-  ...programsTakenHome.map((name) => [name, path.join(home, "..", name)] as const),
+  ...downloadablePrograms.map((name) => [name, path.join(home, "..", name)] as const),
 ]);
 
 const provided: Provided = {
@@ -35,16 +35,16 @@ const provided: Provided = {
 
 const siteAudit = command({
   ...auditEntry,
-  about: `${auditEntry.about}, and verify the certificates inside its results`,
-  flags: { ...auditEntry.flags, json: { about: "print the report as JSON" } },
+  description: `${auditEntry.description}, and verify the certificates inside its results`,
+  flags: { ...auditEntry.flags, json: { description: "print the report as JSON" } },
   run: ({ place, ...options }) => {
     for (const [name, directory] of packageDirectories) {
       if (existsSync(moduleOf(name, directory))) continue;
-      throw new CannotRun(
+      throw new CannotRunError(
         `${name} is not installed beside site-audit. Use the whole command on the site's audit page.`,
       );
     }
-    return audit(place, { ...options, provided, checks: [certificateCheck(provided)] });
+    return audit(place, { ...options, provided, checks: [createCertificateCheck(provided)] });
   },
 });
 

@@ -1,10 +1,15 @@
 import { mkdirSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { type Context, evaluated, interpolatedAll, type Value } from "./expression.ts";
-import { isWanted, runStep, type StepResult, type Surroundings } from "./steps.ts";
-import { wayToRegistry } from "./way-to-registry.ts";
-import { type Job, needsGitHub, readWorkflow, type Workflow } from "./workflow-file.ts";
+import {
+  type ExpressionContext,
+  type ExpressionValue,
+  evaluateExpression,
+  interpolateValues,
+} from "./expression.ts";
+import { pickRegistryEnv } from "./registry-env.ts";
+import { type JobEnvironment, runStep, type StepResult, shouldRun } from "./steps.ts";
+import { needsGitHub, readWorkflow, type Workflow, type WorkflowJob } from "./workflow-file.ts";
 
 /**
  * How a job ended. `needs GitHub` marks a job that writes there, or depends on one that does. Later
@@ -12,20 +17,20 @@ import { type Job, needsGitHub, readWorkflow, type Workflow } from "./workflow-f
  */
 export type JobResult = "success" | "failure" | "skipped" | "needs GitHub" | "not asked for";
 
-export type DryRun = {
-  /** An empty folder for checkouts and uploaded artifacts. */
+export type DryRunOptions = {
+  /** An empty directory for checkouts and uploaded artifacts. */
   readonly scratch: string;
-  /** What stands for the live site: a folder or an address. */
+  /** The stand-in for the live site: a directory or a URL. */
   readonly live: string;
   /** Variables of the repository, such as `RECEIPTS_SHARDS`. */
   readonly variables: Readonly<Record<string, string>>;
-  /** Only these jobs; all when empty. */
+  /** The jobs to run. An empty list selects all of them. */
   readonly only: readonly string[];
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
 };
 
 /** The `github` context of a fictitious repository. */
-const names: Readonly<Record<string, string>> = {
+const githubContext: Readonly<Record<string, string>> = {
   "github.repository": "nobody/receipts",
   "github.repository_owner": "nobody",
   "github.event.repository.name": "receipts",
@@ -39,21 +44,21 @@ const names: Readonly<Record<string, string>> = {
  * Runs a committed workflow locally, job by job in the file's order, each in a fresh clone. Skips jobs
  * with write permissions and those that depend on them.
  */
-export function dryRun(file: string, options: DryRun): ReadonlyMap<string, JobResult> {
+export function dryRun(file: string, options: DryRunOptions): ReadonlyMap<string, JobResult> {
   const { workflow } = readWorkflow(file);
   const results = new Map<string, JobResult>();
-  const handed = new Map<string, Outputs>();
-  const asked = askedFor(workflow, options.only);
+  const jobOutputs = new Map<string, Outputs>();
+  const isJobSelected = createJobFilter(workflow, options.only);
   for (const [name, job] of Object.entries(workflow.jobs)) {
-    const context = contextOf({ options, results, handed, outputs: new Map() });
+    const context = createContext({ options, results, jobOutputs, outputs: new Map() });
     results.set(
       name,
-      resultOf(
+      executeJob(
         { name, job, env: workflow.env ?? {} },
-        { options, results, handed, context, isAsked: asked(name) },
+        { options, results, jobOutputs, context, isSelected: isJobSelected(name) },
       ),
     );
-    options.tell(`${file} ${name}: ${results.get(name)}`);
+    options.log(`${file} ${name}: ${results.get(name)}`);
   }
   return results;
 }
@@ -61,7 +66,7 @@ export function dryRun(file: string, options: DryRun): ReadonlyMap<string, JobRe
 type Outputs = Readonly<Record<string, string>>;
 
 /** Returns a test for whether a job was selected, or has outputs that a selected job needs. */
-function askedFor({ jobs }: Workflow, only: readonly string[]): (name: string) => boolean {
+function createJobFilter({ jobs }: Workflow, only: readonly string[]): (name: string) => boolean {
   return (name) =>
     only.length === 0 ||
     only.includes(name) ||
@@ -69,106 +74,118 @@ function askedFor({ jobs }: Workflow, only: readonly string[]): (name: string) =
       only.some((other) => jobs[other]?.needs?.includes(name) === true));
 }
 
-type Known = {
-  readonly isAsked: boolean;
-  readonly options: DryRun;
+type WorkflowState = {
+  readonly isSelected: boolean;
+  readonly options: DryRunOptions;
   readonly results: ReadonlyMap<string, JobResult>;
   /** The outputs of finished jobs, by job name. */
-  readonly handed: Map<string, Outputs>;
-  readonly context: Context;
+  readonly jobOutputs: Map<string, Outputs>;
+  readonly context: ExpressionContext;
 };
 
-type Named = {
+type NamedJob = {
   readonly name: string;
-  readonly job: Job;
-  readonly env: Job["steps"][number]["env"];
+  readonly job: WorkflowJob;
+  readonly env: WorkflowJob["steps"][number]["env"];
 };
 
-function resultOf({ name, job, env }: Named, known: Known): JobResult {
-  const { options, results, context, isAsked } = known;
+function executeJob({ name, job, env }: NamedJob, state: WorkflowState): JobResult {
+  const { options, results, context, isSelected } = state;
   const needed = (job.needs ?? []).map((each) => results.get(each));
   if (needsGitHub(job) || needed.includes("needs GitHub")) return "needs GitHub";
-  if (!isAsked) return job.if === undefined ? "not asked for" : "skipped";
+  if (!isSelected) return job.if === undefined ? "not asked for" : "skipped";
   const isOk = needed.every((each) => each === "success" || each === "not asked for");
-  if (!isWanted(job.if, isOk, context)) return "skipped";
+  if (!shouldRun(job.if, isOk, context)) return "skipped";
   if (job.uses !== undefined) {
     const called = dryRun(path.basename(job.uses), { ...options, only: [] });
     return [...called.values()].every((each) => each === "success") ? "success" : "failure";
   }
   const matrix = Object.entries(job.strategy?.matrix ?? {})[0];
-  const given = matrix?.[1] ?? [""];
-  const values = typeof given === "string" ? listOf(evaluated(inner(given), context)) : given;
-  const oks = values.map((value, index) =>
-    runJob({ name: `${name}-${index}`, job, env }, known, {
+  const matrixValues = matrix?.[1] ?? [""];
+  const values =
+    typeof matrixValues === "string"
+      ? toStringList(evaluateExpression(unwrapExpression(matrixValues), context))
+      : matrixValues;
+  const successes = values.map((value, index) =>
+    runJob({ name: `${name}-${index}`, job, env }, state, {
       ...(matrix === undefined ? {} : { [`matrix.${matrix[0]}`]: value }),
       "strategy.job-index": String(index),
     }),
   );
-  return oks.every(Boolean) ? "success" : "failure";
+  return successes.every(Boolean) ? "success" : "failure";
 }
 
 /** Runs the steps of a job in a fresh clone, and returns whether the job succeeded. */
 function runJob(
-  { name, job, env }: Named,
-  { options, results, handed }: Known,
+  { name, job, env }: NamedJob,
+  { options, results, jobOutputs }: WorkflowState,
   matrix: Readonly<Record<string, string>>,
 ): boolean {
   const outputs = new Map<string, StepResult>();
-  const context = contextOf({ options, results, handed, outputs, matrix });
+  const context = createContext({ options, results, jobOutputs, outputs, matrix });
   const scratch = path.join(options.scratch, `files-${name}`);
   mkdirSync(scratch, { recursive: true });
-  const surroundings: Surroundings = {
-    folder: path.join(options.scratch, `checkout-${name}`),
+  const jobEnvironment: JobEnvironment = {
+    directory: path.join(options.scratch, `checkout-${name}`),
     artifacts: path.join(options.scratch, "artifacts"),
     live: options.live,
     scratch,
     context,
-    environment: { ...environmentOf(env, context), RUNNER_TEMP: scratch, UNSIGNED: "1" },
-    tell: options.tell,
+    environment: { ...createRunnerEnvironment(env, context), RUNNER_TEMP: scratch, UNSIGNED: "1" },
+    log: options.log,
   };
   let isOk = true;
   for (const [index, step] of job.steps.entries()) {
-    if (!isWanted(step.if, isOk, context)) continue;
-    const result = runStep(step, surroundings);
+    if (!shouldRun(step.if, isOk, context)) continue;
+    const result = runStep(step, jobEnvironment);
     outputs.set(step.id ?? String(index), result);
-    if (!result.ok) options.tell(`step ${index + 1} of ${name} failed`);
+    if (!result.ok) options.log(`step ${index + 1} of ${name} failed`);
     if (!result.ok && step["continue-on-error"] !== true) isOk = false;
   }
 
-  handed.set(name.replace(/-\d+$/, ""), interpolatedAll(job.outputs, context));
+  jobOutputs.set(name.replace(/-\d+$/, ""), interpolateValues(job.outputs, context));
   return isOk;
 }
 
-/** Returns a hosted runner's environment. Only `PATH`, `HOME` and the way to a registry come from the caller. */
-function environmentOf(env: Named["env"], context: Context): Readonly<Record<string, string>> {
+/** Returns a hosted runner's environment. Only `PATH`, `HOME` and the registry settings come from the caller. */
+function createRunnerEnvironment(
+  env: NamedJob["env"],
+  context: ExpressionContext,
+): Readonly<Record<string, string>> {
   return {
-    ...wayToRegistry(process.env),
+    ...pickRegistryEnv(process.env),
     PATH: process.env["PATH"] ?? "",
     HOME: os.homedir(),
     CI: "true",
     GITHUB_ACTIONS: "true",
-    GITHUB_REPOSITORY: names["github.repository"] ?? "",
-    GITHUB_REPOSITORY_OWNER: names["github.repository_owner"] ?? "",
-    ...interpolatedAll(env, context),
+    GITHUB_REPOSITORY: githubContext["github.repository"] ?? "",
+    GITHUB_REPOSITORY_OWNER: githubContext["github.repository_owner"] ?? "",
+    ...interpolateValues(env, context),
   };
 }
 
-type Sources = {
-  readonly options: DryRun;
+type ContextSources = {
+  readonly options: DryRunOptions;
   readonly results: ReadonlyMap<string, JobResult>;
-  readonly handed: ReadonlyMap<string, Outputs>;
+  readonly jobOutputs: ReadonlyMap<string, Outputs>;
   readonly outputs: ReadonlyMap<string, StepResult>;
   readonly matrix?: Readonly<Record<string, string>>;
 };
 
-function contextOf({ options, results, handed, outputs, matrix = {} }: Sources): Context {
+function createContext({
+  options,
+  results,
+  jobOutputs,
+  outputs,
+  matrix = {},
+}: ContextSources): ExpressionContext {
   return {
     lookUp(name) {
       const [kind = "", first = "", ...rest] = name.split(".");
       if (kind === "vars") return options.variables[first] ?? "";
-      if (kind === "needs") return neededBy(first, rest, { results, handed });
+      if (kind === "needs") return lookUpNeeds(first, rest, { results, jobOutputs });
       if (kind === "steps") return outputs.get(first)?.outputs[rest.slice(1).join(".")] ?? "";
-      const value = matrix[name] ?? names[name];
+      const value = matrix[name] ?? githubContext[name];
       if (value === undefined) throw new Error(`${name} is not available outside GitHub`);
       return value;
     },
@@ -183,20 +200,20 @@ function contextOf({ options, results, handed, outputs, matrix = {} }: Sources):
 }
 
 /** Looks up `needs.JOB.result` or `needs.JOB.outputs.NAME`. */
-function neededBy(
+function lookUpNeeds(
   job: string,
-  [part, name = ""]: readonly string[],
-  { results, handed }: Pick<Sources, "results" | "handed">,
+  [field, name = ""]: readonly string[],
+  { results, jobOutputs }: Pick<ContextSources, "results" | "jobOutputs">,
 ): string {
-  if (part === "outputs") return handed.get(job)?.[name] ?? "";
+  if (field === "outputs") return jobOutputs.get(job)?.[name] ?? "";
   const result = results.get(job) ?? "skipped";
   return result === "not asked for" ? "success" : result;
 }
 
-function inner(text: string): string {
+function unwrapExpression(text: string): string {
   return text.replace(/^\$\{\{(.*)\}\}$/s, "$1").trim();
 }
 
-function listOf(value: Value): readonly string[] {
+function toStringList(value: ExpressionValue): readonly string[] {
   return Array.isArray(value) ? value.map(String) : [];
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { evaluated, interpolated } from "./expression.ts";
+import { evaluateExpression, interpolate } from "./expression.ts";
 
 const context = {
   lookUp: (name: string) => ({ "a.b": "x", empty: "", "vars.S-1": "[1]" })[name] ?? null,
@@ -20,16 +20,19 @@ test.for([
   ["fromJSON(vars.S-1 || '[]')", [1]],
   ["a.b ==\n  'x' && always()", true],
   ["12", 12],
-] as const)("%s", ([text, value]) => {
-  expect(evaluated(text, context)).toEqual(value);
+] as const)("evaluates the expression %s", ([text, value]) => {
+  expect(evaluateExpression(text, context)).toEqual(value);
 });
 
-test.for(["a.b ==", "(a.b", "a.b 'x'", "a.b + 1", "'open"])("%s is not understood", (text) => {
-  expect(() => evaluated(text, context)).toThrow();
-});
+test.for(["a.b ==", "(a.b", "a.b 'x'", "a.b + 1", "'open"])(
+  "throws on the invalid expression %s",
+  (text) => {
+    expect(() => evaluateExpression(text, context)).toThrow();
+  },
+);
 
-test("expressions in a text are replaced, each by its value", () => {
-  const inside = (text: string) => ["$", `{{${text}}}`].join("");
-  const text = `/${inside(" a.b ")}/${inside("empty")}/${inside(" fromJSON('[2]') ")}`;
-  expect(interpolated(text, context)).toBe("/x//[2]");
+test("each expression in a text is replaced with its value", () => {
+  const wrap = (text: string) => ["$", `{{${text}}}`].join("");
+  const text = `/${wrap(" a.b ")}/${wrap("empty")}/${wrap(" fromJSON('[2]') ")}`;
+  expect(interpolate(text, context)).toBe("/x//[2]");
 });

@@ -3,24 +3,30 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { inRoot } from "../paths.ts";
-import { type Context, evaluated, interpolated, interpolatedAll, isTrue } from "./expression.ts";
-import { type Action, readAction, type Step } from "./workflow-file.ts";
+import {
+  type ExpressionContext,
+  evaluateExpression,
+  interpolate,
+  interpolateValues,
+  isTruthy,
+} from "./expression.ts";
+import { type CompositeAction, readAction, type WorkflowStep } from "./workflow-file.ts";
 
 // Runs workflow steps locally, with stand-ins for the GitHub actions that they use.
 
-/** Where the steps of a job run, and what they are given. */
-export type Surroundings = {
+/** The directories and environment in which a job's steps run. */
+export type JobEnvironment = {
   /** The job's own checkout. */
-  readonly folder: string;
-  /** Holds one folder for each uploaded artifact. */
+  readonly directory: string;
+  /** Contains one directory for each uploaded artifact. */
   readonly artifacts: string;
-  /** What stands for the live site. */
+  /** The stand-in for the live site. */
   readonly live: string;
-  /** The folder for a step's script, outputs and summary. */
+  /** The directory for a step's script, outputs and summary. */
   readonly scratch: string;
   readonly environment: Readonly<Record<string, string>>;
-  readonly context: Context;
-  readonly tell: (line: string) => void;
+  readonly context: ExpressionContext;
+  readonly log: (line: string) => void;
 };
 
 export type StepResult = {
@@ -28,11 +34,11 @@ export type StepResult = {
   readonly outputs: Readonly<Record<string, string>>;
 };
 
-/** Runs the text of a step as a workflow does: `bash -e`, with its environment and its output file. */
-export function runText(
+/** Runs a step's script as a workflow does: with `bash -e`, its environment and its output file. */
+export function runShellScript(
   text: string,
   env: Readonly<Record<string, string>>,
-  { folder, scratch }: Pick<Surroundings, "folder" | "scratch">,
+  { directory, scratch }: Pick<JobEnvironment, "directory" | "scratch">,
 ): StepResult {
   const [script, output] = ["step.sh", "output.txt"].map((name) => path.join(scratch, name));
   if (script === undefined || output === undefined) throw new Error("a step has two files");
@@ -41,7 +47,7 @@ export function runText(
   const summary = path.join(scratch, "summary.md");
   writeFileSync(summary, "", { flag: "a" });
   const { status } = spawnSync("bash", ["-e", script], {
-    cwd: folder,
+    cwd: directory,
     stdio: "inherit",
     env: {
       ...env,
@@ -49,108 +55,121 @@ export function runText(
       GITHUB_STEP_SUMMARY: summary,
     },
   });
-  return { ok: status === 0, outputs: outputsIn(readFileSync(output, "utf8")) };
+  return { ok: status === 0, outputs: parseOutputs(readFileSync(output, "utf8")) };
 }
 
 /** Parses `GITHUB_OUTPUT`: `name=value` lines and `name<<DELIMITER` blocks. */
-function outputsIn(text: string): Readonly<Record<string, string>> {
+function parseOutputs(text: string): Readonly<Record<string, string>> {
   const pattern = /^([\w-]+)(?:=(.*)|<<(.+)\n([\s\S]*?)\n\3)$/gm;
-  const found = [...text.matchAll(pattern)];
-  return Object.fromEntries(found.map(([, name, line, , lines]) => [name, line ?? lines ?? ""]));
+  const matches = [...text.matchAll(pattern)];
+  return Object.fromEntries(matches.map(([, name, line, , lines]) => [name, line ?? lines ?? ""]));
 }
 
-/** Runs one step, or does what its action does where that needs no GitHub. */
-export function runStep(step: Step, surroundings: Surroundings): StepResult {
-  const { context, environment, tell } = surroundings;
-  const env = interpolatedAll(step.env, context);
+/** Runs one step's script, or the local stand-in for its action. */
+export function runStep(step: WorkflowStep, job: JobEnvironment): StepResult {
+  const { context, environment, log } = job;
+  const env = interpolateValues(step.env, context);
   if (step.run !== undefined) {
-    tell(`$ ${step.run.trim()}`);
-    return runText(step.run, { ...environment, ...env }, surroundings);
+    log(`$ ${step.run.trim()}`);
+    return runShellScript(step.run, { ...environment, ...env }, job);
   }
   const [action = ""] = (step.uses ?? "").split("@");
-  const given = interpolatedAll(step.with, context);
-  const act = actions[action];
-  if (act === undefined) throw new Error(`${action} is not supported in a dry run`);
-  tell(`${action} ${given["name"] ?? given["pattern"] ?? ""}`);
-  const result = act(given, surroundings);
+  const actionInputs = interpolateValues(step.with, context);
+  const standIn = actionStandIns[action];
+  if (standIn === undefined) throw new Error(`${action} is not supported in a dry run`);
+  log(`${action} ${actionInputs["name"] ?? actionInputs["pattern"] ?? ""}`);
+  const result = standIn(actionInputs, job);
   return typeof result === "boolean" ? { ok: result, outputs: {} } : result;
 }
 
 /** Tells whether a step runs, given its `if` and whether the earlier steps succeeded. */
-export function isWanted(condition: string | undefined, isOk: boolean, context: Context): boolean {
+export function shouldRun(
+  condition: string | undefined,
+  isOk: boolean,
+  context: ExpressionContext,
+): boolean {
   if (condition === undefined) return isOk;
   const text = condition.replace(/^\$\{\{(.*)\}\}$/s, "$1");
-  const speaksOfStatus = /\b(always|cancelled|failure|success)\(/.test(text);
-  return (speaksOfStatus || isOk) && isTrue(evaluated(text.trim(), context));
+  const checksStatus = /\b(always|cancelled|failure|success)\(/.test(text);
+  return (checksStatus || isOk) && isTruthy(evaluateExpression(text.trim(), context));
 }
 
-type Given = Readonly<Record<string, string>>;
+type ActionInputs = Readonly<Record<string, string>>;
 
-/** Runs the steps of an action of this repository with what a workflow gives it. */
+/** Runs the steps of this repository's composite action with the inputs from a workflow. */
 export function runAction(
-  { inputs, outputs, runs }: Action,
-  given: Given,
-  surroundings: Surroundings,
+  { inputs, outputs, runs }: CompositeAction,
+  actionInputs: ActionInputs,
+  job: JobEnvironment,
 ): StepResult {
   const results = new Map<string, StepResult>();
-  const context: Context = {
-    call: surroundings.context.call,
+  const context: ExpressionContext = {
+    call: job.context.call,
     lookUp(name) {
       const [kind, first = "", , output = ""] = name.split(".");
       if (kind === "steps") return results.get(first)?.outputs[output] ?? "";
-      if (kind !== "inputs") return surroundings.context.lookUp(name);
-      return given[first] ?? interpolated(inputs[first]?.default ?? "", surroundings.context);
+      if (kind !== "inputs") return job.context.lookUp(name);
+      return actionInputs[first] ?? interpolate(inputs[first]?.default ?? "", job.context);
     },
   };
   let isOk = true;
-  for (const { "working-directory": below = ".", ...step } of runs.steps) {
-    if (!isWanted(step.if, isOk, context)) continue;
-    const folder = path.join(surroundings.folder, interpolated(below, context));
-    const result = runStep(step, { ...surroundings, folder, context });
+  for (const { "working-directory": subdirectory = ".", ...step } of runs.steps) {
+    if (!shouldRun(step.if, isOk, context)) continue;
+    const directory = path.join(job.directory, interpolate(subdirectory, context));
+    const result = runStep(step, { ...job, directory, context });
     results.set(step.id ?? "", result);
     isOk &&= result.ok;
   }
   const values = Object.entries(outputs).map(([name, { value }]) => [
     name,
-    interpolated(value, context),
+    interpolate(value, context),
   ]);
   return { ok: isOk, outputs: Object.fromEntries(values) };
 }
 
-type Counterpart = (given: Given, surroundings: Surroundings) => boolean | StepResult;
+type ActionStandIn = (actionInputs: ActionInputs, job: JobEnvironment) => boolean | StepResult;
 
-const actions: Readonly<Record<string, Counterpart>> = {
-  "./": (given, surroundings) => runAction(readAction(surroundings.folder), given, surroundings),
-  "actions/checkout": ({ "fetch-depth": depth = "1" }, { folder }) => {
+const actionStandIns: Readonly<Record<string, ActionStandIn>> = {
+  "./": (actionInputs, job) => runAction(readAction(job.directory), actionInputs, job),
+  "actions/checkout": ({ "fetch-depth": depth = "1" }, { directory }) => {
     // git ignores --depth when it clones from a path.
     const source = pathToFileURL(inRoot()).href;
-    const args = ["clone", "--quiet", ...(depth === "0" ? [] : ["--depth", depth]), source, folder];
+    const args = [
+      "clone",
+      "--quiet",
+      ...(depth === "0" ? [] : ["--depth", depth]),
+      source,
+      directory,
+    ];
     return spawnSync("git", args, { stdio: "inherit" }).status === 0;
   },
-  // The Node that runs this is the project's own already.
+  // This process already runs on the project's Node.
   "actions/setup-node": () => true,
   "actions/configure-pages": (_, { live }) => ({
     ok: true,
     outputs: { base_url: live, origin: "https://nobody.github.io", base_path: "/receipts" },
   }),
-  "actions/upload-artifact": ({ name = "", path: from = "", ...given }, { folder, artifacts }) => {
-    const source = path.resolve(folder, from);
-    if (!existsSync(source)) return given["if-no-files-found"] !== "error";
+  "actions/upload-artifact": (
+    { name = "", path: from = "", ...actionInputs },
+    { directory, artifacts },
+  ) => {
+    const source = path.resolve(directory, from);
+    if (!existsSync(source)) return actionInputs["if-no-files-found"] !== "error";
     const target = path.join(artifacts, name);
-    // A file is uploaded under its name, a folder as its contents.
+    // A file is uploaded under its name, and a directory as its contents.
     const isFile = path.extname(from) !== "";
     cpSync(source, isFile ? path.join(target, path.basename(from)) : target, { recursive: true });
     return true;
   },
-  "actions/download-artifact": ({ name, pattern, path: to = "." }, { folder, artifacts }) => {
+  "actions/download-artifact": ({ name, pattern, path: to = "." }, { directory, artifacts }) => {
     mkdirSync(artifacts, { recursive: true });
-    const wanted = new RegExp(`^${(pattern ?? name ?? "").replace("*", ".*")}$`);
+    const namePattern = new RegExp(`^${(pattern ?? name ?? "").replace("*", ".*")}$`);
     const names = readdirSync(artifacts)
-      .filter((each) => wanted.test(each))
+      .filter((each) => namePattern.test(each))
       .sort();
-    // A single artifact is unpacked without a folder of its name. A pattern may match none.
+    // A single artifact is unpacked without its own subdirectory. A pattern may match no artifact.
     for (const each of names) {
-      const target = path.join(folder, to, names.length === 1 ? "" : each);
+      const target = path.join(directory, to, names.length === 1 ? "" : each);
       cpSync(path.join(artifacts, each), target, { recursive: true });
     }
     return pattern !== undefined || names.length > 0;

@@ -68,30 +68,30 @@ const actionSchema = z.strictObject({
   }),
 });
 
-export type Step = z.infer<typeof stepSchema>;
-export type Action = z.infer<typeof actionSchema>;
-export type Job = z.infer<typeof jobSchema>;
+export type WorkflowStep = z.infer<typeof stepSchema>;
+export type CompositeAction = z.infer<typeof actionSchema>;
+export type WorkflowJob = z.infer<typeof jobSchema>;
 export type Workflow = z.infer<typeof workflowSchema>;
 
-const folder = inRoot(".github", "workflows");
+const workflowDirectory = inRoot(".github", "workflows");
 
 /** Returns the names of the committed workflows, such as `deploy.yml`, sorted. */
-export function workflowNames(): readonly string[] {
-  return readdirSync(folder).sort();
+export function listWorkflows(): readonly string[] {
+  return readdirSync(workflowDirectory).sort();
 }
 
 /** Reads a committed workflow. Throws on a key that our workflows do not use. */
 export function readWorkflow(name: string): { readonly text: string; readonly workflow: Workflow } {
-  const text = readFileSync(`${folder}/${name}`, "utf8");
+  const text = readFileSync(`${workflowDirectory}/${name}`, "utf8");
   return { text, workflow: workflowSchema.parse(parse(text)) };
 }
 
 /** Tells whether a job has a write permission, and so cannot run locally. */
-export function needsGitHub({ permissions }: Pick<Job, "permissions">): boolean {
+export function needsGitHub({ permissions }: Pick<WorkflowJob, "permissions">): boolean {
   return Object.values(permissions).includes("write");
 }
 
-/** Reads a folder's `action.yml`. Throws on a key that ours does not use. */
-export function readAction(folder: string): Action {
-  return actionSchema.parse(parse(readFileSync(path.join(folder, "action.yml"), "utf8")));
+/** Reads a directory's `action.yml`. Throws on a key that ours does not use. */
+export function readAction(directory: string): CompositeAction {
+  return actionSchema.parse(parse(readFileSync(path.join(directory, "action.yml"), "utf8")));
 }

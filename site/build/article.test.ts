@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { articleOf } from "./article.ts";
+import { parseArticle } from "./article.ts";
 
 const page = `<!doctype html><html><head>
 <link rel="canonical" href="https://a.example/x/en/blog/p/">
@@ -9,12 +9,12 @@ const page = `<!doctype html><html><head>
 <p onclick="x()">See <a class="listed" href="../q/#z">this</a>.</p>
 <script>alert(1)</script><rerun-here></rerun-here><img src="/x/i.png" alt="i"></article></main></body></html>`;
 
-test("a built post becomes an article that a feed reader can show anywhere", () => {
-  const { html, ...rest } = articleOf(page);
+test("converts a built post to a feed article with absolute links and no scripts", () => {
+  const { html, ...rest } = parseArticle(page);
   expect(rest).toEqual({
     title: "Title",
     description: "What it says",
-    address: "https://a.example/x/en/blog/p/",
+    url: "https://a.example/x/en/blog/p/",
     date: "2026-11-30",
     authors: ["A", "B"],
   });
@@ -23,6 +23,6 @@ test("a built post becomes an article that a feed reader can show anywhere", () 
   expect(html).not.toMatch(/script|rerun-here|onclick|dateline|<h1/);
 });
 
-test("a page that is no post stops the build", () => {
-  expect(() => articleOf(page.replace("<time", "<b"))).toThrow("a post without time");
+test("throws for a page that lacks a post's date", () => {
+  expect(() => parseArticle(page.replace("<time", "<b"))).toThrow("a post without time");
 });

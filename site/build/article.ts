@@ -1,42 +1,61 @@
 import { ELEMENT_NODE, type ElementNode, type Node, parse, renderSync, walkSync } from "ultrahtml";
 import { querySelector, querySelectorAll } from "ultrahtml/selector";
 
-/** What a built page of a post says to somebody who does not visit it. */
-export type Article = {
+/** A post as it appears in a feed, extracted from its built page. */
+export type FeedArticle = {
   readonly title: string;
   readonly description: string;
-  /** Absolute. */
-  readonly address: string;
-  /** `2026-11-30`. */
+  /** The absolute URL. */
+  readonly url: string;
+  /** A date such as `2026-11-30`. */
   readonly date: string;
-  /** As they sign. */
+  /** The names in the byline. */
   readonly authors: readonly string[];
-  /** The text without what only the page can do; links lead to the site from anywhere. */
+  /** The body without its interactive elements, and with absolute links. */
   readonly html: string;
 };
 
-/** What a feed reader cannot run, or what the feed says beside the text. */
-const leftOut =
+/** Elements that a feed reader cannot run, or that duplicate the feed's own fields. */
+const excludedSelector =
   "script, style, noscript, rerun-here, race-here, orders-here, forgery-steps, no-lock, correct-bill, button, nav, h1, .dateline, .visually-hidden";
 
-/** Attributes that mean something outside the site. */
-const kept = new Set(["href", "src", "alt", "lang", "colspan", "rowspan", "scope", "datetime"]);
-const pictures = new Set(["svg", "g", "path", "rect", "line", "text", "circle", "title", "desc"]);
+/** Attributes that are meaningful outside the site. */
+const allowedAttributes = new Set([
+  "href",
+  "src",
+  "alt",
+  "lang",
+  "colspan",
+  "rowspan",
+  "scope",
+  "datetime",
+]);
+const svgElements = new Set([
+  "svg",
+  "g",
+  "path",
+  "rect",
+  "line",
+  "text",
+  "circle",
+  "title",
+  "desc",
+]);
 
-/** Reads a post's built page. Throws when it is none: the page's parts are ours to keep. */
-export function articleOf(page: string): Article {
+/** Parses a post's built page. Throws if an expected element is missing, since this site controls the markup. */
+export function parseArticle(page: string): FeedArticle {
   const document: Node = parse(page);
-  const address = attribute(document, 'link[rel="canonical"]', "href");
-  const article = element(document, "article");
-  const date = attribute(article, "time", "datetime");
-  for (const unwanted of querySelectorAll(article, leftOut)) remove(unwanted);
+  const url = requireAttribute(document, 'link[rel="canonical"]', "href");
+  const article = requireElement(document, "article");
+  const date = requireAttribute(article, "time", "datetime");
+  for (const unwanted of querySelectorAll(article, excludedSelector)) remove(unwanted);
   walkSync(article, (node) => {
-    if (node.type === ELEMENT_NODE) node.attributes = attributesOf(node, address);
+    if (node.type === ELEMENT_NODE) node.attributes = filterAttributes(node, url);
   });
   return {
-    title: attribute(document, 'meta[property="og:title"]', "content"),
-    description: attribute(document, 'meta[name="description"]', "content"),
-    address,
+    title: requireAttribute(document, 'meta[property="og:title"]', "content"),
+    description: requireAttribute(document, 'meta[name="description"]', "content"),
+    url,
     date,
     authors: querySelectorAll(document, 'meta[name="author"]').flatMap((it: Node) =>
       it.type === ELEMENT_NODE ? [it.attributes["content"] ?? ""] : [],
@@ -48,13 +67,13 @@ export function articleOf(page: string): Article {
   };
 }
 
-function attributesOf({ name, attributes }: ElementNode, address: string): Record<string, string> {
-  if (pictures.has(name)) return attributes;
-  const entries = Object.entries(attributes).filter(([key]) => kept.has(key));
+function filterAttributes({ name, attributes }: ElementNode, url: string): Record<string, string> {
+  if (svgElements.has(name)) return attributes;
+  const entries = Object.entries(attributes).filter(([key]) => allowedAttributes.has(key));
   return Object.fromEntries(
     entries.map(([key, value]) => [
       key,
-      key === "href" || key === "src" ? new URL(value, address).href : value,
+      key === "href" || key === "src" ? new URL(value, url).href : value,
     ]),
   );
 }
@@ -66,14 +85,14 @@ function remove(node: Node): void {
   parent.children = parent.children.filter((child: Node) => child !== node);
 }
 
-function element(within: Node, selector: string): ElementNode {
-  const found = querySelector(within, selector);
-  if (found === null || found?.type !== ELEMENT_NODE) throw new Error(`a post without ${selector}`);
-  return found;
+function requireElement(root: Node, selector: string): ElementNode {
+  const match = querySelector(root, selector);
+  if (match === null || match?.type !== ELEMENT_NODE) throw new Error(`a post without ${selector}`);
+  return match;
 }
 
-function attribute(within: Node, selector: string, name: string): string {
-  const value = element(within, selector).attributes[name];
+function requireAttribute(root: Node, selector: string, name: string): string {
+  const value = requireElement(root, selector).attributes[name];
   if (value === undefined) throw new Error(`${selector} without ${name}`);
   return value;
 }

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
-import { type Cache, cacheIn } from "@receipts/disk/cache.ts";
+import { type DiskCache, openDiskCache } from "@receipts/disk/cache.ts";
 
-const cache = cacheIn("node_modules/.cache/receipts");
+const cache = openDiskCache("node_modules/.cache/receipts");
 const lockFile = readFileSync("package-lock.json");
 
-/** Keeps files that are slow to make, for as long as their inputs and the installed packages stay the same. */
-export const cached: Cache = (inputs, make) => cache([lockFile, ...inputs], make);
+/** Caches files that are slow to generate, for as long as their inputs and the installed packages stay the same. */
+export const cached: DiskCache = (inputs, make) => cache([lockFile, ...inputs], make);

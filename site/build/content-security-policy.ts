@@ -5,20 +5,19 @@ import { fileURLToPath } from "node:url";
 import type { AstroIntegration } from "astro";
 
 /**
- * Writes a content security policy into every built page. The hashes are taken from the final HTML,
- * so a script that some later step adds or changes is refused by the browser instead of let in by a
- * list that nobody updated.
+ * Writes a content security policy into every built page. The hashes come from the final HTML, so the browser blocks
+ * any script that a later step adds or changes, and there is no allowlist to go stale.
  */
 export function contentSecurityPolicy(): AstroIntegration {
   return {
     name: "content-security-policy",
     hooks: {
       "astro:build:done": async ({ dir }) => {
-        const folder = fileURLToPath(dir);
-        const names = await readdir(folder, { recursive: true });
+        const directory = fileURLToPath(dir);
+        const names = await readdir(directory, { recursive: true });
         for (const name of names.filter((it) => it.endsWith(".html"))) {
-          const file = path.join(folder, name);
-          await writeFile(file, withPolicy(await readFile(file, "utf8")));
+          const file = path.join(directory, name);
+          await writeFile(file, insertPolicy(await readFile(file, "utf8")));
         }
       },
     },
@@ -26,19 +25,19 @@ export function contentSecurityPolicy(): AstroIntegration {
 }
 
 /** Inserts a page's policy right after its character set. */
-export function withPolicy(html: string): string {
+export function insertPolicy(html: string): string {
   const charset = /<meta charset="?utf-8"?\s*\/?>/i;
   if (!charset.test(html))
     throw new Error("a page without <meta charset> has no place for a policy");
-  const tag = `<meta http-equiv="content-security-policy" content="${policyOf(html)}">`;
-  return html.replace(charset, (found) => `${found}${tag}`);
+  const tag = `<meta http-equiv="content-security-policy" content="${buildPolicy(html)}">`;
+  return html.replace(charset, (match) => `${match}${tag}`);
 }
 
-function policyOf(html: string): string {
+function buildPolicy(html: string): string {
   return [
     "default-src 'none'",
-    `script-src ${["'self'", ...hashesOf(html, "script")].join(" ")}`,
-    `style-src ${["'self'", ...hashesOf(html, "style")].join(" ")}`,
+    `script-src ${["'self'", ...hashInlineElements(html, "script")].join(" ")}`,
+    `style-src ${["'self'", ...hashInlineElements(html, "style")].join(" ")}`,
     "img-src 'self'",
     "font-src 'self'",
     "connect-src 'self'",
@@ -48,7 +47,7 @@ function policyOf(html: string): string {
   ].join("; ");
 }
 
-function hashesOf(html: string, element: "script" | "style"): readonly string[] {
+function hashInlineElements(html: string, element: "script" | "style"): readonly string[] {
   const inline = new RegExp(`<${element}(?![^>]*\\ssrc=)[^>]*>([\\s\\S]*?)</${element}>`, "gi");
   const texts = [...html.matchAll(inline)].map((match) => match[1] ?? "");
   const hashes = texts.map((text) => createHash("sha256").update(text).digest("base64"));

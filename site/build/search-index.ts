@@ -3,17 +3,17 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import type { AstroIntegration } from "astro";
 import { languages } from "../i18n/language.ts";
-import { sectionsOf } from "./sections.ts";
+import { extractSections } from "./sections.ts";
 
-/** Writes `<language>/search.json`: the sections of every built page, in the order of addresses. */
+/** Writes `<language>/search.json`: the sections of every built page, sorted by URL. */
 export function searchIndex(): AstroIntegration {
   return {
     name: "search-index",
     hooks: {
       "astro:build:done": async ({ dir }) => {
-        const folder = fileURLToPath(dir);
+        const directory = fileURLToPath(dir);
         for (const language of languages) {
-          const home = path.join(folder, language);
+          const home = path.join(directory, language);
           const names = (await readdir(home, { recursive: true }))
             .map((name) => name.split(path.sep).join("/"))
             .filter(
@@ -23,9 +23,9 @@ export function searchIndex(): AstroIntegration {
             .sort();
           const pages = await Promise.all(
             names.map(async (name) => {
-              const address = name.slice(0, -"index.html".length);
+              const url = name.slice(0, -"index.html".length);
               const page = await readFile(path.join(home, name), "utf8");
-              return sectionsOf(isRecord(address) ? firstSection(page) : page, address);
+              return extractSections(isFileListing(url) ? truncateToFirstSection(page) : page, url);
             }),
           );
           await writeFile(path.join(home, "search.json"), `${JSON.stringify(pages.flat())}\n`);
@@ -36,12 +36,12 @@ export function searchIndex(): AstroIntegration {
 }
 
 /** Cuts a page before its first chapter or block of code, so that the files it prints are not parsed. */
-function firstSection(page: string): string {
+function truncateToFirstSection(page: string): string {
   const end = page.search(/<h2 id=|<pre\b/);
   return end === -1 ? page : page.slice(0, end);
 }
 
-/** Tells whether a page prints files. Search finds such a page by its first section alone. */
-function isRecord(address: string): boolean {
-  return /^(runs|sources)\//.test(address);
+/** Checks whether a page lists file contents. Search indexes only the first section of such a page. */
+function isFileListing(url: string): boolean {
+  return /^(runs|sources)\//.test(url);
 }

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import { sectionsOf } from "./sections.ts";
+import { extractSections } from "./sections.ts";
 
 const page = (body: string) => `<nav>Menu</nav><main><h1>Title</h1>${body}</main>`;
-const textOf = (body: string) => sectionsOf(page(body), "blog/a/").map(({ text }) => text);
+const extractTexts = (body: string) =>
+  extractSections(page(body), "blog/a/").map(({ text }) => text);
 
 test.each([
   ["adjacent spans", "<p><span>the ticket.</span><span>You</span></p>", "the ticket. You"],
@@ -20,16 +21,16 @@ test.each([
   ],
   ["a whole source file", '<p>a</p><pre class="numbered">b</pre>', "a"],
 ])("the search text of %s has spaces only between words", (_, body, text) => {
-  expect(textOf(body)).toEqual([text]);
+  expect(extractTexts(body)).toEqual([text]);
 });
 
 test("a redirect, which has no main element, has no sections", () => {
-  expect(sectionsOf("<p>Moved</p>", "a/")).toEqual([]);
+  expect(extractSections("<p>Moved</p>", "a/")).toEqual([]);
 });
 
 test("a third-level heading begins a section only in the documentation", () => {
-  const addresses = (address: string) =>
-    sectionsOf(page('a<h2 id="b">B</h2><h3 id="c">C</h3>'), address).map((it) => it.address);
-  expect(addresses("docs/x/")).toEqual(["docs/x/", "docs/x/#b", "docs/x/#c"]);
-  expect(addresses("blog/x/")).toEqual(["blog/x/", "blog/x/#b"]);
+  const extractUrls = (url: string) =>
+    extractSections(page('a<h2 id="b">B</h2><h3 id="c">C</h3>'), url).map((it) => it.address);
+  expect(extractUrls("docs/x/")).toEqual(["docs/x/", "docs/x/#b", "docs/x/#c"]);
+  expect(extractUrls("blog/x/")).toEqual(["blog/x/", "blog/x/#b"]);
 });

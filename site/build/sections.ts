@@ -1,10 +1,10 @@
 import { ELEMENT_NODE, type ElementNode, type Node, parse, TEXT_NODE } from "ultrahtml";
 import { querySelector } from "ultrahtml/selector";
-import type { Section } from "../search/search.ts";
-import { decoded } from "./entities.ts";
+import type { SearchSection } from "../search/search.ts";
+import { decodeEntities } from "./entities.ts";
 
-/** Controls, navigation and whole source files, which would drown the text. */
-const leftOut = new Set([
+/** Controls, navigation and whole source files are excluded, because they would overwhelm the prose. */
+const excludedElements = new Set([
   "script",
   "style",
   "noscript",
@@ -14,16 +14,27 @@ const leftOut = new Set([
   "details",
   "footer",
 ]);
-const leftOutClasses = new Set(["receipt", "visually-hidden", "numbered", "untranslated"]);
+const excludedClasses = new Set(["receipt", "visually-hidden", "numbered", "untranslated"]);
 /** Elements that can be part of a word. Every other element is separated from its neighbours by a space. */
-const inline = new Set(["a", "b", "code", "em", "i", "mark", "strong", "sub", "sup", "wbr"]);
+const inlineElements = new Set([
+  "a",
+  "b",
+  "code",
+  "em",
+  "i",
+  "mark",
+  "strong",
+  "sub",
+  "sup",
+  "wbr",
+]);
 
-type Part = {
+type SectionDraft = {
   readonly anchor: string;
   readonly heading: string;
   text: string;
   readonly also?: string | undefined;
-  /** The earlier name of the next heading. */
+  /** The former name of the next heading. */
   next?: string | undefined;
 };
 
@@ -31,34 +42,34 @@ type Collector = {
   readonly title: Node;
   /** The elements that begin a section. */
   readonly headings: readonly string[];
-  readonly parts: Part[];
+  readonly parts: SectionDraft[];
 };
 
 /**
  * Returns the searchable text of a built page, code included: one section for each `h2` with an id, and in the
  * documentation for each `h3` too. A page without a title has none. `address` is relative to the language's home.
  */
-export function sectionsOf(page: string, address: string): readonly Section[] {
+export function extractSections(page: string, url: string): readonly SearchSection[] {
   // The header and the sidebar are not parsed.
   const start = page.indexOf("<main");
   if (start < 0) return [];
   const main: Node = querySelector(parse(page.slice(start)), "main");
   const title: Node | null = querySelector(main, "h1");
   if (title === null) return [];
-  // A URL often has the subject of its page, or its first title.
-  const named = /^(?:blog|demos|notes|docs)\/(.+)\/$/.exec(address)?.[1];
+  // A URL often contains its page's subject or original title.
+  const slug = /^(?:blog|demos|notes|docs)\/(.+)\/$/.exec(url)?.[1];
   const label = /class="docs-sidebar".*?aria-current="page">([^<]*)/s.exec(page)?.[1];
-  const also = tidy(`${named?.replaceAll(/[-/]/g, " ") ?? ""} ${label ?? ""}`) || undefined;
+  const also = normalizeText(`${slug?.replaceAll(/[-/]/g, " ") ?? ""} ${label ?? ""}`) || undefined;
   const parts = [{ anchor: "", heading: "", text: "", also }];
   const isUntranslated = title.type === ELEMENT_NODE && title.attributes["lang"] === "en";
-  const headings = address.startsWith("docs/") ? ["h2", "h3"] : ["h2"];
+  const headings = url.startsWith("docs/") ? ["h2", "h3"] : ["h2"];
   collect(main, { title, headings, parts }, false);
   return parts
     .map(({ anchor, heading, text, also }) => ({
-      address: `${address}${anchor}`,
-      title: textOf(title),
+      address: `${url}${anchor}`,
+      title: getText(title),
       heading,
-      text: tidy(text),
+      text: normalizeText(text),
       ...(also === undefined ? {} : { also }),
       ...(isUntranslated ? { lang: "en" as const } : {}),
     }))
@@ -68,44 +79,44 @@ export function sectionsOf(page: string, address: string): readonly Section[] {
 function collect(node: Node, collector: Collector, isCode: boolean): void {
   const { title, headings, parts } = collector;
   if (node.type === TEXT_NODE) append(parts, node.value);
-  if (node.type !== ELEMENT_NODE || node === title || isLeftOut(node)) return;
+  if (node.type !== ELEMENT_NODE || node === title || isExcluded(node)) return;
   const id = node.attributes["id"];
   const last = parts.at(-1);
   if (headings.includes(node.name) && id !== undefined) {
-    parts.push({ anchor: `#${id}`, heading: textOf(node), text: "", also: last?.next });
+    parts.push({ anchor: `#${id}`, heading: getText(node), text: "", also: last?.next });
     return;
   }
   if (node.attributes["class"] === "formerly" && last !== undefined) {
     last.next = [last.next, id?.replaceAll("-", " ")].filter(Boolean).join(" ");
   }
   // In code, spans only colour the tokens.
-  const gap = isCode || inline.has(node.name) ? "" : " ";
+  const gap = isCode || inlineElements.has(node.name) ? "" : " ";
   append(parts, gap);
   for (const child of node.children) collect(child, collector, isCode || node.name === "pre");
   append(parts, gap);
 }
 
-function append(parts: readonly Part[], text: string): void {
+function append(parts: readonly SectionDraft[], text: string): void {
   const last = parts.at(-1);
   if (last !== undefined) last.text += text;
 }
 
-function isLeftOut({ name, attributes }: ElementNode): boolean {
+function isExcluded({ name, attributes }: ElementNode): boolean {
   const classes = (attributes["class"] ?? "").split(" ");
-  return leftOut.has(name) || classes.some((it) => leftOutClasses.has(it));
+  return excludedElements.has(name) || classes.some((it) => excludedClasses.has(it));
 }
 
-function textOf(node: Node): string {
+function getText(node: Node): string {
   const raw = (it: Node): string => {
     if (it.type === TEXT_NODE) return it.value;
     const text = "children" in it ? it.children.map(raw).join("") : "";
-    return it.type === ELEMENT_NODE && !inline.has(it.name) ? ` ${text} ` : text;
+    return it.type === ELEMENT_NODE && !inlineElements.has(it.name) ? ` ${text} ` : text;
   };
-  return tidy(raw(node));
+  return normalizeText(raw(node));
 }
 
-function tidy(text: string): string {
-  return decoded(text)
+function normalizeText(text: string): string {
+  return decodeEntities(text)
     .replaceAll(/\s+/g, " ")
     .replaceAll(/ (?=[.,;:] |[。、])/g, "")
     .trim();

@@ -3,17 +3,17 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { firstBookSchema } from "@receipts/formats/ledger/book.ts";
+import { ledgerSnapshotV1Schema } from "@receipts/formats/ledger/snapshot.ts";
 import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { renderAsync } from "@resvg/resvg-js";
 import type { AstroIntegration } from "astro";
 import subsetFont from "subset-font";
-import { type Card, cardOf } from "../cards/card.ts";
-import { type Recorded, type Scene, scenesIn } from "../cards/scenes.ts";
+import { renderCard, type SocialCard } from "../cards/card.ts";
+import { buildScenes, type CardScene, type RecordedResults } from "../cards/scenes.ts";
 import { languages } from "../i18n/language.ts";
 import { cached } from "./cache.ts";
-import { decoded } from "./entities.ts";
+import { decodeEntities } from "./entities.ts";
 
 const fontPackages = [
   "@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2",
@@ -22,67 +22,80 @@ const fontPackages = [
 ];
 
 /**
- * Draws a PNG for every page that names one of its own in `og:image`: its title, or what the runs wrote at the most
- * surprising moment. Only the packages' fonts are used, so every machine draws the same.
+ * Renders a PNG for every page that names its own in `og:image`. It shows the page's title or its most surprising run
+ * result. Only fonts from packages are used, so every machine renders the same image.
  */
 export function socialCards(): AstroIntegration {
   return {
     name: "social-cards",
     hooks: {
       "astro:build:done": async ({ dir }) => {
-        const folder = fileURLToPath(dir);
-        const cards = new Map<string, Card>();
-        const answers = await recorded();
+        const directory = fileURLToPath(dir);
+        const cards = new Map<string, SocialCard>();
+        const results = await readRecordedResults();
         for (const language of languages) {
-          const scenes = scenesIn(language, answers);
-          const home = path.join(folder, language);
+          const scenes = buildScenes(language, results);
+          const home = path.join(directory, language);
           for (const name of (await readdir(home, { recursive: true })).sort()) {
             if (!name.endsWith(".html")) continue;
-            const card = cardOn(await readFile(path.join(home, name), "utf8"), language, scenes);
+            const card = parseCard(await readFile(path.join(home, name), "utf8"), language, scenes);
             // Pages without a card of their own share that of the home page.
             if (card !== undefined && (card.own || !cards.has(card.name)))
               cards.set(card.name, card.card);
           }
         }
-        await drawAll(cards, folder);
+        await renderCards(cards, directory);
       },
     },
   };
 }
 
 /** Reads the results that cards show. */
-async function recorded(): Promise<Recorded> {
+async function readRecordedResults(): Promise<RecordedResults> {
   const artifacts = new URL("../../artifacts/", import.meta.url);
-  const textOf = (name: string) => readFile(new URL(name, artifacts), "utf8");
+  const readArtifact = (name: string) => readFile(new URL(name, artifacts), "utf8");
   return {
-    ticket: decodeRace(await textOf("race/last-ticket/race.json")),
-    relay: decodeRace(await textOf("race/relay-below-watermark/race.json")),
-    admission: admissionSchema.parse(JSON.parse(await textOf("admission/escrow/admission.json"))),
-    bill: firstBookSchema.parse(JSON.parse(await textOf("forgery/untouched/book.json"))),
-    forged: firstBookSchema.parse(JSON.parse(await textOf("forgery/resealed/book.json"))),
+    ticket: decodeRace(await readArtifact("race/last-ticket/race.json")),
+    relay: decodeRace(await readArtifact("race/relay-below-watermark/race.json")),
+    admission: admissionSchema.parse(
+      JSON.parse(await readArtifact("admission/escrow/admission.json")),
+    ),
+    bill: ledgerSnapshotV1Schema.parse(
+      JSON.parse(await readArtifact("forgery/untouched/book.json")),
+    ),
+    forged: ledgerSnapshotV1Schema.parse(
+      JSON.parse(await readArtifact("forgery/resealed/book.json")),
+    ),
   };
 }
 
-function cardOn(html: string, language: Card["language"], scenes: Readonly<Record<string, Scene>>) {
+function parseCard(
+  html: string,
+  language: SocialCard["language"],
+  scenes: Readonly<Record<string, CardScene>>,
+) {
   const image = /<meta property="og:image" content="[^"]*\/(cards\/[^"]+)"/.exec(html)?.[1];
   const title = /<meta property="og:title" content="([^"]*)"/.exec(html)?.[1];
   if (image === undefined || title === undefined) return undefined;
-  const own =
+  const isOwnCard =
     !image.endsWith("/home.png") || /<meta property="og:url" content="[^"]*\/(en|ja)\/"/.test(html);
   return {
     name: image,
-    own,
-    card: { title: decoded(title), language, scene: scenes[path.basename(image, ".png")] },
+    own: isOwnCard,
+    card: { title: decodeEntities(title), language, scene: scenes[path.basename(image, ".png")] },
   };
 }
 
-async function drawAll(cards: ReadonlyMap<string, Card>, folder: string): Promise<void> {
-  const drawn = [...cards].map(([name, card]) => [name, cardOf(card)] as const);
+async function renderCards(
+  cards: ReadonlyMap<string, SocialCard>,
+  directory: string,
+): Promise<void> {
+  const svgs = [...cards].map(([name, card]) => [name, renderCard(card)] as const);
   const program = await readFile(new URL(import.meta.url));
   const fonts = await mkdtemp(path.join(tmpdir(), "card-fonts-"));
   let fontFiles: Promise<string[]> | undefined;
   const draw = async (svg: string) => {
-    fontFiles ??= writeFonts(fonts, drawn.map(([, each]) => each).join(""));
+    fontFiles ??= writeFonts(fonts, svgs.map(([, each]) => each).join(""));
     const font = {
       fontFiles: await fontFiles,
       loadSystemFonts: false,
@@ -92,9 +105,9 @@ async function drawAll(cards: ReadonlyMap<string, Card>, folder: string): Promis
   };
   try {
     await Promise.all(
-      drawn.map(async ([name, svg]) => {
-        await mkdir(path.dirname(path.join(folder, name)), { recursive: true });
-        await writeFile(path.join(folder, name), await cached([program, svg], () => draw(svg)));
+      svgs.map(async ([name, svg]) => {
+        await mkdir(path.dirname(path.join(directory, name)), { recursive: true });
+        await writeFile(path.join(directory, name), await cached([program, svg], () => draw(svg)));
       }),
     );
   } finally {
@@ -102,15 +115,15 @@ async function drawAll(cards: ReadonlyMap<string, Card>, folder: string): Promis
   }
 }
 
-/** Writes the fonts as plain files for the renderer, cut to the cards' letters, since whole fonts are slow. */
-async function writeFonts(folder: string, text: string): Promise<string[]> {
+/** Writes the fonts as plain files for the renderer, subset to the cards' characters because full fonts are slow. */
+async function writeFonts(directory: string, text: string): Promise<string[]> {
   const resolve = createRequire(import.meta.url).resolve;
   return Promise.all(
     fontPackages.map(async (name, index) => {
       const bytes = await subsetFont(await readFile(resolve(name)), text, {
         targetFormat: "truetype",
       });
-      const target = path.join(folder, `${index}.ttf`);
+      const target = path.join(directory, `${index}.ttf`);
       await writeFile(target, bytes);
       return target;
     }),

@@ -1,25 +1,25 @@
-import type { Book } from "@receipts/formats/ledger/book.ts";
+import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { walk } from "@receipts/formats/solver/race-walk.ts";
+import { walkInterleaving } from "@receipts/formats/solver/race-walk.ts";
 import type { Language } from "../i18n/language.ts";
-import { finishedOrders } from "../views/orders/finished-orders.ts";
-import { grouped } from "../views/yen.ts";
+import { listCompletedInterleavings } from "../views/race-explorer/completed-interleavings.ts";
+import { formatThousands } from "../views/yen.ts";
 
-/** The most surprising moment of a page, and two short lines that tell it. */
-export type Scene = {
+/** A page's most surprising result, with a two-line caption. */
+export type CardScene = {
   /** SVG above the text, in the 1200 by 370 pixels that a card has for it. */
   readonly picture: string;
   readonly lines: readonly [string, string];
 };
 
-/** What the runs wrote from which the cards are drawn. */
-export type Recorded = {
+/** The run outputs from which the cards are drawn. */
+export type RecordedResults = {
   readonly ticket: Race;
   readonly relay: Race;
   readonly admission: Admission;
-  readonly bill: Book;
-  readonly forged: Book;
+  readonly bill: LedgerSnapshot;
+  readonly forged: LedgerSnapshot;
 };
 
 const colours = {
@@ -32,56 +32,59 @@ const colours = {
 const left = 72;
 
 /** Returns the scenes by the names of their cards. */
-export function scenesIn(
+export function buildScenes(
   language: Language,
-  { ticket, relay, admission, bill, forged }: Recorded,
-): Readonly<Record<string, Scene>> {
+  { ticket, relay, admission, bill, forged }: RecordedResults,
+): Readonly<Record<string, CardScene>> {
   const isEnglish = language === "en";
-  const lines = (en: Scene["lines"], ja: Scene["lines"]) => (isEnglish ? en : ja);
-  const orders = finishedOrders(relay);
-  const failing = orders.flatMap(({ isBroken }, at) => (isBroken ? [at] : []));
+  const lines = (en: CardScene["lines"], ja: CardScene["lines"]) => (isEnglish ? en : ja);
+  const interleavings = listCompletedInterleavings(relay);
+  const failing = interleavings.flatMap(({ isBroken }, index) => (isBroken ? [index] : []));
   const { operations } = admission;
-  const fitting = operations.filter(({ verdict }) => verdict === "admitted").length;
-  const admitted: Scene = {
+  const admittedCount = operations.filter(({ verdict }) => verdict === "admitted").length;
+  const admitted: CardScene = {
     picture: operations
-      .map(({ id, verdict }, at) => {
+      .map(({ id, verdict }, index) => {
         const colour = verdict === "admitted" ? colours.good : colours.wait;
-        const x = left + at * 133;
-        return `${square(x, 160, 122, colour)}${text(id, { x: x + 61, y: 241, size: 62, fill: "#fbfaf7", anchor: "middle" })}`;
+        const x = left + index * 133;
+        return `${renderSquare(x, 160, 122, colour)}${renderText(id, { x: x + 61, y: 241, size: 62, fill: "#fbfaf7", anchor: "middle" })}`;
       })
       .join(""),
     lines: lines(
-      [`${fitting} of these ${operations.length} transfers`, "need no lock."],
-      [`${operations.length}件の振替のうち${fitting}件は、`, "ロックなしで実行できます。"],
+      [`${admittedCount} of these ${operations.length} transfers`, "need no lock."],
+      [`${operations.length}件の振替のうち${admittedCount}件は、`, "ロックなしで実行できます。"],
     ),
   };
   return {
     home: {
-      picture: ticketPicture(ticket, language),
+      picture: renderTicketRace(ticket, language),
       lines: lines(
         ["The last ticket, sold twice.", "No error was raised."],
         ["残り1枚が二重販売になりました。", "エラーは1件も出ていません。"],
       ),
     },
     "blog-why-the-watermark": {
-      picture: squares(orders.length, {
+      picture: renderGrid(interleavings.length, {
         columns: 14,
         size: 64,
-        isBad: (at) => failing.includes(at),
+        isBad: (index) => failing.includes(index),
       }),
       lines: lines(
-        ["The usual outbox fix", `fails in ${failing.length} of ${orders.length} interleavings.`],
+        [
+          "The usual outbox fix",
+          `fails in ${failing.length} of ${interleavings.length} interleavings.`,
+        ],
         [
           "アウトボックスのよくある対策は、",
-          `${orders.length}通り中${failing.length}通りで失敗します。`,
+          `${interleavings.length}通り中${failing.length}通りで失敗します。`,
         ],
       ),
     },
     "blog-the-append-only-ledger": {
       picture: [
-        text(shareIn(bill), { x: left, y: 300, size: 130, fill: colours.soft }),
+        renderText(formatShare(bill), { x: left, y: 300, size: 130, fill: colours.soft }),
         `<path d="M${left} 258h400" stroke="${colours.soft}" stroke-width="9"/>`,
-        text(shareIn(forged), { x: 560, y: 300, size: 170, fill: colours.bad }),
+        renderText(formatShare(forged), { x: 560, y: 300, size: 170, fill: colours.bad }),
       ].join(""),
       lines: lines(
         ["The database calls this clean.", "Mika finds out anyway."],
@@ -91,7 +94,7 @@ export function scenesIn(
     "blog-admission-without-locks": admitted,
     "demos-admission": admitted,
     audit: {
-      picture: squares(126, { columns: 21, size: 42, isBad: (at) => at === 50 }),
+      picture: renderGrid(126, { columns: 21, size: 42, isBad: (index) => index === 50 }),
       lines: lines(
         ["Change one character.", "This page finds it."],
         ["1文字変えてみてください。", "このページが見つけます。"],
@@ -100,25 +103,37 @@ export function scenesIn(
   };
 }
 
-/** Draws the two buyers with what each read before either had paid. */
-function ticketPicture(race: Race, language: Language): string {
+/** Draws the two buyers and the stock that each read before either had paid. */
+function renderTicketRace(race: Race, language: Language): string {
   const [level] = race.levels;
-  const turns = walk(race, level?.start ?? 0, level?.outcomes[0]?.clearest ?? []);
+  const steps = walkInterleaving(race, level?.start ?? 0, level?.outcomes[0]?.clearest ?? []);
   return race.transactions
-    .map((name, who) => {
-      const y = 210 + who * 120;
-      const read = turns
+    .map((name, participantIndex) => {
+      const y = 210 + participantIndex * 120;
+      const read = steps
         .flatMap(({ answers }) => answers)
-        .find((it) => it.who === who && "rows" in it.answer);
+        .find((it) => it.who === participantIndex && "rows" in it.answer);
       const seen = read !== undefined && "rows" in read.answer ? read.answer.rows?.[0]?.[0] : "";
       const sees = language === "en" ? `sees ${seen}` : `残り${seen}枚`;
       const pays = language === "en" ? "pays" : "購入";
       const buyer = name.slice(0, 1).toUpperCase() + name.slice(1);
       return [
-        text(buyer, { x: left, y: y + 22, size: 64, fill: colours.ink }),
+        renderText(buyer, { x: left, y: y + 22, size: 64, fill: colours.ink }),
         `<path d="M250 ${y}H1128" stroke="#d9d5cb" stroke-width="4"/>`,
-        box(300 + who * 130, { y, width: 300, says: sees, fill: "#fbfaf7", ink: colours.ink }),
-        box(740 + who * 130, { y, width: 230, says: pays, fill: colours.bad, ink: "#fbfaf7" }),
+        renderBox(300 + participantIndex * 130, {
+          y,
+          width: 300,
+          label: sees,
+          fill: "#fbfaf7",
+          ink: colours.ink,
+        }),
+        renderBox(740 + participantIndex * 130, {
+          y,
+          width: 230,
+          label: pays,
+          fill: colours.bad,
+          ink: "#fbfaf7",
+        }),
       ].join("");
     })
     .join("");
@@ -127,31 +142,34 @@ function ticketPicture(race: Race, language: Language): string {
 type Box = {
   readonly y: number;
   readonly width: number;
-  readonly says: string;
+  readonly label: string;
   readonly fill: string;
   readonly ink: string;
 };
 
-function box(x: number, { y, width, says, fill, ink }: Box): string {
+function renderBox(x: number, { y, width, label, fill, ink }: Box): string {
   const frame = `<rect x="${x}" y="${y - 46}" width="${width}" height="92" fill="${fill}" stroke="${colours.ink}" stroke-width="4"/>`;
-  return `${frame}${text(says, { x: x + width / 2, y: y + 21, size: 60, fill: ink, anchor: "middle" })}`;
+  return `${frame}${renderText(label, { x: x + width / 2, y: y + 21, size: 60, fill: ink, anchor: "middle" })}`;
 }
 
 type Grid = {
   readonly columns: number;
   readonly size: number;
-  readonly isBad: (at: number) => boolean;
+  readonly isBad: (index: number) => boolean;
 };
 
-function squares(count: number, { columns, size, isBad }: Grid): string {
+function renderGrid(count: number, { columns, size, isBad }: Grid): string {
   const step = (1200 - 2 * left + 8) / columns;
-  return Array.from({ length: count }, (_, at) => {
-    const [x, y] = [left + (at % columns) * step, 128 + Math.floor(at / columns) * (size + 8)];
-    return square(x, y, size, isBad(at) ? colours.bad : "#a9c8b8");
+  return Array.from({ length: count }, (_, index) => {
+    const [x, y] = [
+      left + (index % columns) * step,
+      128 + Math.floor(index / columns) * (size + 8),
+    ];
+    return renderSquare(x, y, size, isBad(index) ? colours.bad : "#a9c8b8");
   }).join("");
 }
 
-function square(x: number, y: number, size: number, fill: string): string {
+function renderSquare(x: number, y: number, size: number, fill: string): string {
   return `<rect x="${Math.round(x)}" y="${y}" width="${size}" height="${size}" fill="${fill}"/>`;
 }
 
@@ -163,17 +181,17 @@ type TextPlacement = {
   readonly anchor?: string;
 };
 
-function text(says: string, { x, y, size, fill, anchor = "start" }: TextPlacement): string {
-  return `<text x="${x}" y="${y}" font-size="${size}" fill="${fill}" text-anchor="${anchor}">${says}</text>`;
+function renderText(label: string, { x, y, size, fill, anchor = "start" }: TextPlacement): string {
+  return `<text x="${x}" y="${y}" font-size="${size}" fill="${fill}" text-anchor="${anchor}">${label}</text>`;
 }
 
-/** Returns what Asha owes for the only bill of a book. */
-function shareIn({ groups }: Book): string {
+/** Formats what Asha owes for the only bill in a ledger snapshot. */
+function formatShare({ groups }: LedgerSnapshot): string {
   const [group] = groups;
   const asha = group?.members.find(({ name }) => name === "Asha")?.member;
   const share = group?.journals[0]?.postings.find(
     ({ member, kind }) => member === asha && kind === "EXPENSE_SHARE",
   );
   if (share === undefined) throw new Error("a book without Asha's share");
-  return grouped(-BigInt(share.minor));
+  return formatThousands(-BigInt(share.minor));
 }

@@ -1,25 +1,27 @@
 import {
-  type Benchmark,
+  type BenchmarkReport,
   benchmarkSubjects,
   decodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import { fileLink } from "../i18n/links.ts";
-import { fault } from "./fault.ts";
-import { repositoryText } from "./repository.ts";
+import { failBuild } from "./fail-build.ts";
+import { readRepositoryFile } from "./repository.ts";
 
-/** The measurement that is shown: made by a person with `npm run bench` and checked in. */
+/** The published results, which a maintainer produces with `npm run bench` and checks in. */
 const file = "bench/results/published.json";
 
 /** The path under which the site publishes that file. */
 export const benchmarkPath = "bench.json";
 
-/** Returns the text of the measurement. Stops the build where there is none. */
-export function benchmarkText(): string {
-  return repositoryText(file) ?? fault(file, "is missing: `npm run bench -- --out` writes it");
+/** Returns the text of the results file. Fails the build if it is missing. */
+export function readBenchmarkText(): string {
+  return (
+    readRepositoryFile(file) ?? failBuild(file, "is missing: `npm run bench -- --out` writes it")
+  );
 }
 
-export function shownBenchmark(): Benchmark {
-  return decodeBenchmark(benchmarkText());
+export function loadBenchmark(): BenchmarkReport {
+  return decodeBenchmark(readBenchmarkText());
 }
 
 /** The comparisons with other tools that open the page, in order. Ids without a result are left out. */
@@ -36,7 +38,7 @@ const headlineIds = [
 ];
 
 /** Returns the headline figures that the measurement has, and the other figures and the curves by subject. */
-export function pageSections({ figures, curves }: Benchmark) {
+export function groupBenchmarkSections({ figures, curves }: BenchmarkReport) {
   const headline = headlineIds.flatMap((id) => figures.filter((figure) => figure.id === id));
   const subjects = benchmarkSubjects
     .filter((subject) => figures.some((figure) => figure.subject === subject))
@@ -48,14 +50,14 @@ export function pageSections({ figures, curves }: Benchmark) {
   return { headline, subjects };
 }
 
-/** Returns the Promela models that SPIN checks, each with its address and the figures that it is the reference of. */
-export function spinModels() {
+/** Returns the Promela models that SPIN checks, each with its URL and the figures for which it is the baseline. */
+export function loadSpinModels() {
   const models = [
     { name: "outbox.pml", figures: ["interleaving/outbox-five", "interleaving/outbox-six"] },
     { name: "counter.pml", figures: ["interleaving/seven-different"] },
   ];
   return models.flatMap((model) => {
-    const text = repositoryText(`bench/interleaving/${model.name}`);
+    const text = readRepositoryFile(`bench/interleaving/${model.name}`);
     return text === undefined ? [] : [{ ...model, text, href: fileLink(`bench/${model.name}`) }];
   });
 }

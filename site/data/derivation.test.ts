@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
-import { derivationOf } from "./derivation.ts";
+import { findDerivation } from "./derivation.ts";
 
 const manifest = decodeManifest(readFileSync("deploy-manifest.json", "utf8"));
 const run = manifest.runs.find(({ id }) => id === "admission/escrow");
@@ -12,7 +12,7 @@ const sources = (run?.materials ?? []).map(({ name: path }) => ({
   path,
   text: readFileSync(path, "utf8"),
 }));
-const textAt = (path: string, line: number) =>
+const getLineText = (path: string, line: number) =>
   sources
     .find((source) => source.path === path)
     ?.text.split("\n")
@@ -26,13 +26,13 @@ test.each([
   ],
   ["/operations", []],
   ["/rounds/serial", []],
-])("%s follows from these lines", (pointer, lines) => {
+])("traces the value at %s to the input lines that it derives from", (pointer, lines) => {
   if (run === undefined) throw new Error("the run is gone");
-  const steps = derivationOf(run, document, pointer, sources);
-  expect(steps.map(({ path, line }) => textAt(path, line)?.slice(0, 21))).toEqual(lines);
+  const steps = findDerivation(run, document, pointer, sources);
+  expect(steps.map(({ path, line }) => getLineText(path, line)?.slice(0, 21))).toEqual(lines);
 });
 
-test("another kind of result has no such lines", () => {
+test("returns no input lines for an output that is not an admission", () => {
   if (run === undefined) throw new Error("the run is gone");
-  expect(derivationOf(run, { schema: "other" }, "/operations/0", sources)).toEqual([]);
+  expect(findDerivation(run, { schema: "other" }, "/operations/0", sources)).toEqual([]);
 });

@@ -1,13 +1,13 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type Admission, anyAdmissionSchema } from "@receipts/formats/solver/admission.ts";
 
-/** A step behind a figure: a line of one of the run's inputs, and what it contributes. */
+/** One step in the derivation of a figure: a line of a run's input, and what it contributes. */
 export type DerivationStep = {
   /** Relative to the repository root. */
   readonly path: string;
-  /** From 1. */
+  /** One-based. */
   readonly line: number;
-  readonly says: { readonly tag: "operation" | "row"; readonly name: string };
+  readonly subject: { readonly tag: "operation" | "row"; readonly name: string };
 };
 
 type Source = { readonly path: string; readonly text: string };
@@ -16,25 +16,25 @@ type Source = { readonly path: string; readonly text: string };
  * Returns the input lines behind a value of an admission: the operation in the batch and its row in the
  * specification. Returns none for values that depend on the whole batch, and for other kinds of result.
  */
-export function derivationOf(
+export function findDerivation(
   run: Run,
   document: unknown,
   pointer: string,
   sources: readonly Source[],
 ): readonly DerivationStep[] {
-  const read = anyAdmissionSchema.safeParse(document);
-  if (!read.success) return [];
-  const operations = operationsBehind(read.data, pointer);
-  const batch = sources.find(({ path }) => path === `${run.directory}/${read.data.batch.path}`);
-  const steps = operations.flatMap(({ id }) => lineWith(batch, `"id": "${id}"`, "operation", id));
+  const parsed = anyAdmissionSchema.safeParse(document);
+  if (!parsed.success) return [];
+  const operations = findRelatedOperations(parsed.data, pointer);
+  const batch = sources.find(({ path }) => path === `${run.directory}/${parsed.data.batch.path}`);
+  const steps = operations.flatMap(({ id }) => findLine(batch, `"id": "${id}"`, "operation", id));
   const kinds = [...new Set(operations.map(({ operation }) => operation))];
   const rows = kinds.flatMap((kind) =>
-    sources.flatMap((source) => lineWith(source, `Operation("${kind}"`, "row", kind)),
+    sources.flatMap((source) => findLine(source, `Operation("${kind}"`, "row", kind)),
   );
   return [...steps, ...rows];
 }
 
-function operationsBehind(
+function findRelatedOperations(
   admission: Admission,
   pointer: string,
 ): readonly { readonly id: string; readonly operation: string }[] {
@@ -49,13 +49,13 @@ function operationsBehind(
   return admission.operations.filter(({ id }) => ids.has(id));
 }
 
-function lineWith(
+function findLine(
   source: Source | undefined,
   text: string,
-  tag: DerivationStep["says"]["tag"],
+  tag: DerivationStep["subject"]["tag"],
   name: string,
 ): readonly DerivationStep[] {
   const index = source?.text.split("\n").findIndex((line) => line.includes(text)) ?? -1;
   if (source === undefined || index < 0) return [];
-  return [{ path: source.path, line: index + 1, says: { tag, name } }];
+  return [{ path: source.path, line: index + 1, subject: { tag, name } }];
 }

@@ -1,15 +1,15 @@
 import { hash } from "node:crypto";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { fault } from "./fault.ts";
-import { artifactText } from "./products.ts";
-import { remembered } from "./remembered.ts";
-import { repositoryText } from "./repository.ts";
+import { failBuild } from "./fail-build.ts";
+import { memoize } from "./memoize.ts";
+import { readArtifactText } from "./outputs.ts";
+import { readRepositoryFile } from "./repository.ts";
 
 /**
- * Returns the SHA-256 of a text at once. Astro puts a component's script beside the instance that is ready first,
- * so a page would depend on which of several threads ends first.
+ * Returns the SHA-256 of a text synchronously. Astro places a component's script beside the instance that is ready
+ * first, so with asynchronous hashing a page would depend on which thread finishes first.
  */
-export const digestOf = remembered((text) => hash("sha256", text));
+export const computeDigest = memoize((text) => hash("sha256", text));
 
 /** A file of a run with the digest of the bytes that the site shows and serves. */
 export type DigestedFile = {
@@ -19,18 +19,18 @@ export type DigestedFile = {
   readonly bytes: number;
 };
 
-/** Returns a file that a run was given. Stops the build when it is not one of the run's materials. */
-export function materialOf(run: Run, name: string, where?: string): DigestedFile {
-  if (!run.materials.some((material) => material.name === name)) {
-    return fault(where, `${name} is not among the files that the run "${run.id}" is given`);
+/** Returns an input file of a run. Fails the build if the run does not declare it. */
+export function loadInputFile(run: Run, name: string, location?: string): DigestedFile {
+  if (!run.materials.some((input) => input.name === name)) {
+    return failBuild(location, `${name} is not among the files that the run "${run.id}" is given`);
   }
-  const text = repositoryText(name) ?? fault(where, `there is no file ${name}`);
-  return digested(name, text);
+  const text = readRepositoryFile(name) ?? failBuild(location, `there is no file ${name}`);
+  return toDigestedFile(name, text);
 }
 
 /** Returns a file that a run wrote. */
-export function writtenBy(run: Run, name: string, where?: string): DigestedFile {
-  return digested(name, artifactText(run, name, where));
+export function loadOutputFile(run: Run, name: string, location?: string): DigestedFile {
+  return toDigestedFile(name, readArtifactText(run, name, location));
 }
 
 /** Returns the two ends of a digest, enough to compare by eye. */
@@ -38,6 +38,6 @@ export function shortDigest(sha256: string): string {
   return `${sha256.slice(0, 6)}…${sha256.slice(-4)}`;
 }
 
-function digested(name: string, text: string): DigestedFile {
-  return { name, text, sha256: digestOf(text), bytes: Buffer.byteLength(text) };
+function toDigestedFile(name: string, text: string): DigestedFile {
+  return { name, text, sha256: computeDigest(text), bytes: Buffer.byteLength(text) };
 }

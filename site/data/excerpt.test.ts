@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { excerptOf } from "./excerpt.ts";
+import { extractExcerpt } from "./excerpt.ts";
 
 const text = ["one {", "  two", "    three", "  }", "one more", "end"].join("\n");
 
@@ -12,10 +12,10 @@ test.each([
   ["one", "end", 'error: 2 lines contain "one"; name one'],
   ["four", "end", 'error: no line contains "four"'],
   ["end", "two", 'error: no line from 6 on contains "two"'],
-])("from %s to %s", (from, to, expected) => {
-  const found = excerptOf(text, from, to);
-  const told = found.ok
-    ? `${found.excerpt.first}-${found.excerpt.last}: ${found.excerpt.text.replaceAll("\n", "|")}`
-    : `error: ${found.problem}`;
-  expect(told).toBe(expected);
+])("selects the excerpt from %s to %s, or reports why it cannot", (from, to, expected) => {
+  const result = extractExcerpt(text, from, to);
+  const actual = result.ok
+    ? `${result.excerpt.first}-${result.excerpt.last}: ${result.excerpt.text.replaceAll("\n", "|")}`
+    : `error: ${result.problem}`;
+  expect(actual).toBe(expected);
 });

@@ -1,16 +1,15 @@
-/** Some lines of a file, with the number of the first. */
+/** A range of lines from a file, with the first and last line numbers. */
 type Excerpt = { readonly text: string; readonly first: number; readonly last: number };
 
-export type ExcerptAnswer =
+export type ExcerptResult =
   | { readonly ok: true; readonly excerpt: Excerpt }
   | { readonly ok: false; readonly problem: string };
 
 /**
- * Returns the lines from the one that contains `from` to the next one that is `to`, or else contains it, both
- * included. The first has to be unique in the file: an excerpt must not slip to another place when the file
- * changes.
+ * Returns the lines from the one that contains `from` through the next one that equals `to`, or else contains it.
+ * `from` must be unique in the file, so that an excerpt cannot silently move when the file changes.
  */
-export function excerptOf(text: string, from: string, to: string): ExcerptAnswer {
+export function extractExcerpt(text: string, from: string, to: string): ExcerptResult {
   const lines = text.split("\n");
   const starts = lines.flatMap((line, index) => (line.includes(from) ? [index] : []));
   const [start] = starts;
@@ -22,18 +21,18 @@ export function excerptOf(text: string, from: string, to: string): ExcerptAnswer
   const exact = rest.indexOf(to);
   const length = exact < 0 ? rest.findIndex((line) => line.includes(to)) : exact;
   if (length < 0) return { ok: false, problem: `no line from ${start + 1} on contains "${to}"` };
-  const chosen = lines.slice(start, start + length + 1);
+  const selected = lines.slice(start, start + length + 1);
   return {
     ok: true,
-    excerpt: { text: withoutMargin(chosen).join("\n"), first: start + 1, last: start + length + 1 },
+    excerpt: { text: dedent(selected).join("\n"), first: start + 1, last: start + length + 1 },
   };
 }
 
-/** Takes away the indentation that all lines share. */
-function withoutMargin(lines: readonly string[]): readonly string[] {
-  const margins = lines
+/** Removes the indentation that all lines share. */
+function dedent(lines: readonly string[]): readonly string[] {
+  const indents = lines
     .filter((line) => line.trim() !== "")
     .map((line) => line.length - line.trimStart().length);
-  const margin = margins.length === 0 ? 0 : Math.min(...margins);
-  return lines.map((line) => line.slice(margin));
+  const indent = indents.length === 0 ? 0 : Math.min(...indents);
+  return lines.map((line) => line.slice(indent));
 }

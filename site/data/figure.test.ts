@@ -1,6 +1,6 @@
-import { parseWrittenJson } from "@receipts/formats/json/written-json.ts";
+import { parseJsonForDisplay } from "@receipts/formats/json/display-json.ts";
 import { expect, test } from "vitest";
-import { type FigureKind, figureText } from "./figure.ts";
+import { type FigureKind, formatFigure } from "./figure.ts";
 
 const document = {
   count: 3,
@@ -12,7 +12,7 @@ const document = {
   deep: { "a/b": 1 },
 };
 
-const rows: readonly (readonly [string, FigureKind, string])[] = [
+const cases: readonly (readonly [string, FigureKind, string])[] = [
   ["/count", "number", "3"],
   ["/amount", "number", "\u22121250"],
   ["/rate", "number", "0.58"],
@@ -29,12 +29,12 @@ const rows: readonly (readonly [string, FigureKind, string])[] = [
   ["/list/2", "word", "error: nothing is at /list/2"],
 ];
 
-test.each(rows)("%s as %s → %s", (pointer, kind, expected) => {
-  const figure = figureText(document, pointer, kind);
+test.each(cases)("formats the value at %s as a %s, giving %s", (pointer, kind, expected) => {
+  const figure = formatFigure(document, pointer, kind);
   expect(figure.ok ? figure.text : `error: ${figure.problem}`).toBe(expected);
 });
 
 test.each(["9007199254740993", "2.50"])("the number %s keeps its digits", (text) => {
-  const figure = figureText(JSON.parse(text), "", "number", () => parseWrittenJson(text));
+  const figure = formatFigure(JSON.parse(text), "", "number", () => parseJsonForDisplay(text));
   expect(figure).toEqual({ ok: true, text });
 });

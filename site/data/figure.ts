@@ -1,38 +1,38 @@
-import { valueAt } from "@receipts/formats/json/json-pointer.ts";
+import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 
 /** The type of value that a page expects at a pointer. */
 export type FigureKind = "number" | "count" | "word";
 
-/** The words of a figure, or what is wrong with the request. */
-export type FigureText =
+/** The text of a figure, or the problem with the request. */
+export type FigureResult =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly problem: string };
 
 /**
- * Returns the text of the value at `pointer`: a `number` is an integer or a decimal string, a `count` the
- * length of a list, a `word` a string. `written` returns the same document from `parseWrittenJson`, which has
- * the exact digits of each number.
+ * Formats the value at `pointer`. A `number` is an integer or a decimal string, a `count` is the length of a list, and
+ * a `word` is a string. `getExactDocument` returns the same document from `parseJsonForDisplay`, which keeps the exact
+ * digits of each number.
  */
-export function figureText(
+export function formatFigure(
   document: unknown,
   pointer: string,
   kind: FigureKind,
-  written: () => unknown = () => document,
-): FigureText {
-  const value = valueAt(document, pointer);
+  getExactDocument: () => unknown = () => document,
+): FigureResult {
+  const value = getAtPointer(document, pointer);
   if (kind === "number" && typeof value === "number") {
-    return { ok: true, text: withMinus(String(valueAt(written(), pointer))) };
+    return { ok: true, text: useMinusSign(String(getAtPointer(getExactDocument(), pointer))) };
   }
   if (value === undefined) return { ok: false, problem: `nothing is at ${pointer}` };
-  const text = textOf(value, kind);
+  const text = formatValue(value, kind);
   if (text !== undefined) return { ok: true, text };
-  return { ok: false, problem: `${pointer} is ${typeName(value)}, not a ${kind}` };
+  return { ok: false, problem: `${pointer} is ${describeType(value)}, not a ${kind}` };
 }
 
-function textOf(value: unknown, kind: FigureKind): string | undefined {
+function formatValue(value: unknown, kind: FigureKind): string | undefined {
   switch (kind) {
     case "number":
-      return numberText(value);
+      return formatNumericString(value);
     case "count":
       return Array.isArray(value) ? String(value.length) : undefined;
     case "word":
@@ -40,17 +40,17 @@ function textOf(value: unknown, kind: FigureKind): string | undefined {
   }
 }
 
-function numberText(value: unknown): string | undefined {
-  if (typeof value === "string" && /^-?\d+(\.\d+)?$/.test(value)) return withMinus(value);
+function formatNumericString(value: unknown): string | undefined {
+  if (typeof value === "string" && /^-?\d+(\.\d+)?$/.test(value)) return useMinusSign(value);
   return undefined;
 }
 
 /** Replaces a leading hyphen with a minus sign. */
-function withMinus(text: string): string {
+function useMinusSign(text: string): string {
   return text.replace(/^-/, "\u2212");
 }
 
-function typeName(value: unknown): string {
+function describeType(value: unknown): string {
   if (value === null) return "null";
   if (Array.isArray(value)) return "a list";
   return typeof value === "object" ? "an object" : `the ${typeof value} ${JSON.stringify(value)}`;

@@ -1,10 +1,10 @@
-import { fault } from "./fault.ts";
-import { bookOf } from "./ledger.ts";
-import { artifactText } from "./products.ts";
-import { runNamed } from "./runs.ts";
+import { failBuild } from "./fail-build.ts";
+import { loadSnapshot } from "./ledger.ts";
+import { readArtifactText } from "./outputs.ts";
+import { getRun } from "./runs.ts";
 
 /** The runs that forge a bill, in page order, each with a pattern for the line that reports its outcome. */
-const tried = [
+const attempts = [
   ["forgery/as-application", "stderr.txt", /permission denied/],
   ["forgery/as-owner", "stderr.txt", /is refused/],
   ["forgery/without-trigger", "stdout.txt", /^ *journal .* adds up to/],
@@ -22,9 +22,9 @@ export type BillLine = {
 export type Forgery = {
   readonly run: string;
   readonly title: Readonly<Record<string, string>>;
-  /** What was printed, with long ids cut short. */
-  readonly said: string;
-  /** The bill as it stands in the database afterwards. */
+  /** The printed message, with long ids abbreviated. */
+  readonly message: string;
+  /** The bill in the database after the attempt. */
   readonly bill: readonly BillLine[];
 };
 
@@ -32,28 +32,28 @@ export type Forgery = {
  * Returns each forgery's message and the resulting bill. Stops the build if a run no longer prints the
  * expected line.
  */
-export function forgeries(): readonly Forgery[] {
-  let bill = billOf("forgery/untouched");
-  return tried.map(([id, file, pattern]) => {
-    const { run } = runNamed(id);
-    const line = artifactText(run, file)
+export function loadForgeries(): readonly Forgery[] {
+  let bill = loadBill("forgery/untouched");
+  return attempts.map(([id, file, pattern]) => {
+    const { run } = getRun(id);
+    const line = readArtifactText(run, file)
       .split("\n")
       .find((it) => pattern.test(it));
-    if (line === undefined) return fault(undefined, `"${id}" prints no line like ${pattern}`);
-    // One that was refused leaves the bill as it was, and the last one forges nothing more.
-    if (run.products.length > 0) bill = billOf(id);
-    return { run: id, title: run.title, said: shortened(line), bill };
+    if (line === undefined) return failBuild(undefined, `"${id}" prints no line like ${pattern}`);
+    // A rejected attempt leaves the bill unchanged, and the last run forges nothing further.
+    if (run.products.length > 0) bill = loadBill(id);
+    return { run: id, title: run.title, message: shortenMessage(line), bill };
   });
 }
 
-/** Returns the lines of the only bill of a run, as its book has them. */
-export function billOf(id: string): readonly BillLine[] {
-  return journalsOf(id)[0] ?? fault(undefined, `the book of "${id}" has no journal`);
+/** Returns the lines of the only bill in a run's ledger snapshot. */
+export function loadBill(id: string): readonly BillLine[] {
+  return loadJournalLines(id)[0] ?? failBuild(undefined, `the book of "${id}" has no journal`);
 }
 
 /** Returns the lines of each journal of a run. */
-export function journalsOf(id: string): readonly (readonly BillLine[])[] {
-  const [group] = bookOf(id).groups;
+export function loadJournalLines(id: string): readonly (readonly BillLine[])[] {
+  const [group] = loadSnapshot(id).groups;
   const names = new Map(group?.members.map(({ member, name }) => [member, name]));
   return (group?.journals ?? []).map(({ postings }) =>
     postings.map(({ member, kind, minor }) => ({
@@ -64,7 +64,7 @@ export function journalsOf(id: string): readonly (readonly BillLine[])[] {
   );
 }
 
-function shortened(line: string): string {
+function shortenMessage(line: string): string {
   return line
     .trim()
     .replace(/^evenly: \S+\.sql: /, "")

@@ -3,76 +3,79 @@ import {
   type ExecutedSchedules,
   executedSchedulesSchema,
 } from "@receipts/formats/ledger/executed-schedules.ts";
-import { type Interleaving, interleavingSchema } from "@receipts/formats/solver/interleaving.ts";
-import { databaseOf, type ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
-import { fault } from "./fault.ts";
-import { documentOf } from "./products.ts";
-import { repositoryText } from "./repository.ts";
-import { runNamed, shownRuns } from "./runs.ts";
+import {
+  type InterleavingResult,
+  interleavingSchema,
+} from "@receipts/formats/solver/interleaving.ts";
+import { parseScenarioDatabase, type ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
+import { failBuild } from "./fail-build.ts";
+import { loadDocument } from "./outputs.ts";
+import { readRepositoryFile } from "./repository.ts";
+import { getRun, getRuns } from "./runs.ts";
 
-export type ShownInterleaving = {
+export type LoadedInterleaving = {
   readonly run: Run;
-  readonly interleaving: Interleaving;
+  readonly interleaving: InterleavingResult;
   /** The name of its file. */
   readonly product: string;
-  /** The same schedules taken on PostgreSQL, where a run did that. */
+  /** The same schedules executed on PostgreSQL, if a run did that. */
   readonly executed:
     | {
         readonly run: Run;
         readonly schedules: ExecutedSchedules;
         readonly product: string;
-        /** Which statements each step is. */
+        /** Maps each step to its SQL statements. */
         readonly database: ScenarioDatabase;
       }
     | undefined;
 };
 
-/** Returns the result of a run of `yichus interleave`, and of the run that took its schedules to a server. */
-export function interleavingOf(id: string, where?: string): ShownInterleaving {
-  const { run } = runNamed(id, where);
-  const interleaving = documentOf(
+/** Loads the result of a `yichus interleave` run, and that of the run that executed its schedules on a server. */
+export function loadInterleaving(id: string, location?: string): LoadedInterleaving {
+  const { run } = getRun(id, location);
+  const interleaving = loadDocument(
     run,
     { name: "yichus.interleaving/1", schema: interleavingSchema },
-    where,
+    location,
   );
-  const product = nameOf(run, "yichus.interleaving/1");
-  const [folder, ...name] = id.split("/");
-  const executing = shownRuns().find(
-    (shown) => shown.run.id === [folder, "executed", ...name].join("/"),
+  const product = findOutputName(run, "yichus.interleaving/1");
+  const [group, ...name] = id.split("/");
+  const executionRun = getRuns().find(
+    (entry) => entry.run.id === [group, "executed", ...name].join("/"),
   );
-  if (executing === undefined) return { run, interleaving, product, executed: undefined };
-  const schedules = documentOf(
-    executing.run,
+  if (executionRun === undefined) return { run, interleaving, product, executed: undefined };
+  const schedules = loadDocument(
+    executionRun.run,
     { name: "evenly.schedules/1", schema: executedSchedulesSchema },
-    where,
+    location,
   );
   const scenario = `${run.directory}/${interleaving.scenario.path}`;
-  const database = databaseOf(repositoryText(scenario) ?? "{}");
-  if (database === undefined) return fault(where, `${scenario} says nothing of a database`);
+  const database = parseScenarioDatabase(readRepositoryFile(scenario) ?? "{}");
+  if (database === undefined) return failBuild(location, `${scenario} says nothing of a database`);
   const executed = {
-    run: executing.run,
+    run: executionRun.run,
     schedules,
-    product: nameOf(executing.run, "evenly.schedules/1"),
+    product: findOutputName(executionRun.run, "evenly.schedules/1"),
     database,
   };
   return { run, interleaving, product, executed };
 }
 
-/** Returns the name of the product with this schema. The caller has checked that it exists. */
-function nameOf({ products }: Run, schema: string): string {
+/** Returns the name of the output with this schema. The caller has checked that it exists. */
+function findOutputName({ products }: Run, schema: string): string {
   return products.find((product) => product.schema === schema)?.name ?? "";
 }
 
 /** Finds the file and line that define an operation's handler. */
-export function handlerPlace(
+export function findHandlerLocation(
   { materials }: Run,
   operation: string,
 ): { readonly path: string; readonly line: number } | undefined {
   for (const { name } of materials) {
     if (!name.endsWith(".bosatsu")) continue;
-    const lines = repositoryText(name)?.split("\n") ?? [];
-    const at = lines.findIndex((line) => line.startsWith(`def ${operation}(`));
-    if (at >= 0) return { path: name, line: at + 1 };
+    const lines = readRepositoryFile(name)?.split("\n") ?? [];
+    const index = lines.findIndex((line) => line.startsWith(`def ${operation}(`));
+    if (index >= 0) return { path: name, line: index + 1 };
   }
   return undefined;
 }

@@ -1,89 +1,103 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { type Attempts, attemptsSchema } from "@receipts/formats/ledger/attempts.ts";
+import { type AttemptsReport, attemptsSchema } from "@receipts/formats/ledger/attempts.ts";
+import { type RebuildReport, rebuildSchema } from "@receipts/formats/ledger/rebuild.ts";
 import {
-  type Book,
-  type BookGroup,
-  type BookJournal,
-  bookSchema,
-  firstBookSchema,
-} from "@receipts/formats/ledger/book.ts";
-import { type Rebuild, rebuildSchema } from "@receipts/formats/ledger/rebuild.ts";
+  type LedgerSnapshot,
+  ledgerSnapshotSchema,
+  ledgerSnapshotV1Schema,
+  type SnapshotGroup,
+  type SnapshotJournal,
+} from "@receipts/formats/ledger/snapshot.ts";
 import { type Verification, verificationSchema } from "@receipts/formats/ledger/verification.ts";
-import { fault } from "./fault.ts";
-import { documentOf } from "./products.ts";
-import { runNamed } from "./runs.ts";
+import { failBuild } from "./fail-build.ts";
+import { loadDocument } from "./outputs.ts";
+import { getRun } from "./runs.ts";
 
-/** Returns the book that a run wrote. Stops the build if it wrote none. */
-export function bookOf(id: string, where?: string): Book {
-  const { run } = runNamed(id, where);
-  const isSecond = run.products.some(({ schema }) => schema === "evenly.book/2");
-  return isSecond
-    ? documentOf(run, { name: "evenly.book/2", schema: bookSchema }, where)
-    : documentOf(run, { name: "evenly.book/1", schema: firstBookSchema }, where);
+/** Loads the ledger snapshot that a run wrote. Fails the build if it wrote none. */
+export function loadSnapshot(id: string, location?: string): LedgerSnapshot {
+  const { run } = getRun(id, location);
+  const isV2 = run.products.some(({ schema }) => schema === "evenly.book/2");
+  return isV2
+    ? loadDocument(run, { name: "evenly.book/2", schema: ledgerSnapshotSchema }, location)
+    : loadDocument(run, { name: "evenly.book/1", schema: ledgerSnapshotV1Schema }, location);
 }
 
-/** Returns what a verification found. */
-export function verificationOf(id: string, where?: string): Verification {
-  const { run } = runNamed(id, where);
-  return documentOf(run, { name: "evenly.verification/1", schema: verificationSchema }, where);
+/** Loads the findings of a verification run. */
+export function loadVerification(id: string, location?: string): Verification {
+  const { run } = getRun(id, location);
+  return loadDocument(run, { name: "evenly.verification/1", schema: verificationSchema }, location);
 }
 
-/** Returns what a rebuild changed. */
-export function rebuildOf(id: string, where?: string): Rebuild {
-  const { run } = runNamed(id, where);
-  return documentOf(run, { name: "evenly.rebuild/1", schema: rebuildSchema }, where);
+/** Loads the changes that a rebuild run made. */
+export function loadRebuild(id: string, location?: string): RebuildReport {
+  const { run } = getRun(id, location);
+  return loadDocument(run, { name: "evenly.rebuild/1", schema: rebuildSchema }, location);
 }
 
-/** A step of a run of `evenly attempt` that was refused. */
-export type ShownRefusal = {
+/** A rejected step of an `evenly attempt` run. */
+export type RejectedStep = {
   readonly run: Run;
-  /** Which step, counted from zero. */
+  /** The zero-based index of the step. */
   readonly at: number;
-  readonly step: Attempts["steps"][number];
-  /** The step in the product, as anchors name it. */
-  readonly place: string;
+  readonly step: AttemptsReport["steps"][number];
+  /** The anchor of the step in the run's output. */
+  readonly anchor: string;
 };
 
-/** Returns the refused step whose title starts with `titled`. Stops the build unless there is exactly one. */
-export function refusalIn(id: string, titled: string, where?: string): ShownRefusal {
-  const { run } = runNamed(id, where);
-  const { steps } = documentOf(run, { name: "evenly.attempts/1", schema: attemptsSchema }, where);
-  const found = steps.flatMap((step, at) =>
-    step.outcome === "refused" && step.title.startsWith(titled) ? [{ step, at }] : [],
+/** Returns the rejected step whose title starts with `titlePrefix`. Fails the build unless there is exactly one. */
+export function findRejectedStep(id: string, titlePrefix: string, location?: string): RejectedStep {
+  const { run } = getRun(id, location);
+  const { steps } = loadDocument(
+    run,
+    { name: "evenly.attempts/1", schema: attemptsSchema },
+    location,
   );
-  const [only] = found;
-  if (only === undefined || found.length > 1) {
-    return fault(where, `${found.length} refused steps of "${id}" begin with "${titled}", not one`);
+  const matches = steps.flatMap((step, at) =>
+    step.outcome === "refused" && step.title.startsWith(titlePrefix) ? [{ step, at }] : [],
+  );
+  const [only] = matches;
+  if (only === undefined || matches.length > 1) {
+    return failBuild(
+      location,
+      `${matches.length} refused steps of "${id}" begin with "${titlePrefix}", not one`,
+    );
   }
   const product = run.products.find(({ schema }) => schema === "evenly.attempts/1");
-  return { run, ...only, place: `${product?.name ?? ""}/steps/${only.at}` };
+  return { run, ...only, anchor: `${product?.name ?? ""}/steps/${only.at}` };
 }
 
-/** Returns the group of that name or id; the only one when none is asked for. */
-export function groupIn(book: Book, name: string | undefined, where?: string): BookGroup {
-  const groups = book.groups.filter(
+/** Returns the group with that name or id, or the only group if no name is given. */
+export function findGroup(
+  snapshot: LedgerSnapshot,
+  name: string | undefined,
+  location?: string,
+): SnapshotGroup {
+  const groups = snapshot.groups.filter(
     (it) => name === undefined || it.name === name || it.group === name,
   );
   const [group] = groups;
-  if (group === undefined) return fault(where, `the book has no group ${name ?? ""}`);
+  if (group === undefined) return failBuild(location, `the book has no group ${name ?? ""}`);
   if (groups.length > 1) {
     const names = groups.map((it) => it.name ?? it.group).join(", ");
-    return fault(where, `the book has several groups; name one of: ${names}`);
+    return failBuild(location, `the book has several groups; name one of: ${names}`);
   }
   return group;
 }
 
-/** Returns the journals whose keys start with a word of `about`, or all journals if it is undefined. */
-export function journalsAbout(
-  group: BookGroup,
-  about: string | undefined,
-  where?: string,
-): readonly BookJournal[] {
-  if (about === undefined) return group.journals;
-  return about.split(" ").flatMap((start) => {
-    const found = group.journals.filter(({ key }) => key.startsWith(start));
-    return found.length > 0
-      ? found
-      : fault(where, `no journal has a key that begins with ${start}`);
+/**
+ * Returns the journals whose keys start with one of the space-separated `keyPrefixes`, or all journals if it is
+ * undefined.
+ */
+export function filterJournals(
+  group: SnapshotGroup,
+  keyPrefixes: string | undefined,
+  location?: string,
+): readonly SnapshotJournal[] {
+  if (keyPrefixes === undefined) return group.journals;
+  return keyPrefixes.split(" ").flatMap((prefix) => {
+    const matches = group.journals.filter(({ key }) => key.startsWith(prefix));
+    return matches.length > 0
+      ? matches
+      : failBuild(location, `no journal has a key that begins with ${prefix}`);
   });
 }

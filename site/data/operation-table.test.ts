@@ -1,6 +1,6 @@
 import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { expect, test } from "vitest";
-import { operationTable } from "./operation-table.ts";
+import { buildOperationTable } from "./operation-table.ts";
 
 function batch(...inputs: readonly AdmissionOperation["input"][]): Pick<Admission, "operations"> {
   return {
@@ -18,30 +18,34 @@ function batch(...inputs: readonly AdmissionOperation["input"][]): Pick<Admissio
 
 test.each([
   [
-    "records of one shape",
+    "one column per field for records of the same shape",
     [
       { a: "x", n: "1" },
       { a: "y", n: "-20" },
     ],
     "a n# | x 1 | y -20",
   ],
-  ["a field that is not always a number", [{ n: "1" }, { n: "x" }], "n | 1 | x"],
-  ["numbers", [{ n: 1 }], "n# | 1"],
-  ["two shapes", [{ a: "x" }, { b: "x" }], 'input | {"a":"x"} | {"b":"x"}'],
+  ["a text column for a field that is not always numeric", [{ n: "1" }, { n: "x" }], "n | 1 | x"],
+  ["a numeric column for JSON numbers", [{ n: 1 }], "n# | 1"],
   [
-    "the same fields in another order",
+    "one JSON column for records of different shapes",
+    [{ a: "x" }, { b: "x" }],
+    'input | {"a":"x"} | {"b":"x"}',
+  ],
+  [
+    "one JSON column for the same fields in a different order",
     [
       { a: "x", b: "y" },
       { b: "y", a: "x" },
     ],
     undefined,
   ],
-  ["a record within a record", [{ a: { b: "x" } }], 'input | {"a":{"b":"x"}}'],
-  ["no record", ["x"], 'input | "x"'],
-  ["nothing", [], "input"],
-])("%s", (_, inputs, expected) => {
-  const { columns, rows } = operationTable(batch(...inputs));
+  ["one JSON column for nested records", [{ a: { b: "x" } }], 'input | {"a":{"b":"x"}}'],
+  ["one JSON column for an input that is not a record", ["x"], 'input | "x"'],
+  ["only a header for an empty batch", [], "input"],
+])("the operation table has %s", (_, inputs, expected) => {
+  const { columns, rows } = buildOperationTable(batch(...inputs));
   const head = columns.map(({ name, numeric }) => (numeric ? `${name}#` : name)).join(" ");
-  const told = [head, ...rows.map(({ cells }) => cells.join(" "))].join(" | ");
-  expect(told).toBe(expected ?? 'input | {"a":"x","b":"y"} | {"b":"y","a":"x"}');
+  const actual = [head, ...rows.map(({ cells }) => cells.join(" "))].join(" | ");
+  expect(actual).toBe(expected ?? 'input | {"a":"x","b":"y"} | {"b":"y","a":"x"}');
 });

@@ -1,6 +1,6 @@
 import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 
-/** How the inputs of a batch go into a table: one column a field where all operations share them. */
+/** The inputs of a batch as a table, with one column per field if all operations have the same fields. */
 export type OperationTable = {
   readonly columns: readonly { readonly name: string; readonly numeric: boolean }[];
   readonly rows: readonly {
@@ -10,11 +10,11 @@ export type OperationTable = {
 };
 
 /** Returns a column for each input field, or one column of JSON if the operations differ in shape. */
-export function operationTable({ operations }: Pick<Admission, "operations">): OperationTable {
-  const records = operations.map(({ input }) => plainFields(input));
+export function buildOperationTable({ operations }: Pick<Admission, "operations">): OperationTable {
+  const records = operations.map(({ input }) => toFlatFields(input));
   const [first] = records;
   const names = first === undefined ? [] : Object.keys(first);
-  const isUniform = records.every((it) => it !== undefined && sameNames(Object.keys(it), names));
+  const isUniform = records.every((it) => it !== undefined && hasSameNames(Object.keys(it), names));
   if (!isUniform || names.length === 0) {
     return {
       columns: [{ name: "input", numeric: false }],
@@ -35,15 +35,15 @@ export function operationTable({ operations }: Pick<Admission, "operations">): O
 }
 
 /** Returns the fields of a record of strings and numbers, or undefined for any other input. */
-function plainFields(input: unknown): Readonly<Record<string, string>> | undefined {
+function toFlatFields(input: unknown): Readonly<Record<string, string>> | undefined {
   if (typeof input !== "object" || input === null || Array.isArray(input)) return undefined;
   const fields = Object.entries(input);
-  const isPlain = fields.every(
+  const isFlat = fields.every(
     ([, value]) => typeof value === "string" || typeof value === "number",
   );
-  return isPlain ? Object.fromEntries(fields.map(([name, it]) => [name, String(it)])) : undefined;
+  return isFlat ? Object.fromEntries(fields.map(([name, it]) => [name, String(it)])) : undefined;
 }
 
-function sameNames(left: readonly string[], right: readonly string[]): boolean {
+function hasSameNames(left: readonly string[], right: readonly string[]): boolean {
   return left.length === right.length && left.every((name, index) => name === right[index]);
 }

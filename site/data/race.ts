@@ -2,19 +2,19 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type Race, raceSchema } from "@receipts/formats/solver/race.ts";
 import type { Language } from "../i18n/language.ts";
 import { artifactLink, runLink } from "../i18n/links.ts";
-import type { ShownRace } from "../views/race/shown-race.ts";
-import { shownRace } from "../views/race/site-race.ts";
-import { fault } from "./fault.ts";
-import { documentOf } from "./products.ts";
-import { runNamed } from "./runs.ts";
+import type { RaceView } from "../views/race/race-view.ts";
+import { createRaceView } from "../views/race/site-race.ts";
+import { failBuild } from "./fail-build.ts";
+import { loadDocument } from "./outputs.ts";
+import { getRun } from "./runs.ts";
 
 const schema = "yichus.race/1";
 
-/** The race that a run wrote down, and where its document lies. */
+/** The race that a run recorded, and the URL of its output. */
 export type RecordedRace = {
   readonly run: Run;
-  readonly shown: ShownRace;
-  /** Where the document can be fetched. */
+  readonly view: RaceView;
+  /** The URL from which the output can be fetched. */
   readonly artifact: string;
 };
 
@@ -22,27 +22,31 @@ export type RecordedRace = {
  * Returns the race that a run recorded. Stops the build if a level is undecided, since its figures would be
  * missing.
  */
-export function raceOf(id: string, language: Language, where?: string): RecordedRace {
-  const { run } = runNamed(id, where);
-  const race: Race = documentOf(run, { name: schema, schema: raceSchema }, where);
+export function loadRace(id: string, language: Language, location?: string): RecordedRace {
+  const { run } = getRun(id, location);
+  const race: Race = loadDocument(run, { name: schema, schema: raceSchema }, location);
   const undecided = race.levels.find(({ orders }) => orders === null);
   if (undecided !== undefined) {
-    return fault(where, `the run "${id}" did not decide the orders at ${undecided.level}`);
+    return failBuild(location, `the run "${id}" did not decide the orders at ${undecided.level}`);
   }
   const product = run.products.find((it) => it.schema === schema)?.name ?? "";
   const document = runLink(language, run.id, product);
   return {
     run,
-    shown: shownRace(race, { language, run: run.id, document }),
+    view: createRaceView(race, { language, run: run.id, document }),
     artifact: artifactLink(run.id, product),
   };
 }
 
 /** Returns the index of an isolation level. Stops the build if the race did not run at that level. */
-export function levelNamed({ run, shown }: RecordedRace, level: string, where?: string): number {
-  const { levels } = shown.race;
-  const at = levels.findIndex((it) => it.level === level);
-  if (at >= 0) return at;
-  const there = levels.map((it) => it.level).join(", ");
-  return fault(where, `the run "${run.id}" has no level "${level}"; it has: ${there}`);
+export function findLevelIndex(
+  { run, view }: RecordedRace,
+  level: string,
+  location?: string,
+): number {
+  const { levels } = view.race;
+  const index = levels.findIndex((it) => it.level === level);
+  if (index >= 0) return index;
+  const available = levels.map((it) => it.level).join(", ");
+  return failBuild(location, `the run "${run.id}" has no level "${level}"; it has: ${available}`);
 }

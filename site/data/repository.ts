@@ -5,10 +5,10 @@ import { existsSync, readFileSync } from "node:fs";
 const texts = new Map<string, string | undefined>();
 
 /**
- * Returns the text of a file, by its path from the top of the repository; `undefined` when there is none. A build
- * reads each file once. While pages are written, files change, and each question is answered anew.
+ * Returns the text of a file, given its path from the repository root, or `undefined` if it does not exist. A build
+ * reads each file once. During development files change, so every call reads again.
  */
-export function repositoryText(path: string): string | undefined {
+export function readRepositoryFile(path: string): string | undefined {
   if (import.meta.env.PROD && texts.has(path)) return texts.get(path);
   const file = new URL(path, root);
   const text = existsSync(file) ? readFileSync(file, "utf8") : undefined;

@@ -1,5 +1,5 @@
 import type { Language } from "../i18n/language.ts";
-import { runWords } from "../i18n/run-words.ts";
+import { runMessages } from "../i18n/run-words.ts";
 import { wereExecuted } from "./runs.ts";
 
 /** Returns a caption that says these runs were executed for this build, or a notice if one was not. */
@@ -8,5 +8,5 @@ export function executionCaption(
   ids: readonly string[],
   language: Language,
 ): string {
-  return wereExecuted(...ids) ? caption : runWords[language].notRunCaption;
+  return wereExecuted(...ids) ? caption : runMessages[language].notRunCaption;
 }

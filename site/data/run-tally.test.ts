@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { frameWords } from "../i18n/frame-words.ts";
+import { layoutMessages } from "../i18n/frame-words.ts";
 import { tally } from "./run-tally.ts";
 
 test.for([
@@ -15,5 +15,9 @@ test.for([
   ],
 ] as const)("the verdicts %j are summarized as %s: %s", ([verdicts, ...expected]) => {
   const counts = tally(verdicts.map((verdict) => ({ verdict })));
-  expect([counts.mark, frameWords.en.tally(counts), frameWords.ja.tally(counts)]).toEqual(expected);
+  expect([
+    counts.mark,
+    layoutMessages.en.runSummary(counts),
+    layoutMessages.ja.runSummary(counts),
+  ]).toEqual(expected);
 });

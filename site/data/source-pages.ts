@@ -1,12 +1,12 @@
 import { getCollection } from "astro:content";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { shownRuns } from "./runs.ts";
+import { getRuns } from "./runs.ts";
 
-/** A file that has a page: something that runs were given, or that an article quotes. */
+/** A file that has a page: an input of a run, or a file that an article quotes. */
 export type SourcePage = {
   /** Relative to the repository root. */
   readonly path: string;
-  /** The runs that were given it; its bytes are published when there are any. */
+  /** The runs that have it as an input. Its bytes are published if there are any. */
   readonly runs: readonly Run[];
 };
 
@@ -14,16 +14,16 @@ export type SourcePage = {
 const formerlyQuoted = ["ledger/README.md", "ledger/migrations/0001_journals_and_postings.sql"];
 
 /** Returns every file that has a page, by path. */
-export async function sourcePages(): Promise<readonly SourcePage[]> {
+export async function listSourcePages(): Promise<readonly SourcePage[]> {
   const runs = new Map<string, readonly Run[]>();
-  for (const path of [...formerlyQuoted, ...(await quotedFiles())]) runs.set(path, []);
-  for (const { run } of shownRuns()) {
+  for (const path of [...formerlyQuoted, ...(await listQuotedFiles())]) runs.set(path, []);
+  for (const { run } of getRuns()) {
     for (const { name } of run.materials) runs.set(name, [...(runs.get(name) ?? []), run]);
   }
-  return [...runs].map(([path, its]) => ({ path, runs: its }));
+  return [...runs].map(([path, fileRuns]) => ({ path, runs: fileRuns }));
 }
 
-async function quotedFiles(): Promise<readonly string[]> {
+async function listQuotedFiles(): Promise<readonly string[]> {
   const entries = [...(await getCollection("posts")), ...(await getCollection("notes"))];
   const files = entries.flatMap(({ body = "" }) =>
     [...body.matchAll(/<Excerpt\s[^>]*?\bfile="([^"]+)"/g)].flatMap((match) => match[1] ?? []),

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { structuredData } from "./structured-data.ts";
+import { renderStructuredData } from "./structured-data.ts";
 
 const page = {
   kind: "article",
   language: "en",
   title: "A </script><b>title",
   description: "d",
-  address: "https://a.example/en/blog/p/",
+  url: "https://a.example/en/blog/p/",
   image: "https://a.example/c.png",
   siteName: "S",
   date: "2026-11-30",
@@ -17,8 +17,8 @@ const page = {
   crumbs: [{ label: "Home", link: "/en/" }, { label: "Engineering" }],
 } as const;
 
-test("no text ends the script that it stands in, and reads back as it was", () => {
-  const text = structuredData(page);
+test("escapes a title so that it cannot close the script element, and parses back to the same data", () => {
+  const text = renderStructuredData(page);
   expect(text).not.toContain("<");
   expect(JSON.parse(text)["@graph"][0]).toMatchObject({
     "@type": "BlogPosting",
@@ -31,8 +31,8 @@ test("no text ends the script that it stands in, and reads back as it was", () =
   });
 });
 
-test("the trail has an address for every step, and leaves out what has no page", () => {
-  const [, trail] = JSON.parse(structuredData(page))["@graph"];
+test("gives every breadcrumb an absolute URL, and omits those without a page", () => {
+  const [, trail] = JSON.parse(renderStructuredData(page))["@graph"];
   expect(trail.itemListElement.map(({ item }: { item: string }) => item)).toEqual([
     "https://a.example/en/",
     "https://a.example/en/blog/p/",

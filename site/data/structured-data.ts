@@ -1,38 +1,41 @@
 import type { Language } from "../i18n/language.ts";
-import type { Crumb } from "./crumbs.ts";
+import type { BreadcrumbItem } from "./breadcrumbs.ts";
 
-/** What a page says about itself to machines. Addresses are absolute. */
-export type Described = {
+/** A page's machine-readable metadata. URLs are absolute. */
+export type PageMetadata = {
   readonly kind: "website" | "article";
   readonly language: Language;
   readonly title: string;
   readonly description: string;
-  readonly address: string;
+  readonly url: string;
   readonly image: string;
   readonly siteName: string;
-  /** `2026-11-30`; an article has one. */
+  /** An article's date, such as `2026-11-30`. */
   readonly date?: string | undefined;
-  /** Of an article: who signs it. A team is an organization, anybody else a person. */
+  /** An article's authors. A team is an organization, and anyone else is a person. */
   readonly authors: readonly { readonly name: string; readonly isTeam: boolean }[];
-  readonly crumbs: readonly Crumb[];
+  readonly crumbs: readonly BreadcrumbItem[];
 };
 
 /** Returns a page's JSON-LD (schema.org). Escapes `<`, so that the text is safe inside a `<script>`. */
-export function structuredData(page: Described): string {
-  const graph = [page.kind === "article" ? article(page) : webPage(page), ...trail(page)];
+export function renderStructuredData(page: PageMetadata): string {
+  const graph = [
+    page.kind === "article" ? buildArticle(page) : buildWebPage(page),
+    ...buildBreadcrumbList(page),
+  ];
   return JSON.stringify({ "@context": "https://schema.org", "@graph": graph }).replaceAll(
     "<",
     "\\u003c",
   );
 }
 
-function article(page: Described): object {
+function buildArticle(page: PageMetadata): object {
   return {
     "@type": "BlogPosting",
     headline: page.title,
     description: page.description,
     inLanguage: page.language,
-    mainEntityOfPage: page.address,
+    mainEntityOfPage: page.url,
     image: page.image,
     datePublished: page.date,
     author: page.authors.map(({ name, isTeam }) => ({
@@ -43,26 +46,26 @@ function article(page: Described): object {
   };
 }
 
-function webPage({ title, description, language, address, siteName }: Described): object {
+function buildWebPage({ title, description, language, url, siteName }: PageMetadata): object {
   return {
     "@type": "WebPage",
     name: title,
     description,
     inLanguage: language,
-    url: address,
+    url,
     isPartOf: { "@type": "WebSite", name: siteName },
   };
 }
 
 /** Returns the breadcrumb list. Omits steps without a link, because search engines require one. */
-function trail({ crumbs, address, title }: Described): readonly object[] {
+function buildBreadcrumbList({ crumbs, url, title }: PageMetadata): readonly object[] {
   const steps = crumbs.filter(({ link }) => link !== undefined);
   if (steps.length === 0) return [];
-  const items = [...steps, { label: title, link: address }].map(({ label, link = "" }, index) => ({
+  const items = [...steps, { label: title, link: url }].map(({ label, link = "" }, index) => ({
     "@type": "ListItem",
     position: index + 1,
     name: label,
-    item: new URL(link, address).href,
+    item: new URL(link, url).href,
   }));
   return [{ "@type": "BreadcrumbList", itemListElement: items }];
 }

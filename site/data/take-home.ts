@@ -1,45 +1,45 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import {
-  archiveFile,
-  installLine,
-  programFile,
-  programsTakenHome,
-  programVersion,
-  rerunLine,
+  downloadablePrograms,
+  findProgramVersion,
+  formatInstallCommand,
+  formatRerunCommand,
+  getArchivePath,
+  getProgramPath,
   siteAuditCommand,
   siteAuditFile,
 } from "@receipts/formats/site/take-home.ts";
-import { repositoryText } from "./repository.ts";
+import { readRepositoryFile } from "./repository.ts";
 
 /** Commands for the reader's shell. */
-type TakeHome = {
-  /** Installs the program of the run, so that a shell knows it by its name. */
+type TakeHomeCommands = {
+  /** Installs the run's program, so that it can be started by name. */
   readonly install: string;
-  /** Runs the run again and says whether the bytes are the same; it needs nothing installed before. */
+  /** Repeats the run and reports whether the output is identical. It needs no prior installation. */
   readonly rerun: string;
 };
 
 /**
- * Returns the commands that fetch and repeat a run from the site at `place`, or undefined if no build has
- * made the archives.
+ * Returns the commands that fetch and repeat a run from the site at `siteUrl`, or undefined if no build has created
+ * the archives.
  */
-export function takeHome(run: Run, place: string): TakeHome | undefined {
+export function getTakeHomeCommands(run: Run, siteUrl: string): TakeHomeCommands | undefined {
   const digests = readDigests();
   const [program] = run.command;
-  const version = programVersion(program, Object.keys(digests));
-  const digest = digests[archiveFile(run)];
+  const version = findProgramVersion(program, Object.keys(digests));
+  const digest = digests[getArchivePath(run)];
   if (version === undefined || digest === undefined) return undefined;
   return {
-    install: installLine(place, program, version),
-    rerun: rerunLine(place, run, { version, digest }),
+    install: formatInstallCommand(siteUrl, program, version),
+    rerun: formatRerunCommand(siteUrl, run, { version, digest }),
   };
 }
 
 /** Returns the command that repeats all runs of the site at `place`, or undefined if no build has made its packages. */
-export function rerunAllCommand(place: string): string | undefined {
+export function rerunAllCommand(siteUrl: string): string | undefined {
   const digests = readDigests();
-  const programs = programsTakenHome.map((program) =>
-    programFile(program, programVersion(program, Object.keys(digests)) ?? ""),
+  const programs = downloadablePrograms.map((program) =>
+    getProgramPath(program, findProgramVersion(program, Object.keys(digests)) ?? ""),
   );
   const packages = [...programs, siteAuditFile].map((file) => ({
     file,
@@ -47,9 +47,9 @@ export function rerunAllCommand(place: string): string | undefined {
   }));
   return packages.some(({ digest }) => digest === "")
     ? undefined
-    : siteAuditCommand(place, packages);
+    : siteAuditCommand(siteUrl, packages);
 }
 
 function readDigests(): Readonly<Record<string, string>> {
-  return JSON.parse(repositoryText("build/deploy/take-home.json") ?? "{}");
+  return JSON.parse(readRepositoryFile("build/deploy/take-home.json") ?? "{}");
 }

@@ -1,9 +1,9 @@
-import { type Tests, testsSchema } from "@receipts/formats/solver/tests.ts";
-import { documentOf } from "./products.ts";
-import { runNamed } from "./runs.ts";
+import { type TestsReport, testsSchema } from "@receipts/formats/solver/tests.ts";
+import { loadDocument } from "./outputs.ts";
+import { getRun } from "./runs.ts";
 
-/** Returns what a run of `yichus test` found. Stops the build when the run did anything else. */
-export function testsOf(id: string, where?: string): Tests {
+/** Loads the results of a `yichus test` run. Fails the build for any other kind of run. */
+export function loadTestResults(id: string, location?: string): TestsReport {
   const schema = { name: "yichus.tests/1", schema: testsSchema };
-  return documentOf(runNamed(id, where).run, schema, where);
+  return loadDocument(getRun(id, location).run, schema, location);
 }

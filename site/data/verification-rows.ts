@@ -1,10 +1,10 @@
-import type { Book } from "@receipts/formats/ledger/book.ts";
+import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
-import type { LedgerWords } from "../i18n/ledger-words.ts";
-import { amountText, memberName } from "../views/ledger-text.ts";
+import type { LedgerMessages } from "../i18n/ledger-words.ts";
+import { formatLedgerAmount, getMemberName } from "../views/ledger-text.ts";
 
-/** One thing that a verification looked for, and what it found. */
-export type CheckedRow = {
+/** One check of a verification, with its findings. */
+export type VerificationRow = {
   /** Where the findings are in the document, as a JSON pointer. */
   readonly at: string;
   readonly label: string;
@@ -16,18 +16,18 @@ type FindingFields = readonly { readonly name: string; readonly text: string }[]
 type Finding = Readonly<Record<string, unknown>>;
 
 /**
- * Returns a row for each check, the four main checks first. With a book, findings show members' names and
- * decimal amounts.
+ * Returns a row for each check, starting with the four main checks. If a snapshot is given, findings show member names
+ * and decimal amounts.
  */
-export function checkedRows(
+export function buildVerificationRows(
   verification: Verification,
-  words: LedgerWords,
-  book: Book | undefined,
-): readonly CheckedRow[] {
+  messages: LedgerMessages,
+  snapshot: LedgerSnapshot | undefined,
+): readonly VerificationRow[] {
   const { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents, deep } =
     verification;
   const main = { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents };
-  const rowsOf = (
+  const buildRows = (
     lists: Readonly<Record<string, readonly Finding[]>>,
     labels: Readonly<Record<string, string>>,
     parent: string,
@@ -35,32 +35,41 @@ export function checkedRows(
     Object.entries(lists).map(([name, findings]) => ({
       at: `${parent}/${name}`,
       label: labels[name] ?? name,
-      findings: findings.map((finding) => fieldsOf(finding, words, book)),
+      findings: findings.map((finding) => formatFields(finding, messages, snapshot)),
     }));
-  return [...rowsOf(main, words.checks, ""), ...rowsOf(deep, words.deep, "/deep")];
+  return [...buildRows(main, messages.checks, ""), ...buildRows(deep, messages.deep, "/deep")];
 }
 
-function fieldsOf(finding: Finding, words: LedgerWords, book: Book | undefined): FindingFields {
-  const labels: Readonly<Record<string, string>> = words.fields;
+function formatFields(
+  finding: Finding,
+  messages: LedgerMessages,
+  snapshot: LedgerSnapshot | undefined,
+): FindingFields {
+  const labels: Readonly<Record<string, string>> = messages.fields;
   return Object.entries(finding).map(([name, value]) => ({
     name: labels[name] ?? name,
-    text: value === null ? words.absent : fieldText(name, value, { finding, book }),
+    text: value === null ? messages.noRow : formatField(name, value, { finding, book: snapshot }),
   }));
 }
 
-function fieldText(
+function formatField(
   name: string,
   value: unknown,
-  { finding, book }: { readonly finding: Finding; readonly book: Book | undefined },
+  {
+    finding,
+    book: snapshot,
+  }: { readonly finding: Finding; readonly book: LedgerSnapshot | undefined },
 ): string {
   if (typeof value === "bigint") {
     const currency = String(finding["currency"]);
-    const isKnown = book?.currencies.some((it) => it.currency === currency) === true;
-    return isKnown ? amountText(book, currency, value) : value.toString().replace(/^-/, "\u2212");
+    const isKnown = snapshot?.currencies.some((it) => it.currency === currency) === true;
+    return isKnown
+      ? formatLedgerAmount(snapshot, currency, value)
+      : value.toString().replace(/^-/, "\u2212");
   }
   if (typeof value !== "string") return Array.isArray(value) ? value.join(", ") : String(value);
-  const group = book?.groups.find((it) => it.group === finding["group"]);
+  const group = snapshot?.groups.find((it) => it.group === finding["group"]);
   if (group === undefined) return value;
   if (name === "group") return group.name ?? value;
-  return name === "member" ? memberName(group, value) : value;
+  return name === "member" ? getMemberName(group, value) : value;
 }

@@ -1,5 +1,5 @@
-/** What the components of a concept page stand for. */
-export type ConceptParts = {
+/** Functions that provide the replacements for a concept page's components. */
+export type ConceptResolvers = {
   /** Returns the lines that an `<Excerpt>` shows. */
   readonly excerpt: (file: string, from: string, to: string) => string;
   /** Returns a Markdown link to a run's page. */
@@ -9,25 +9,25 @@ export type ConceptParts = {
 };
 
 /** Turns the MDX body of a concept page into plain Markdown. Throws on a component that it cannot replace. */
-export function conceptMarkdown(mdx: string, parts: ConceptParts): string {
+export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): string {
   const replace = (tag: string, name: string): string => {
     const value = (key: string) => new RegExp(` ${key}="([^"]*)"`).exec(tag)?.[1] ?? "";
     if (name === "Formerly") return "";
     if (name === "Excerpt") {
       const language = value("file").replace(/^.*\./, "");
-      return `\`\`\`${language}\n${parts.excerpt(value("file"), value("from"), value("to"))}\n\`\`\`\n\n`;
+      return `\`\`\`${language}\n${resolvers.excerpt(value("file"), value("from"), value("to"))}\n\`\`\`\n\n`;
     }
-    if (value("run") !== "") return `${parts.runLink(value("run"))}\n\n`;
+    if (value("run") !== "") return `${resolvers.runLink(value("run"))}\n\n`;
     throw new Error(`${tag.trim()} has no Markdown form. Add one in site/docs/concept-twin.ts.`);
   };
   // Odd parts are code blocks, which stay as they are.
   const pieces = mdx
     .split(/(^```[\s\S]*?^```)/m)
-    .map((piece, at) =>
-      at % 2 === 1
+    .map((piece, index) =>
+      index % 2 === 1
         ? piece
         : piece
-            .replaceAll(/(?<=\]\()\.{1,2}\/[^)]*/g, parts.resolve)
+            .replaceAll(/(?<=\]\()\.{1,2}\/[^)]*/g, resolvers.resolve)
             .replaceAll(/^<([A-Z]\w*) .*\/>\n*/gm, replace),
     );
   return pieces.join("").trim();

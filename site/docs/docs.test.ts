@@ -1,10 +1,10 @@
-import { outlineOf } from "@receipts/formats/site/markdown-outline.ts";
+import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
 import { expect, test } from "vitest";
-import { conceptMarkdown } from "./concept-twin.ts";
-import { editUrl, withDownloads, withSiteLinks } from "./links.ts";
-import { pathOfFile } from "./paths.ts";
+import { conceptToMarkdown } from "./concept-twin.ts";
+import { addDownloadCommands, getEditUrl, rewriteLinks } from "./links.ts";
+import { getPagePath } from "./paths.ts";
 import { renderMarkdown } from "./render.ts";
-import { sidebarOf, withUnlistedPages } from "./sidebar.ts";
+import { addUnlistedPages, buildSidebar } from "./sidebar.ts";
 
 test.each([
   ["docs/README.md", "docs"],
@@ -16,7 +16,7 @@ test.each([
   ["LICENSE", "docs/license"],
   ["site/README.md", undefined],
 ])("the page of %s is %s", (file, path) => {
-  expect(pathOfFile(file)).toBe(path);
+  expect(getPagePath(file)).toBe(path);
 });
 
 test("a page that the index lacks joins the section of its directory, or else the last section", () => {
@@ -31,10 +31,10 @@ test("a page that the index lacks joins the section of its directory, or else th
     file: `docs/${it}.md`,
     title: it,
   }));
-  const completed = withUnlistedPages(index, pages);
+  const completed = addUnlistedPages(index, pages);
   expect(completed).toContain("on this line.\n- [a/b](a/b.md)\n");
   expect(
-    sidebarOf({ ...index, text: completed }).map(({ title, entries }) => [
+    buildSidebar({ ...index, text: completed }).map(({ title, entries }) => [
       title,
       ...entries.map(({ label, path }) => `${label} ${path}`),
     ]),
@@ -58,17 +58,17 @@ test.each([
 ])(
   "the link in %s is rewritten for the site when the repository is %s",
   (text, repository, linked) => {
-    const source = { file: "docs/race/a.md", text, links: outlineOf(text).links };
+    const source = { file: "docs/race/a.md", text, links: parseOutline(text).links };
     const page = (path: string) => `/${path}/`;
     const published = (file: string) => `/files/${file}`;
-    expect(withSiteLinks(source, { page, published, repository })).toBe(linked ?? text);
+    expect(rewriteLinks(source, { page, published, repository })).toBe(linked ?? text);
   },
 );
 
 test("an install line downloads exactly the published archives that it names", () => {
   const programs = ["a-1.tgz", "a-b-1.tgz"].map((name) => `https://x.example/programs/${name}`);
   const lines = ["npm install -D ./a-b-1.tgz pg", "npm install ./build/a-1.tgz"];
-  expect(withDownloads(lines.join("\n"), programs).split("\n")).toEqual([
+  expect(addDownloadCommands(lines.join("\n"), programs).split("\n")).toEqual([
     `curl -fL -O ${programs[1]} && ${lines[0]}`,
     lines[1],
   ]);
@@ -79,7 +79,7 @@ test.each([
   ["refs/pull/1/merge", "blob/HEAD"],
   [undefined, "blob/HEAD"],
 ])("the edit link of a build of %s uses %s", (gitRef, view) => {
-  expect(editUrl("https://git.example/r/", "docs/a.md", gitRef)).toBe(
+  expect(getEditUrl("https://git.example/r/", "docs/a.md", gitRef)).toBe(
     `https://git.example/r/${view}/docs/a.md`,
   );
 });
@@ -100,16 +100,16 @@ test("only a block that is marked as output is wrapped as output", async () => {
   expect(html).toMatch(/^<pre.*>a<.*<\/pre>\n<div class="output"><pre.*>b<.*<\/pre><\/div>$/);
 });
 
-test("the twin of a concept page replaces components outside code blocks, and rejects unknown ones", () => {
-  const parts = {
-    excerpt: (...place: readonly string[]) => place.join(" "),
+test("the Markdown version of a concept page replaces components outside code blocks, and rejects unknown ones", () => {
+  const resolvers = {
+    excerpt: (...args: readonly string[]) => args.join(" "),
     runLink: (run: string) => `Run ${run}`,
     resolve: (url: string) => `https://x.example/${url.slice(3)}`,
   };
   const code = '```mdx\n<Receipt run="a" />\n```';
   const mdx = ['<Formerly names="a" />', "[b](../b/)", '<Receipt run="a" />', code];
   expect(
-    conceptMarkdown([...mdx, '<Excerpt file="c.ts" from="d" to="e" />'].join("\n\n"), parts),
+    conceptToMarkdown([...mdx, '<Excerpt file="c.ts" from="d" to="e" />'].join("\n\n"), resolvers),
   ).toBe(["[b](https://x.example/b/)", "Run a", code, "```ts\nc.ts d e\n```"].join("\n\n"));
-  expect(() => conceptMarkdown("<Chart of={1} />", parts)).toThrow("has no Markdown form");
+  expect(() => conceptToMarkdown("<Chart of={1} />", resolvers)).toThrow("has no Markdown form");
 });

@@ -1,7 +1,11 @@
-import { applyEdits, type Link, linkTarget } from "@receipts/formats/site/markdown-outline.ts";
-import { pathOfFile } from "./paths.ts";
+import {
+  applyEdits,
+  type MarkdownLink,
+  resolveLinkTarget,
+} from "@receipts/formats/site/markdown-outline.ts";
+import { getPagePath } from "./paths.ts";
 
-export type Destinations = {
+export type LinkResolvers = {
   /** Returns the URL of a page from its path without the language. */
   readonly page: (path: string) => string;
   /** Returns the URL of a published file. Generated pages link to the JSON Schemas. */
@@ -14,32 +18,32 @@ export type Destinations = {
  * Rewrites the relative links of a repository file for the site. A link to a file without a page points into the
  * repository, or becomes plain text if the repository's URL is unknown.
  */
-export function withSiteLinks(
-  source: { readonly file: string; readonly text: string; readonly links: readonly Link[] },
-  destinations: Destinations,
+export function rewriteLinks(
+  source: { readonly file: string; readonly text: string; readonly links: readonly MarkdownLink[] },
+  resolvers: LinkResolvers,
 ): string {
   const edits = source.links.flatMap(({ kind, url, label, start, end }) => {
-    const target = url.startsWith("#") ? undefined : linkTarget(source.file, url);
+    const target = url.startsWith("#") ? undefined : resolveLinkTarget(source.file, url);
     if (target === undefined) return [];
     if (kind !== "link") {
       throw new Error(`${source.file}: the site can show ${url} only as an inline link.`);
     }
     const fragment = target.anchor === "" ? "" : `#${encodeURI(target.anchor)}`;
-    const address = addressOf(target.file, destinations);
-    const text = address === undefined ? label : `[${label}](${address}${fragment})`;
+    const href = resolveFileLink(target.file, resolvers);
+    const text = href === undefined ? label : `[${label}](${href}${fragment})`;
     return [{ start, end, text }];
   });
   return applyEdits(source.text, edits);
 }
 
-function addressOf(
+function resolveFileLink(
   file: string,
-  { page, published, repository }: Destinations,
+  { page, published, repository }: LinkResolvers,
 ): string | undefined {
-  const path = pathOfFile(file);
+  const path = getPagePath(file);
   if (path !== undefined) return page(path);
   if (file.startsWith("schemas/") || file === "THIRD-PARTY.txt") return published(file);
-  return repository === undefined ? undefined : fileUrl(repository, file);
+  return repository === undefined ? undefined : getFileUrl(repository, file);
 }
 
 /**
@@ -47,20 +51,20 @@ function addressOf(
  * `programs` holds the URLs of the published archives. npm could fetch them itself, but version 12 refuses URLs by
  * default, and a lock file would stop matching when the next deploy replaces the archive.
  */
-export function withDownloads(text: string, programs: readonly string[]): string {
+export function addDownloadCommands(text: string, programs: readonly string[]): string {
   return text.replaceAll(/^npm install .*/gm, (line) => {
-    const words = line.split(" ");
-    const urls = programs.filter((url) => words.includes(url.replace(/^.*\//, "./")));
+    const args = line.split(" ");
+    const urls = programs.filter((url) => args.includes(url.replace(/^.*\//, "./")));
     return urls.length === 0 ? line : `curl -fL -O ${urls.join(" -O ")} && ${line}`;
   });
 }
 
 /** Returns the URL for editing a file. GitHub's editor needs a branch; without one, the file's page is linked. */
-export function editUrl(repository: string, file: string, gitRef: string | undefined): string {
+export function getEditUrl(repository: string, file: string, gitRef: string | undefined): string {
   const branch = /^refs\/heads\/(.+)$/.exec(gitRef ?? "")?.[1];
-  return fileUrl(repository, file, branch === undefined ? undefined : `edit/${branch}`);
+  return getFileUrl(repository, file, branch === undefined ? undefined : `edit/${branch}`);
 }
 
-function fileUrl(repository: string, file: string, view = "blob/HEAD"): string {
+function getFileUrl(repository: string, file: string, view = "blob/HEAD"): string {
   return `${repository.replace(/(?:\.git)?\/*$/, "")}/${encodeURI(`${view}/${file}`)}`;
 }

@@ -2,23 +2,23 @@ import { root, site } from "astro:config/server";
 import { globSync } from "node:fs";
 import { posix } from "node:path";
 import { fileURLToPath } from "node:url";
-import { outlineOf } from "@receipts/formats/site/markdown-outline.ts";
-import { remembered } from "../data/remembered.ts";
-import { repositoryText } from "../data/repository.ts";
-import { repositoryAddress } from "../data/repository-address.ts";
+import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
+import { memoize } from "../data/memoize.ts";
+import { readRepositoryFile } from "../data/repository.ts";
+import { getRepositoryUrl } from "../data/repository-url.ts";
 import type { Language } from "../i18n/language.ts";
 import { fileLink } from "../i18n/links.ts";
-import { type Destinations, withDownloads, withSiteLinks } from "./links.ts";
+import { addDownloadCommands, type LinkResolvers, rewriteLinks } from "./links.ts";
 import {
+  getMarkdownVersionPath,
+  getOriginalFile,
+  getPagePath,
+  getTranslationFile,
   indexFile,
-  originalOf,
-  pathOfFile,
   projectFiles,
-  translationOf,
-  twinFile,
 } from "./paths.ts";
-import { type Rendered, renderMarkdown } from "./render.ts";
-import { type SidebarSection, sidebarOf, withUnlistedPages } from "./sidebar.ts";
+import { type RenderedMarkdown, renderMarkdown } from "./render.ts";
+import { addUnlistedPages, buildSidebar, type SidebarSection } from "./sidebar.ts";
 
 /** The Markdown behind a documentation page. */
 export type DocsPage = {
@@ -39,59 +39,71 @@ This site also distributes libraries, fonts and PostgreSQL under their own licen
 [THIRD-PARTY.txt](THIRD-PARTY.txt).
 `;
 
-const outline = remembered(outlineOf);
-const render = remembered(renderMarkdown);
+const outline = memoize(parseOutline);
+const render = memoize(renderMarkdown);
 const cache = new Map<Language, readonly DocsPage[]>();
 
 /** Returns every documentation page that is written in Markdown, in a language or else in English. */
-export function docsPages(language: Language): readonly DocsPage[] {
+export function getDocsPages(language: Language): readonly DocsPage[] {
   const pages = (import.meta.env.PROD ? cache.get(language) : undefined) ?? readPages(language);
   cache.set(language, pages);
   return pages;
 }
 
-const sidebars = remembered((index) => sidebarOf(JSON.parse(index)));
+const sidebars = memoize((index) => buildSidebar(JSON.parse(index)));
 
-export function docsSidebar(language: Language): readonly SidebarSection[] {
-  const { file, text } = docsPages(language)[0] ?? { file: indexFile, text: "" };
+export function getDocsSidebar(language: Language): readonly SidebarSection[] {
+  const { file, text } = getDocsPages(language)[0] ?? { file: indexFile, text: "" };
   return sidebars(JSON.stringify({ file, text }));
 }
 
 /** Renders a page. Its links are relative, so an untranslated page is rendered once for both languages. */
-export async function renderedPage(page: DocsPage): Promise<Rendered> {
+export async function renderDocsPage(page: DocsPage): Promise<RenderedMarkdown> {
   const relative = (path: string) => `${posix.relative(page.path, path) || "."}/`;
-  const rendered = await render(markdownWith(page, { page: relative, published: fileLink }));
+  const rendered = await render(prepareMarkdown(page, { page: relative, published: fileLink }));
   if (page.language === "en") return rendered;
-  return { ...rendered, html: withOriginalAnchors(rendered, page) };
+  return { ...rendered, html: addOriginalAnchors(rendered, page) };
 }
 
-/** Returns a page's Markdown twin, whose links lead to the other twins. */
-export function twinOf(page: DocsPage): string {
-  return markdownWith(page, { page: twinUrls(page.language), published: absolute });
+/** Returns a page's Markdown version, whose links lead to the other Markdown versions. */
+export function toMarkdownVersion(page: DocsPage): string {
+  return prepareMarkdown(page, {
+    page: createMarkdownUrlResolver(page.language),
+    published: toAbsoluteUrl,
+  });
 }
 
-/** Returns a function from a page's path to the absolute URL of its twin, which is English if it is untranslated. */
-export function twinUrls(language: Language): (path: string) => string {
-  const written = new Map(docsPages(language).map((page) => [page.path, page.language]));
-  return (path) => absolute(twinFile(written.get(path) ?? language, path));
+/**
+ * Creates a function from a page's path to the absolute URL of its Markdown version, which is English if the page is
+ * untranslated.
+ */
+export function createMarkdownUrlResolver(language: Language): (path: string) => string {
+  const languageByPath = new Map(getDocsPages(language).map((page) => [page.path, page.language]));
+  return (path) =>
+    toAbsoluteUrl(getMarkdownVersionPath(languageByPath.get(path) ?? language, path));
 }
 
-function markdownWith({ file, text }: DocsPage, urls: Omit<Destinations, "repository">): string {
+function prepareMarkdown(
+  { file, text }: DocsPage,
+  urls: Omit<LinkResolvers, "repository">,
+): string {
   const { links } = outline(text);
-  const linked = withSiteLinks({ file, text, links }, { ...urls, repository: repositoryAddress() });
-  const downloads = Object.keys(JSON.parse(repositoryText("build/deploy/take-home.json") ?? "{}"));
+  const linked = rewriteLinks({ file, text, links }, { ...urls, repository: getRepositoryUrl() });
+  const downloads = Object.keys(
+    JSON.parse(readRepositoryFile("build/deploy/take-home.json") ?? "{}"),
+  );
   const programs = downloads.filter((name) => name.startsWith("programs/"));
-  return withDownloads(linked, programs.map(absolute));
+  return addDownloadCommands(linked, programs.map(toAbsoluteUrl));
 }
 
 /** Gives each heading of a translation the anchor of its original too, because untranslated pages link to those. */
-function withOriginalAnchors({ html, headings }: Rendered, { file }: DocsPage): string {
-  const originals = outline(repositoryText(originalOf(file)) ?? "").headings.slice(1);
+function addOriginalAnchors({ html, headings }: RenderedMarkdown, { file }: DocsPage): string {
+  const originals = outline(readRepositoryFile(getOriginalFile(file)) ?? "").headings.slice(1);
   if (originals.length !== headings.length) return html;
-  let at = -1;
+  let index = -1;
   return html.replaceAll(/<h[2-6] id="/g, (tag) => {
-    at += 1;
-    const anchor = originals[at]?.anchor;
+    index += 1;
+    const anchor = originals[index]?.anchor;
     if (headings.some(({ slug }) => slug === anchor)) return tag;
     return `<span class="formerly" id="${anchor}"></span>${tag}`;
   });
@@ -99,39 +111,39 @@ function withOriginalAnchors({ html, headings }: Rendered, { file }: DocsPage): 
 
 /** Reads the pages, the index first. */
 function readPages(language: Language): readonly DocsPage[] {
-  const found = globSync("docs/**/*.md", { cwd: fileURLToPath(root) }).sort();
-  const originals = found.filter((file) => file === originalOf(file) && file !== indexFile);
+  const files = globSync("docs/**/*.md", { cwd: fileURLToPath(root) }).sort();
+  const originals = files.filter((file) => file === getOriginalFile(file) && file !== indexFile);
   const generated: Record<string, string> = JSON.parse(
-    repositoryText("build/deploy/reference.json") ?? "{}",
+    readRepositoryFile("build/deploy/reference.json") ?? "{}",
   );
   const others = [
-    ...[...originals, ...projectFiles.keys()].map((file) => writtenPage(file, language)),
+    ...[...originals, ...projectFiles.keys()].map((file) => readPage(file, language)),
     ...Object.entries(generated).map(([file, text]) => ({
-      ...pageOf(file, text),
+      ...createPage(file, text),
       isGenerated: true,
     })),
   ];
-  const index = writtenPage(indexFile, language);
-  return [{ ...index, text: withUnlistedPages(index, others) }, ...others];
+  const index = readPage(indexFile, language);
+  return [{ ...index, text: addUnlistedPages(index, others) }, ...others];
 }
 
-function writtenPage(original: string, language: Language): DocsPage {
-  const translation = translationOf(original, language);
-  const translated = translation === original ? undefined : repositoryText(translation);
-  if (translated !== undefined) return { ...pageOf(translation, translated), language };
-  const text = repositoryText(original) ?? "";
-  return pageOf(
+function readPage(original: string, language: Language): DocsPage {
+  const translation = getTranslationFile(original, language);
+  const translated = translation === original ? undefined : readRepositoryFile(translation);
+  if (translated !== undefined) return { ...createPage(translation, translated), language };
+  const text = readRepositoryFile(original) ?? "";
+  return createPage(
     original,
     original === "LICENSE" ? `# License\n\n${text}\n${thirdPartySection}` : text,
   );
 }
 
-function pageOf(file: string, text: string): DocsPage {
+function createPage(file: string, text: string): DocsPage {
   const title = /^# (.+)/.exec(text)?.[1]?.replaceAll("`", "");
   if (title === undefined) throw new Error(`${file}:1: start the page with a "# Title" line.`);
-  return { path: pathOfFile(file) ?? "", file, title, text, language: "en", isGenerated: false };
+  return { path: getPagePath(file) ?? "", file, title, text, language: "en", isGenerated: false };
 }
 
-function absolute(file: string): string {
+function toAbsoluteUrl(file: string): string {
   return new URL(fileLink(file), site).href;
 }

@@ -15,24 +15,24 @@ export const projectFiles: ReadonlyMap<string, string> = new Map([
  * Returns the site path, without the language, of a repository file, or undefined if it has no page. A directory's
  * README.md or quick-start.md is the page of the directory, and a translation has the path of its original.
  */
-export function pathOfFile(file: string): string | undefined {
+export function getPagePath(file: string): string | undefined {
   const concept = /^content\/notes\/\w+\/([^/]+)\.mdx$/.exec(file)?.[1];
   if (concept !== undefined) return `notes/${concept}`;
   if (!/^docs\/.*\.md$/.test(file)) return projectFiles.get(file);
-  return originalOf(file).replace(/(?:\/README|\/quick-start)?\.md$/, "");
+  return getOriginalFile(file).replace(/(?:\/README|\/quick-start)?\.md$/, "");
 }
 
 /** Returns the English file that a file in docs/ja/ translates. Other files are returned unchanged. */
-export function originalOf(file: string): string {
+export function getOriginalFile(file: string): string {
   return file.replace(/^docs\/ja\//, "docs/");
 }
 
 /** Returns where the translation of an English file would be. */
-export function translationOf(file: string, language: Language): string {
+export function getTranslationFile(file: string, language: Language): string {
   return language === "en" ? file : file.replace(/^docs\//, `docs/${language}/`);
 }
 
-/** Returns the published Markdown twin of a page, relative to the site's base. */
-export function twinFile(language: Language, path: string): string {
+/** Returns the path of a page's published Markdown version, relative to the site's base. */
+export function getMarkdownVersionPath(language: Language, path: string): string {
   return `${language}/${path}.md`;
 }

@@ -4,7 +4,7 @@ import { codeLanguages, codeTheme, codeTransformers } from "../highlight/code.ts
 import { scrollableTables } from "../markdown/scrollable-tables.ts";
 import { type TreeNode, walk } from "../markdown/tree.ts";
 
-export type Rendered = {
+export type RenderedMarkdown = {
   /** Everything below the title. */
   readonly html: string;
   readonly headings: readonly MarkdownHeading[];
@@ -13,7 +13,7 @@ export type Rendered = {
 };
 
 /** Each further grammar would slow the build down for a single block. */
-const highlighted = new Set(["sh", "ts", "json", "sql", "bosatsu"]);
+const highlightedLanguages = new Set(["sh", "ts", "json", "sql", "bosatsu"]);
 
 // Unlike posts, documentation may contain digits, and `--flag` must not become a dash.
 const processor = createMarkdownProcessor({
@@ -29,7 +29,7 @@ const processor = createMarkdownProcessor({
 });
 
 /** Renders GitHub Markdown. The layout shows the title, so the first heading is left out. */
-export async function renderMarkdown(markdown: string): Promise<Rendered> {
+export async function renderMarkdown(markdown: string): Promise<RenderedMarkdown> {
   const frontmatter = { description: "" };
   const { code, metadata } = await (await processor).render(markdown, { frontmatter });
   return { html: code, headings: metadata.headings, description: frontmatter.description };
@@ -45,11 +45,11 @@ function prepare(
   walk(tree, (node) => {
     if (node.type !== "code") return undefined;
     const language = node.lang === "js" ? "ts" : node.lang;
-    node.lang = highlighted.has(language ?? "") ? language : "plaintext";
+    node.lang = highlightedLanguages.has(language ?? "") ? language : "plaintext";
     return false;
   });
   const paragraph = tree.children.find(({ type }) => type === "paragraph");
-  const text = paragraph === undefined ? "" : textOf(paragraph).replaceAll(/\s+/g, " ");
+  const text = paragraph === undefined ? "" : getText(paragraph).replaceAll(/\s+/g, " ");
   const description = /^.*?(?:\.(?= |$)|。)/.exec(text)?.[0] ?? text;
   Object.assign(file.data.astro?.frontmatter ?? {}, { description });
 }
@@ -65,6 +65,6 @@ function markOutput(node: TreeNode): TreeNode {
   return { type: "output", data, children: [node] };
 }
 
-function textOf(node: TreeNode): string {
-  return node.value ?? (node.children ?? []).map(textOf).join("");
+function getText(node: TreeNode): string {
+  return node.value ?? (node.children ?? []).map(getText).join("");
 }

@@ -1,8 +1,12 @@
 import { posix } from "node:path";
-import { applyEdits, linkTarget, outlineOf } from "@receipts/formats/site/markdown-outline.ts";
-import { originalOf, pathOfFile } from "./paths.ts";
+import {
+  applyEdits,
+  parseOutline,
+  resolveLinkTarget,
+} from "@receipts/formats/site/markdown-outline.ts";
+import { getOriginalFile, getPagePath } from "./paths.ts";
 
-type Index = { readonly file: string; readonly text: string };
+type IndexFile = { readonly file: string; readonly text: string };
 
 type SidebarEntry = {
   readonly label: string;
@@ -13,18 +17,18 @@ type SidebarEntry = {
 export type SidebarSection = { readonly title: string; readonly entries: readonly SidebarEntry[] };
 
 /** A list item of the index that begins with a link to a page. */
-type Item = SidebarEntry & { readonly file: string; readonly end: number };
+type IndexItem = SidebarEntry & { readonly file: string; readonly end: number };
 
 type IndexSection = {
   readonly title: string;
-  readonly items: readonly Item[];
+  readonly items: readonly IndexItem[];
   /** The directories of its pages, and those that it names as `<!-- also docs/DIRECTORY -->`. */
   readonly directories: readonly string[];
 };
 
 /** Returns the sidebar: each `##` heading of the index with the pages that are listed below it. */
-export function sidebarOf(index: Index): readonly SidebarSection[] {
-  return sectionsOf(index).map(({ title, items }) => ({
+export function buildSidebar(index: IndexFile): readonly SidebarSection[] {
+  return parseSections(index).map(({ title, items }) => ({
     title,
     entries: items.map(({ label, path }) => ({ label, path })),
   }));
@@ -34,19 +38,19 @@ export function sidebarOf(index: Index): readonly SidebarSection[] {
  * Returns the index with a list item for each page that it lacks, so that no page is unreachable. A page joins the
  * last section that has a page of the same directory, or else the last section.
  */
-export function withUnlistedPages(
-  index: Index,
+export function addUnlistedPages(
+  index: IndexFile,
   pages: readonly { readonly file: string; readonly title: string }[],
 ): string {
-  const sections = sectionsOf(index);
-  const listed = new Set([index, ...sections.flatMap(({ items }) => items)].map(pathOf));
-  const unlisted = pages.filter((page) => !listed.has(pathOf(page)));
-  const sectionOf = ({ file }: { readonly file: string }) =>
-    sections.findLast(({ directories }) => directories.includes(directoryOf(file))) ??
+  const sections = parseSections(index);
+  const listed = new Set([index, ...sections.flatMap(({ items }) => items)].map(getPath));
+  const unlisted = pages.filter((page) => !listed.has(getPath(page)));
+  const findSection = ({ file }: { readonly file: string }) =>
+    sections.findLast(({ directories }) => directories.includes(getDirectory(file))) ??
     sections.at(-1);
-  const edits = [...Map.groupBy(unlisted, sectionOf)].map(([section, its]) => {
+  const edits = [...Map.groupBy(unlisted, findSection)].map(([section, sectionPages]) => {
     const end = section?.items.at(-1)?.end ?? index.text.length;
-    const lines = its.map(
+    const lines = sectionPages.map(
       ({ file, title }) => `\n- [${title}](${posix.relative(posix.dirname(index.file), file)})`,
     );
     return { start: end, end, text: lines.join("") };
@@ -54,33 +58,33 @@ export function withUnlistedPages(
   return applyEdits(index.text, edits);
 }
 
-function sectionsOf({ file, text }: Index): readonly IndexSection[] {
-  const { headings, links } = outlineOf(text);
-  const items = links.flatMap(({ url, label, start }): readonly Item[] => {
-    const target = linkTarget(file, url)?.file ?? "";
-    const path = pathOfFile(target);
+function parseSections({ file, text }: IndexFile): readonly IndexSection[] {
+  const { headings, links } = parseOutline(text);
+  const items = links.flatMap(({ url, label, start }): readonly IndexItem[] => {
+    const target = resolveLinkTarget(file, url)?.file ?? "";
+    const path = getPagePath(target);
     if (path === undefined || text.slice(start - 3, start) !== "\n- ") return [];
     // An item continues on indented lines.
     const end = start + text.slice(start).search(/\n(?! +\S)|$/);
     return [{ label: label.replaceAll("`", ""), path, file: target, end }];
   });
   const chapters = headings.filter(({ depth }) => depth === 2);
-  return chapters.flatMap(({ text: title, start }, at) => {
-    const end = chapters[at + 1]?.start ?? text.length;
-    const own = items.filter((item) => item.end > start && item.end <= end);
-    const named = [...text.slice(start, end).matchAll(/<!-- also (\S+) -->/g)];
+  return chapters.flatMap(({ text: title, start }, index) => {
+    const end = chapters[index + 1]?.start ?? text.length;
+    const sectionItems = items.filter((item) => item.end > start && item.end <= end);
+    const directives = [...text.slice(start, end).matchAll(/<!-- also (\S+) -->/g)];
     const directories = [
-      ...own.map((item) => directoryOf(item.file)),
-      ...named.map(([, directory = ""]) => directory),
+      ...sectionItems.map((item) => getDirectory(item.file)),
+      ...directives.map(([, directory = ""]) => directory),
     ];
-    return own.length === 0 ? [] : [{ title, items: own, directories }];
+    return sectionItems.length === 0 ? [] : [{ title, items: sectionItems, directories }];
   });
 }
 
-function pathOf({ file }: { readonly file: string }): string | undefined {
-  return pathOfFile(file);
+function getPath({ file }: { readonly file: string }): string | undefined {
+  return getPagePath(file);
 }
 
-function directoryOf(file: string): string {
-  return posix.dirname(originalOf(file));
+function getDirectory(file: string): string {
+  return posix.dirname(getOriginalFile(file));
 }

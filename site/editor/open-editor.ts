@@ -11,10 +11,10 @@ import {
 import { EditorView, keymap, lineNumbers } from "@codemirror/view";
 import { bosatsuTokens } from "../highlight/bosatsu-tokens.ts";
 import { jsonTokens } from "../highlight/json-tokens.ts";
-import { look } from "./look.ts";
 import { markedLine, markLine } from "./marked-line.ts";
-import { tokenLanguage } from "./token-language.ts";
-import { type TypeAt, typesShown } from "./types-shown.ts";
+import { editorTheme } from "./theme.ts";
+import { createStreamLanguage } from "./token-language.ts";
+import { type TypeInfo, typeTooltip } from "./type-tooltip.ts";
 
 type EditedFile = {
   /** Identifies the file to callers. */
@@ -25,7 +25,7 @@ type EditedFile = {
   readonly text: string;
 };
 
-export type Flaw = {
+export type EditorDiagnostic = {
   /** The name of the file. */
   readonly name: string;
   readonly region: { readonly start: number; readonly end: number };
@@ -37,28 +37,28 @@ export type Flaw = {
 export type EditorOptions = {
   readonly files: readonly EditedFile[];
   readonly onChange: (name: string, text: string) => void;
-  readonly typeAt: (name: string, offset: number) => Promise<TypeAt | undefined>;
-  readonly words: { readonly nothingKnown: string };
+  readonly typeAt: (name: string, offset: number) => Promise<TypeInfo | undefined>;
+  readonly messages: { readonly noTypeInfo: string };
 };
 
-/** An editor of several files, of which one is seen at a time. */
+/** An editor for several files that shows one at a time. */
 export type CodeEditor = {
   readonly show: (name: string) => void;
   /** Replaces a file's text without calling `onChange`. */
   readonly replace: (name: string, text: string) => void;
-  readonly setFlaws: (flaws: readonly Flaw[]) => void;
-  /** Shows the file, marks the line of a place, and puts the cursor there. */
-  readonly markPlace: (
+  readonly setDiagnostics: (diagnostics: readonly EditorDiagnostic[]) => void;
+  /** Shows the file, highlights the line at a position, and moves the cursor there. */
+  readonly markPosition: (
     name: string,
-    place: { readonly line: number; readonly column: number },
+    position: { readonly line: number; readonly column: number },
   ) => void;
   readonly unmark: () => void;
-  /** Shows the file, selects the stretch and takes the focus. */
+  /** Shows the file, selects the region and focuses the editor. */
   readonly goTo: (name: string, region: { readonly start: number; readonly end: number }) => void;
   /** Edits files, visible or not, and calls `onChange`. */
   readonly edit: (changes: ReadonlyMap<string, readonly TextChange[]>) => void;
   /** Adds an extension that was loaded after the editor opened. */
-  readonly extend: (extensionOf: (name: string) => Extension) => void;
+  readonly extend: (createExtension: (name: string) => Extension) => void;
   readonly focus: () => void;
 };
 
@@ -73,52 +73,55 @@ export type TextChange = {
  */
 export function openEditor(host: HTMLElement, options: EditorOptions): CodeEditor {
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
-  const states = new Map(options.files.map((file) => [file.name, stateOf(file, options)]));
-  let shown = options.files[0]?.name ?? "";
+  const states = new Map(options.files.map((file) => [file.name, createFileState(file, options)]));
+  let activeFile = options.files[0]?.name ?? "";
   const view = new EditorView({
-    state: stateIn(states, shown),
+    state: getFileState(states, activeFile),
     parent: root,
     root,
     dispatchTransactions: (transactions, { state: before }) => {
       view.update(transactions);
-      states.set(shown, view.state);
+      states.set(activeFile, view.state);
       if (
-        transactions.some((it) => it.docChanged && !it.isUserEvent("outside")) &&
+        transactions.some(
+          (transaction) => transaction.docChanged && !transaction.isUserEvent("outside"),
+        ) &&
         before !== view.state
       ) {
-        options.onChange(shown, view.state.doc.toString());
+        options.onChange(activeFile, view.state.doc.toString());
       }
     },
   });
   const show = (name: string): void => {
-    if (name === shown) return;
-    shown = name;
-    view.setState(stateIn(states, name));
+    if (name === activeFile) return;
+    activeFile = name;
+    view.setState(getFileState(states, name));
   };
-  const change = (name: string, spec: (state: EditorState) => TransactionSpec): void => {
-    if (name === shown) view.dispatch(spec(view.state));
-    else states.set(name, stateIn(states, name).update(spec(stateIn(states, name))).state);
+  const updateFile = (name: string, spec: (state: EditorState) => TransactionSpec): void => {
+    if (name === activeFile) view.dispatch(spec(view.state));
+    else
+      states.set(name, getFileState(states, name).update(spec(getFileState(states, name))).state);
   };
   return {
     show,
     replace: (name, text) => {
-      change(name, ({ doc }) => ({
+      updateFile(name, ({ doc }) => ({
         changes: { from: 0, to: doc.length, insert: text },
         userEvent: "outside",
       }));
     },
-    setFlaws: (flaws) => {
+    setDiagnostics: (diagnostics) => {
       for (const name of states.keys()) {
-        const own = flaws.filter((flaw) => flaw.name === name);
-        change(name, (state) =>
+        const fileDiagnostics = diagnostics.filter((diagnostic) => diagnostic.name === name);
+        updateFile(name, (state) =>
           setDiagnostics(
             state,
-            own.map((flaw) => diagnosticOf(flaw, state)),
+            fileDiagnostics.map((diagnostic) => toCodeMirrorDiagnostic(diagnostic, state)),
           ),
         );
       }
     },
-    markPlace: (name, { line, column }) => {
+    markPosition: (name, { line, column }) => {
       show(name);
       const { doc } = view.state;
       const { from, length } = doc.line(Math.min(line, doc.lines));
@@ -130,7 +133,7 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
       });
     },
     unmark: () => {
-      for (const name of states.keys()) change(name, () => markLine(undefined));
+      for (const name of states.keys()) updateFile(name, () => markLine(undefined));
     },
     goTo: (name, { start, end }) => {
       show(name);
@@ -144,15 +147,15 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
     },
     edit: (edits) => {
       for (const [name, changes] of edits) {
-        change(name, () => ({ changes: changes.map(changeOf), userEvent: "input.answer" }));
+        updateFile(name, () => ({ changes: changes.map(toChangeSpec), userEvent: "input.answer" }));
         // A hidden file has no view to report the change.
-        if (name !== shown) options.onChange(name, stateIn(states, name).doc.toString());
+        if (name !== activeFile) options.onChange(name, getFileState(states, name).doc.toString());
       }
     },
-    extend: (extensionOf) => {
+    extend: (createExtension) => {
       for (const { name, language } of options.files) {
         if (language !== "bosatsu") continue;
-        change(name, () => ({ effects: loadedLater.reconfigure(extensionOf(name)) }));
+        updateFile(name, () => ({ effects: lazyExtensions.reconfigure(createExtension(name)) }));
       }
     },
     focus: () => view.focus(),
@@ -160,19 +163,19 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
 }
 
 /** Holds the extensions that load after the editor. */
-const loadedLater = new Compartment();
+const lazyExtensions = new Compartment();
 
-function changeOf({ region, text }: TextChange): ChangeSpec {
+function toChangeSpec({ region, text }: TextChange): ChangeSpec {
   return { from: region.start, to: region.end, insert: text };
 }
 
-function stateOf(
+function createFileState(
   { name, language, label, text }: EditedFile,
-  { typeAt, words }: EditorOptions,
+  { typeAt, messages }: EditorOptions,
 ): EditorState {
   const isBosatsu = language === "bosatsu";
   const types: Extension = isBosatsu
-    ? typesShown((offset) => typeAt(name, offset), words.nothingKnown)
+    ? typeTooltip((offset) => typeAt(name, offset), messages.noTypeInfo)
     : [];
   return EditorState.create({
     doc: text,
@@ -180,32 +183,35 @@ function stateOf(
       lineNumbers(),
       history(),
       types,
-      loadedLater.of([]),
+      lazyExtensions.of([]),
       keymap.of([...lintKeymap, ...defaultKeymap, ...historyKeymap]),
       indentUnit.of("  "),
       isBosatsu ? bosatsu : json,
       markedLine,
-      look,
+      editorTheme,
       // It is focusable anyway, but tools that only read attributes need the tabindex.
       EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
     ],
   });
 }
 
-const bosatsu = tokenLanguage(bosatsuTokens);
-const json = tokenLanguage(jsonTokens);
+const bosatsu = createStreamLanguage(bosatsuTokens);
+const json = createStreamLanguage(jsonTokens);
 
-function stateIn(states: ReadonlyMap<string, EditorState>, name: string): EditorState {
+function getFileState(states: ReadonlyMap<string, EditorState>, name: string): EditorState {
   const state = states.get(name);
   if (state === undefined) throw new Error(`the editor has no file ${name}`);
   return state;
 }
 
 /**
- * Converts a flaw to a diagnostic. Widens an empty range so that it is visible, and clamps a stale one to the
- * text.
+ * Converts a diagnostic to CodeMirror's format. Widens an empty range so that it is visible, and clamps a stale one to
+ * the text.
  */
-function diagnosticOf({ region, severity, message, hint }: Flaw, { doc }: EditorState): Diagnostic {
+function toCodeMirrorDiagnostic(
+  { region, severity, message, hint }: EditorDiagnostic,
+  { doc }: EditorState,
+): Diagnostic {
   const from = Math.min(region.start, Math.max(0, doc.length - 1));
   const to = Math.min(Math.max(region.end, from + 1), doc.length);
   return {

@@ -1,10 +1,10 @@
 import { StreamLanguage } from "@codemirror/language";
 import { type Tag, tags } from "@lezer/highlight";
-import { type Open, type Token, tokenizeLine } from "../highlight/tokenize.ts";
+import { type HighlightToken, type OpenRules, tokenizeLine } from "../highlight/tokenize.ts";
 import type { Grammar, TokenClass } from "../highlight/tokens.ts";
 
 /** The editor's highlighting tag for each token class. */
-export const tagOfClass: Readonly<Record<TokenClass, Tag>> = {
+export const tagByTokenClass: Readonly<Record<TokenClass, Tag>> = {
   comment: tags.comment,
   keyword: tags.keyword,
   constant: tags.bool,
@@ -18,20 +18,20 @@ export const tagOfClass: Readonly<Record<TokenClass, Tag>> = {
   punctuation: tags.punctuation,
 };
 
-type State = {
+type TokenizerState = {
   /** The constructs, such as strings, that are still open from one line to the next. */
-  open: Open;
-  line: readonly Token[];
+  open: OpenRules;
+  line: readonly HighlightToken[];
   next: number;
 };
 
 /** Adapts a grammar to the editor. Tokenizes each line at its start, then returns one token at a time. */
-export function tokenLanguage(grammar: Grammar): StreamLanguage<State> {
-  return StreamLanguage.define<State>({
+export function createStreamLanguage(grammar: Grammar): StreamLanguage<TokenizerState> {
+  return StreamLanguage.define<TokenizerState>({
     name: grammar.name,
     startState: () => ({ open: [], line: [], next: 0 }),
     copyState: (state) => ({ ...state }),
-    tokenTable: Object.fromEntries(Object.entries(tagOfClass)),
+    tokenTable: Object.fromEntries(Object.entries(tagByTokenClass)),
     languageData:
       grammar.lineComment === undefined ? {} : { commentTokens: { line: grammar.lineComment } },
     token(stream, state) {

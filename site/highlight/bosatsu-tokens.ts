@@ -1,8 +1,8 @@
-import { type Grammar, match, type Rule } from "./tokens.ts";
+import { type Grammar, type GrammarRule, match } from "./tokens.ts";
 
 /**
- * The tokens of Bosatsu as a reader sees them: the one definition from which the build's highlighter
- * and the editor's are made. A test holds it to the language's own parser on every source here.
+ * The Bosatsu token grammar, from which both the build's and the editor's highlighters are derived. A test checks it
+ * against the language's own parser on every source in the repository.
  */
 
 const word = "[A-Za-z0-9_]";
@@ -14,12 +14,12 @@ const upper = `[A-Z]${word}*`;
 const packageName = `${upper}(?:/${upper})*`;
 const operatorCharacter = "[/%*\\-+<>!$&^|?~.=]";
 
-const oneOf = (...words: readonly string[]) => `${start}(?:${words.join("|")})${end}`;
+const oneOf = (...keywords: readonly string[]) => `${start}(?:${keywords.join("|")})${end}`;
 
 const comment = match("#.*$", "comment");
 
 /** At the start of a line these words are always keywords. */
-const statements: readonly Rule[] = [
+const statements: readonly GrammarRule[] = [
   match(`^(package)${gap}(${packageName})`, ["keyword", "type"]),
   match(`^(from)${gap}(${packageName})${gap}(import)${end}`, ["keyword", "type", "keyword"]),
   match(`${start}(def)${gap}(operator)${gap}(${operatorCharacter}+)`, [
@@ -33,7 +33,7 @@ const statements: readonly Rule[] = [
 ];
 
 /** Most of these words differ from names only by what follows them. */
-const words: readonly Rule[] = [
+const keywords: readonly GrammarRule[] = [
   match(`${oneOf("export", "exposes")}(?=[ \\t]*[(A-Za-z\`])`, "keyword"),
   match(
     `${oneOf("if", "elif", "else", "match", "case", "recur", "loop", "matches", "for", "in", "as")}(?=[ \\t:]|$)`,
@@ -48,32 +48,32 @@ const words: readonly Rule[] = [
 
 const character = match(`\\.(?:'(?:\\\\.[^']*|[^'\\\\])'|"(?:\\\\.[^"]*|[^"\\\\])")`, "string");
 
-const inText: readonly Rule[] = [
+const stringRules: readonly GrammarRule[] = [
   match("\\\\(?:o[0-7]{2}|x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}|.|$)", "escape"),
   {
     tag: "between",
     begin: "\\$\\.?\\{",
     end: "\\}",
-    ends: "punctuation",
+    delimiterClass: "punctuation",
     content: undefined,
     inside: () => expression,
   },
 ];
 
 const strings = ['"', "'"].map(
-  (quote): Rule => ({
+  (quote): GrammarRule => ({
     tag: "between",
     begin: quote,
     end: quote,
-    ends: "string",
+    delimiterClass: "string",
     content: "string",
-    inside: () => inText,
+    inside: () => stringRules,
   }),
 );
 
 const notInName = `(?<![${"A-Za-z0-9_"}.])`;
 
-const numbers: readonly Rule[] = [
+const numbers: readonly GrammarRule[] = [
   match(`${notInName}[+-]?0(?:[xX][_0-9a-fA-F]+|[oO][_0-7]+|[bB][_01]+)${end}`, "number"),
   match(
     `${notInName}[+-]?(?:[0-9][0-9_]*(?:\\.(?:[0-9][0-9_]*)?(?=[^a-z\`(]|[eE][+-]?[0-9]|$))?|\\.[0-9][0-9_]*)(?:[eE][+-]?[0-9][0-9_]*)?`,
@@ -82,24 +82,24 @@ const numbers: readonly Rule[] = [
   match(`\\.NaN${end}|[+-]?∞`, "number"),
 ];
 
-const names: readonly Rule[] = [
+const names: readonly GrammarRule[] = [
   match(`${start}${packageName}`, "type"),
   match(`(\\.)(${lower})`, ["punctuation", "function"]),
   match(`${start}${lower}(?=\\()`, "function"),
 ];
 
-const signs: readonly Rule[] = [
+const symbols: readonly GrammarRule[] = [
   match("[/%*\\-+<>!$&^|?~=]+|\\.{2,}", "operator"),
   match("[()\\[\\]{},:]", "punctuation"),
 ];
 
-const expression: readonly Rule[] = [
-  ...words,
+const expression: readonly GrammarRule[] = [
+  ...keywords,
   character,
   ...strings,
   ...numbers,
   ...names,
-  ...signs,
+  ...symbols,
 ];
 
 export const bosatsuTokens: Grammar = {

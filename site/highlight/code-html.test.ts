@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { codeHtml } from "./code-html.ts";
+import { renderCodeHtml } from "./code-html.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -8,20 +8,23 @@ test.each([
   ["ts", "export const total = 1 + 2;"],
   ["json", '{"total": 1}'],
   ["bosatsu", "total = add(1, 2)"],
-])("a machine that takes a second for each step colours %s like any other", async (kind, text) => {
-  const quick = await codeHtml({ name: `quick.${kind}`, text });
-  expect(quick).toContain('<span class="c-number">');
-  let now = Date.now();
-  vi.spyOn(Date, "now").mockImplementation(() => {
-    now += 1000;
-    return now;
-  });
-  expect(await codeHtml({ name: `slow.${kind}`, text })).toBe(quick);
-});
+])(
+  "highlights %s identically on a machine so slow that each step takes a second",
+  async (kind, text) => {
+    const quick = await renderCodeHtml({ name: `quick.${kind}`, text });
+    expect(quick).toContain('<span class="c-number">');
+    let now = Date.now();
+    vi.spyOn(Date, "now").mockImplementation(() => {
+      now += 1000;
+      return now;
+    });
+    expect(await renderCodeHtml({ name: `slow.${kind}`, text })).toBe(quick);
+  },
+);
 
-test("another text, language or anchor gives another block", async () => {
+test("caches blocks separately by text, language and anchor", async () => {
   const code = { name: "a.json", text: "true" };
   const changes = [{}, { text: "null" }, { name: "a.txt" }, { anchor: "" }, { anchor: "a" }];
-  const blocks = await Promise.all(changes.map((change) => codeHtml({ ...code, ...change })));
+  const blocks = await Promise.all(changes.map((change) => renderCodeHtml({ ...code, ...change })));
   expect(new Set(blocks).size).toBe(changes.length);
 });

@@ -1,36 +1,36 @@
 import { createShikiHighlighter } from "@astrojs/markdown-remark/shiki";
-import { htmlOf } from "../markup/html.ts";
+import { renderHtml } from "../markup/html.ts";
 import { bosatsuTokens } from "./bosatsu-tokens.ts";
-import { codeLanguageOf, codeTheme, codeTransformers, lineNumbers } from "./code.ts";
-import { codeMarkup } from "./code-markup.ts";
+import { codeTheme, codeTransformers, getCodeLanguage, lineNumbers } from "./code.ts";
+import { renderCodeMarkup } from "./code-markup.ts";
 import { jsonTokens } from "./json-tokens.ts";
 
-export type Code = {
+export type CodeBlock = {
   readonly text: string;
-  /** The file's name, whose ending tells the language. */
+  /** The file name, whose extension selects the language. */
   readonly name: string;
   /** Numbers the lines, and gives each an id that begins with this. */
   readonly anchor?: string | undefined;
 };
 
-/** Blocks by name, anchor and text: both languages, and many pages of each, show the same files. */
+/** Caches blocks by name, anchor and text, because both languages and many pages show the same files. */
 const blocks = new Map<string, Promise<string>>();
 
 /** Returns a file as a block of highlighted code. */
-export function codeHtml(code: Code): Promise<string> {
+export function renderCodeHtml(code: CodeBlock): Promise<string> {
   const key = JSON.stringify([code.name, code.anchor]) + code.text;
-  const block = blocks.get(key) ?? highlighted(code);
+  const block = blocks.get(key) ?? highlight(code);
   blocks.set(key, block);
   return block;
 }
 
-async function highlighted({ text, name, anchor }: Code): Promise<string> {
+async function highlight({ text, name, anchor }: CodeBlock): Promise<string> {
   const grammar = [jsonTokens, bosatsuTokens].find((each) => name.endsWith(`.${each.name}`));
-  if (grammar !== undefined) return htmlOf(codeMarkup(text, grammar, anchor));
+  if (grammar !== undefined) return renderHtml(renderCodeMarkup(text, grammar, anchor));
   const transformers = [
     ...codeTransformers,
     ...(anchor === undefined ? [] : [lineNumbers(anchor)]),
   ];
   const highlighter = await createShikiHighlighter({ theme: codeTheme });
-  return highlighter.codeToHtml(text, codeLanguageOf(name), { wrap: null, transformers });
+  return highlighter.codeToHtml(text, getCodeLanguage(name), { wrap: null, transformers });
 }

@@ -1,30 +1,33 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { htmlOf } from "../markup/html.ts";
+import { renderHtml } from "../markup/html.ts";
 import type { Markup, MarkupElement } from "../markup/markup.ts";
 import { bosatsuTokens } from "./bosatsu-tokens.ts";
-import { codeMarkup } from "./code-markup.ts";
+import { renderCodeMarkup } from "./code-markup.ts";
 import { jsonTokens } from "./json-tokens.ts";
 
-const textOf = (markup: Markup): string =>
+const getText = (markup: Markup): string =>
   flatten(markup)
-    .map((piece) => (typeof piece === "string" ? piece : textOf(piece.children)))
+    .map((piece) => (typeof piece === "string" ? piece : getText(piece.children)))
     .join("");
 
-test.each([jsonTokens, bosatsuTokens])("$name: a block shows exactly its text", (grammar) => {
-  const unit = fc.constantFrom(..."\"'\\{}$:#\n 1aA(<😀", "def ", "true", "from A import ");
-  const law = fc.property(fc.string({ unit, maxLength: 30 }), (text) => {
-    expect(textOf(codeMarkup(`${text}\n`, grammar))).toBe(text);
-  });
-  fc.assert(law, { seed: 1, numRuns: 1000 });
-});
+test.each([jsonTokens, bosatsuTokens])(
+  "$name: highlighting preserves the text exactly",
+  (grammar) => {
+    const unit = fc.constantFrom(..."\"'\\{}$:#\n 1aA(<😀", "def ", "true", "from A import ");
+    const property = fc.property(fc.string({ unit, maxLength: 30 }), (text) => {
+      expect(getText(renderCodeMarkup(`${text}\n`, grammar))).toBe(text);
+    });
+    fc.assert(property, { seed: 1, numRuns: 1000 });
+  },
+);
 
 test.each([
   [undefined, '{<span class="c-key">&quot;&lt;&quot;</span>:\n<span class="c-number">1</span>}'],
   ["", '\n<span class="line" id="L2"><a class="number" href="#L2"'],
   ["a.json", '\n<span class="line" id="a.json-L2"><a class="number" href="#a.json-L2"'],
-])("with the anchor %j it has %j", (anchor, html) => {
-  expect(htmlOf(codeMarkup('{"<":\r\n1}', jsonTokens, anchor))).toContain(html);
+])("a JSON block with the anchor %j contains %j", (anchor, html) => {
+  expect(renderHtml(renderCodeMarkup('{"<":\r\n1}', jsonTokens, anchor))).toContain(html);
 });
 
 function flatten(markup: Markup): readonly (string | MarkupElement)[] {

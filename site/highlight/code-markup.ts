@@ -1,30 +1,30 @@
 import { element, type Markup } from "../markup/markup.ts";
-import { type Role, roleOfClass } from "./roles.ts";
-import { type Open, type Token, tokenizeLine } from "./tokenize.ts";
+import { type HighlightRole, roleByTokenClass } from "./roles.ts";
+import { type HighlightToken, type OpenRules, tokenizeLine } from "./tokenize.ts";
 import type { Grammar } from "./tokens.ts";
 
 /**
  * Returns a block of code in the editor's colours. Pages print megabytes of JSON and Bosatsu: this is quicker
  * than the general highlighter and makes fewer elements. `anchor` numbers the lines as `lineNumbers` does.
  */
-export function codeMarkup(text: string, grammar: Grammar, anchor?: string): Markup {
+export function renderCodeMarkup(text: string, grammar: Grammar, anchor?: string): Markup {
   // JSON has no plain text, so the block takes the colour of its punctuation, which then needs no elements.
   const inherited = grammar.name === "json" ? "punctuation" : undefined;
-  let open: Open = [];
+  let open: OpenRules = [];
   const lines = text
     .replace(/\r?\n$/, "")
     .split(/\r?\n/)
-    .map((line, at) => {
-      const read = tokenizeLine(line, grammar, open);
-      open = read.open;
-      const coloured = stretches(line, read.tokens).map(({ role, text: part }) =>
+    .map((line, index) => {
+      const tokenized = tokenizeLine(line, grammar, open);
+      open = tokenized.open;
+      const coloured = mergeTokens(line, tokenized.tokens).map(({ role, text: part }) =>
         role === undefined || role === inherited
           ? part
           : element("span", { class: `c-${role}` }, part),
       );
       return [
-        at > 0 ? "\n" : "",
-        anchor === undefined ? coloured : numbered(coloured, anchor, at + 1),
+        index > 0 ? "\n" : "",
+        anchor === undefined ? coloured : addLineNumber(coloured, anchor, index + 1),
       ];
     });
   return element(
@@ -34,15 +34,15 @@ export function codeMarkup(text: string, grammar: Grammar, anchor?: string): Mar
   );
 }
 
-type Stretch = { readonly role: Role | undefined; text: string };
+type RoleSpan = { readonly role: HighlightRole | undefined; text: string };
 
 /** Joins neighbouring tokens of one role. */
-function stretches(line: string, tokens: readonly Token[]): readonly Stretch[] {
-  const joined: Stretch[] = [];
+function mergeTokens(line: string, tokens: readonly HighlightToken[]): readonly RoleSpan[] {
+  const joined: RoleSpan[] = [];
   let from = 0;
   for (const { end, class: name } of tokens) {
     if (end <= from) continue;
-    const role = name && roleOfClass[name];
+    const role = name && roleByTokenClass[name];
     const last = joined.at(-1);
     if (last !== undefined && last.role === role) last.text += line.slice(from, end);
     else joined.push({ role, text: line.slice(from, end) });
@@ -51,7 +51,7 @@ function stretches(line: string, tokens: readonly Token[]): readonly Stretch[] {
   return joined;
 }
 
-function numbered(line: Markup, anchor: string, number: number): Markup {
+function addLineNumber(line: Markup, anchor: string, number: number): Markup {
   const id = anchor === "" ? `L${number}` : `${anchor}-L${number}`;
   const link = { class: "number", href: `#${id}`, tabindex: -1, "aria-hidden": "true" };
   return element("span", { class: "line", id }, element("a", link, String(number)), line);

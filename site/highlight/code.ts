@@ -1,6 +1,6 @@
 import type { ShikiConfig } from "@astrojs/markdown-remark";
 import { bosatsuTokens } from "./bosatsu-tokens.ts";
-import { type LanguageDefinition, textMateOf } from "./textmate.ts";
+import { type LanguageDefinition, toTextMate } from "./textmate.ts";
 
 type Transformer = NonNullable<ShikiConfig["transformers"]>[number];
 
@@ -47,27 +47,27 @@ export const codeTheme = {
   settings: [
     ...roles.map(({ scopes }, index) => ({
       scope: [...scopes],
-      settings: { foreground: colourOf(index) },
+      settings: { foreground: getRoleColour(index) },
     })),
     // Interpolated code does not take the string's colour.
     { scope: ["meta.embedded"], settings: { foreground: plain } },
   ],
 };
 
-/** Gives each token the class of its role, and takes away every style attribute. */
+/** Gives each token the class of its role, and removes every style attribute. */
 const roleClasses: Transformer = {
   name: "role-classes",
   pre(node) {
     node.properties["style"] = undefined;
   },
   span(node) {
-    const role = roleOf(String(node.properties["style"] ?? ""));
+    const role = findRole(String(node.properties["style"] ?? ""));
     node.properties["style"] = undefined;
     if (role !== undefined) node.properties["class"] = `c-${role}`;
   },
 };
 
-/** Colours each line to its end. The highlighter would give up after half a second, as on a busy machine. */
+/** Disables the highlighter's limit of half a second per line, which a busy machine can exceed. */
 const withoutTimeLimit: Transformer = {
   name: "without-time-limit",
   preprocess(_, options) {
@@ -75,12 +75,12 @@ const withoutTimeLimit: Transformer = {
   },
 };
 
-/** What every block of code goes through. */
+/** The transformers that apply to every code block. */
 export const codeTransformers: Transformer[] = [withoutTimeLimit, roleClasses];
 
 /**
- * Numbers the lines and makes each a place that can be linked to: line 3 of `ledger` is
- * `#ledger-L3`, and without an anchor it is `#L3`. The numbers stay out of the keyboard's way and out of what is copied.
+ * Numbers the lines and gives each a link target: line 3 of `ledger` is `#ledger-L3`, or `#L3` without an anchor. The
+ * numbers are excluded from the tab order and from copied text.
  */
 export function lineNumbers(anchor: string): Transformer {
   return {
@@ -102,20 +102,20 @@ export function lineNumbers(anchor: string): Transformer {
 }
 
 /** Returns the highlighting language for a file name. */
-export function codeLanguageOf(name: string): "sql" | "js" | "ts" | "plaintext" {
+export function getCodeLanguage(name: string): "sql" | "js" | "ts" | "plaintext" {
   if (name.endsWith(".sql")) return "sql";
   if (name.endsWith(".cjs")) return "js";
   return name.endsWith(".ts") ? "ts" : "plaintext";
 }
 
 /** Languages of our own, beside those that come with the highlighter. */
-export const codeLanguages: LanguageDefinition[] = [textMateOf(bosatsuTokens)];
+export const codeLanguages: LanguageDefinition[] = [toTextMate(bosatsuTokens)];
 
-function colourOf(index: number): string {
+function getRoleColour(index: number): string {
   return `#${(index + 1).toString(16).padStart(6, "0")}`;
 }
 
-function roleOf(style: string): string | undefined {
+function findRole(style: string): string | undefined {
   const colour = /color:\s*(#[0-9a-f]{6})/i.exec(style)?.[1]?.toLowerCase();
-  return roles.find((_, index) => colourOf(index) === colour)?.name;
+  return roles.find((_, index) => getRoleColour(index) === colour)?.name;
 }

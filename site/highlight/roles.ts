@@ -1,7 +1,7 @@
 import type { TokenClass } from "./tokens.ts";
 
 /** The roles that the style sheet has colours for, as `.c-<role>` and `--code-<role>`. */
-export type Role =
+export type HighlightRole =
   | "comment"
   | "keyword"
   | "type"
@@ -13,7 +13,7 @@ export type Role =
   | "punctuation";
 
 /** Classes of the same colour share a role. */
-export const roleOfClass: Readonly<Record<TokenClass, Role>> = {
+export const roleByTokenClass: Readonly<Record<TokenClass, HighlightRole>> = {
   comment: "comment",
   keyword: "keyword",
   constant: "number",

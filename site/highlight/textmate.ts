@@ -1,10 +1,10 @@
 import type { ShikiConfig } from "@astrojs/markdown-remark";
-import type { Grammar, Rule, TokenClass } from "./tokens.ts";
+import type { Grammar, GrammarRule, TokenClass } from "./tokens.ts";
 
 export type LanguageDefinition = Exclude<NonNullable<ShikiConfig["langs"]>[number], string>;
 type Pattern = NonNullable<LanguageDefinition["patterns"]>[number];
 
-/** The scopes that themes know the classes by. */
+/** The TextMate scope of each token class. */
 const scopes: Readonly<Record<TokenClass, string>> = {
   comment: "comment.line",
   keyword: "keyword.control",
@@ -20,16 +20,16 @@ const scopes: Readonly<Record<TokenClass, string>> = {
 };
 
 /** Converts a grammar to TextMate form, for the build's highlighter. */
-export function textMateOf({ name, rules }: Grammar): LanguageDefinition {
+export function toTextMate({ name, rules }: Grammar): LanguageDefinition {
   const repository: Record<string, Pattern> = {};
-  const names = new Map<readonly Rule[], string>();
-  const include = (inside: readonly Rule[]): Pattern => {
+  const names = new Map<readonly GrammarRule[], string>();
+  const include = (inside: readonly GrammarRule[]): Pattern => {
     const known = names.get(inside);
     const key = known ?? `inside-${names.size}`;
     if (known === undefined) {
       // Register the name first, because the rules are recursive: a string can contain a string.
       names.set(inside, key);
-      repository[key] = { patterns: inside.map((rule) => patternOf(rule, name, include)) };
+      repository[key] = { patterns: inside.map((rule) => toPattern(rule, name, include)) };
     }
     return { include: `#${key}` };
   };
@@ -37,19 +37,19 @@ export function textMateOf({ name, rules }: Grammar): LanguageDefinition {
   return { name, scopeName: `source.${name}`, patterns, repository };
 }
 
-function patternOf(
-  rule: Rule,
+function toPattern(
+  rule: GrammarRule,
   language: string,
-  include: (inside: readonly Rule[]) => Pattern,
+  include: (inside: readonly GrammarRule[]) => Pattern,
 ): Pattern {
   const scope = (token: TokenClass) => ({ name: `${scopes[token]}.${language}` });
   if (rule.tag === "match") {
     const { pattern: match, token } = rule;
     if (typeof token === "string") return { match, ...scope(token) };
-    return { match, captures: numbered(token.map(scope)) };
+    return { match, captures: toCaptures(token.map(scope)) };
   }
-  const { begin, end, ends, content, inside } = rule;
-  const captures = { 0: scope(ends) };
+  const { begin, end, delimiterClass, content, inside } = rule;
+  const captures = { 0: scope(delimiterClass) };
   return {
     begin,
     end,
@@ -60,6 +60,6 @@ function patternOf(
   };
 }
 
-function numbered<Item>(items: readonly Item[]): Record<string, Item> {
+function toCaptures<Item>(items: readonly Item[]): Record<string, Item> {
   return Object.fromEntries(items.map((item, index) => [String(index + 1), item]));
 }

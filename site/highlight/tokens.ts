@@ -13,10 +13,10 @@ export type TokenClass =
   | "punctuation";
 
 /**
- * A rule of a grammar; at each place of a line the first that matches is taken. Patterns are regular
- * expressions without flags that mean the same to JavaScript and to Oniguruma, and match something.
+ * A grammar rule. At each position in a line, the first rule that matches applies. Patterns are regular expressions
+ * without flags. They must mean the same in JavaScript and Oniguruma, and must not match the empty string.
  */
-export type Rule =
+export type GrammarRule =
   | {
       readonly tag: "match";
       readonly pattern: string;
@@ -24,24 +24,24 @@ export type Rule =
       readonly token: TokenClass | readonly TokenClass[];
     }
   | {
-      /** From a beginning to its end, over lines if need be. */
+      /** A delimited region, which may span several lines. */
       readonly tag: "between";
       readonly begin: string;
       readonly end: string;
       /** The class of the two delimiters. */
-      readonly ends: TokenClass;
+      readonly delimiterClass: TokenClass;
       /** The class of inner text that matches no rule; undefined for interpolated code. */
       readonly content: TokenClass | undefined;
-      readonly inside: () => readonly Rule[];
+      readonly inside: () => readonly GrammarRule[];
     };
 
 export type Grammar = {
   readonly name: string;
-  /** What a comment to the end of the line begins with, where there are such. */
+  /** The prefix of a line comment, if the language has them. */
   readonly lineComment?: string;
-  readonly rules: readonly Rule[];
+  readonly rules: readonly GrammarRule[];
 };
 
-export function match(pattern: string, token: TokenClass | readonly TokenClass[]): Rule {
+export function match(pattern: string, token: TokenClass | readonly TokenClass[]): GrammarRule {
   return { tag: "match", pattern, token };
 }

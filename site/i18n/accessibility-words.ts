@@ -3,8 +3,8 @@ const en = {
   description:
     "Keyboard, screen reader and no-JavaScript support on this site, how it is tested, and known gaps.",
   lede: "This site works with a screen reader, with a keyboard, at any zoom level and without JavaScript.",
-  doneTitle: "Supported features",
-  done: [
+  featuresTitle: "Supported features",
+  features: [
     "Every result, source file and diagram is readable without JavaScript. Only running programs requires it.",
     "Every control works from the keyboard, in page order. Screen readers announce program results.",
     "Each verdict has a label and a shape as well as a colour.",
@@ -16,12 +16,12 @@ const en = {
   checkedTitle: "Automated checks",
   checked:
     "Before each deploy, axe checks one page of each type in both languages and both themes. Any violation blocks the deploy. The latest report:",
-  file: "Download the report",
-  absent: "No report was published with this build.",
+  downloadReport: "Download the report",
+  noReport: "No report was published with this build.",
   needsScript: "The summary requires JavaScript. The report is also available as a file:",
   summary: (pages: string, passes: string, violations: string, version: string) =>
     `axe ${version} checked ${pages} pages: ${passes} rules passed, ${violations} violated.`,
-  undecided: "Needs manual review:",
+  needsReview: "Needs manual review:",
   weightTitle: "Page weight",
   weight:
     "The table shows the initial download for one page of each type, in compressed kilobytes. The build fails if a page exceeds its budget.",
@@ -44,7 +44,7 @@ const en = {
       database: "PostgreSQL, with an initialized cluster",
     },
   },
-  weightAbsent: "The table could not be loaded. It is also available as a file:",
+  weightUnavailable: "The table could not be loaded. It is also available as a file:",
   limitsTitle: "Known gaps",
   limits: [
     "Automated tools find only some problems. No regular screen reader user has tested this site yet.",
@@ -57,8 +57,8 @@ const ja: typeof en = {
   title: "アクセシビリティ",
   description: "キーボード、読み上げ、JavaScriptなしでの利用への対応と、検証の方法。",
   lede: "このサイトは、読み上げでも、キーボードでも、どの文字サイズでも、JavaScriptなしでも読めます。",
-  doneTitle: "対応していること",
-  done: [
+  featuresTitle: "対応していること",
+  features: [
     "結果、ソース、図は、すべてJavaScriptなしで読めます。JavaScriptが必要なのは、プログラムの実行だけです。",
     "すべての操作を、ページの順にキーボードで行えます。プログラムの結果は読み上げられます。",
     "判定は、色だけでなく、言葉と形でも示します。",
@@ -70,12 +70,12 @@ const ja: typeof en = {
   checkedTitle: "検証の方法",
   checked:
     "公開する前に、各種類のページを1つずつ、両方の言語と配色でaxeが検査します。違反が1つでもあれば公開しません。次が検査の結果です。",
-  file: "報告のファイル",
-  absent: "このビルドには報告が付いていません。",
+  downloadReport: "報告のファイル",
+  noReport: "このビルドには報告が付いていません。",
   needsScript: "要約の表示にはJavaScriptが必要です。報告のファイルはこちらです。",
   summary: (pages, passes, violations, version) =>
     `axe ${version} が ${pages} ページを読み、守られていた規則は ${passes} 件、破られていた規則は ${violations} 件でした。`,
-  undecided: "人が判断するもの：",
+  needsReview: "人が判断するもの：",
   weightTitle: "ページの読み込み量",
   weight:
     "軽いページは、遅い回線や古いスマートフォンでも読み込めます。各種類のページが最初に読み込む量を、圧縮後のキロバイトで示します。上限を超えると、ビルドは止まります。",
@@ -98,7 +98,7 @@ const ja: typeof en = {
       database: "PostgreSQL と、用意済みのクラスター",
     },
   },
-  weightAbsent: "表を取得できませんでした。ファイルはこちらです。",
+  weightUnavailable: "表を取得できませんでした。ファイルはこちらです。",
   limitsTitle: "検証していないこと",
   limits: [
     "ツールで見つかる問題は一部です。スクリーンリーダーを日常的に使う人には、まだ試してもらっていません。",
@@ -107,4 +107,4 @@ const ja: typeof en = {
   ],
 };
 
-export const accessibilityWords = { en, ja };
+export const accessibilityMessages = { en, ja };

@@ -1,12 +1,12 @@
 import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { withoutRepeatedRange } from "@receipts/formats/solver/repeated-range.ts";
-import { inJapanese } from "./model-names.ts";
-import { independenceEn, replayEn, whyEn } from "./why-en.ts";
-import { independenceJa, replayJa, whyJa } from "./why-ja.ts";
+import { toJapaneseName } from "./model-names.ts";
+import { describeIndependenceEn, describeReplayEn, explainVerdictEn } from "./why-en.ts";
+import { describeIndependenceJa, describeReplayJa, explainVerdictJa } from "./why-ja.ts";
 
 const en = {
   /** Translates a name from the model. */
-  named: (name: string): string => name,
+  translateName: (name: string): string => name,
   verdicts: {
     admitted: "admitted",
     deferred: "deferred",
@@ -17,11 +17,11 @@ const en = {
   operation: "Operation",
   verdict: "Verdict",
   fields: { source: "from", target: "to", amount: "amount", input: "input" },
-  list: (ids: readonly string[]) => listed(ids, ", ", " and "),
-  why: (operation: AdmissionOperation, admission: Pick<Admission, "replay">) =>
-    whyEn(withoutRepeatedRange(operation), admission),
-  independence: independenceEn,
-  replay: replayEn,
+  list: (ids: readonly string[]) => joinList(ids, ", ", " and "),
+  explainVerdict: (operation: AdmissionOperation, admission: Pick<Admission, "replay">) =>
+    explainVerdictEn(withoutRepeatedRange(operation), admission),
+  independence: describeIndependenceEn,
+  replay: describeReplayEn,
   bands: {
     title: "Escrow intervals",
     describe: (key: string, low: string, high: string, initial: string) =>
@@ -31,8 +31,8 @@ const en = {
     short: (id: string, shortfall: string) => `${id}: ${shortfall} short`,
     over: (id: string, shortfall: string) => `${id}: ${shortfall} over`,
     more: (count: number) => `and ${count} more deferred`,
-    held: (items: readonly string[]) => `debits: ${items.join(", ")}`,
-    gained: (items: readonly string[]) => `credits: ${items.join(", ")}`,
+    debits: (items: readonly string[]) => `debits: ${items.join(", ")}`,
+    credits: (items: readonly string[]) => `credits: ${items.join(", ")}`,
     caption:
       "Each bar is an account’s escrow interval: the range that its balance can reach in any order of the admitted transfers. The thick line marks the initial balance. Dashed bars are deferred transfers, and show how far each would overshoot the bound.",
     asTable: "View as a table",
@@ -62,26 +62,26 @@ const en = {
     admitted: "Admitted",
     order: "Safe order",
     orders: "Safe orders",
-    ordersOf: (safe: string, all: string) => `${safe} of ${all}`,
+    orderCount: (safe: string, all: string) => `${safe} of ${all}`,
     bound: "Search bound",
     none: "none",
     tooLarge: "inconclusive: the component exceeds the search bound",
   },
 };
 
-export type AdmissionWords = typeof en;
+export type AdmissionMessages = typeof en;
 
-const ja: AdmissionWords = {
-  named: inJapanese,
+const ja: AdmissionMessages = {
+  translateName: toJapaneseName,
   verdicts: { admitted: "受理", deferred: "見送り", inconclusive: "判定不能", refused: "却下" },
   table: "届いた順のバッチと判定",
   operation: "操作",
   verdict: "判定",
   fields: { source: "出金元", target: "入金先", amount: "金額", input: "入力" },
   list: (ids) => ids.join("、"),
-  why: (operation) => whyJa(withoutRepeatedRange(operation)),
-  independence: independenceJa,
-  replay: replayJa,
+  explainVerdict: (operation) => explainVerdictJa(withoutRepeatedRange(operation)),
+  independence: describeIndependenceJa,
+  replay: describeReplayJa,
   bands: {
     title: "エスクロー区間",
     describe: (key, low, high, initial) =>
@@ -91,8 +91,8 @@ const ja: AdmissionWords = {
     short: (id, shortfall) => `${id}：${shortfall} 不足`,
     over: (id, shortfall) => `${id}：${shortfall} 超過`,
     more: (count) => `ほかに ${count} 件を見送り`,
-    held: (items) => `出金：${items.join("、")}`,
-    gained: (items) => `入金：${items.join("、")}`,
+    debits: (items) => `出金：${items.join("、")}`,
+    credits: (items) => `入金：${items.join("、")}`,
     caption:
       "口座ごとのエスクロー区間です。太い縦線が初期残高です。受理した操作をどの順序で実行しても、残高は区間の外に出ません。下の破線は見送った操作で、限度を超える金額を示します。",
     asTable: "表で表示",
@@ -102,8 +102,8 @@ const ja: AdmissionWords = {
     high: "最高",
     final: "最終値",
     limits: "限度",
-    atLeast: (name, limit) => `${inJapanese(name)}：${limit} 以上`,
-    atMost: (name, limit) => `${inJapanese(name)}：${limit} 以下`,
+    atLeast: (name, limit) => `${toJapaneseName(name)}：${limit} 以上`,
+    atMost: (name, limit) => `${toJapaneseName(name)}：${limit} 以下`,
   },
   rounds: {
     serial: "回の書き込み（1件ずつの場合）",
@@ -122,16 +122,16 @@ const ja: AdmissionWords = {
     admitted: "受理",
     order: "見つかった順序",
     orders: "安全な順序の数",
-    ordersOf: (safe, all) => `${all} 通りのうち ${safe} 通り`,
+    orderCount: (safe, all) => `${all} 通りのうち ${safe} 通り`,
     bound: "探索の上限",
     none: "なし",
     tooLarge: "上限を超えるため、判定しない",
   },
 };
 
-function listed(ids: readonly string[], comma: string, last: string): string {
+function joinList(ids: readonly string[], comma: string, last: string): string {
   if (ids.length < 2) return ids.join("");
   return `${ids.slice(0, -1).join(comma)}${last}${ids.at(-1)}`;
 }
 
-export const admissionWords = { en, ja };
+export const admissionMessages = { en, ja };

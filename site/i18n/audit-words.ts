@@ -1,15 +1,15 @@
-import type { FileGroup, Mark } from "../islands/audit/rows.ts";
+import type { AuditMark, FileGroup } from "../islands/audit/verdicts.ts";
 
 const en = {
-  go: "Audit the whole site",
-  choices: "Audit options",
-  again: "Run the audit again",
+  start: "Audit the whole site",
+  options: "Audit options",
+  runAgain: "Run the audit again",
   withPages: "Include pages, scripts and styles",
   withDatabase: (size: string) => `Include the ledger runs (loads PostgreSQL, ${size})`,
   manifestDigest: "Expected SHA-256 of the manifest (optional; take it from a checkout)",
   executionDigest:
     "Expected SHA-256 of execution.json, which also covers the pages (optional; use a recorded or signed value)",
-  digestWrong: "A SHA-256 is 64 hexadecimal digits.",
+  invalidDigest: "A SHA-256 is 64 hexadecimal digits.",
   edit: "Edit an input first",
   editHelp:
     "Test the audit itself: edit one input, and every run that reads it uses your version. These runs are marked as edited, because their output says nothing about the published result.",
@@ -25,12 +25,12 @@ const en = {
   starting: "Fetching the audit program and the manifest…",
   readingFiles: "Downloading files and comparing digests…",
   running: "Rerunning programs in this browser…",
-  fileProgress: (done: number, of: number) => `Files: ${done} of ${of}`,
-  runProgress: (done: number, of: number) => `Runs: ${done} of ${of}`,
+  fileProgress: (done: number, total: number) => `Files: ${done} of ${total}`,
+  runProgress: (done: number, total: number) => `Runs: ${done} of ${total}`,
   caption: "Audit results",
-  what: "Item",
-  served: "Published files",
-  repeated: "Rerun",
+  itemColumn: "Item",
+  publishedColumn: "Published files",
+  rerunColumn: "Rerun",
   groups: {
     lists: "Manifest, checksum list and tools",
     sources: "Inputs",
@@ -43,7 +43,7 @@ const en = {
     unknown: "unknown",
     unavailable: "unavailable",
     edited: "edited",
-  } satisfies Record<Mark, string>,
+  } satisfies Record<AuditMark, string>,
   kinds: {
     changed: "changed",
     "line endings": "line endings",
@@ -62,15 +62,15 @@ const en = {
     database:
       "needs the in-browser database: include the ledger runs above, or use the run’s own page",
   },
-  otherInputs: (names: string) =>
+  inputsDiffer: (names: string) =>
     `This host serves a version of ${names} that differs from the manifest, so the rerun has no verdict.`,
-  betweenSentences: " ",
-  done: (mark: Mark) => `Result: ${mark}.`,
+  sentenceSeparator: " ",
+  done: (mark: AuditMark) => `Result: ${mark}.`,
   allFilesGood: (count: number) => `All ${count} files checked match their digests.`,
-  filesWrong: (count: number) =>
+  fileProblems: (count: number) =>
     count === 1 ? "1 file problem was found." : `${count} file problems were found.`,
-  runsGood: (good: number, of: number) =>
-    `${good} of ${of} runs were rerun here and match the manifest.`,
+  runsGood: (good: number, total: number) =>
+    `${good} of ${total} runs were rerun here and match the manifest.`,
   runsBad: (count: number) =>
     count === 1 ? "1 run produced different output." : `${count} runs produced different output.`,
   runsUnknown: (count: number) =>
@@ -78,8 +78,8 @@ const en = {
   runsUnavailable: (count: number) =>
     `${count === 1 ? "1 run" : `${count} runs`} cannot run in a browser.`,
   stopped: "You stopped the audit, so it is incomplete.",
-  noProgram: (why: string) =>
-    `The audit program could not be loaded, so nothing was checked: ${why}`,
+  noProgram: (reason: string) =>
+    `The audit program could not be loaded, so nothing was checked: ${reason}`,
   notChecked: "Not checked",
   gaps: {
     origin: (manifest: string) =>
@@ -102,25 +102,25 @@ const en = {
   copyJson: "Copy as JSON",
   copied: "Copied.",
   notCopied: "The browser blocked clipboard access. The report is selected below:",
-  expect: `The audit downloads every published file and reruns programs in this tab. It can take a minute or more, and you can stop it at any time.`,
+  durationNotice: `The audit downloads every published file and reruns programs in this tab. It can take a minute or more, and you can stop it at any time.`,
   runSkipped: (size: string) => `Audit again with the skipped runs (loads PostgreSQL, ${size})`,
   skipped: "skipped",
   runsSkipped: (count: number) =>
     `${count === 1 ? "1 ledger run was" : `${count} ledger runs were`} skipped to avoid downloading PostgreSQL.`,
 };
 
-export type AuditWords = typeof en;
+export type AuditMessages = typeof en;
 
-const ja: AuditWords = {
-  go: "すべてのファイルを検証する",
-  choices: "検証する範囲を選ぶ",
-  again: "もう一度すべて検証する",
+const ja: AuditMessages = {
+  start: "すべてのファイルを検証する",
+  options: "検証する範囲を選ぶ",
+  runAgain: "もう一度すべて検証する",
   withPages: "ページとそのスクリプト、スタイルも",
   withDatabase: (size) => `台帳の実行も（PostgreSQL を読み込みます。${size}）`,
   manifestDigest: "マニフェストのSHA-256の期待値（任意。クローンしたリポジトリの値）",
   executionDigest:
     "execution.jsonのSHA-256の期待値（任意。ページも検証対象になります。控えておいた値か署名済みの値）",
-  digestWrong: "SHA-256 は 16 進の 64 桁です。",
+  invalidDigest: "SHA-256 は 16 進の 64 桁です。",
   edit: "先に入力を変える",
   editHelp:
     "入力を1つ変えると、その入力を読む実行を、変えた内容で再実行します。判定は「編集済み」になり、公開中の結果の判定には使いません。",
@@ -133,12 +133,12 @@ const ja: AuditWords = {
   starting: "監査プログラムとマニフェストを取得しています…",
   readingFiles: "ファイルを読み、ダイジェストを比べています…",
   running: "このブラウザーで再実行しています…",
-  fileProgress: (done, of) => `ファイル ${done} / ${of}`,
-  runProgress: (done, of) => `実行 ${done} / ${of}`,
+  fileProgress: (done, total) => `ファイル ${done} / ${total}`,
+  runProgress: (done, total) => `実行 ${done} / ${total}`,
   caption: "検証結果",
-  what: "対象",
-  served: "公開中のファイル",
-  repeated: "再実行",
+  itemColumn: "対象",
+  publishedColumn: "公開中のファイル",
+  rerunColumn: "再実行",
   groups: {
     lists: "マニフェスト、チェックサムの一覧、ツール",
     sources: "実行に渡されたソース",
@@ -169,19 +169,19 @@ const ja: AuditWords = {
     program: "プログラムがこのページにない",
     database: "データベースが必要。上の欄で選ぶか、この実行のページで実行できる",
   },
-  otherInputs: (names) =>
+  inputsDiffer: (names) =>
     `このサーバーが配る ${names} はマニフェストのものと違うので、プログラムについては判定できません。`,
-  betweenSentences: "",
+  sentenceSeparator: "",
   done: (mark) => `結果：${ja.marks[mark]}。`,
   allFilesGood: (count) => `読んだ ${count} ファイルは、すべて一覧のとおりでした。`,
-  filesWrong: (count) => `ファイルに ${count} 件の問題があります。`,
-  runsGood: (good, of) =>
-    `${of} 件の実行のうち ${good} 件をここで再実行し、マニフェストと一致しました。`,
+  fileProblems: (count) => `ファイルに ${count} 件の問題があります。`,
+  runsGood: (good, total) =>
+    `${total} 件の実行のうち ${good} 件をここで再実行し、マニフェストと一致しました。`,
   runsBad: (count) => `${count} 件は違う結果になりました。`,
   runsUnknown: (count) => `${count} 件は答えが出ませんでした。`,
   runsUnavailable: (count) => `${count} 件はブラウザーでは実行できません。`,
   stopped: "途中で止めました。表にないものは検証していません。",
-  noProgram: (why) => `監査プログラムを読み込めなかったので、判定できません：${why}`,
+  noProgram: (reason) => `監査プログラムを読み込めなかったので、判定できません：${reason}`,
   notChecked: "検証していないこと",
   gaps: {
     origin: (manifest) =>
@@ -204,7 +204,7 @@ const ja: AuditWords = {
   copyJson: "JSON でコピー",
   copied: "コピーしました。",
   notCopied: "ブラウザーがコピーを許可しませんでした。選択した状態で置いておきます。",
-  expect:
+  durationNotice:
     "公開中のファイルをすべてダウンロードし、このタブでプログラムを再実行します。1分以上かかることがあります。いつでも中止できます。",
   runSkipped: (size) => `スキップした実行も含めて検証する（PostgreSQLを読み込みます。${size}）`,
   skipped: "スキップ",
@@ -212,4 +212,4 @@ const ja: AuditWords = {
     `台帳の実行${count}件は、PostgreSQLのダウンロードを避けるためスキップしました。`,
 };
 
-export const auditWords = { en, ja };
+export const auditMessages = { en, ja };

@@ -1,8 +1,8 @@
 import type { BenchmarkAbsence, BenchmarkSubject } from "@receipts/formats/site/benchmark.ts";
 import type { Language } from "./language.ts";
 
-type Subjects = Readonly<Record<BenchmarkSubject, string>>;
-type Reasons = Readonly<Record<BenchmarkAbsence["why"], string>>;
+type SubjectLabels = Readonly<Record<BenchmarkSubject, string>>;
+type ReasonLabels = Readonly<Record<BenchmarkAbsence["why"], string>>;
 
 const en = {
   title: "Benchmarks",
@@ -11,9 +11,9 @@ const en = {
   lede: "Each result is measured next to a baseline in the same rounds, so a slow machine affects both.",
   notAudited:
     "These results were measured before the site was built. Timings are not reproducible, so the audit does not cover them.",
-  toAudit: "See what the audit covers",
+  auditLink: "See what the audit covers",
   file: "Download the results",
-  tally: (met: string, missed: string, absent: string) =>
+  targetSummary: (met: string, missed: string, absent: string) =>
     absent === "0"
       ? `Targets: ${met} met, ${missed} missed.`
       : `Targets: ${met} met, ${missed} missed, ${absent} not measured.`,
@@ -33,14 +33,14 @@ const en = {
   headlineTitle: "Comparisons with other tools",
   models: "The Promela models for SPIN:",
   rounds: (count: number) => (count === 1 ? "measured once" : `${count} rounds`),
-  readTitle: "Method",
-  read: [
+  methodTitle: "Method",
+  method: [
     "Each result states its number of rounds. With several rounds, the value is the median, and the range under the ratio is the interquartile range.",
     "The ratio is the measured value divided by the baseline, round by round. Lower is better for time and size; higher is better for throughput.",
     "Single-threaded work is measured in CPU time, and multi-process work in wall-clock time.",
   ],
-  againTitle: "Run the benchmarks",
-  again:
+  rerunTitle: "Run the benchmarks",
+  rerunHelp:
     "Run these commands in a clone of the repository, on an otherwise idle machine. With --compare, the command reports regressions and exits with an error.",
   columns: {
     figure: "Benchmark",
@@ -49,7 +49,7 @@ const en = {
     ratio: "Ratio",
     target: "Target",
   },
-  beside: "baseline: ",
+  baselinePrefix: "baseline: ",
   linkTo: (id: string) => `Link to ${id}`,
   range: (low: string, high: string) => `${low} to ${high}`,
   met: "met",
@@ -65,7 +65,7 @@ const en = {
     "no-dvc": "DVC was not installed",
     quick: "skipped by --quick",
     failed: "the measurement failed",
-  } satisfies Reasons,
+  } satisfies ReasonLabels,
   subjects: {
     language: "Bosatsu",
     admission: "Batch admission",
@@ -73,7 +73,7 @@ const en = {
     ledger: "Ledger",
     manifest: "Reruns",
     site: "Site",
-  } satisfies Subjects,
+  } satisfies SubjectLabels,
   notes: {
     language:
       "Bosatsu programs run as JavaScript closures, without code generation. Their baseline is the same algorithm in plain TypeScript.",
@@ -85,13 +85,13 @@ const en = {
       "Each append is one function call to a PostgreSQL server with durable commits. Journals are spread over 2,000 groups and pgledger transfers over 50 accounts, so with several clients pgledger waits for more locks.",
     manifest: "Each run starts in an empty directory, and its outputs are compared byte for byte.",
     site: "Measured in a fresh clone. Sizes are compressed, as served.",
-  } satisfies Subjects,
+  } satisfies SubjectLabels,
   curve: {
-    described: (along: string, lines: readonly string[]) =>
+    describe: (along: string, lines: readonly string[]) =>
       `Both axes are logarithmic. Horizontal axis: ${along}. ${lines.join(" ")}`,
     line: (name: string, from: string, to: string) => `${name}: from ${from} to ${to}.`,
     asTable: "View as a table",
-    grows: "growth exponent",
+    growthExponent: "growth exponent",
   },
   headlineNote:
     "Each row compares one of the programs with another tool, or with the usual way to do the same job. The sections below describe each setup and its caveats.",
@@ -99,17 +99,17 @@ const en = {
   allNote: "Every other result is listed below by subject, including each missed target.",
 };
 
-export type BenchmarkWords = typeof en;
+export type BenchmarkMessages = typeof en;
 
-const ja: BenchmarkWords = {
+const ja: BenchmarkMessages = {
   title: "ベンチマーク",
   description: "ソルバー、台帳、このサイトの速度を基準と比べ、達成していない目標も示します。",
   lede: "このプロジェクトの各部分の速度と、目標を達成したかどうかです。同時に計測した基準と比べるので、マシンが遅いときは両方が遅くなります。",
   notAudited:
     "サイトのビルドより前に、下のコマンドで計測しました。時間は毎回変わるため、監査の対象ではありません。",
-  toAudit: "監査の対象は、監査ページにあります",
+  auditLink: "監査の対象は、監査ページにあります",
   file: "計測のファイル",
-  tally: (met, missed, absent) =>
+  targetSummary: (met, missed, absent) =>
     absent === "0"
       ? `目標のうち ${met} 件に届き、${missed} 件に届いていません。`
       : `目標のうち ${met} 件に届き、${missed} 件に届かず、${absent} 件は測れませんでした。`,
@@ -130,14 +130,14 @@ const ja: BenchmarkWords = {
   headlineTitle: "ほかのツールとの比較",
   models: "SPIN に渡すモデル（Promela）：",
   rounds: (count) => `${count} 回計測`,
-  readTitle: "読み方",
-  read: [
+  methodTitle: "読み方",
+  method: [
     "計測の回数は数値の下にあります。複数回の場合は中央値で、比の下の範囲は第1四分位数から第3四分位数までです。1回だけの計測には範囲がありません。",
     "比は、各回の計測値を基準で割った値です。時間とサイズは小さいほど、スループットは大きいほどよい結果です。",
     "1つのスレッドの処理はCPU時間で、複数のプロセスの処理は経過時間で測っています。",
   ],
-  againTitle: "自分で測る",
-  again:
+  rerunTitle: "自分で測る",
+  rerunHelp:
     "クローンしたリポジトリで次のコマンドを実行すると、数分ですべてを計測します。その間は、ほかの処理を実行しないでください。以前のファイルを渡すと、遅くなった項目を示して失敗で終わります。",
   columns: {
     figure: "項目",
@@ -146,7 +146,7 @@ const ja: BenchmarkWords = {
     ratio: "比",
     target: "目標",
   },
-  beside: "基準：",
+  baselinePrefix: "基準：",
   linkTo: (id) => `${id}へのリンク`,
   range: (low, high) => `${low}～${high}`,
   met: "達成",
@@ -184,10 +184,10 @@ const ja: BenchmarkWords = {
     site: "新しくクローンしたリポジトリでビルドしました。サイズは、サーバーが送信するときと同じ圧縮後の値です。",
   },
   curve: {
-    described: (along, lines) => `どちらの軸も対数です。横軸は${along}。${lines.join("")}`,
+    describe: (along, lines) => `どちらの軸も対数です。横軸は${along}。${lines.join("")}`,
     line: (name, from, to) => `${name}は ${from} から ${to} まで。`,
     asTable: "表で見る",
-    grows: "増え方のべき指数",
+    growthExponent: "増え方のべき指数",
   },
   headlineNote:
     "各行は、ほかのツールや一般的な方法との比較です。計測の条件と注意点は、下の各節にあります。",
@@ -195,7 +195,7 @@ const ja: BenchmarkWords = {
   allNote: "残りの結果は、未達の目標も含め、すべて分野別に示します。",
 };
 
-export const benchmarkWords = { en, ja };
+export const benchmarkMessages = { en, ja };
 
 const unitsInJapanese: Readonly<Record<string, string>> = {
   s: "秒",
@@ -205,6 +205,6 @@ const unitsInJapanese: Readonly<Record<string, string>> = {
 };
 
 /** Translates a unit. */
-export function unitName(unit: string, language: Language): string {
+export function translateUnit(unit: string, language: Language): string {
   return language === "ja" ? (unitsInJapanese[unit] ?? unit) : unit;
 }

@@ -2,15 +2,15 @@ const en = {
   copy: "Copy",
   copyCommand: "Copy the command",
   copied: "Copied",
-  refused: "The browser did not allow copying. The text is selected.",
+  copyBlocked: "The browser did not allow copying. The text is selected.",
 };
 
 const ja: typeof en = {
   copy: "コピー",
   copyCommand: "コマンドをコピー",
   copied: "コピーしました",
-  refused: "ブラウザーがコピーを許可しなかったため、テキストを選択しました。",
+  copyBlocked: "ブラウザーがコピーを許可しなかったため、テキストを選択しました。",
 };
 
-/** The words of the copy buttons on commands and code blocks. */
-export const copyWords = { en, ja };
+/** The messages of the copy buttons on commands and code blocks. */
+export const copyMessages = { en, ja };

@@ -15,8 +15,8 @@ const months = [
   "December",
 ];
 
-/** Formats a calendar date such as `2026-11-30` in a reader's words, without clock, zone or locale data. */
-export function dateInWords(date: string, language: Language): string {
+/** Formats a calendar date such as `2026-11-30` for readers, without using a clock, time zone or locale data. */
+export function formatDate(date: string, language: Language): string {
   const [year, month, day] = date.split("-").map(Number);
   if (year === undefined || month === undefined || day === undefined) {
     throw new Error(`${date} is not a date like 2026-11-30`);

@@ -20,5 +20,5 @@ const ja: typeof en = {
   untranslated: "このページはまだ翻訳されていないため、英語版を表示しています。",
 };
 
-/** The words around a documentation page. */
-export const docsWords = { en, ja };
+/** The messages of the documentation layout. */
+export const docsMessages = { en, ja };

@@ -1,11 +1,12 @@
 const en = {
   copyLink: "Copy link",
   copied: "Link copied. It includes your settings and edits.",
-  linkHere: (address: string) => `The browser blocked clipboard access. The link is ${address}`,
+  clipboardBlocked: (url: string) => `The browser blocked clipboard access. The link is ${url}`,
   linkTooLong: "Your edits are too long to fit in a link.",
   files: "Files",
-  keys: "Show type: Ctrl+I or hover. Go to definition: F12 or Ctrl+click. Rename: F2. Complete: Ctrl+Space. Format: Shift+Alt+F. Next problem: F8. Tab leaves the editor.",
-  nothingKnown: "No type information at this position.",
+  shortcuts:
+    "Show type: Ctrl+I or hover. Go to definition: F12 or Ctrl+click. Rename: F2. Complete: Ctrl+Space. Format: Shift+Alt+F. Next problem: F8. Tab leaves the editor.",
+  noTypeInfo: "No type information at this position.",
   names: {
     newName: "New name",
     rename: "Rename",
@@ -13,8 +14,8 @@ const en = {
     notParsed: "The file has a syntax error. Fix it first.",
     close: "Close",
   },
-  noFlaws: "No problems.",
-  flaws: (count: number) => (count === 1 ? "1 problem" : `${count} problems`),
+  noProblems: "No problems.",
+  problemCount: (count: number) => (count === 1 ? "1 problem" : `${count} problems`),
   fragment: {
     version: "This link comes from another version of the page and was ignored.",
     "too long": "This link is too long and was ignored.",
@@ -22,16 +23,17 @@ const en = {
   },
 };
 
-export type EditingWords = typeof en;
+export type EditingMessages = typeof en;
 
-const ja: EditingWords = {
+const ja: EditingMessages = {
   copyLink: "リンクをコピー",
   copied: "リンクをコピーしました。ここでの設定と編集がすべて入っています。",
-  linkHere: (address) => `ブラウザーがコピーを許可しませんでした。リンクは ${address}`,
+  clipboardBlocked: (url) => `ブラウザーがコピーを許可しませんでした。リンクは ${url}`,
   linkTooLong: "編集した文が長すぎて、リンクに入りません。",
   files: "ファイル",
-  keys: "カーソル位置の名前について、型は Ctrl+I（またはポインターを重ねる）、定義は F12（または Ctrl+クリック）、名前の変更は F2。名前の補完は Ctrl+Space、整形は Shift+Alt+F、次の問題は F8。Tab でエディターを出ます。",
-  nothingKnown: "この場所については何も分かりません。",
+  shortcuts:
+    "カーソル位置の名前について、型は Ctrl+I（またはポインターを重ねる）、定義は F12（または Ctrl+クリック）、名前の変更は F2。名前の補完は Ctrl+Space、整形は Shift+Alt+F、次の問題は F8。Tab でエディターを出ます。",
+  noTypeInfo: "この場所については何も分かりません。",
   names: {
     newName: "新しい名前",
     rename: "変更",
@@ -39,8 +41,8 @@ const ja: EditingWords = {
     notParsed: "構文に誤りがあり、読み取れません。先に直してください。",
     close: "閉じる",
   },
-  noFlaws: "問題はありません。",
-  flaws: (count) => `問題 ${count} 件`,
+  noProblems: "問題はありません。",
+  problemCount: (count) => `問題 ${count} 件`,
   fragment: {
     version: "このリンクは、このページの別の版が作ったものです。何も取り込んでいません。",
     "too long": "このリンクは、このページが作るどのリンクよりも長いので、何も取り込んでいません。",
@@ -48,4 +50,4 @@ const ja: EditingWords = {
   },
 };
 
-export const editingWords = { en, ja };
+export const editingMessages = { en, ja };

@@ -7,32 +7,32 @@ const en = {
   invitation: "Try it on this one.",
   label: (file: string): readonly [string, string] => [file, ": a program’s output. Edit it."],
   same: "Output matches",
-  sameMeans: "The accepted output of the program has exactly these bytes.",
+  sameDetail: "The accepted output of the program has exactly these bytes.",
   changed: (line: number) => `Changed on line ${line}`,
-  changedMeans: (digits: number, all: number) =>
+  changedDetail: (digits: number, all: number) =>
     `${digits} of ${all} digits now differ. No SHA-256 collision is known.`,
-  now: "SHA-256 of the current text",
+  currentDigest: "SHA-256 of the current text",
   accepted: "SHA-256 of the accepted result",
-  back: "Restore the original",
-  thatWasYou: (file: string) => `You changed ${file} yourself.`,
-  foolTitle: "Three ways this page could still mislead you",
-  forged: [
+  restore: "Restore the original",
+  changedByReader: (file: string) => `You changed ${file} yourself.`,
+  caveatsTitle: "Three ways this page could still mislead you",
+  caveatServer: [
     "The server could forge a file and its digest together.",
     "Its manifest would then differ from the one in the repository. Compare the two:",
   ],
-  lies: [
+  caveatPage: [
     "This page could lie about what it checked.",
     "Run the audit without it. The program is a single file and needs only Node:",
   ],
-  wrong: [
+  caveatProgram: [
     "A program could be reproducibly wrong.",
     "A digest can’t detect that. Read the source, change the input and run it here:",
   ],
 };
 
-export type ForgeWords = typeof en;
+export type TamperMessages = typeof en;
 
-const ja: ForgeWords = {
+const ja: TamperMessages = {
   pageTitle: "監査：公開中の結果をすべて検証する",
   title: ["緑の表示を信じないでください。", "赤にしてみてください。"],
   description:
@@ -41,28 +41,28 @@ const ja: ForgeWords = {
   invitation: "このファイルで試してください。",
   label: (file) => [file, "：プログラムの出力です。書き換えてみてください。"],
   same: "承認済みの内容と一致",
-  sameMeans: "プログラムの承認済みの出力と、バイト単位で同じ内容です。",
+  sameDetail: "プログラムの承認済みの出力と、バイト単位で同じ内容です。",
   changed: (line) => `${line}行目が変わりました`,
-  changedMeans: (digits, all) =>
+  changedDetail: (digits, all) =>
     `${all}桁のうち${digits}桁が変わりました。同じ値になる2つの文章は、まだ見つかっていません。`,
-  now: "現在の内容のSHA-256",
+  currentDigest: "現在の内容のSHA-256",
   accepted: "レビューで承認されたSHA-256",
-  back: "元に戻す",
-  thatWasYou: (file) => `${file}を変更したのは、あなたです。`,
-  foolTitle: "それでもだまされる可能性がある、3つの場合",
-  forged: [
+  restore: "元に戻す",
+  changedByReader: (file) => `${file}を変更したのは、あなたです。`,
+  caveatsTitle: "それでもだまされる可能性がある、3つの場合",
+  caveatServer: [
     "サーバーが、ファイルとダイジェストの両方を偽造する。",
     "その場合、マニフェストがリポジトリのものと異なります。比較してください。",
   ],
-  lies: [
+  caveatPage: [
     "このページが、検証の結果を偽る。",
     "このページを使わずに検証してください。プログラムは1つのファイルで、必要なのはNodeだけです。",
   ],
-  wrong: [
+  caveatProgram: [
     "プログラムが、毎回同じように間違える。",
     "ダイジェストでは分かりません。プログラムを読み、入力を変えて実行してください。",
   ],
 };
 
-/** The words around the file that a reader changes on the audit page. */
-export const forgeWords = { en, ja };
+/** The messages around the file that a reader edits on the audit page. */
+export const tamperMessages = { en, ja };

@@ -1,31 +1,31 @@
-/** A forgery that was tried: the run that tried it, and what is said of it. */
-type Attempt = {
+/** The messages for one forgery attempt. */
+type AttemptMessages = {
   /** The label of the button for the next attempt. `{forged}` and `{less}` are amounts from the runs. */
   readonly next: string;
-  readonly says: string;
-  /** A verdict before the sentence, where there is one. */
+  readonly message: string;
+  /** An optional verdict that precedes the message. */
   readonly verdict?: { readonly mark: "good" | "bad"; readonly text: string };
 };
 
-type ForgeryWords = {
+type ForgeryMessages = {
   readonly bill: string;
   readonly paid: (name: string) => string;
   readonly yourShare: string;
   readonly share: (name: string) => string;
   readonly sum: string;
-  readonly guards: string;
-  readonly gotPast: string;
+  readonly safeguardsTitle: string;
+  readonly bypassed: string;
   readonly stopped: string;
-  /** In the order in which they are met: a name, and what it does. */
-  readonly guardList: readonly (readonly [string, string])[];
+  /** The name and description of each safeguard, in the order in which the reader meets them. */
+  readonly safeguards: readonly (readonly [string, string])[];
   /** Between a safeguard's name and its description. */
   readonly colon: string;
-  readonly again: string;
-  /** The start, and then one for each run. */
-  readonly attempts: readonly Attempt[];
-  readonly proof: string;
+  readonly startOver: string;
+  /** The initial state, followed by one entry for each run. */
+  readonly attempts: readonly AttemptMessages[];
+  readonly provenance: string;
   readonly commands: string;
-  readonly live: string;
+  readonly liveLink: string;
   readonly correction: {
     readonly price: string;
     readonly yen: (amount: string) => string;
@@ -36,16 +36,16 @@ type ForgeryWords = {
   };
 };
 
-const en: ForgeryWords = {
+const en: ForgeryMessages = {
   bill: "Ryokan, two nights and dinner, in yen",
   paid: (name) => `${name} paid`,
   yourShare: "your share",
   share: (name) => `${name}’s share`,
   sum: "must sum to 0",
-  guards: "Safeguards",
-  gotPast: "Bypassed.",
+  safeguardsTitle: "Safeguards",
+  bypassed: "Bypassed.",
   stopped: "This one stops you.",
-  guardList: [
+  safeguards: [
     ["Privileges", "the application can only read and append"],
     ["Trigger", "rejects updates, even from the owner"],
     ["Double-entry", "every journal must sum to zero"],
@@ -53,39 +53,40 @@ const en: ForgeryWords = {
     ["External anchor", "Mika keeps the latest digest out of your reach"],
   ],
   colon: ": ",
-  again: "Start over",
+  startOver: "Start over",
   attempts: [
-    { next: "Make your share {forged}", says: "You are Asha. One UPDATE should do it." },
+    { next: "Make your share {forged}", message: "You are Asha. One UPDATE should do it." },
     {
       next: "Log in as the owner",
-      says: "The application can’t change a posting. But you own the database.",
+      message: "The application can’t change a posting. But you own the database.",
     },
     {
       next: "Disable the trigger",
-      says: "The owner can’t either. But the owner can disable a trigger.",
+      message: "The owner can’t either. But the owner can disable a trigger.",
     },
     {
       next: "Cut Mika’s payment by {less}",
-      says: "The update works, but the journal no longer sums to zero.",
+      message: "The update works, but the journal no longer sums to zero.",
     },
     {
       next: "Recompute the hash chain",
-      says: "The sums are right now, but the digest still covers the old amounts.",
+      message: "The sums are right now, but the digest still covers the old amounts.",
     },
     {
       next: "Settle up with Mika",
       verdict: { mark: "bad", text: "Verification passes." },
-      says: "Nothing in this database shows that you were here.",
+      message: "Nothing in this database shows that you were here.",
     },
     {
       next: "Correct the expense properly ↓",
       verdict: { mark: "good", text: "Caught." },
-      says: "One digest on Mika’s phone was enough. Keep yours where the database owner can’t reach it.",
+      message:
+        "One digest on Mika’s phone was enough. Keep yours where the database owner can’t reach it.",
     },
   ],
-  proof: "PostgreSQL and the verifier printed these lines when this site was built.",
+  provenance: "PostgreSQL and the verifier printed these lines when this site was built.",
   commands: "Runs:",
-  live: "Forge it yourself in this tab",
+  liveLink: "Forge it yourself in this tab",
   correction: {
     price: "Corrected amount",
     yen: (amount) => `${amount} yen`,
@@ -96,16 +97,16 @@ const en: ForgeryWords = {
   },
 };
 
-const ja: ForgeryWords = {
+const ja: ForgeryMessages = {
   bill: "旅館2泊と夕食（円）",
   paid: (name) => `${name}の支払い`,
   yourShare: "あなたの負担",
   share: (name) => `${name}の負担`,
   sum: "合計は必ず0",
-  guards: "改ざんを防ぐもの",
-  gotPast: "突破しました。",
+  safeguardsTitle: "改ざんを防ぐもの",
+  bypassed: "突破しました。",
   stopped: "ここで止められます。",
-  guardList: [
+  safeguards: [
     ["アプリケーションの権限", "読み取りと追記だけ"],
     ["トリガー", "所有者の更新も拒否する"],
     ["複式簿記", "どの仕訳も合計は0"],
@@ -113,42 +114,42 @@ const ja: ForgeryWords = {
     ["外部の控え", "Mikaが最後のダイジェストを別の場所に保管"],
   ],
   colon: "：",
-  again: "最初から",
+  startOver: "最初から",
   attempts: [
     {
       next: "自分の負担を{forged}円にする",
-      says: "あなたはAshaです。UPDATEを1回実行するだけです。",
+      message: "あなたはAshaです。UPDATEを1回実行するだけです。",
     },
     {
       next: "所有者としてログインする",
-      says: "アプリケーションは支出を変更できません。でも、データベースの所有者はあなたです。",
+      message: "アプリケーションは支出を変更できません。でも、データベースの所有者はあなたです。",
     },
     {
       next: "トリガーを止める",
-      says: "所有者でも変更できません。ただし、所有者はトリガーを止められます。",
+      message: "所有者でも変更できません。ただし、所有者はトリガーを止められます。",
     },
     {
       next: "Mikaの支払いも{less}円減らす",
-      says: "変更できました。しかし、検証で合計が合いません。",
+      message: "変更できました。しかし、検証で合計が合いません。",
     },
     {
       next: "ダイジェストを計算し直す",
-      says: "合計は合いました。しかし、ダイジェストは元の内容のままです。",
+      message: "合計は合いました。しかし、ダイジェストは元の内容のままです。",
     },
     {
       next: "Mikaと精算する",
       verdict: { mark: "bad", text: "検証を通りました。" },
-      says: "改ざんの跡は、データベースのどこにもありません。",
+      message: "改ざんの跡は、データベースのどこにもありません。",
     },
     {
       next: "正しい方法で訂正する ↓",
       verdict: { mark: "good", text: "見つかりました。" },
-      says: "Mikaが控えた64文字で分かりました。所有者の手が届かない場所に控えてください。",
+      message: "Mikaが控えた64文字で分かりました。所有者の手が届かない場所に控えてください。",
     },
   ],
-  proof: "サイトのビルド時に、PostgreSQLと検証プログラムが表示した内容です。",
+  provenance: "サイトのビルド時に、PostgreSQLと検証プログラムが表示した内容です。",
   commands: "コマンド：",
-  live: "このタブで改ざんを試す",
+  liveLink: "このタブで改ざんを試す",
   correction: {
     price: "正しい金額",
     yen: (amount) => `${amount}円`,
@@ -159,5 +160,5 @@ const ja: ForgeryWords = {
   },
 };
 
-/** The words of the forgeries that a reader tries, and of the correction after them. */
-export const forgeryWords = { en, ja };
+/** The messages of the forgery attempts, and of the correction that follows them. */
+export const forgeryMessages = { en, ja };

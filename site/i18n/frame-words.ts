@@ -23,15 +23,15 @@ const en = {
     light: "Theme: light. Switch to dark.",
     dark: "Theme: dark. Switch to system.",
   },
-  tally: ({ all, good, notRun, mark }: RunTally) =>
+  runSummary: ({ all, good, notRun, mark }: RunTally) =>
     [
       ...(mark === "unavailable" ? [] : [`${all} ${all === 1 ? "run" : "runs"}`]),
       `${good} reproduced`,
       ...(notRun > 0 ? [`${notRun} not run`] : []),
     ].join(", "),
-  minutes: (minutes: number) => `${minutes} min read`,
+  readingTime: (minutes: number) => `${minutes} min read`,
   team: "the Receipts team",
-  by: (authors: readonly string[]) => `By ${authors.join(", ")}`,
+  byline: (authors: readonly string[]) => `By ${authors.join(", ")}`,
   footer:
     "Every number with a dotted underline was computed at build time. The programs are published here with their inputs and outputs.",
   footerNotRun:
@@ -40,15 +40,15 @@ const en = {
   footerManifest: "Manifest",
   footerSums: "Checksums",
   latest: "Latest posts",
-  before: "Previous",
-  after: "Next",
+  previousPost: "Previous",
+  nextPost: "Next",
   notFound: "Page not found",
   notFoundHelp: "The page may have moved, or the link may contain a typo.",
 };
 
-export type FrameWords = typeof en;
+export type LayoutMessages = typeof en;
 
-const ja: FrameWords = {
+const ja: LayoutMessages = {
   siteName: "Receipts",
   tagline: "数字を書き込まない技術ノート。数字はすべて、プログラムの実行結果です。",
   skip: "本文へ",
@@ -71,13 +71,13 @@ const ja: FrameWords = {
     light: "配色はライトです。ダークに切り替える",
     dark: "配色はダークです。システムに合わせる",
   },
-  tally: ({ all, good, notRun, mark }) =>
+  runSummary: ({ all, good, notRun, mark }) =>
     notRun === 0
       ? `${all}件の実行、一致${good}件`
       : `${mark === "unavailable" ? "" : `${all}件中、`}一致${good}件、未実行${notRun}件`,
-  minutes: (minutes) => `読了 約 ${minutes} 分`,
+  readingTime: (minutes) => `読了 約 ${minutes} 分`,
   team: "Receipts 編集部",
-  by: (authors) => `文 ${authors.join("、")}`,
+  byline: (authors) => `文 ${authors.join("、")}`,
   footer:
     "点線の付いた数字は、サイトのビルド時にプログラムが出力したものです。プログラムと入力と結果を、すべて公開しています。",
   footerNotRun:
@@ -86,11 +86,11 @@ const ja: FrameWords = {
   footerManifest: "マニフェスト",
   footerSums: "チェックサム",
   latest: "新しい記事",
-  before: "前の記事",
-  after: "次の記事",
+  previousPost: "前の記事",
+  nextPost: "次の記事",
   notFound: "このURLにページはありません",
   notFoundHelp: "ページが移動したか、リンクが間違っている可能性があります。",
 };
 
-/** The words of the header, footer and navigation. */
-export const frameWords = { en, ja };
+/** The messages of the header, footer and navigation. */
+export const layoutMessages = { en, ja };

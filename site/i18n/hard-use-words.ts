@@ -48,7 +48,7 @@ const en = {
       manifest: "manifest comparison",
     } as Readonly<Record<string, string>>,
   },
-  readers: {
+  targetNames: {
     "admission of a batch": "batch admission",
     "audit of a damaged copy": "audit of a corrupted copy",
     "fragment of the workbench": "workbench share link",
@@ -97,7 +97,7 @@ const ja: typeof en = {
       manifest: "マニフェストの比較",
     },
   },
-  readers: {
+  targetNames: {
     parser: "構文解析",
     "type checker": "型検査",
     "type checker, several packages": "型検査（複数のパッケージ）",
@@ -124,4 +124,4 @@ const ja: typeof en = {
   },
 };
 
-export const hardUseWords = { en, ja };
+export const stressTestMessages = { en, ja };

@@ -1,14 +1,14 @@
-import { type Language, languageOf, languages } from "./language.ts";
+import { type Language, languages, parseLanguage } from "./language.ts";
 
 /** Returns the language of the page being rendered, from its route. */
-export function languageHere(astro: {
+export function currentLanguage(astro: {
   readonly params: Readonly<Record<string, unknown>>;
 }): Language {
-  const part = astro.params["language"];
-  return languageOf(typeof part === "string" ? part : undefined);
+  const code = astro.params["language"];
+  return parseLanguage(typeof code === "string" ? code : undefined);
 }
 
 /** Returns the routes of a page that exists once in each language. */
-export function languagePaths() {
+export function getLanguageRoutes() {
   return languages.map((language) => ({ params: { language } }));
 }

@@ -1,8 +1,8 @@
 /** A link to a page, by its path without the language. */
 type Link = { readonly path: string; readonly title: string };
 
-/** A link with a sentence about its target. */
-export type Door = Link & { readonly says: string };
+/** A link with a one-sentence description of its target. */
+export type LinkCard = Link & { readonly description: string };
 
 const yichus: Link = { path: "docs/race", title: "yichus" };
 const evenly: Link = { path: "docs/evenly", title: "evenly" };
@@ -23,7 +23,7 @@ const en = {
   ] as readonly (string | Link)[],
   race: ["Two people buy the last ticket.", "You choose who goes next."],
   moreRaces: "More races, including one that no isolation level prevents",
-  yourself: {
+  ownCode: {
     title: "Run this on your own code",
     text: "yichus runs your transactions in every interleaving on a real PostgreSQL, and prints one that fails. Write them as SQL, or call your own functions from a test. You need Node, and PostgreSQL 15 or newer.",
     quickStart: "Race testing quick start",
@@ -34,24 +34,26 @@ const en = {
     {
       path: "docs/race",
       title: "yichus race",
-      says: "Find lost updates, write skew and deadlocks in SQL or application code.",
+      description: "Find lost updates, write skew and deadlocks in SQL or application code.",
     },
     {
       path: "docs/admit",
       title: "yichus admit",
-      says: "Decide which operations in a batch are safe in any order and can commit in one write.",
+      description:
+        "Decide which operations in a batch are safe in any order and can commit in one write.",
     },
     {
       path: "docs/evenly",
       title: "evenly",
-      says: "Track shared expenses in an append-only ledger, and verify its history.",
+      description: "Track shared expenses in an append-only ledger, and verify its history.",
     },
     {
       path: "docs/receipts",
       title: "receipts",
-      says: "Rerun the commands behind your published numbers, and fail the build when one changes.",
+      description:
+        "Rerun the commands behind your published numbers, and fail the build when one changes.",
     },
-  ] as readonly Door[],
+  ] as readonly LinkCard[],
   allDocs: "All documentation",
   glossary: "Glossary",
   demosTitle: "Try it in your browser",
@@ -59,24 +61,27 @@ const en = {
     {
       path: "demos/ledger-live",
       title: "Break a ledger",
-      says: "PostgreSQL runs in this tab. Rewrite history as the owner, and see what the verifier finds.",
+      description:
+        "PostgreSQL runs in this tab. Rewrite history as the owner, and see what the verifier finds.",
     },
     {
       path: "demos/admission",
       title: "Admit a batch",
-      says: "See which transfers need no lock, and why the others are deferred.",
+      description: "See which transfers need no lock, and why the others are deferred.",
     },
     {
       path: "demos/interleavings",
       title: "Step through a race",
-      says: "A model checker explores every interleaving and shows the shortest one that fails.",
+      description:
+        "A model checker explores every interleaving and shows the shortest one that fails.",
     },
     {
       path: "audit",
       title: "Audit this site",
-      says: "Your browser downloads every file, reruns the programs and compares the output.",
+      description:
+        "Your browser downloads every file, reruns the programs and compares the output.",
     },
-  ] as readonly Door[],
+  ] as readonly LinkCard[],
   exampleTitle: "How an outbox loses an event",
   example: [
     "Two transactions insert events into an outbox table, and a relay reads them in ID order. Of the ",
@@ -90,7 +95,7 @@ const en = {
   someNotRun:
     "Some runs were not executed for this build, so their pages show the accepted results. No executed run differs from its accepted result.",
   notAllGood: "Some runs did not reproduce the accepted result. The audit page has the details.",
-  toAudit: "All runs, with digests",
+  auditLink: "All runs, with digests",
   verifyTitle: "How to verify a number",
   verify: [
     "Click it. A number with a dotted underline shows the program output that it came from.",
@@ -114,7 +119,7 @@ const ja: typeof en = {
   ],
   race: ["残り1枚のチケットを2人が買います。", "順番はあなたが決めます。"],
   moreRaces: "ほかの競合状態も試す。どの分離レベルでも防げないものもあります",
-  yourself: {
+  ownCode: {
     title: "自分のコードで試す",
     text: "yichusは、トランザクションを実際のPostgreSQLですべての実行順序（インターリービング）で実行し、失敗する順序を表示します。SQLで書くことも、テストから自分の関数を呼ぶこともできます。NodeとPostgreSQL 15以降が必要です。",
     quickStart: "競合テストのクイックスタート",
@@ -125,22 +130,25 @@ const ja: typeof en = {
     {
       path: "docs/race",
       title: "yichus race",
-      says: "SQLやアプリケーションのコードから、更新の喪失、書き込みスキュー、デッドロックを見つけます。",
+      description:
+        "SQLやアプリケーションのコードから、更新の喪失、書き込みスキュー、デッドロックを見つけます。",
     },
     {
       path: "docs/admit",
       title: "yichus admit",
-      says: "バッチのうち、どの順序でも安全で、1回の書き込みにまとめられる操作を判定します。",
+      description:
+        "バッチのうち、どの順序でも安全で、1回の書き込みにまとめられる操作を判定します。",
     },
     {
       path: "docs/evenly",
       title: "evenly",
-      says: "割り勘の支出を追記専用の台帳に記録し、履歴を検証します。",
+      description: "割り勘の支出を追記専用の台帳に記録し、履歴を検証します。",
     },
     {
       path: "docs/receipts",
       title: "receipts",
-      says: "公開している数字の元になるコマンドを再実行し、結果が変わればビルドを失敗させます。",
+      description:
+        "公開している数字の元になるコマンドを再実行し、結果が変わればビルドを失敗させます。",
     },
   ],
   allDocs: "ドキュメントの一覧",
@@ -150,22 +158,24 @@ const ja: typeof en = {
     {
       path: "demos/ledger-live",
       title: "台帳を壊す",
-      says: "このタブでPostgreSQLが動きます。所有者として履歴を書き換え、検証で何が見つかるかを確かめてください。",
+      description:
+        "このタブでPostgreSQLが動きます。所有者として履歴を書き換え、検証で何が見つかるかを確かめてください。",
     },
     {
       path: "demos/admission",
       title: "バッチを判定する",
-      says: "どの振替にロックが不要で、ほかの振替がなぜ見送られるのかがわかります。",
+      description: "どの振替にロックが不要で、ほかの振替がなぜ見送られるのかがわかります。",
     },
     {
       path: "demos/interleavings",
       title: "競合状態を1ステップずつ見る",
-      says: "モデル検査ですべての実行順序を調べ、失敗する最短の順序を示します。",
+      description: "モデル検査ですべての実行順序を調べ、失敗する最短の順序を示します。",
     },
     {
       path: "audit",
       title: "このサイトを監査する",
-      says: "ブラウザーがすべてのファイルを取得し、プログラムを再実行して、結果をバイト単位で比べます。",
+      description:
+        "ブラウザーがすべてのファイルを取得し、プログラムを再実行して、結果をバイト単位で比べます。",
     },
   ],
   exampleTitle: "アウトボックスがイベントを失う仕組み",
@@ -181,7 +191,7 @@ const ja: typeof en = {
   someNotRun:
     "このビルドで実行していないものは、承認済みの結果を表示しています。実行したものに、承認済みの結果との違いはありません。",
   notAllGood: "承認済みの結果と違う実行があります。詳しくは監査ページをご覧ください。",
-  toAudit: "すべての実行とダイジェスト",
+  auditLink: "すべての実行とダイジェスト",
   verifyTitle: "数字を検証する方法",
   verify: [
     "点線の数字をクリックします。プログラムが出力した行が表示されます。",
@@ -191,4 +201,4 @@ const ja: typeof en = {
 };
 
 /** The text of the home page. */
-export const homeWords = { en, ja };
+export const homeMessages = { en, ja };

@@ -1,4 +1,4 @@
-import { inJapanese } from "./model-names.ts";
+import { toJapaneseName } from "./model-names.ts";
 
 const en = {
   demo: "Scenario",
@@ -7,17 +7,17 @@ const en = {
   reset: "Reset to the published files",
   fetching: "Fetching the sources…",
   ready: "Edit the files, then run the checker.",
-  unreachable: (why: string) => `The sources could not be fetched: ${why}`,
+  unreachable: (reason: string) => `The sources could not be fetched: ${reason}`,
   running: "Running…",
   stopped: "Stopped before the checker finished.",
   tookTooLong: (seconds: number) =>
     `Timed out after ${seconds} seconds. Use fewer operations or steps to reduce the number of interleavings.`,
-  broken: (why: string) => `The checker could not run in this browser: ${why}`,
+  broken: (reason: string) => `The checker could not run in this browser: ${reason}`,
   refused: "The program or the scenario has an error, so nothing ran:",
   same: "The output matches the published result byte for byte.",
   other: "The sources are unchanged, but the output differs from the published result.",
   edited: "edited",
-  editedSaid: "You edited the sources, so there is no published result to compare with.",
+  editedDetail: "You edited the sources, so there is no published result to compare with.",
   good: "reproduced",
   bad: "different",
   violated: (properties: readonly string[]) => `Violated: ${properties.join("; ")}.`,
@@ -25,32 +25,32 @@ const en = {
   undecided: "Some properties could not be decided.",
 };
 
-export type InterleaveHereWords = typeof en;
+export type InterleavingWidgetMessages = typeof en;
 
-const ja: InterleaveHereWords = {
+const ja: InterleavingWidgetMessages = {
   demo: "シナリオ",
   edit: "ソースを取得する",
   run: "ここで実行する",
   reset: "公開中のものに戻す",
   fetching: "ソースを取得しています…",
   ready: "好きなように書き換えて、実行してください。",
-  unreachable: (why) => `ソースを取得できませんでした：${why}`,
+  unreachable: (reason) => `ソースを取得できませんでした：${reason}`,
   running: "実行しています…",
   stopped: "答えが出る前に止めました。",
   tookTooLong: (seconds) =>
     `${seconds} 秒以内に答えが出ませんでした。操作やステップを減らすと、インターリービングも減ります。`,
-  broken: (why) => `このブラウザーではチェッカーを実行できませんでした：${why}`,
+  broken: (reason) => `このブラウザーではチェッカーを実行できませんでした：${reason}`,
   refused: "プログラムかシナリオに誤りがあり、何も調べていません。",
   same: "このブラウザーが書いたバイト列は、公開中のものと一致しました。",
   other: "何も書き換えていないのに、このブラウザーは公開中のものと違うバイト列を書きました。",
   edited: "編集済み",
-  editedSaid: "書き換えたものの結果なので、公開中の結果とは比べていません。",
+  editedDetail: "書き換えたものの結果なので、公開中の結果とは比べていません。",
   good: "一致",
   bad: "不一致",
   violated: (properties) =>
-    `破れた性質：${properties.map((it) => `「${inJapanese(it)}」`).join("、")}。`,
+    `破れた性質：${properties.map((it) => `「${toJapaneseName(it)}」`).join("、")}。`,
   holds: "どの性質も成り立ちます。",
   undecided: "判定できなかった性質があります。",
 };
 
-export const interleaveHereWords = { en, ja };
+export const interleavingWidgetMessages = { en, ja };

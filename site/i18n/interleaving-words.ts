@@ -1,21 +1,21 @@
 import type { InterleavingProperty } from "@receipts/formats/solver/interleaving.ts";
-import type { SecondConnection } from "@receipts/formats/solver/open-transactions.ts";
-import { inJapanese } from "./model-names.ts";
+import type { ConnectionConflict } from "@receipts/formats/solver/open-transactions.ts";
+import { toJapaneseName } from "./model-names.ts";
 
-type Asked = Pick<InterleavingProperty, "expect" | "moment">;
+type PropertyExpectation = Pick<InterleavingProperty, "expect" | "moment">;
 
 const en = {
   /** Translates a name from the model. */
-  named: (name: string): string => name,
+  translateName: (name: string): string => name,
   verdicts: { holds: "holds", violated: "violated", inconclusive: "inconclusive" },
   properties: "Properties, and the number of interleavings that violate or reach each one",
   property: "Property",
-  asked: ({ expect, moment }: Asked): string => {
+  expectation: ({ expect, moment }: PropertyExpectation): string => {
     if (expect === "sometimes") return "must be reachable";
     return moment === "end" ? "must hold at the end" : "must hold after every step";
   },
   verdict: "Verdict",
-  counted: ({ expect }: Asked, count: string, all: string) =>
+  countSummary: ({ expect }: PropertyExpectation, count: string, all: string) =>
     expect === "always" ? `violated in ${count} of ${all}` : `reached in ${count} of ${all}`,
   notCounted: "not counted",
   interleavings: "Interleavings",
@@ -41,17 +41,17 @@ const en = {
   table: "The same interleaving as a table, with the state after each step",
   step: "Step",
   before: "start",
-  what: "Action",
-  starts: "initial state",
+  action: "Action",
+  initialState: "initial state",
   reads: (cells: readonly string[]) => `reads ${cells.join(", ")}`,
   writes: (cells: readonly string[]) => `writes ${cells.join(", ")}`,
-  holding: (cell: string, value: string) => `${cell} = ${value}`,
-  nothing: "touches no shared state",
+  cellValue: (cell: string, value: string) => `${cell} = ${value}`,
+  noSharedState: "touches no shared state",
   interrupts: (operation: string) => `preempts ${operation}`,
   waits: (operation: string) => `${operation} is blocked`,
   breaks: (property: string) => `violates “${property}”`,
   reaches: (property: string) => `reaches “${property}”`,
-  and: "; ",
+  separator: "; ",
   server: "PostgreSQL",
   same: "same",
   other: (cell: string, value: string) => `${cell}: ${value}`,
@@ -59,37 +59,38 @@ const en = {
   compared: (cells: readonly string[]) =>
     `PostgreSQL ran the same interleaving, with one connection per operation. After each step, its tables (${cells.join(", ")}) were compared with the model.`,
   serverRun: "PostgreSQL run",
-  inTab: (size: string) => `Run it on PostgreSQL in this tab (loads ${size} once)`,
+  runInTab: (size: string) => `Run it on PostgreSQL in this tab (loads ${size} once)`,
   tab: "PGlite",
   sameInTab: (seen: number, all: number) =>
     seen === all
       ? `PostgreSQL in this tab (PGlite) matched the model after all ${all} steps.`
       : `PostgreSQL in this tab (PGlite) matched the model after ${seen} of ${all} steps. The other steps leave a transaction open, so they could not be compared.`,
-  differsInTab: (what: string) =>
-    `PostgreSQL in this tab (PGlite) differs from the model: ${what}.`,
-  needsTwo: ({ step, operation, open }: SecondConnection) =>
+  differsInTab: (detail: string) =>
+    `PostgreSQL in this tab (PGlite) differs from the model: ${detail}.`,
+  needsTwoConnections: ({ step, operation, open }: ConnectionConflict) =>
     `This interleaving needs two connections, and PGlite has only one: at step ${step}, “${operation}” begins while the transaction of “${open}” is still open.`,
   withoutServer: "This scenario has no SQL, so it was not run on a database.",
   previous: "Previous",
   next: "Next",
   slider: "Current step",
-  position: (step: number, of: number) => `Step ${step} of ${of}`,
-  announced: (step: number, of: number, what: string) => `Step ${step} of ${of}: ${what}`,
+  position: (step: number, total: number) => `Step ${step} of ${total}`,
+  announcement: (step: number, total: number, detail: string) =>
+    `Step ${step} of ${total}: ${detail}`,
 };
 
-export type InterleavingWords = typeof en;
+export type InterleavingMessages = typeof en;
 
-const ja: InterleavingWords = {
-  named: inJapanese,
+const ja: InterleavingMessages = {
+  translateName: toJapaneseName,
   verdicts: { holds: "成立", violated: "破れる", inconclusive: "判定できず" },
   properties: "性質と、それが破れる（または起こる）インターリービングの数",
   property: "性質",
-  asked: ({ expect, moment }) => {
+  expectation: ({ expect, moment }) => {
     if (expect === "sometimes") return "どこかで一度は起こること";
     return moment === "end" ? "最後に成り立つこと" : "どのステップの後でも成り立つこと";
   },
   verdict: "判定",
-  counted: ({ expect }, count, all) =>
+  countSummary: ({ expect }, count, all) =>
     expect === "always"
       ? `${all} 通りのうち ${count} 通りで破れる`
       : `${all} 通りのうち ${count} 通りで起こる`,
@@ -101,9 +102,9 @@ const ja: InterleavingWords = {
   notExplored: "最初のステップより前に性質が破れていたため、調べていません。",
   shows: {
     violation: (property, preemptions, steps) =>
-      `「${inJapanese(property)}」が破れる実行順序。割り込みは${preemptions}回、ステップは${steps}個で、どちらも最少です。`,
+      `「${toJapaneseName(property)}」が破れる実行順序。割り込みは${preemptions}回、ステップは${steps}個で、どちらも最少です。`,
     witness: (property, preemptions, steps) =>
-      `「${inJapanese(property)}」が起こる実行順序。割り込みは${preemptions}回、ステップは${steps}個で、どちらも最少です。`,
+      `「${toJapaneseName(property)}」が起こる実行順序。割り込みは${preemptions}回、ステップは${steps}個で、どちらも最少です。`,
   },
   lanes: "操作ごとのレーンと、時間順のステップ",
   box: {
@@ -116,17 +117,17 @@ const ja: InterleavingWords = {
   table: "同じ実行順序を表で：各ステップと、その後のセルの値",
   step: "ステップ",
   before: "開始前",
-  what: "起こること",
-  starts: "まだ実行していない",
+  action: "起こること",
+  initialState: "まだ実行していない",
   reads: (cells) => `${cells.join("、")} を読む`,
   writes: (cells) => `${cells.join("、")} を書く`,
-  holding: (cell, value) => `${cell} = ${value}`,
-  nothing: "どのセルにも触れない",
-  interrupts: (operation) => `${inJapanese(operation)}に割り込む`,
-  waits: (operation) => `${inJapanese(operation)}は待たされる`,
-  breaks: (property) => `「${inJapanese(property)}」が破れる`,
-  reaches: (property) => `「${inJapanese(property)}」が起こる`,
-  and: "、",
+  cellValue: (cell, value) => `${cell} = ${value}`,
+  noSharedState: "どのセルにも触れない",
+  interrupts: (operation) => `${toJapaneseName(operation)}に割り込む`,
+  waits: (operation) => `${toJapaneseName(operation)}は待たされる`,
+  breaks: (property) => `「${toJapaneseName(property)}」が破れる`,
+  reaches: (property) => `「${toJapaneseName(property)}」が起こる`,
+  separator: "、",
   server: "PostgreSQL",
   same: "同じ",
   other: (cell, value) => `${cell}：${value}`,
@@ -134,23 +135,23 @@ const ja: InterleavingWords = {
   compared: (cells) =>
     `PostgreSQLでも、操作ごとに接続を1つ使い、同じ順序を1ステップずつ実行しました。ステップのたびに、テーブル（${cells.join("、")}）をモデルと比べました。`,
   serverRun: "PostgreSQL での実行",
-  inTab: (size) => `このタブの PostgreSQL でも実行する（${size}、読み込みは一度だけ）`,
+  runInTab: (size) => `このタブの PostgreSQL でも実行する（${size}、読み込みは一度だけ）`,
   tab: "PGlite",
   sameInTab: (seen, all) =>
     seen === all
       ? `このタブの PostgreSQL（PGlite）は、モデルと同じように動きました。${all} ステップすべての後でテーブルを比べています。`
       : `このタブの PostgreSQL（PGlite）は、モデルと同じように動きました。${all} ステップのうち ${seen} ステップの後でテーブルを比べています。残りではトランザクションが開いたままで、外からは見えません。`,
-  differsInTab: (what) =>
-    `このタブの PostgreSQL（PGlite）は、モデルとは違う動きをしました：${what}`,
-  needsTwo: ({ step, operation, open }) =>
-    `接続が2つ必要ですが、このタブのPostgreSQLの接続は1つだけです。ステップ${step}で、「${inJapanese(open)}」のトランザクションが終わる前に「${inJapanese(operation)}」が始まります。`,
+  differsInTab: (detail) =>
+    `このタブの PostgreSQL（PGlite）は、モデルとは違う動きをしました：${detail}`,
+  needsTwoConnections: ({ step, operation, open }) =>
+    `接続が2つ必要ですが、このタブのPostgreSQLの接続は1つだけです。ステップ${step}で、「${toJapaneseName(open)}」のトランザクションが終わる前に「${toJapaneseName(operation)}」が始まります。`,
   withoutServer:
     "この実行順序はデータベースでは実行していません。シナリオに SQL 文がないためです。",
   previous: "戻る",
   next: "進む",
   slider: "実行順序のステップ",
-  position: (step, of) => `${of} ステップ中 ${step}`,
-  announced: (step, of, what) => `${of} ステップ中 ${step}：${what}`,
+  position: (step, total) => `${total} ステップ中 ${step}`,
+  announcement: (step, total, detail) => `${total} ステップ中 ${step}：${detail}`,
 };
 
-export const interleavingWords = { en, ja };
+export const interleavingMessages = { en, ja };

@@ -1,6 +1,6 @@
 import type { JournalKind, PostingKind } from "@receipts/formats/ledger/ledger-values.ts";
 import type { DeepFindings } from "@receipts/formats/ledger/verification.ts";
-import { sampleTextInJapanese } from "./sample-texts.ts";
+import { toJapaneseSampleText } from "./sample-texts.ts";
 
 type DeepCheck = keyof DeepFindings;
 
@@ -26,21 +26,21 @@ const en = {
     EXCHANGE_TAKE: "receives",
   } satisfies Record<PostingKind, string>,
   journalTable: (group: string) => `Journals for ${group}, oldest first`,
-  journalsOf: (group: string) => `Journals for ${group}`,
+  journalsTitle: (group: string) => `Journals for ${group}`,
   balanceTable: (group: string) => `Balances for ${group}`,
   unnamed: "an unnamed group",
   line: "Type",
   member: "Member",
-  gave: "Credit",
-  used: "Debit",
+  credit: "Credit",
+  debit: "Debit",
   balance: "Balance",
   currency: "Currency",
   reverses: (sequence: number) => `reverses journal ${sequence}`,
   scanned: (journals: number, postings: number, balances: number) =>
     `Scanned ${journals} journals, ${postings} postings and ${balances} balances.`,
   check: "Check",
-  found: "Findings",
-  nothing: "none",
+  findingsColumn: "Findings",
+  noFindings: "none",
   report: "Verification checks and their findings",
   findings: "Findings",
   checks: {
@@ -76,20 +76,20 @@ const en = {
     problem: "problem",
     since: "since",
   },
-  absent: "no row",
+  noRow: "no row",
   rebuilt: (groups: number, rows: number, changed: number) =>
     `Groups: ${groups}. Balances: ${rows}. Corrected: ${changed}.`,
   rebuildTable: "Balances that differed from their postings",
   refused: "rejected",
-  refusedAtCommit: "rejected at COMMIT",
+  rejectedAtCommit: "rejected at COMMIT",
   attempt: (number: number) => `step ${number} of the run`,
   /** Translates the title of a sample journal. */
   title: (text: string): string => text,
 };
 
-export type LedgerWords = typeof en;
+export type LedgerMessages = typeof en;
 
-const ja: LedgerWords = {
+const ja: LedgerMessages = {
   journals: {
     EXPENSE: "支出",
     EXPENSE_REVERSAL: "支出の打ち消し",
@@ -110,22 +110,22 @@ const ja: LedgerWords = {
     EXCHANGE_GIVE: "渡す",
     EXCHANGE_TAKE: "受け取る",
   },
-  journalTable: (group) => `「${sampleTextInJapanese(group)}」の仕訳（追記された順）`,
-  journalsOf: (group) => `「${sampleTextInJapanese(group)}」の仕訳`,
-  balanceTable: (group) => `「${sampleTextInJapanese(group)}」の残高`,
+  journalTable: (group) => `「${toJapaneseSampleText(group)}」の仕訳（追記された順）`,
+  journalsTitle: (group) => `「${toJapaneseSampleText(group)}」の仕訳`,
+  balanceTable: (group) => `「${toJapaneseSampleText(group)}」の残高`,
   unnamed: "名前のないグループ",
   line: "種類",
   member: "メンバー",
-  gave: "支払額",
-  used: "負担額",
+  credit: "支払額",
+  debit: "負担額",
   balance: "残高",
   currency: "通貨",
   reverses: (sequence) => `仕訳${sequence}の打ち消し`,
   scanned: (journals, postings, balances) =>
     `仕訳${journals}件、明細${postings}行、残高${balances}行を調べました。`,
   check: "検査項目",
-  found: "結果",
-  nothing: "なし",
+  findingsColumn: "結果",
+  noFindings: "なし",
   report: "検査項目と結果",
   findings: "検出された問題",
   checks: {
@@ -161,13 +161,13 @@ const ja: LedgerWords = {
     problem: "食い違うもの",
     since: "いつから",
   },
-  absent: "行なし",
+  noRow: "行なし",
   rebuilt: (groups, rows, changed) => `グループ${groups}件、残高${rows}行、修正${changed}行。`,
   rebuildTable: "明細の合計と違っていた行",
   refused: "拒否",
-  refusedAtCommit: "コミット時に拒否",
+  rejectedAtCommit: "コミット時に拒否",
   attempt: (number) => `実行の${number}番目の操作`,
-  title: sampleTextInJapanese,
+  title: toJapaneseSampleText,
 };
 
-export const ledgerWords = { en, ja };
+export const ledgerMessages = { en, ja };

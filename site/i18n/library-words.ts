@@ -2,20 +2,20 @@ const en = {
   title: "The Bosatsu library",
   description: "The types and functions that each library package exports.",
   lede: "Any Bosatsu program can import these packages. The pages are generated from source comments by the command shown here.",
-  yours: "The same command documents your own packages:",
+  ownPackages: "The same command documents your own packages:",
   types: "Types",
   values: "Values",
-  describes: (name: string) => `The types and functions exported by ${name}.`,
+  packageDescription: (name: string) => `The types and functions exported by ${name}.`,
 };
 
 const ja: typeof en = {
   title: "Bosatsu の標準ライブラリー",
   description: "各パッケージが公開する型と関数、およびその説明です。",
   lede: "Bosatsu のプログラムは、次のパッケージをインポートできます。説明はパッケージのソースにあるコメントで、横のコマンドが読み取りました。コメントは英語です。",
-  yours: "自分のパッケージの説明も、同じコマンドで書き出せます。",
+  ownPackages: "自分のパッケージの説明も、同じコマンドで書き出せます。",
   types: "型",
   values: "値",
-  describes: (name) => `パッケージ ${name} が公開する型と関数、およびその説明です。`,
+  packageDescription: (name) => `パッケージ ${name} が公開する型と関数、およびその説明です。`,
 };
 
-export const libraryWords = { en, ja };
+export const libraryMessages = { en, ja };

@@ -1,14 +1,14 @@
-import type { SabotageName, Tampering } from "../islands/ledger-live/sabotage.ts";
-import type { StepName } from "../islands/ledger-live/steps.ts";
+import type { CorruptionName, TamperingName } from "../islands/ledger-live/corruptions.ts";
+import type { TourStepName } from "../islands/ledger-live/steps.ts";
 
 export const en = {
   same: (bytes: number) =>
     `This tab’s ledger matches the published book.json byte for byte (${bytes} bytes).`,
   other: "This tab’s ledger differs from the published book.json.",
   unknown: "The published book.json could not be fetched, so nothing was compared.",
-  dropped:
+  replayFailed:
     "Your earlier steps could not be replayed, perhaps because the site has changed. The ledger has been reset.",
-  cut: (text: string, length: number) => `${text}… (${length} characters)`,
+  truncated: (text: string, length: number) => `${text}… (${length} characters)`,
   published: "While PostgreSQL starts, here is the published ledger:",
   opened: "PostgreSQL is running in this tab.",
   equal: "identical",
@@ -19,20 +19,20 @@ export const en = {
   refused: "rejected",
   done: "done",
   working: "Working…",
-  gone: (message: string) =>
+  databaseRestarted: (message: string) =>
     `The database stopped: ${message}. It was restarted, and your steps were replayed.`,
-  lost: (message: string) => `The database stopped and could not be restarted: ${message}`,
-  fault: (message: string) => `Unexpected error: ${message}`,
-  tooLong: (seconds: number) => `timed out after ${seconds} seconds`,
-  byYou: "you stopped it",
+  databaseLost: (message: string) => `The database stopped and could not be restarted: ${message}`,
+  unexpectedError: (message: string) => `Unexpected error: ${message}`,
+  timedOut: (seconds: number) => `timed out after ${seconds} seconds`,
+  stoppedByReader: "you stopped it",
   program: "evenly:",
   database: "PostgreSQL:",
   hint: "Hint:",
-  wentThrough: "The database accepted the statement.",
+  statementAccepted: "The database accepted the statement.",
 
-  things: "Things to try",
-  thingsIntro: "Run the steps in order. Each one predicts its outcome, then shows what happened.",
-  firstThat: (step: number) => `Run step ${step} first.`,
+  tourTitle: "Things to try",
+  tourIntro: "Run the steps in order. Each one predicts its outcome, then shows what happened.",
+  runStepFirst: (step: number) => `Run step ${step} first.`,
 
   steps: {
     spend: {
@@ -103,12 +103,12 @@ export const en = {
       prediction:
         "The rebuild changes nothing, and the finding remains. Postings can’t be derived from anything else.",
     },
-  } satisfies Record<StepName, Readonly<Record<"title" | "action" | "prediction", string>>>,
+  } satisfies Record<TourStepName, Readonly<Record<"title" | "action" | "prediction", string>>>,
 
   record: "Record your own events",
   expense: "Expense",
-  what: "Description",
-  when: "Date",
+  description: "Description",
+  date: "Date",
   currency: "Currency",
   mode: "Split",
   modes: {
@@ -127,12 +127,12 @@ export const en = {
   },
   member: "Member",
   paid: "Paid",
-  of: (name: string, what: string) => `${name}: ${what}`,
+  memberField: (name: string, field: string) => `${name}: ${field}`,
   add: "Add the expense",
   amendTo: (version: number) => `Save as version ${version}`,
-  instead: "Start a new expense",
+  newExpense: "Start a new expense",
   correct: "Amend an expense",
-  which: "Expense to change",
+  expenseToChange: "Expense to change",
   load: "Edit in the form",
   delete: "Delete",
   none: "none",
@@ -143,23 +143,24 @@ export const en = {
   to: "Creditor",
   amount: "Amount",
   pay: "Record a payment",
-  letGo: "Write off the debt",
+  writeOff: "Write off the debt",
   payment: "Payment to reverse",
-  paymentOf: (from: string, to: string, amount: string) => `${from} to ${to}, ${amount}`,
-  takeBack: "Reverse the payment",
+  paymentLabel: (from: string, to: string, amount: string) => `${from} to ${to}, ${amount}`,
+  reversePayment: "Reverse the payment",
   newMember: "New member",
   name: "Name",
   join: "Add the member",
   joined: (name: string) => `${name} is now a member. No money moved, so there is no journal.`,
   relay: "Relay",
   autoRelay: "Deliver events immediately",
-  hand: "Deliver pending events",
-  handed: (count: number) =>
+  deliver: "Deliver pending events",
+  deliveredCount: (count: number) =>
     count === 0 ? "No events were pending." : `Events delivered: ${count}.`,
-  noAmount: (name: string, text: string, currency: string, exponent: number) =>
+  invalidAmount: (name: string, text: string, currency: string, exponent: number) =>
     `${name}: “${text}” is not a valid ${currency} amount. ${currency} has ${exponent} decimal places.`,
-  waits: "The event is in the outbox. The relay has not delivered it, so there is no journal yet.",
-  known: "The ledger already has this idempotency key, so nothing was appended.",
+  eventPending:
+    "The event is in the outbox. The relay has not delivered it, so there is no journal yet.",
+  duplicateEvent: "The ledger already has this idempotency key, so nothing was appended.",
   show: "Show",
   appended: (sequence: number, kind: string, title: string, lines: number) =>
     `Appended journal ${sequence}: ${kind}${title === "" ? "" : ` “${title}”`}, ${lines} postings.`,
@@ -175,12 +176,12 @@ export const en = {
     unbalanced: "The application appends an unbalanced journal",
     late: "The application adds a posting to an old journal",
     owner: "The owner updates an amount",
-  } satisfies Record<Tampering, string>,
+  } satisfies Record<TamperingName, string>,
 
-  break: "Corrupt it as the owner",
-  breakIntro:
+  corruptTitle: "Corrupt it as the owner",
+  corruptIntro:
     "The owner can disable every safeguard in the database, but the verifier still detects these changes. Corrupt something, then verify.",
-  sabotages: {
+  corruptions: {
     balance: "Edit a balance",
     balances: "Delete all balances",
     amount: "Double one posting",
@@ -191,43 +192,43 @@ export const en = {
     chain: "Break the hash chain",
     guard: "Leave a trigger disabled",
     grant: "Let the application update postings",
-  } satisfies Record<SabotageName, string>,
-  broken: "Done. Nothing detects the change until you verify the ledger.",
+  } satisfies Record<CorruptionName, string>,
+  corrupted: "Done. Nothing detects the change until you verify the ledger.",
   verify: "Verify the ledger",
   rebuild: "Rebuild the balances",
   clean: "No problems found.",
-  found: (count: number) => `Failed checks: ${count}.`,
-  healed: "The balances match the postings again.",
-  unhealed:
+  failedChecks: (count: number) => `Failed checks: ${count}.`,
+  repaired: "The balances match the postings again.",
+  notRepaired:
     "A rebuild recomputes balances from postings. It cannot repair postings, journals, triggers or privileges. On a server you would restore a backup; here you can undo the step.",
 
   console: "SQL console",
   consoleIntro: (seconds: number) =>
     `Runs one statement as the application’s role, in a read-only transaction. Try to escape it. If a statement takes more than ${seconds} seconds, the page restarts the database and replays your steps.`,
   statement: "SQL statement",
-  ask: "Run",
+  runQuery: "Run",
   stop: "Stop",
   examples: "Examples",
-  rows: (shown: number, all: number) =>
-    shown === all ? `Rows: ${all}.` : `Rows: ${all} (showing the first ${shown}).`,
+  rows: (visible: number, all: number) =>
+    visible === all ? `Rows: ${all}.` : `Rows: ${all} (showing the first ${visible}).`,
   noRows: "The query returned no rows.",
-  empty: "null",
+  nullValue: "null",
 
-  over: "Undo and reset",
-  overIntro:
+  undoTitle: "Undo and reset",
+  undoIntro:
     "This tab saves your steps and replays them on a fresh database after a reload. Nothing is uploaded, and closing the tab discards them.",
-  kept: (count: number) => `Saved steps: ${count}.`,
+  savedSteps: (count: number) => `Saved steps: ${count}.`,
   undo: "Undo the last step",
   reset: "Start over",
   undone: "The last step was undone. The others were replayed on a fresh database.",
   nothingToUndo: "There is nothing to undo.",
-  isReset: "The ledger was reset to its initial state.",
+  resetDone: "The ledger was reset to its initial state.",
 
   ledger: "Current ledger",
   balances: "Balances",
   sum: "Sum",
   journals: "Journals, oldest first",
-  takenBackBy: (sequence: number) => `reversed by journal ${sequence}`,
+  reversedBy: (sequence: number) => `reversed by journal ${sequence}`,
   outbox: "Outbox and relay",
   event: "Event",
   transaction: "Transaction",
@@ -239,11 +240,11 @@ export const en = {
     waiting: "waiting for an earlier version",
     parked: "parked",
   },
-  behind: (undelivered: number, waiting: number, parked: number) =>
+  backlog: (undelivered: number, waiting: number, parked: number) =>
     `Pending: ${undelivered}. Waiting: ${waiting}. Parked: ${parked}.`,
   watermark: (id: string) =>
     `The watermark is ${id}: every transaction with a lower ID has finished, so the relay can read its rows.`,
   feed: "Activity feed",
 };
 
-export type LiveWords = typeof en;
+export type LiveLedgerMessages = typeof en;

@@ -1,13 +1,13 @@
-import type { LiveWords } from "./live-words-en.ts";
+import type { LiveLedgerMessages } from "./live-words-en.ts";
 
-export const ja: LiveWords = {
+export const ja: LiveLedgerMessages = {
   same: (bytes) =>
     `このタブが書いた${bytes}バイトは、公開中のbook.jsonと一致しました。台帳は、このページの台帳と同じ状態から始まります。`,
   other: "このタブの台帳は、公開中のbook.jsonと一致しません。",
   unknown: "公開中のbook.jsonを取得できなかったため、比較していません。",
-  dropped:
+  replayFailed:
     "以前の操作を再現できませんでした。サイトが更新された可能性があります。台帳を最初の状態から始めます。",
-  cut: (text, length) => `${text}…（全 ${length} 文字）`,
+  truncated: (text, length) => `${text}…（全 ${length} 文字）`,
   published: "公開中の台帳です。PostgreSQL が起動するまで、こちらをご覧ください。",
   opened: "このタブで PostgreSQL が動いています。",
   equal: "一致",
@@ -18,20 +18,20 @@ export const ja: LiveWords = {
   refused: "拒否",
   done: "実行",
   working: "実行しています…",
-  gone: (message) =>
+  databaseRestarted: (message) =>
     `データベースが停止しました（${message}）。新しいデータベースで、これまでの操作を再現しました。`,
-  lost: (message) => `データベースが停止し、再起動できませんでした（${message}）`,
-  fault: (message) => `このページで問題が発生しました：${message}`,
-  tooLong: (seconds) => `${seconds}秒以内に応答がありませんでした`,
-  byYou: "操作によって停止しました",
+  databaseLost: (message) => `データベースが停止し、再起動できませんでした（${message}）`,
+  unexpectedError: (message) => `このページで問題が発生しました：${message}`,
+  timedOut: (seconds) => `${seconds}秒以内に応答がありませんでした`,
+  stoppedByReader: "操作によって停止しました",
   program: "プログラムのメッセージ：",
   database: "データベースのメッセージ：",
   hint: "ヒント：",
-  wentThrough: "データベースは受け付けました。",
+  statementAccepted: "データベースは受け付けました。",
 
-  things: "試してみること",
-  thingsIntro: "上から順に押してください。ボタンの横に予想を、押した後に実際の結果を表示します。",
-  firstThat: (step) => `先に${step}番を実行してください。`,
+  tourTitle: "試してみること",
+  tourIntro: "上から順に押してください。ボタンの横に予想を、押した後に実際の結果を表示します。",
+  runStepFirst: (step) => `先に${step}番を実行してください。`,
 
   steps: {
     spend: {
@@ -104,8 +104,8 @@ export const ja: LiveWords = {
 
   record: "自分で記録する",
   expense: "支出",
-  what: "内容",
-  when: "日付",
+  description: "内容",
+  date: "日付",
   currency: "通貨",
   mode: "分け方",
   modes: {
@@ -124,12 +124,12 @@ export const ja: LiveWords = {
   },
   member: "メンバー",
   paid: "払った額",
-  of: (name, what) => `${name}：${what}`,
+  memberField: (name, field) => `${name}：${field}`,
   add: "支出を追加する",
   amendTo: (version) => `版${version}に訂正する`,
-  instead: "新しい支出にする",
+  newExpense: "新しい支出にする",
   correct: "支出を訂正する",
-  which: "どの支出",
+  expenseToChange: "どの支出",
   load: "フォームに読み込む",
   delete: "削除する",
   none: "ありません",
@@ -139,23 +139,23 @@ export const ja: LiveWords = {
   to: "貸している人",
   amount: "金額",
   pay: "支払いを記録する",
-  letGo: "貸倒れにする",
+  writeOff: "貸倒れにする",
   payment: "どの支払い",
-  paymentOf: (from, to, amount) => `${from}から${to}へ、${amount}`,
-  takeBack: "取り消す",
+  paymentLabel: (from, to, amount) => `${from}から${to}へ、${amount}`,
+  reversePayment: "取り消す",
   newMember: "メンバーの追加",
   name: "名前",
   join: "メンバーを追加する",
   joined: (name) => `${name}がメンバーになりました。お金は動いていないため、仕訳はありません。`,
   relay: "リレー",
   autoRelay: "イベントをすぐに配信する",
-  hand: "アウトボックスを配信する",
-  handed: (count) =>
+  deliver: "アウトボックスを配信する",
+  deliveredCount: (count) =>
     count === 0 ? "配信するイベントはありません。" : `イベントを${count}件配信しました。`,
-  noAmount: (name, text, currency, exponent) =>
+  invalidAmount: (name, text, currency, exponent) =>
     `${name}：「${text}」は ${currency} の金額として読めません。${currency} の小数は ${exponent} 桁です。`,
-  waits: "イベントはアウトボックスにあります。まだ配信されていないため、仕訳はありません。",
-  known: "すでに台帳にあるため、何も追記しませんでした。",
+  eventPending: "イベントはアウトボックスにあります。まだ配信されていないため、仕訳はありません。",
+  duplicateEvent: "すでに台帳にあるため、何も追記しませんでした。",
   show: "表示",
   appended: (sequence, kind, title, lines) =>
     `追記：仕訳 ${sequence}、${kind}${title === "" ? "" : `「${title}」`}、${lines} 行。`,
@@ -173,10 +173,10 @@ export const ja: LiveWords = {
     owner: "所有者が金額を変更する",
   },
 
-  break: "所有者として壊す",
-  breakIntro:
+  corruptTitle: "所有者として壊す",
+  corruptIntro:
     "所有者はデータベースのトリガーや権限をすべて無効にできますが、変更は検証で見つかります。何かを壊してから、検証してください。",
-  sabotages: {
+  corruptions: {
     balance: "残高を1件変更する",
     balances: "残高をすべて削除する",
     amount: "明細を1行、2倍の金額にする",
@@ -188,41 +188,42 @@ export const ja: LiveWords = {
     guard: "トリガーを無効のままにする",
     grant: "アプリケーションに明細の変更を許可する",
   },
-  broken: "実行しました。台帳は自動では検出しません。検証してください。",
+  corrupted: "実行しました。台帳は自動では検出しません。検証してください。",
   verify: "台帳を検証する",
   rebuild: "残高を再構築する",
   clean: "何も見つかりませんでした。",
-  found: (count) => `問題が見つかった検査：${count}件。`,
-  healed: "残高は、明細の合計と一致しました。",
-  unhealed:
+  failedChecks: (count) => `問題が見つかった検査：${count}件。`,
+  repaired: "残高は、明細の合計と一致しました。",
+  notRepaired:
     "再構築は、明細から残高を計算します。明細、仕訳、トリガーは修復できません。サーバーではバックアップから復元します。ここでは、操作を取り消してください。",
 
   console: "データベースに問い合わせる",
   consoleIntro: (seconds) =>
     `SQL文を1つ、アプリケーションのロールで、読み取り専用のトランザクションで実行します。制限を破れるかどうか、試してみてください。${seconds}秒を超えると、データベースを終了し、新しいデータベースで操作を再現します。`,
   statement: "SQL文",
-  ask: "実行する",
+  runQuery: "実行する",
   stop: "止める",
   examples: "例",
-  rows: (shown, all) => (shown === all ? `${all} 行。` : `${all} 行のうち、はじめの ${shown} 行。`),
+  rows: (visible, all) =>
+    visible === all ? `${all} 行。` : `${all} 行のうち、はじめの ${visible} 行。`,
   noRows: "結果に行はありません。",
-  empty: "null",
+  nullValue: "null",
 
-  over: "取り消す、やり直す",
-  overIntro:
+  undoTitle: "取り消す、やり直す",
+  undoIntro:
     "このタブは操作の一覧を保存し、再読み込みの後に新しいデータベースで再現します。外部には送信しません。タブを閉じると消えます。",
-  kept: (count) => `残っている操作：${count} 件。`,
+  savedSteps: (count) => `残っている操作：${count} 件。`,
   undo: "最後の操作を取り消す",
   reset: "はじめからやり直す",
   undone: "最後の操作を取り消しました。新しいデータベースで、ほかの操作を再現しました。",
   nothingToUndo: "取り消す操作がありません。",
-  isReset: "台帳は、開いたときの状態に戻りました。",
+  resetDone: "台帳は、開いたときの状態に戻りました。",
 
   ledger: "いまの台帳",
   balances: "残高",
   sum: "合計",
   journals: "仕訳（新しいものが下）",
-  takenBackBy: (sequence) => `仕訳${sequence}が打ち消し済み`,
+  reversedBy: (sequence) => `仕訳${sequence}が打ち消し済み`,
   outbox: "アウトボックスとリレー",
   event: "イベント",
   transaction: "トランザクション",
@@ -234,7 +235,7 @@ export const ja: LiveWords = {
     waiting: "元の支出を待機中",
     parked: "待避中（人が確認）",
   },
-  behind: (undelivered, waiting, parked) =>
+  backlog: (undelivered, waiting, parked) =>
     `未配信：${undelivered}件。待機中：${waiting}件。待避中：${parked}件。`,
   watermark: (id) =>
     `リレーは、トランザクションIDが${id}より小さい行を読みます。それより前のトランザクションは、すべて終わっています。`,

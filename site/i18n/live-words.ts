@@ -1,4 +1,4 @@
 import { en } from "./live-words-en.ts";
 import { ja } from "./live-words-ja.ts";
 
-export const liveWords = { en, ja };
+export const liveLedgerMessages = { en, ja };

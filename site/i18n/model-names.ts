@@ -27,6 +27,6 @@ const japanese: Readonly<Record<string, string>> = {
   "d-stays-even": "Dは偶数のまま",
 };
 
-export function inJapanese(name: string): string {
+export function toJapaneseName(name: string): string {
   return Object.hasOwn(japanese, name) ? (japanese[name] ?? name) : name;
 }

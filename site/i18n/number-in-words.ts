@@ -15,6 +15,6 @@ const english = [
 ];
 
 /** Formats a small number as it is written in a sentence; Japanese keeps its digits. */
-export function numberInWords(number: number, language: Language): string {
+export function spellNumber(number: number, language: Language): string {
   return (language === "en" ? english[number] : undefined) ?? String(number);
 }

@@ -1,7 +1,8 @@
 const en = {
   open: (size: string) => `Open PostgreSQL in this tab (${size})`,
-  weighs: (size: string) => `This downloads ${size}. On a phone, you may want to wait for Wi-Fi.`,
-  repeats: (count: number) =>
+  downloadSize: (size: string) =>
+    `This downloads ${size}. On a phone, you may want to wait for Wi-Fi.`,
+  savedSteps: (count: number) =>
     `This tab has ${count === 1 ? "one saved step" : `${count} saved steps`}, which will be replayed.`,
   progress: "Loading PostgreSQL",
   loading: "Loading PostgreSQL…",
@@ -19,9 +20,9 @@ const en = {
 
 const ja: typeof en = {
   open: (size) => `このタブで PostgreSQL を開く（${size}）`,
-  weighs: (size) =>
+  downloadSize: (size) =>
     `開くと ${size} を読み込みます。携帯回線なら、Wi-Fi につないでからのほうがよいかもしれません。`,
-  repeats: (count) =>
+  savedSteps: (count) =>
     `このタブには前回の操作が ${count} 件残っています。開くと、同じ順にもう一度行います。`,
   progress: "PostgreSQL の読み込み",
   loading: "PostgreSQL を読み込んでいます…",
@@ -37,4 +38,4 @@ const ja: typeof en = {
     `データベースを開けませんでした（${message}）。ページを読み込み直してみてください。それでもだめなら、ブラウザーが古いか、WebAssembly を動かす許可がないのかもしれません。`,
 };
 
-export const openWords = { en, ja };
+export const openDatabaseMessages = { en, ja };

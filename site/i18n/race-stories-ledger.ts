@@ -1,108 +1,108 @@
-import type { RaceStory } from "./race-stories.ts";
-import type { StatementWords } from "./race-words.ts";
+import type { RaceLabels } from "./race-stories.ts";
+import type { StatementLabels } from "./race-words.ts";
 
-// The races of the ledger's own functions. Their statements read and write whole events, so a box says what
-// they are for and not what they found.
+// Labels for the races between the ledger's own functions. Their statements read and write whole events, so each label
+// states a statement's purpose instead of its result.
 
-const same = (starts: string, next: string, nothing = next): StatementWords => ({
-  starts,
+const statementLabel = (prefix: string, next: string, noRows = next): StatementLabels => ({
+  prefix,
   next,
-  did: next,
-  nothing,
+  done: next,
+  noRows,
 });
 
-const deedsEn: readonly StatementWords[] = [
-  same("select lock_group", "locks"),
-  same("select outcome", "appends"),
-  same("select place, journal", "appends"),
-  same("select", "reads"),
-  same("insert into expenses", "inserts", "finds it"),
-  same("insert into expense_versions", "adds version"),
-  same("insert into outbox", "emits event"),
-  same("insert into deliveries", "acks"),
-  same("insert into diary", "writes"),
+const statementsEn: readonly StatementLabels[] = [
+  statementLabel("select lock_group", "locks"),
+  statementLabel("select outcome", "appends"),
+  statementLabel("select place, journal", "appends"),
+  statementLabel("select", "reads"),
+  statementLabel("insert into expenses", "inserts", "finds it"),
+  statementLabel("insert into expense_versions", "adds version"),
+  statementLabel("insert into outbox", "emits event"),
+  statementLabel("insert into deliveries", "acks"),
+  statementLabel("insert into diary", "writes"),
 ];
 
-const deedsJa: readonly StatementWords[] = [
-  same("select lock_group", "グループをロック"),
-  same("select outcome", "仕訳を追加"),
-  same("select place, journal", "仕訳を追加"),
-  same("select", "確認"),
-  same("insert into expenses", "支出を追加", "追加なし"),
-  same("insert into expense_versions", "版を追加"),
-  same("insert into outbox", "イベントを追加"),
-  same("insert into deliveries", "配信済みにする"),
-  same("insert into diary", "1行書く"),
+const statementsJa: readonly StatementLabels[] = [
+  statementLabel("select lock_group", "グループをロック"),
+  statementLabel("select outcome", "仕訳を追加"),
+  statementLabel("select place, journal", "仕訳を追加"),
+  statementLabel("select", "確認"),
+  statementLabel("insert into expenses", "支出を追加", "追加なし"),
+  statementLabel("insert into expense_versions", "版を追加"),
+  statementLabel("insert into outbox", "イベントを追加"),
+  statementLabel("insert into deliveries", "配信済みにする"),
+  statementLabel("insert into diary", "1行書く"),
 ];
 
-const early: RaceStory = {
-  deeds: deedsEn,
+const earlyDeliveryEn: RaceLabels = {
+  statements: statementsEn,
   failing: { one: "delivers a correction too early", many: "deliver a correction too early" },
   broken: "Delivered too early.",
-  kept: "Delivered in order.",
+  passed: "Delivered in order.",
 };
 
-const earlyJa: RaceStory = {
-  deeds: deedsJa,
+const earlyDeliveryJa: RaceLabels = {
+  statements: statementsJa,
   failing: { one: "訂正が先に配信される", many: "訂正が先に配信されます" },
   broken: "訂正が先に配信されます。",
-  kept: "正しい順序で配信されます。",
+  passed: "正しい順序で配信されます。",
 };
 
-export const ledgerStoriesEn: Readonly<Record<string, RaceStory>> = {
+export const ledgerRaceLabelsEn: Readonly<Record<string, RaceLabels>> = {
   "ledger-once": {
-    deeds: deedsEn,
+    statements: statementsEn,
     failing: { one: "records the expense twice", many: "record the expense twice" },
     broken: "Recorded twice.",
-    kept: "Recorded once.",
+    passed: "Recorded once.",
     watched: [{ column: "expense_versions.version", label: "versions" }],
   },
   "ledger-delivered": {
-    deeds: deedsEn,
+    statements: statementsEn,
     failing: { one: "applies the event twice", many: "apply the event twice" },
     broken: "Applied twice.",
-    kept: "Applied once.",
+    passed: "Applied once.",
     watched: [{ column: "balances.amount_minor", label: "balances" }],
   },
   "ledger-corrected": {
-    deeds: deedsEn,
+    statements: statementsEn,
     failing: { one: "exposes a partial correction", many: "expose a partial correction" },
     broken: "The reader saw a partial correction.",
-    kept: "The reader saw consistent balances.",
+    passed: "The reader saw consistent balances.",
     watched: [{ column: "balances.amount_minor", label: "balances" }],
   },
   "ledger-ordered": {
-    ...early,
+    ...earlyDeliveryEn,
     watched: [{ column: "expense_versions.version", label: "versions" }],
   },
-  "ledger-overtaken": { ...early, watched: [{ column: "diary.line", label: "diary" }] },
+  "ledger-overtaken": { ...earlyDeliveryEn, watched: [{ column: "diary.line", label: "diary" }] },
 };
 
-export const ledgerStoriesJa: Readonly<Record<string, RaceStory>> = {
+export const ledgerRaceLabelsJa: Readonly<Record<string, RaceLabels>> = {
   "ledger-once": {
-    deeds: deedsJa,
+    statements: statementsJa,
     failing: { one: "2回記録される", many: "2回記録されます" },
     broken: "2回記録されました。",
-    kept: "1回だけ記録されました。",
+    passed: "1回だけ記録されました。",
     watched: [{ column: "expense_versions.version", label: "版" }],
   },
   "ledger-delivered": {
-    deeds: deedsJa,
+    statements: statementsJa,
     failing: { one: "残高が2回動く", many: "残高が2回動きます" },
     broken: "残高が2回動きました。",
-    kept: "残高は1回だけ動きました。",
+    passed: "残高は1回だけ動きました。",
     watched: [{ column: "balances.amount_minor", label: "残高" }],
   },
   "ledger-corrected": {
-    deeds: deedsJa,
+    statements: statementsJa,
     failing: { one: "訂正の途中が見える", many: "訂正の途中が見えます" },
     broken: "訂正の途中の残高が見えました。",
-    kept: "1つの時点の残高だけが見えました。",
+    passed: "1つの時点の残高だけが見えました。",
     watched: [{ column: "balances.amount_minor", label: "残高" }],
   },
   "ledger-ordered": {
-    ...earlyJa,
+    ...earlyDeliveryJa,
     watched: [{ column: "expense_versions.version", label: "版" }],
   },
-  "ledger-overtaken": { ...earlyJa, watched: [{ column: "diary.line", label: "日記" }] },
+  "ledger-overtaken": { ...earlyDeliveryJa, watched: [{ column: "diary.line", label: "日記" }] },
 };

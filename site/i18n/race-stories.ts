@@ -1,10 +1,10 @@
 import type { Language } from "./language.ts";
-import { storiesEn } from "./race-stories-en.ts";
-import { storiesJa } from "./race-stories-ja.ts";
-import type { Failing, StatementWords } from "./race-words.ts";
+import { raceLabelsEn } from "./race-stories-en.ts";
+import { raceLabelsJa } from "./race-stories-ja.ts";
+import type { FailurePhrase, StatementLabels } from "./race-words.ts";
 
-/** A column of the committed tables that a picture shows beside the turns. */
-export type Watched = {
+/** A column of the committed tables that the player shows beside the steps. */
+export type WatchedColumn = {
   /** `table.column`. */
   readonly column: string;
   readonly label: string;
@@ -12,19 +12,19 @@ export type Watched = {
   readonly where?: string;
 };
 
-/** Texts for one race, which replace the generic ones. */
-export type RaceStory = {
-  /** Words for its statements, looked at before those for all races. */
-  readonly deeds?: readonly StatementWords[];
-  readonly failing: Failing;
-  /** A sentence on an order that broke the rule, and one on an order that kept it. */
+/** The labels for one race, which replace the generic ones. */
+export type RaceLabels = {
+  /** Labels for this race's statements. They take precedence over the generic ones. */
+  readonly statements?: readonly StatementLabels[];
+  readonly failing: FailurePhrase;
+  /** The messages for an interleaving that violates the rule, and for one that satisfies it. */
   readonly broken: string;
-  readonly kept: string;
-  readonly watched?: readonly Watched[];
+  readonly passed: string;
+  readonly watched?: readonly WatchedColumn[];
 };
 
-/** Returns the story of the race whose run ends with this name, such as `last-ticket`. */
-export function raceStory(language: Language, run: string): RaceStory | undefined {
-  const stories = language === "ja" ? storiesJa : storiesEn;
-  return stories[run.slice(run.lastIndexOf("/") + 1)];
+/** Returns the labels for a race, selected by the last segment of its run id, such as `last-ticket`. */
+export function getRaceLabels(language: Language, run: string): RaceLabels | undefined {
+  const labelsByRace = language === "ja" ? raceLabelsJa : raceLabelsEn;
+  return labelsByRace[run.slice(run.lastIndexOf("/") + 1)];
 }

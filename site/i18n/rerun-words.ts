@@ -17,7 +17,7 @@ const stagesEn: Readonly<Record<string, string>> = {
 
 const en = {
   run: "Run it here",
-  again: "Run it again",
+  runAgain: "Run it again",
   running: "Running the same program in this browser…",
   stage: stagesEn,
   good: "reproduced",
@@ -34,13 +34,13 @@ const en = {
   here: "here",
   digest: "SHA-256",
   saveDeployed: (name: string) => `Download the published ${name}`,
-  saveHere: (name: string) => `Download this browser’s ${name}`,
+  saveLocal: (name: string) => `Download this browser’s ${name}`,
   served: (files: number) =>
     `All ${files} files that this host serves for the run match the build.`,
-  servedOther: (name: string) => `The ${name} that this host serves does not match the build.`,
+  servedDiffers: (name: string) => `The ${name} that this host serves does not match the build.`,
   built: "built",
-  exitOther: (expected: number, got: number) =>
-    `The exit code was ${got} here, but ${expected} in the published run.`,
+  exitCodeDiffers: (expected: number, actual: number) =>
+    `The exit code was ${actual} here, but ${expected} in the published run.`,
   notWritten: (name: string) => `The rerun did not produce ${name}.`,
   tookTooLong: (seconds: number) =>
     `Timed out after ${seconds} seconds, so there is no verdict. Try again, or run the command above on your machine.`,
@@ -49,12 +49,12 @@ const en = {
     `The program could not run in this browser, so there is no verdict: ${message}`,
   unreachable: (message: string) =>
     `The files could not be fetched, so there is no verdict: ${message}`,
-  insecure: (why: string) => `${why} There is no verdict.`,
+  insecure: (reason: string) => `${reason} There is no verdict.`,
 };
 
 const ja: typeof en = {
   run: "ここで実行する",
-  again: "もう一度実行する",
+  runAgain: "もう一度実行する",
   running: "同じプログラムをこのブラウザーで実行しています…",
   stage: {
     fetching: "入力と公開中の結果を取得しています…",
@@ -85,13 +85,13 @@ const ja: typeof en = {
   here: "ここ",
   digest: "SHA-256",
   saveDeployed: (name) => `公開中の ${name} を保存`,
-  saveHere: (name) => `ここで書かれた ${name} を保存`,
+  saveLocal: (name) => `ここで書かれた ${name} を保存`,
   served: (files) =>
     `この実行のためにサーバーが配る ${files} 個のファイルは、どれもビルドが作ったものと同じです。`,
-  servedOther: (name) => `このサーバーが配る ${name} は、ビルドが作ったものと違います。`,
+  servedDiffers: (name) => `このサーバーが配る ${name} は、ビルドが作ったものと違います。`,
   built: "ビルド時",
-  exitOther: (expected, got) =>
-    `ここでの終了コードは ${got} でした。公開中の実行は ${expected} で終わっています。`,
+  exitCodeDiffers: (expected, actual) =>
+    `ここでの終了コードは ${actual} でした。公開中の実行は ${expected} で終わっています。`,
   notWritten: (name) => `ここでは ${name} が書かれませんでした。`,
   tookTooLong: (seconds) =>
     `${seconds} 秒以内に答えが出なかったので、判定できません。もう一度試すか、上のコマンドを手元で実行してください。`,
@@ -99,7 +99,7 @@ const ja: typeof en = {
   broken: (message) =>
     `このブラウザーではプログラムを実行できなかったので、判定できません：${message}`,
   unreachable: (message) => `ファイルを取得できなかったので、判定できません：${message}`,
-  insecure: (why) => `${why}そのため、判定できません。`,
+  insecure: (reason) => `${reason}そのため、判定できません。`,
 };
 
-export const rerunWords = { en, ja };
+export const rerunMessages = { en, ja };

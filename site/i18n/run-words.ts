@@ -10,7 +10,7 @@ const en = {
     unavailable: "not run",
     edited: "edited",
   } satisfies Record<Verdict, string>,
-  meanings: {
+  verdictDescriptions: {
     good: "The output matches the accepted result byte for byte.",
     bad: "The output differs from the accepted result.",
     fail: "The run did not finish as declared.",
@@ -35,11 +35,11 @@ const en = {
   command: "Command",
   verdict: "Verdict",
   exit: (code: number) => `exit ${code}`,
-  standIn: "Directory",
+  directory: "Directory",
   raw: "raw",
-  rawOf: (name: string) => `raw ${name}`,
-  ownPage: "page",
-  pageOf: (name: string) => `page of ${name}`,
+  rawLabel: (name: string) => `raw ${name}`,
+  pageLink: "page",
+  pageLabel: (name: string) => `page of ${name}`,
   inputs: "Inputs",
   inputsHelp: "The program ran in a directory that contained only these files.",
   inputsHelpNotRun: "The accepted result was computed from these files.",
@@ -50,7 +50,7 @@ const en = {
   asText: "Text view",
   stdout: "Standard output",
   stderr: "Standard error",
-  nothing: "No output.",
+  noOutput: "No output.",
   digest: "SHA-256",
   size: (bytes: number) => `${bytes} bytes`,
   schema: "schema",
@@ -102,7 +102,7 @@ const ja: typeof en = {
     unavailable: "未実行",
     edited: "編集済み",
   },
-  meanings: {
+  verdictDescriptions: {
     good: "承認済みの結果と、バイト単位で一致しました。",
     bad: "承認済みの結果と一致しません。",
     fail: "宣言どおりに終了しませんでした。",
@@ -128,11 +128,11 @@ const ja: typeof en = {
   command: "コマンド",
   verdict: "判定",
   exit: (code) => `終了コード ${code}`,
-  standIn: "実行する場所",
+  directory: "実行する場所",
   raw: "生データ",
-  rawOf: (name) => `${name} の生データ`,
-  ownPage: "ページ",
-  pageOf: (name) => `${name} のページ`,
+  rawLabel: (name) => `${name} の生データ`,
+  pageLink: "ページ",
+  pageLabel: (name) => `${name} のページ`,
   inputs: "入力",
   inputsHelp: "プログラムは、次のファイルだけを置いたフォルダーで実行しました。",
   inputsHelpNotRun: "承認済みの結果は、次のファイルから計算したものです。",
@@ -144,7 +144,7 @@ const ja: typeof en = {
   asText: "テキストで表示",
   stdout: "標準出力",
   stderr: "標準エラー出力",
-  nothing: "出力はありません。",
+  noOutput: "出力はありません。",
   digest: "SHA-256",
   size: (bytes) => `${bytes} バイト`,
   schema: "スキーマ",
@@ -185,4 +185,4 @@ const ja: typeof en = {
   withoutRepository: "コマンド自体を実行するには、入力を同じ相対パスでダウンロードしてください。",
 };
 
-export const runWords = { en, ja };
+export const runMessages = { en, ja };

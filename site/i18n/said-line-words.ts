@@ -16,5 +16,5 @@ const ja: typeof en = {
   close: "閉じる",
 };
 
-/** What is said around the line that a number was read from. */
-export const saidLineWords = { en, ja };
+/** The messages of the popover that shows the output line behind a number. */
+export const outputLineMessages = { en, ja };

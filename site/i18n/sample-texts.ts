@@ -13,6 +13,6 @@ const japanese: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Translates a text from the sample ledgers. Any other text is returned unchanged. */
-export function sampleTextInJapanese(text: string): string {
+export function toJapaneseSampleText(text: string): string {
   return japanese.get(text) ?? text;
 }

@@ -29,4 +29,4 @@ const ja: typeof en = {
   everything: "ページの一覧",
 };
 
-export const searchWords = { en, ja };
+export const searchMessages = { en, ja };

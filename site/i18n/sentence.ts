@@ -1,19 +1,19 @@
-/** A sentence in pieces: plain text, and what of it should stand out. */
-export type Sentence = readonly (string | { readonly strong: string })[];
+/** A sentence as a list of plain and emphasised pieces. */
+export type RichText = readonly (string | { readonly strong: string })[];
 
 export const strong = (text: string): { readonly strong: string } => ({ strong: text });
 
 /** Emphasises the parts in a sentence. Earlier parts take precedence. */
-export function emphasised(sentence: string, parts: readonly string[]): Sentence {
+export function emphasise(text: string, parts: readonly string[]): RichText {
   const [part, ...others] = parts;
-  if (part === undefined) return [sentence];
-  const at = sentence.indexOf(part);
-  if (at === -1 || part === "") return emphasised(sentence, others);
-  const before = sentence.slice(0, at);
-  const after = sentence.slice(at + part.length);
+  if (part === undefined) return [text];
+  const index = text.indexOf(part);
+  if (index === -1 || part === "") return emphasise(text, others);
+  const before = text.slice(0, index);
+  const after = text.slice(index + part.length);
   return [
-    ...(before === "" ? [] : emphasised(before, others)),
+    ...(before === "" ? [] : emphasise(before, others)),
     strong(part),
-    ...(after === "" ? [] : emphasised(after, others)),
+    ...(after === "" ? [] : emphasise(after, others)),
   ];
 }

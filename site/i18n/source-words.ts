@@ -20,4 +20,4 @@ const ja: typeof en = {
   notCopied: "ブラウザーがコピーを許可しませんでした。",
 };
 
-export const sourceWords = { en, ja };
+export const sourceMessages = { en, ja };

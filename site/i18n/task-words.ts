@@ -10,4 +10,4 @@ const ja: typeof en = {
   tookTooLong: (seconds) => `${seconds} 秒以内に答えが出ませんでした。`,
 };
 
-export const taskWords = { en, ja };
+export const taskMessages = { en, ja };

@@ -1,41 +1,44 @@
 import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import {
-  independenceSentences,
-  replaySentence,
-  sentencesOf,
-} from "@receipts/formats/solver/admission-sentences.ts";
-import { emphasised, type Sentence, strong } from "./sentence.ts";
+  explainOperation,
+  explainOrderDependence,
+  formatReplay,
+} from "@receipts/formats/solver/admission-messages.ts";
+import { emphasise, type RichText, strong } from "./sentence.ts";
 
-/** Returns why an operation was not admitted, in the sentences that the command line prints; none for others. */
-export function whyEn(
+/**
+ * Explains why an operation was not admitted, in the messages that the command line prints. Returns none for an
+ * admitted one.
+ */
+export function explainVerdictEn(
   operation: AdmissionOperation,
   admission: Pick<Admission, "replay">,
-): readonly Sentence[] {
-  const sentences = sentencesOf(operation, admission);
+): readonly RichText[] {
+  const messages = explainOperation(operation, admission);
   switch (operation.verdict) {
     case "admitted":
       return [];
     case "deferred": {
-      const parts = operation.why.flatMap((why) =>
-        "bound" in why ? [why.bound, `${why.shortfall} short`] : [why.property],
+      const parts = operation.why.flatMap((reason) =>
+        "bound" in reason ? [reason.bound, `${reason.shortfall} short`] : [reason.property],
       );
-      return sentences.map((sentence) => emphasised(sentence, [...new Set(parts)]));
+      return messages.map((message) => emphasise(message, [...new Set(parts)]));
     }
     case "refused":
-      return [emphasised(sentences.join(" "), [operation.rule])];
+      return [emphasise(messages.join(" "), [operation.rule])];
     case "inconclusive":
-      return [[strong(operation.reason), ". ", ...sentences]];
+      return [[strong(operation.reason), ". ", ...messages]];
   }
 }
 
 /** Returns what the replay found, in the sentence that the command line prints. */
-export function replayEn(replay: Admission["replay"]): Sentence {
+export function describeReplayEn(replay: Admission["replay"]): RichText {
   const { drift } = replay;
   const parts = drift === null ? [] : ["Model drift", drift.id ?? "", drift.key];
-  return emphasised(replaySentence(replay), parts);
+  return emphasise(formatReplay(replay), parts);
 }
 
 /** Returns a sentence for each key on which the order of the batch matters. */
-export function independenceEn({ keys }: Pick<Admission, "keys">): readonly Sentence[] {
-  return independenceSentences({ keys }).map((sentence) => [sentence]);
+export function describeIndependenceEn({ keys }: Pick<Admission, "keys">): readonly RichText[] {
+  return explainOrderDependence({ keys }).map((message) => [message]);
 }

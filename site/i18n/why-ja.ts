@@ -1,92 +1,98 @@
 import type {
   Admission,
   AdmissionOperation,
-  BoundWhy,
-  PropertyWhy,
+  BoundWhyTrace,
+  PropertyWhyTrace,
 } from "@receipts/formats/solver/admission.ts";
-import { changeOf, dependences, endsOf } from "@receipts/formats/solver/admission-sentences.ts";
-import { inJapanese } from "./model-names.ts";
-import { type Sentence, strong } from "./sentence.ts";
+import {
+  describeEffects,
+  findOrderDependences,
+  formatRangeLimits,
+} from "@receipts/formats/solver/admission-messages.ts";
+import { toJapaneseName } from "./model-names.ts";
+import { type RichText, strong } from "./sentence.ts";
 
-/** Returns why an operation was not admitted; none for an admitted one. */
-export function whyJa(operation: AdmissionOperation): readonly Sentence[] {
+/** Explains why an operation was not admitted. Returns nothing for an admitted one. */
+export function explainVerdictJa(operation: AdmissionOperation): readonly RichText[] {
   switch (operation.verdict) {
     case "admitted":
       return [];
     case "deferred":
       return [
-        ...operation.why.flatMap((why) => ("bound" in why ? boundJa(why) : propertyJa(why))),
-        ...rangeJa(operation),
+        ...operation.why.flatMap((trace) =>
+          "bound" in trace ? explainBound(trace) : explainProperty(trace),
+        ),
+        ...describeRange(operation),
         ...(operation.fitsAfterWrite === true ? [["今回の書き込みが済めば入る。"]] : []),
       ];
     case "refused":
       return [[strong(operation.rule), "。残高にかかわらず、この業務のルールで拒否される。"]];
     case "inconclusive":
-      return [[strong(operation.reason), `。${becauseJa(operation)}`]];
+      return [[strong(operation.reason), `。${explainInconclusive(operation)}`]];
   }
 }
 
-function boundJa(why: BoundWhy): readonly Sentence[] {
-  const isFloor = why.heldBy.side === "debits";
+function explainBound(trace: BoundWhyTrace): readonly RichText[] {
+  const isFloor = trace.heldBy.side === "debits";
   return [
     [
       "口座 ",
-      strong(why.key),
+      strong(trace.key),
       " の ",
-      strong(inJapanese(why.bound)),
+      strong(toJapaneseName(trace.bound)),
       isFloor
-        ? `（${why.limit} 以上）。残高 ${why.initial} のうち${heldJa(why)}、まだ出せるのは ${why.headroom}。`
-        : `（${why.limit} 以下）。残高 ${why.initial} に${heldJa(why)}、まだ入るのは ${why.headroom}。`,
-      `必要なのは ${why.need} で、`,
-      strong(`${why.shortfall} ${isFloor ? "足りない" : "あふれる"}`),
+        ? `（${trace.limit} 以上）。残高 ${trace.initial} のうち${describeReservations(trace)}、まだ出せるのは ${trace.headroom}。`
+        : `（${trace.limit} 以下）。残高 ${trace.initial} に${describeReservations(trace)}、まだ入るのは ${trace.headroom}。`,
+      `必要なのは ${trace.need} で、`,
+      strong(`${trace.shortfall} ${isFloor ? "足りない" : "あふれる"}`),
       "。",
     ],
     [
-      whomJa("explain", why.smallest.ids, why.heldBy.ids),
-      why.repair === null
+      describeCulprits("explain", trace.smallest.ids, trace.heldBy.ids),
+      trace.repair === null
         ? "ほかの操作を外しても空きはできない。"
-        : whomJa("without", why.repair.ids),
-      `${isFloor ? "出す" : "入れる"}のが ${why.admissibleIf.amountAtMost} 以下${startJa(why)}なら通る。`,
+        : describeCulprits("without", trace.repair.ids),
+      `${isFloor ? "出す" : "入れる"}のが ${trace.admissibleIf.amountAtMost} 以下${describeInitialBalance(trace)}なら通る。`,
     ],
   ];
 }
 
-function propertyJa(why: PropertyWhy): readonly Sentence[] {
+function explainProperty(trace: PropertyWhyTrace): readonly RichText[] {
   return [
     [
-      strong(inJapanese(why.property)),
-      why.with.length === 0
+      strong(toJapaneseName(trace.property)),
+      trace.with.length === 0
         ? "。この操作だけで破れる。"
-        : `。${listedJa(why.with)} と合わせて、どの順に並べても、途中のどこかで破れる。`,
-      whomJa("explain", why.smallest?.ids, why.with),
-      orderJa(why.repair?.ids),
+        : `。${joinIds(trace.with)} と合わせて、どの順に並べても、途中のどこかで破れる。`,
+      describeCulprits("explain", trace.smallest?.ids, trace.with),
+      describeRepair(trace.repair?.ids),
     ],
   ];
 }
 
-const changesJa = { takes: "出す", adds: "入れる", moves: "動かす" } as const;
+const changeVerbs = { takes: "出す", adds: "入れる", moves: "動かす" } as const;
 
-function rangeJa({
+function describeRange({
   admittedIff: range,
   effects,
-}: Extract<AdmissionOperation, { readonly verdict: "deferred" }>): readonly Sentence[] {
+}: Extract<AdmissionOperation, { readonly verdict: "deferred" }>): readonly RichText[] {
   if (range === undefined) return [];
   const { amountAtLeast, amountAtMost, given } = range;
-  const { verb, preposition, key } = changeOf(effects);
+  const { verb, preposition, key } = describeEffects(effects);
   const where = key === undefined ? "" : `${key} ${preposition === "from" ? "から" : "に"}`;
-  const change = `${where}${changesJa[verb]}`;
+  const change = `${where}${changeVerbs[verb]}`;
   const rest = given === "the batch" ? "" : "ほかの受理を変えなければ、";
-  const isAny = endsOf(range)?.length === 0;
-  const least =
+  const isAny = formatRangeLimits(range)?.length === 0;
+  const lowerBound =
     amountAtLeast === null || BigInt(amountAtLeast) <= 0n ? [] : [`${amountAtLeast} 以上`];
-  const ends = [...least, ...(amountAtMost === null ? [] : [`${amountAtMost} 以下`])];
-  const said = isAny
+  const bounds = [...lowerBound, ...(amountAtMost === null ? [] : [`${amountAtMost} 以下`])];
+  const condition = isAny
     ? `${change}額がいくらでも`
-    : `${change}額が ${ends.join("かつ ")}のときに限り`;
-  return [[`${rest}${said}受理される。`]];
+    : `${change}額が ${bounds.join("かつ ")}のときに限り`;
+  return [[`${rest}${condition}受理される。`]];
 }
 
-function becauseJa({
+function explainInconclusive({
   reason,
   about,
 }: Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>): string {
@@ -96,7 +102,7 @@ function becauseJa({
     case "no implementing write":
       return `仕様には ${about.operation} の行があるのに、ハンドラーは何も書かない。`;
     case "unknown key":
-      return `キー ${listedJa(about.keys ?? [])} は存在しない。`;
+      return `キー ${joinIds(about.keys ?? [])} は存在しない。`;
     case "search bound exhausted":
       return `${about.size} 件をまとめて探索する必要があるが、探索の上限は ${about.bound}。`;
     case "model drift":
@@ -116,10 +122,16 @@ const orderNames = {
 } as const;
 
 /** Returns what the replay found, in one sentence. */
-export function replayJa({ status, orders, steps, subsets, drift }: Admission["replay"]): Sentence {
+export function describeReplayJa({
+  status,
+  orders,
+  steps,
+  subsets,
+  drift,
+}: Admission["replay"]): RichText {
   if (drift !== null) {
     const { order, step, id, operation, key, expected, got, position } = drift;
-    const at =
+    const location =
       position === null ? "" : `${position.path}:${position.line}:${position.column} を参照。`;
     return [
       strong("model drift"),
@@ -128,7 +140,7 @@ export function replayJa({ status, orders, steps, subsets, drift }: Admission["r
       strong(key),
       expected === null ? " は存在しないはずが、" : ` は ${expected} のはずが、`,
       got === null ? "なくなっていた。" : `${got} だった。`,
-      at,
+      location,
     ];
   }
   if (status === "not run") return ["リプレイしていない。"];
@@ -142,42 +154,42 @@ export function replayJa({ status, orders, steps, subsets, drift }: Admission["r
 }
 
 /** Returns a sentence for each key on which the order of the batch matters. */
-export function independenceJa({ keys }: Pick<Admission, "keys">): readonly Sentence[] {
-  return dependences(keys).map(({ key, initial, initialAtLeast, initialAtMost }) => {
-    const ends = [
+export function describeIndependenceJa({ keys }: Pick<Admission, "keys">): readonly RichText[] {
+  return findOrderDependences(keys).map(({ key, initial, initialAtLeast, initialAtMost }) => {
+    const bounds = [
       ...(initialAtLeast === null ? [] : [`${initialAtLeast} 以上`]),
       ...(initialAtMost === null ? [] : [`${initialAtMost} 以下`]),
     ];
     return [
-      `バッチの全件を、どの順でも ${key} の限度の内で書けるのは、${key} が ${ends.join("かつ ")}で始まるときに限る。実際の始まりは ${initial}。`,
+      `バッチの全件を、どの順でも ${key} の限度の内で書けるのは、${key} が ${bounds.join("かつ ")}で始まるときに限る。実際の始まりは ${initial}。`,
     ];
   });
 }
 
-function heldJa({ heldBy }: BoundWhy): string {
+function describeReservations({ heldBy }: BoundWhyTrace): string {
   if (heldBy.upTo === 0) return "、まだ誰も押さえておらず";
-  const holders = heldBy.ids === undefined ? `ほかの ${heldBy.upTo} 件` : listedJa(heldBy.ids);
+  const holders = heldBy.ids === undefined ? `ほかの ${heldBy.upTo} 件` : joinIds(heldBy.ids);
   return heldBy.side === "debits"
     ? ` ${heldBy.total} は ${holders} が押さえていて`
     : ` ${holders} の ${heldBy.total} が入りうるので`;
 }
 
-function whomJa(
+function describeCulprits(
   part: "explain" | "without",
   ids: readonly string[] | undefined,
   all?: readonly string[],
 ): string {
   if (ids === undefined || ids.length === 0) return "";
-  if (part === "without") return `${listedJa(ids)} がなければ通る。`;
+  if (part === "without") return `${joinIds(ids)} がなければ通る。`;
   if (all !== undefined && all.length === ids.length) return "";
-  return `${listedJa(ids)} だけで説明がつく。`;
+  return `${joinIds(ids)} だけで説明がつく。`;
 }
 
-function orderJa(ids: readonly string[] | undefined): string {
-  return ids === undefined || ids.length === 0 ? "" : `${listedJa(ids)} がなければ並べ方がある。`;
+function describeRepair(ids: readonly string[] | undefined): string {
+  return ids === undefined || ids.length === 0 ? "" : `${joinIds(ids)} がなければ並べ方がある。`;
 }
 
-function startJa({ admissibleIf }: BoundWhy): string {
+function describeInitialBalance({ admissibleIf }: BoundWhyTrace): string {
   if (admissibleIf.depositAtLeast !== undefined) {
     return `か、始めの残高があと ${admissibleIf.depositAtLeast} 多い`;
   }
@@ -187,6 +199,6 @@ function startJa({ admissibleIf }: BoundWhy): string {
   return "";
 }
 
-function listedJa(ids: readonly string[]): string {
+function joinIds(ids: readonly string[]): string {
   return ids.join("、");
 }

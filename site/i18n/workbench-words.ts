@@ -1,10 +1,10 @@
-import type { Departure } from "../islands/workbench/texts.ts";
-import { editingWords } from "./editing-words.ts";
+import type { InputChange } from "../islands/workbench/texts.ts";
+import { editingMessages } from "./editing-words.ts";
 
-/** How many operations have each verdict; the page names those that were refused where there are any. */
+/** The number of operations with each verdict. The page mentions refused operations only if there are any. */
 type VerdictCounts = Readonly<Record<"admitted" | "deferred" | "inconclusive" | "refused", number>>;
 
-const departuresEn: Readonly<Record<Departure, string>> = {
+const changeLabelsEn: Readonly<Record<InputChange, string>> = {
   batch: "the batch",
   spec: "the spec",
   policy: "the spec",
@@ -15,13 +15,13 @@ const departuresEn: Readonly<Record<Departure, string>> = {
 };
 
 const en = {
-  ...editingWords.en,
+  ...editingMessages.en,
   settings: "Settings",
   batch: "Batch",
   sample: "sample",
   generated: "generated",
   ownBatch: "edited below",
-  recipe: "Generator settings",
+  generatorSettings: "Generator settings",
   count: "operations",
   hotShare: "hot-account share (D)",
   seed: "seed",
@@ -60,7 +60,7 @@ const en = {
     `${name}: enter an integer from ${min} to ${max}.`,
   counts: ({ admitted, deferred, inconclusive, refused }: VerdictCounts) =>
     `${admitted} admitted, ${deferred} deferred, ${inconclusive} inconclusive${refused > 0 ? `, ${refused} refused` : ""}.`,
-  took: (milliseconds: string) => `Decided in ${milliseconds} ms.`,
+  elapsed: (milliseconds: string) => `Decided in ${milliseconds} ms.`,
   couldNotRun: "could not run",
   same: "same bytes as published",
   sameText: (name: string, bytes: number) =>
@@ -69,15 +69,15 @@ const en = {
   otherText: (name: string) =>
     `The inputs are unchanged, but the output differs from the published ${name}.`,
   edited: "edited",
-  departs: (departures: readonly Departure[]) =>
-    `You changed: ${[...new Set(departures.map((it) => departuresEn[it]))].join(", ")}.`,
+  changedInputs: (changes: readonly InputChange[]) =>
+    `You changed: ${[...new Set(changes.map((it) => changeLabelsEn[it]))].join(", ")}.`,
   onlyDigests:
     "Every verdict, interval and count matches the published result; only the input digests differ.",
   firstDifference: (pointer: string, before: string, after: string) =>
     `First difference at ${pointer}: published ${before}, here ${after}.`,
   absent: "nothing",
   showLine: "Go to line",
-  firstOf: (shown: number, all: number) => `The first ${shown} of ${all} operations:`,
+  truncatedList: (visible: number, all: number) => `The first ${visible} of ${all} operations:`,
   accounts: "Summary by account",
   accountColumns: {
     key: "account",
@@ -103,7 +103,7 @@ const en = {
   save: "Download the result",
 };
 
-const departuresJa: Readonly<Record<Departure, string>> = {
+const changeLabelsJa: Readonly<Record<InputChange, string>> = {
   batch: "バッチ",
   spec: "仕様",
   policy: "仕様",
@@ -114,13 +114,13 @@ const departuresJa: Readonly<Record<Departure, string>> = {
 };
 
 const ja: typeof en = {
-  ...editingWords.ja,
+  ...editingMessages.ja,
   settings: "設定",
   batch: "バッチ",
   sample: "サンプル",
   generated: "生成する",
   ownBatch: "下で編集したもの",
-  recipe: "生成の設定",
+  generatorSettings: "生成の設定",
   count: "操作の数",
   hotShare: "ホット口座（D）の割合",
   seed: "シード",
@@ -157,21 +157,21 @@ const ja: typeof en = {
   outOfRange: (name, min, max) => `${name}：${min} から ${max} までの整数が必要です。`,
   counts: ({ admitted, deferred, inconclusive, refused }) =>
     `受理 ${admitted} 件、見送り ${deferred} 件、判定不能 ${inconclusive} 件${refused > 0 ? `、却下 ${refused} 件` : ""}。`,
-  took: (milliseconds) => `このブラウザーで ${milliseconds} ミリ秒。`,
+  elapsed: (milliseconds) => `このブラウザーで ${milliseconds} ミリ秒。`,
   couldNotRun: "実行できず",
   same: "公開中と同じバイト列",
   sameText: (name, bytes) => `公開中の ${name} の ${bytes} バイトと同じです。`,
   other: "公開中と違うバイト列",
   otherText: (name) => `公開中のファイルから、公開中の ${name} とは違うバイト列が出ました。`,
   edited: "編集あり",
-  departs: (departures) =>
-    `公開中と違うもの：${[...new Set(departures.map((it) => departuresJa[it]))].join("、")}。`,
+  changedInputs: (changes) =>
+    `公開中と違うもの：${[...new Set(changes.map((it) => changeLabelsJa[it]))].join("、")}。`,
   onlyDigests: "判定はすべて公開中の結果と同じです。違うのは入力のダイジェストだけです。",
   firstDifference: (pointer, before, after) =>
     `公開中の結果との最初の違いは ${pointer}。公開中が ${before}、ここでは ${after}。`,
   absent: "なし",
   showLine: "該当する行を表示",
-  firstOf: (shown, all) => `${all} 件のうち、はじめの ${shown} 件：`,
+  truncatedList: (visible, all) => `${all} 件のうち、はじめの ${visible} 件：`,
   accounts: "口座ごとのバッチ",
   accountColumns: {
     key: "口座",
@@ -197,4 +197,4 @@ const ja: typeof en = {
   save: "結果を保存",
 };
 
-export const workbenchWords = { en, ja };
+export const workbenchMessages = { en, ja };

@@ -1,11 +1,11 @@
-import { accessibilityWords } from "../i18n/accessibility-words.ts";
+import { accessibilityMessages } from "../i18n/accessibility-words.ts";
 import { defineWidget, pageLanguage } from "./widget/define.ts";
-import { element, say } from "./widget/elements.ts";
+import { element, showStatus } from "./widget/elements.ts";
 import { fetchText } from "./widget/load.ts";
 
 // The report is generated from the built pages, so this page has to fetch it.
 
-type Report = {
+type AccessibilityReport = {
   readonly axe: string;
   readonly pages: readonly {
     readonly passes: number;
@@ -14,30 +14,37 @@ type Report = {
   }[];
 };
 
-const words = accessibilityWords[pageLanguage];
+const messages = accessibilityMessages[pageLanguage];
 
 defineWidget(
   "accessibility-report",
-  (host) => void show(host).catch(() => say(host, words.absent)),
+  (host) => void showReport(host).catch(() => showStatus(host, messages.noReport)),
 );
 
-async function show(host: HTMLElement): Promise<void> {
+async function showReport(host: HTMLElement): Promise<void> {
   const { report: href = "", execution = "" } = host.dataset;
-  // Not every build makes a report, so look in the list of published files first.
+  // Not every build produces a report, so check the list of published files first.
   const { files }: { files: { name: string }[] } = JSON.parse(await fetchText(execution));
-  if (!files.some(({ name }) => href.endsWith(`/${name}`))) return say(host, words.absent);
-  say(host, ...summary(JSON.parse(await fetchText(href))), element("a", { href }, words.file));
+  if (!files.some(({ name }) => href.endsWith(`/${name}`)))
+    return showStatus(host, messages.noReport);
+  showStatus(
+    host,
+    ...formatSummary(JSON.parse(await fetchText(href))),
+    element("a", { href }, messages.downloadReport),
+  );
 }
 
-function summary({ axe, pages }: Report): readonly string[] {
-  const sum = (count: (page: Report["pages"][number]) => number) =>
+function formatSummary({ axe, pages }: AccessibilityReport): readonly string[] {
+  const sum = (count: (page: AccessibilityReport["pages"][number]) => number) =>
     String(pages.reduce((total, page) => total + count(page), 0));
   const undecided = [...new Set(pages.flatMap((page) => page.undecided))].sort();
-  const told = words.summary(
+  const text = messages.summary(
     String(pages.length),
     sum(({ passes }) => passes),
     sum(({ violations }) => violations.length),
     axe,
   );
-  return undecided.length === 0 ? [told] : [told, `${words.undecided} ${undecided.join(", ")}`];
+  return undecided.length === 0
+    ? [text]
+    : [text, `${messages.needsReview} ${undecided.join(", ")}`];
 }

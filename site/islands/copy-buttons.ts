@@ -1,54 +1,54 @@
-import { copyWords } from "../i18n/copy-words.ts";
+import { copyMessages } from "../i18n/copy-words.ts";
 import { pageLanguage } from "./widget/define.ts";
 import { button, element } from "./widget/elements.ts";
 
 // Adds a copy button to each command and code block of a page. A source file has its own (copy-file.ts).
 
-const words = copyWords[pageLanguage];
+const messages = copyMessages[pageLanguage];
 /** The origin in absolute URLs when the build was not given RECEIPTS_SITE. */
 const placeholderOrigin = "https://receipts.example/";
 
 for (const block of document.querySelectorAll("main pre:is([tabindex], .command):not(.numbered)")) {
   if (isInWidget(block) || block.matches(".output > pre")) continue;
-  pointAtThisSite(block);
-  const frame = element("div", block.matches(".wide") ? "copyable wide" : "copyable");
-  block.replaceWith(frame);
-  // Of a transcript, only the command is copied.
-  frame.append(block, copyControl(block.querySelector("kbd") ?? block, "icon"));
+  replacePlaceholderOrigin(block);
+  const wrapper = element("div", block.matches(".wide") ? "copyable wide" : "copyable");
+  block.replaceWith(wrapper);
+  // For a transcript, copy only the command.
+  wrapper.append(block, createCopyControl(block.querySelector("kbd") ?? block, "icon"));
 }
 
 for (const receipt of document.querySelectorAll(".receipt details")) {
   const command = receipt.querySelector(".command");
-  if (command !== null) receipt.append(copyControl(command, "label"));
+  if (command !== null) receipt.append(createCopyControl(command, "label"));
 }
 
-function copyControl(source: Element, look: "icon" | "label"): HTMLElement {
+function createCopyControl(source: Element, variant: "icon" | "label"): HTMLElement {
   const status = element("span", { role: "status", lang: pageLanguage });
   const copy = async () => {
     try {
       // Without the last line break, a pasted command waits for Enter.
       await navigator.clipboard.writeText((source.textContent ?? "").trimEnd());
-      status.textContent = words.copied;
+      status.textContent = messages.copied;
     } catch {
       getSelection()?.selectAllChildren(source);
-      status.textContent = words.refused;
+      status.textContent = messages.copyBlocked;
     }
   };
   const control =
-    look === "icon"
-      ? button("", { "aria-label": words.copy, title: words.copy, lang: pageLanguage }, copy)
-      : button(words.copyCommand, "", copy);
+    variant === "icon"
+      ? button("", { "aria-label": messages.copy, title: messages.copy, lang: pageLanguage }, copy)
+      : button(messages.copyCommand, "", copy);
   control.addEventListener("blur", () => status.replaceChildren());
-  return element("div", `copy ${look}`, control, status);
+  return element("div", `copy ${variant}`, control, status);
 }
 
-/** A widget redraws its own content. */
+/** Returns whether an element is inside a widget. Widgets redraw their own content. */
 function isInWidget({ parentElement: parent }: Element): boolean {
   return parent !== null && (parent.localName.includes("-") || isInWidget(parent));
 }
 
 /** Makes the download commands of a build without RECEIPTS_SITE work wherever it is served. */
-function pointAtThisSite(block: Element): void {
+function replacePlaceholderOrigin(block: Element): void {
   if (!block.textContent?.includes(placeholderOrigin)) return;
   const texts = document.createTreeWalker(block, NodeFilter.SHOW_TEXT);
   for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {

@@ -1,26 +1,26 @@
 import { defineWidget } from "./widget/define.ts";
-import { button, element, fill } from "./widget/elements.ts";
-import { insecureReason } from "./widget/secure-origin.ts";
+import { button, element, setContent } from "./widget/elements.ts";
+import { getInsecureContextMessage } from "./widget/secure-origin.ts";
 
 /**
- * `<copy-file data-label="…" data-copied="…" data-refused="…">`: a button that copies the file of its
- * page, line by line as shown and without the numbers.
+ * `<copy-file data-label="…" data-copied="…" data-refused="…">` is a button that copies the source file on the page,
+ * as displayed but without line numbers.
  */
 defineWidget("copy-file", (host) => {
-  const { label = "", copied = "", refused = "" } = host.dataset;
+  const { label = "", copied = "", refused: failureMessage = "" } = host.dataset;
   const status = element("span", { role: "status" });
   const copy = async () => {
     try {
-      await navigator.clipboard.writeText(shownText());
+      await navigator.clipboard.writeText(getDisplayedText());
       status.replaceChildren(copied);
     } catch {
-      status.replaceChildren(insecureReason() ?? refused);
+      status.replaceChildren(getInsecureContextMessage() ?? failureMessage);
     }
   };
-  fill(host, button(label, "quiet", copy), " ", status);
+  setContent(host, button(label, "quiet", copy), " ", status);
 });
 
-function shownText(): string {
+function getDisplayedText(): string {
   const lines = [...document.querySelectorAll("pre.numbered .line")].map((line) => {
     const number = line.querySelector(".number")?.textContent ?? "";
     return (line.textContent ?? "").slice(number.length);

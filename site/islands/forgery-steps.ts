@@ -1,31 +1,31 @@
-import { defineWidget, partOf } from "./widget/define.ts";
+import { defineWidget, queryRequired } from "./widget/define.ts";
 
 /** `<forgery-steps>` steps through the stages that the build rendered. The last leads to the correction. */
 defineWidget("forgery-steps", (host) => {
-  const go = partOf(host, "button.go");
-  const again = partOf(host, "button.again");
-  const labels: readonly string[] = JSON.parse(go.dataset["labels"] ?? "[]");
-  let at = 0;
+  const nextButton = queryRequired(host, "button.go");
+  const restartButton = queryRequired(host, "button.again");
+  const labels: readonly string[] = JSON.parse(nextButton.dataset["labels"] ?? "[]");
+  let currentStage = 0;
   const show = (stage: number) => {
-    at = stage;
-    for (const part of host.querySelectorAll<HTMLElement>("[data-stage]")) {
-      part.hidden = part.dataset["stage"] !== String(stage);
+    currentStage = stage;
+    for (const stageElement of host.querySelectorAll<HTMLElement>("[data-stage]")) {
+      stageElement.hidden = stageElement.dataset["stage"] !== String(stage);
     }
-    go.textContent = labels[stage] ?? "";
-    again.hidden = stage === 0;
+    nextButton.textContent = labels[stage] ?? "";
+    restartButton.hidden = stage === 0;
   };
-  go.addEventListener("click", () => {
-    if (at < labels.length - 1) {
-      show(at + 1);
+  nextButton.addEventListener("click", () => {
+    if (currentStage < labels.length - 1) {
+      show(currentStage + 1);
       return;
     }
     const price = document.querySelector<HTMLElement>("correct-bill input");
     price?.focus({ preventScroll: true });
     price?.closest("figure")?.scrollIntoView({ block: "center" });
   });
-  again.addEventListener("click", () => {
-    // The button is about to go, and would take the focus with it.
-    go.focus();
+  restartButton.addEventListener("click", () => {
+    // This button is about to be hidden, so move the focus first.
+    nextButton.focus();
     show(0);
   });
 });

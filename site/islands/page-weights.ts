@@ -1,4 +1,4 @@
-import { accessibilityWords } from "../i18n/accessibility-words.ts";
+import { accessibilityMessages } from "../i18n/accessibility-words.ts";
 import { element, type Markup } from "../markup/markup.ts";
 import {
   columnHead,
@@ -10,17 +10,17 @@ import {
   table,
 } from "../views/table.ts";
 import { defineWidget, pageLanguage } from "./widget/define.ts";
-import { fill } from "./widget/elements.ts";
+import { setContent } from "./widget/elements.ts";
 import { fetchText } from "./widget/load.ts";
 
-// The weights are measured on the built pages, so this page has to fetch them.
+// The page sizes are measured on the built pages, so this page has to fetch them.
 
-const words = accessibilityWords[pageLanguage];
-const labels = words.weightTable;
+const messages = accessibilityMessages[pageLanguage];
+const labels = messages.weightTable;
 const columns = ["reading", "scripts", "fonts"] as const;
 
 type Sizes = Readonly<Record<(typeof columns)[number], number>>;
-type Weights = {
+type WeightReport = {
   readonly budget: Sizes;
   readonly pages: readonly (Sizes & { readonly page: string; readonly requests: number })[];
   readonly parts: readonly {
@@ -32,32 +32,41 @@ type Weights = {
 
 defineWidget("page-weights", (host) => {
   fetchText(host.dataset["report"] ?? "")
-    .then((text) => fill(host, tables(JSON.parse(text))))
-    .catch(() => fill(host, words.weightAbsent));
+    .then((text) => setContent(host, renderTables(JSON.parse(text))))
+    .catch(() => setContent(host, messages.weightUnavailable));
 });
 
-function tables({ budget, pages, parts }: Weights): Markup {
-  const sizes = (of: Sizes) => columns.map((it) => numberCell(kilobytes(of[it])));
-  const rows = pages.map((it) =>
-    row(rowHead(element("code", {}, `/${it.page}`)), sizes(it), numberCell(String(it.requests))),
+function renderTables({ budget, pages, parts }: WeightReport): Markup {
+  const renderSizeCells = (pageSizes: Sizes) =>
+    columns.map((entry) => numberCell(formatKilobytes(pageSizes[entry])));
+  const rows = pages.map((entry) =>
+    row(
+      rowHead(element("code", {}, `/${entry.page}`)),
+      renderSizeCells(entry),
+      numberCell(String(entry.requests)),
+    ),
   );
-  const limits = row(rowHead(labels.budget), sizes(budget), numberCell(""));
-  const loaded = parts.map(({ part, bytes, bytesMax }) =>
-    row(rowHead(labels.partNames[part]), [bytes, bytesMax].map(kilobytes).map(numberCell)),
+  const budgetRow = row(rowHead(labels.budget), renderSizeCells(budget), numberCell(""));
+  const partRows = parts.map(({ part, bytes, bytesMax }) =>
+    row(rowHead(labels.partNames[part]), [bytes, bytesMax].map(formatKilobytes).map(numberCell)),
   );
-  const titles = [labels.page, ...columns.map((it) => labels[it]), labels.requests];
+  const titles = [labels.page, ...columns.map((entry) => labels[entry]), labels.requests];
   return [
-    weightTable(labels.caption, titles, [rows, limits]),
-    weightTable(labels.parts, [labels.part, "kB", labels.budget], loaded),
+    renderWeightTable(labels.caption, titles, [rows, budgetRow]),
+    renderWeightTable(labels.parts, [labels.part, "kB", labels.budget], partRows),
   ];
 }
 
-function weightTable(caption: string, [first, ...titles]: readonly string[], rows: Markup): Markup {
+function renderWeightTable(
+  caption: string,
+  [first, ...titles]: readonly string[],
+  rows: Markup,
+): Markup {
   const head = [columnHead(first), titles.map(numberHead)];
   return scrollable(caption, table({ class: "weights", caption, head, rows }));
 }
 
 /** Formats bytes as kilobytes with one decimal, in any locale. */
-function kilobytes(bytes: number): string {
+function formatKilobytes(bytes: number): string {
   return (bytes / 1000).toFixed(1);
 }

@@ -1,42 +1,42 @@
-// The button in the header that goes from the system's colours to light, to dark, and back.
+// The header button that cycles the theme through system, light and dark.
 
-const choices = ["system", "light", "dark"] as const;
+const themes = ["system", "light", "dark"] as const;
 
-type Choice = (typeof choices)[number];
+type Theme = (typeof themes)[number];
 
 for (const button of document.querySelectorAll<HTMLButtonElement>("button.theme")) {
-  let choice = choiceNamed(document.documentElement.dataset["theme"]);
-  show(button, choice);
+  let theme = parseTheme(document.documentElement.dataset["theme"]);
+  updateButton(button, theme);
   button.hidden = false;
   button.addEventListener("click", () => {
-    choice = after(choice);
-    apply(choice);
-    show(button, choice);
+    theme = getNextTheme(theme);
+    applyTheme(theme);
+    updateButton(button, theme);
   });
 }
 
-function choiceNamed(name: string | undefined): Choice {
-  return choices.find((it) => it === name) ?? "system";
+function parseTheme(name: string | undefined): Theme {
+  return themes.find((candidate) => candidate === name) ?? "system";
 }
 
-function after(choice: Choice): Choice {
-  return choices[(choices.indexOf(choice) + 1) % choices.length] ?? "system";
+function getNextTheme(theme: Theme): Theme {
+  return themes[(themes.indexOf(theme) + 1) % themes.length] ?? "system";
 }
 
-function apply(choice: Choice): void {
-  if (choice === "system") delete document.documentElement.dataset["theme"];
-  else document.documentElement.dataset["theme"] = choice;
+function applyTheme(theme: Theme): void {
+  if (theme === "system") delete document.documentElement.dataset["theme"];
+  else document.documentElement.dataset["theme"] = theme;
   try {
-    if (choice === "system") localStorage.removeItem("theme");
-    else localStorage.setItem("theme", choice);
+    if (theme === "system") localStorage.removeItem("theme");
+    else localStorage.setItem("theme", theme);
   } catch {
     // If storage is blocked, the choice still applies to this page.
   }
 }
 
-function show(button: HTMLButtonElement, choice: Choice): void {
-  const label = button.dataset[choice] ?? "";
-  button.dataset["choice"] = choice;
+function updateButton(button: HTMLButtonElement, theme: Theme): void {
+  const label = button.dataset[theme] ?? "";
+  button.dataset["choice"] = theme;
   button.setAttribute("aria-label", label);
   button.title = label;
 }

@@ -1,4 +1,4 @@
-import { place, type TreeFile, type TreeNode, walk } from "./tree.ts";
+import { formatLocation, type TreeFile, type TreeNode, walk } from "./tree.ts";
 
 /**
  * Returns a remark plugin that passes each component its file and line as `where`, so that errors point at
@@ -10,7 +10,7 @@ export function componentPositions(): (tree: TreeNode, file: TreeFile) => void {
       if (!isComponent(node)) return undefined;
       node.attributes = [
         ...(node.attributes ?? []),
-        { type: "mdxJsxAttribute", name: "where", value: place(file, node) },
+        { type: "mdxJsxAttribute", name: "where", value: formatLocation(file, node) },
       ];
       return undefined;
     });

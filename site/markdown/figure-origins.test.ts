@@ -11,13 +11,13 @@ const figure = (run: string, at: string): TreeNode => ({
     value,
   })),
 });
-const numberOf = (node: TreeNode) => node.attributes?.find(({ name }) => name === "number")?.value;
+const getNumber = (node: TreeNode) => node.attributes?.find(({ name }) => name === "number")?.value;
 
-test("figures are numbered as they are read, the same place once, and listed at the end", () => {
+test("numbers figures in reading order, reuses the number for a repeated value, and appends the list of origins", () => {
   const figures = [figure("a/b", "/x"), figure("a/b", "/y"), figure("a/b", "/x")];
   const tree: TreeNode = { type: "root", children: [{ type: "paragraph", children: figures }] };
   figureOrigins()(tree);
-  expect(figures.map(numberOf)).toEqual(["1", "2", "1"]);
+  expect(figures.map(getNumber)).toEqual(["1", "2", "1"]);
   const last = tree.children?.at(-1);
   expect(last?.name).toBe("Origins");
   expect(JSON.parse(String(last?.attributes?.[0]?.value))).toEqual([

@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
-import { minutesToRead } from "./reading-time.ts";
+import { estimateReadingMinutes } from "./reading-time.ts";
 
 test.each([
-  ["nothing", "", 1],
-  ["one word", "word", 1],
-  ["a thousand words", "word ".repeat(1200), 5],
-  ["a page of Japanese", "字".repeat(1800), 3],
-  ["kana and long vowels count by character", "カタカナー".repeat(240), 2],
-  ["punctuation is not read", `${"。、".repeat(5000)}字`, 1],
-  ["one ideograph does not change the measure of English", `字 ${"word ".repeat(1200)}`, 5],
-  ["both kinds add up", `${"字".repeat(600)} ${"word ".repeat(240)}`, 2],
-])("%s", (_, text, minutes) => {
-  expect(minutesToRead(text)).toBe(minutes);
+  ["takes at least one minute for an empty text", "", 1],
+  ["takes at least one minute for a single word", "word", 1],
+  ["counts English at 240 words per minute", "word ".repeat(1200), 5],
+  ["counts Japanese at 600 characters per minute", "字".repeat(1800), 3],
+  ["counts kana and long vowel marks by character", "カタカナー".repeat(240), 2],
+  ["ignores punctuation", `${"。、".repeat(5000)}字`, 1],
+  ["counts English by word even if it contains an ideograph", `字 ${"word ".repeat(1200)}`, 5],
+  ["adds the times for Japanese and English", `${"字".repeat(600)} ${"word ".repeat(240)}`, 2],
+])("the reading time estimate %s", (_, text, minutes) => {
+  expect(estimateReadingMinutes(text)).toBe(minutes);
 });

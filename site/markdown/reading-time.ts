@@ -7,7 +7,7 @@ const wordsPerMinute = 240;
  * Estimates the reading time in minutes, at least one. Counts Han and kana by character and everything else
  * by word.
  */
-export function minutesToRead(text: string): number {
+export function estimateReadingMinutes(text: string): number {
   const characters = text.match(/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}ー]/gu) ?? [];
   const words =
     text
@@ -28,6 +28,6 @@ export function readingTime(): (tree: TreeNode, file: TreeFile) => void {
       return node.type !== "code";
     });
     const frontmatter = file.data.astro?.frontmatter;
-    if (frontmatter !== undefined) frontmatter["minutes"] = minutesToRead(texts.join(" "));
+    if (frontmatter !== undefined) frontmatter["minutes"] = estimateReadingMinutes(texts.join(" "));
   };
 }

@@ -24,26 +24,26 @@ type TreeAttribute = {
   readonly value?: unknown;
 };
 
-/** What a plugin learns of the file that it is given. */
+/** The information that a plugin receives about the file being processed. */
 export type TreeFile = {
   readonly path?: string;
   readonly data: { astro?: { frontmatter?: Record<string, unknown> } };
 };
 
-/** Calls `visit` on each node before its children. A visit that answers `false` skips them. */
+/** Calls `visit` on each node before its children, and skips the children if it returns `false`. */
 export function walk(node: TreeNode, visit: (node: TreeNode) => boolean | undefined): void {
   if (visit(node) === false) return;
   for (const child of node.children ?? []) walk(child, visit);
 }
 
 /** Returns a node's position, such as `content/posts/en/x.mdx:12`. Omits the line if it is unknown. */
-export function place(file: TreeFile, node: TreeNode): string {
-  const path = repositoryPath(file.path ?? "a page");
+export function formatLocation(file: TreeFile, node: TreeNode): string {
+  const path = toRepositoryPath(file.path ?? "a page");
   const line = node.position?.start.line;
   return line === undefined ? path : `${path}:${line}`;
 }
 
-function repositoryPath(path: string): string {
+function toRepositoryPath(path: string): string {
   const start = path.lastIndexOf("/content/");
   return start < 0 ? path : path.slice(start + 1);
 }

@@ -1,30 +1,30 @@
 import { expect, test } from "vitest";
-import { htmlOf } from "./html.ts";
+import { renderHtml } from "./html.ts";
 import { element, type Markup } from "./markup.ts";
 
-const rows: readonly (readonly [string, Markup, string])[] = [
-  ["text", "a", "a"],
-  ["nothing", undefined, ""],
-  ["a list in a list", ["a", ["b", undefined], "c"], "abc"],
-  ["an element", element("p", {}, "a", element("b", {}, "c")), "<p>a<b>c</b></p>"],
+const cases: readonly (readonly [string, Markup, string])[] = [
+  ["renders plain text", "a", "a"],
+  ["renders undefined as an empty string", undefined, ""],
+  ["flattens nested lists", ["a", ["b", undefined], "c"], "abc"],
+  ["renders nested elements", element("p", {}, "a", element("b", {}, "c")), "<p>a<b>c</b></p>"],
   [
-    "attributes",
+    "renders string, number and boolean attributes",
     element("g", { class: "x", y: 0, hidden: true, z: false }),
     '<g class="x" y="0" hidden></g>',
   ],
-  ["no end", element("br"), "<br>"],
+  ["renders a void element without a closing tag", element("br"), "<br>"],
   [
-    "hostile text",
+    "escapes HTML in text",
     element("p", {}, '</p><script>&"'),
     "<p>&lt;/p&gt;&lt;script&gt;&amp;&quot;</p>",
   ],
   [
-    "a hostile value",
+    "escapes HTML in an attribute value",
     element("p", { title: '"><script>' }),
     '<p title="&quot;&gt;&lt;script&gt;"></p>',
   ],
 ];
 
-test.each(rows)("%s", (_, markup, html) => {
-  expect(htmlOf(markup)).toBe(html);
+test.each(cases)("%s", (_, markup, html) => {
+  expect(renderHtml(markup)).toBe(html);
 });

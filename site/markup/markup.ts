@@ -1,4 +1,4 @@
-/** A piece of a page as data, so that the build and a browser draw it by the same code. */
+/** A fragment of a page as data, so that the build and the browser render it with the same code. */
 export type Markup = string | MarkupElement | undefined | readonly Markup[];
 
 export type MarkupElement = {
@@ -19,14 +19,14 @@ export function element(
 }
 
 /** Returns the attributes that are set, as pairs of name and text. */
-export function attributesOf(attributes: Attributes): readonly (readonly [string, string])[] {
+export function toAttributePairs(attributes: Attributes): readonly (readonly [string, string])[] {
   return Object.entries(attributes).flatMap(([name, value]) => {
     if (value === undefined || value === false) return [];
     return [[name, value === true ? "" : String(value)] as const];
   });
 }
 
-/** Returns a verdict as a word, to which the style sheet adds a shape and a colour. */
-export function mark(verdict: string, word: string): MarkupElement {
-  return element("span", { class: `mark ${verdict}` }, word);
+/** Creates a verdict label, to which the style sheet adds a shape and a colour. */
+export function verdictBadge(verdict: string, label: string): MarkupElement {
+  return element("span", { class: `mark ${verdict}` }, label);
 }

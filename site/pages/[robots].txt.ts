@@ -8,6 +8,6 @@ export function getStaticPaths() {
 
 /** Allows all crawling and names the sitemap. */
 export const GET: APIRoute = ({ site }) => {
-  const list = new URL(fileLink("sitemap-index.xml"), site).href;
-  return new Response(`User-agent: *\nAllow: /\nSitemap: ${list}\n`);
+  const sitemapUrl = new URL(fileLink("sitemap-index.xml"), site).href;
+  return new Response(`User-agent: *\nAllow: /\nSitemap: ${sitemapUrl}\n`);
 };

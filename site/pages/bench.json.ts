@@ -1,6 +1,6 @@
-import { benchmarkText } from "../data/benchmark.ts";
+import { readBenchmarkText } from "../data/benchmark.ts";
 
 /** Serves the checked-in file unchanged. The audit does not cover it. */
 export function GET(): Response {
-  return new Response(benchmarkText());
+  return new Response(readBenchmarkText());
 }

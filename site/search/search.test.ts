@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { excerptAround, finderOf } from "./search.ts";
+import { createSearch, getExcerpt } from "./search.ts";
 
-const find = finderOf(
+const find = createSearch(
   Object.entries({
     "docs/a/": "Letting a debt go is a write-off.",
     "docs/b/": "Getting started takes a minute.",
@@ -20,13 +20,13 @@ test.for([
   ["a typo", "wattermark", ["d"], [], ["wattermark"]],
   ["part of a Japanese phrase", "複式簿記とは", ["e"], [], ["複式簿記とは"]],
   ["a Japanese term that only an English page has", "デプロイ", ["f"], [], ["デプロイ"]],
-  ["nothing", "zzz", [], ["zzz"], []],
+  ["a query without any match", "zzz", [], ["zzz"], []],
   ["punctuation alone", "( *", [], [], []],
 ] as const)("search reports what it matched for %s", ([, query, pages, dropped, approximate]) => {
-  const found = find(query);
+  const result = find(query);
   expect({
-    ...found,
-    sections: found.sections.map(({ address }) => address.split("/")[1]),
+    ...result,
+    sections: result.sections.map(({ address }) => address.split("/")[1]),
   }).toEqual({
     sections: pages,
     dropped,
@@ -36,5 +36,5 @@ test.for([
 
 test("an excerpt begins and ends between words", () => {
   const text = "alpha bravo charlie delta echo foxtrot golf hotel india juliett";
-  expect(excerptAround(text, "Echo", 24)).toBe("…delta echo foxtrot golf…");
+  expect(getExcerpt(text, "Echo", 24)).toBe("…delta echo foxtrot golf…");
 });

@@ -1,9 +1,9 @@
 import MiniSearch from "minisearch";
 import { englishTerms } from "./synonyms.ts";
-import { isJapanese, tokensOf, tokensOfQuery } from "./tokens.ts";
+import { isJapanese, tokenizeQuery, tokenizeText } from "./tokens.ts";
 
 /** The unit of search: the text below one heading. */
-export type Section = {
+export type SearchSection = {
   /** Relative to the language's home page, with its anchor if it has one. */
   readonly address: string;
   /** The page's title. */
@@ -17,16 +17,16 @@ export type Section = {
   readonly lang?: "en";
 };
 
-export type Found = {
-  /** The best first. */
-  readonly sections: readonly Section[];
+export type SearchResult = {
+  /** Sorted by relevance, best first. */
+  readonly sections: readonly SearchSection[];
   /** The words of the query that the results do not contain. */
   readonly dropped: readonly string[];
   /** The words of the query that no page contains, and for which the results have a similar word. */
   readonly approximate: readonly string[];
 };
 
-export type Finder = (query: string) => Found;
+export type SearchFunction = (query: string) => SearchResult;
 
 /** A word of the query, and the score of each section that has it, by the section's position. */
 type Match = {
@@ -38,9 +38,9 @@ type Match = {
 };
 
 /** The most results to show. */
-export const foundMax = 20;
+export const resultsMax = 20;
 
-/** A manual or an article is a better place to begin than a generated listing or a record. The first match applies. */
+/** Manuals and articles rank above generated listings and records. The first matching pattern applies. */
 const weights: readonly (readonly [address: RegExp, weight: number])[] = [
   [/^docs\/(changelog|contributing|architecture|reference)\//, 0.3],
   [/^docs\/|^(blog|demos|notes)\/./, 1],
@@ -49,13 +49,13 @@ const otherWeight = 0.3;
 const untranslatedWeight = 0.6;
 
 /** Builds the search index, which is small enough to build in the browser. */
-export function finderOf(sections: readonly Section[]): Finder {
-  const index = new MiniSearch<Section & { readonly id: number }>({
+export function createSearch(sections: readonly SearchSection[]): SearchFunction {
+  const index = new MiniSearch<SearchSection & { readonly id: number }>({
     fields: ["title", "heading", "also", "text"],
-    tokenize: (text) => [...tokensOf(text)],
+    tokenize: (text) => [...tokenizeText(text)],
     processTerm: (term) => term,
     searchOptions: {
-      tokenize: (query) => [...tokensOfQuery(query)],
+      tokenize: (query) => [...tokenizeQuery(query)],
       processTerm: (term) => term,
       combineWith: "AND",
       boost: { title: 4, heading: 3, also: 3 },
@@ -73,45 +73,51 @@ export function finderOf(sections: readonly Section[]): Finder {
   const match = (word: string): Match => {
     const exact = index.search(word);
     const term = exact.length > 0 ? word : (englishTerms.get(word) ?? word);
-    const results = exact.length > 0 ? exact : index.search(term, similarTo(term));
+    const results = exact.length > 0 ? exact : index.search(term, getFallbackOptions(term));
     const scores = new Map(results.map(({ id, score }) => [Number(id), score]));
     return { word, term, isExact: exact.length > 0, scores };
   };
   return (query) => {
-    const words = query.split(/\s+/).filter((word) => tokensOfQuery(word).length > 0);
-    return bestMatches(sections, [...new Set(words)].map(match));
+    const words = query.split(/\s+/).filter((word) => tokenizeQuery(word).length > 0);
+    return rankMatches(sections, [...new Set(words)].map(match));
   };
 }
 
 /** Allows a typo in an English word. A Japanese phrase has no spaces, so any part of it may match. */
-function similarTo(word: string) {
-  if (tokensOfQuery(word).some(isJapanese)) return { combineWith: "OR" } as const;
+function getFallbackOptions(word: string) {
+  if (tokenizeQuery(word).some(isJapanese)) return { combineWith: "OR" } as const;
   return { fuzzy: (term: string) => (term.length > 4 ? 0.2 : false) };
 }
 
 /** Finds the section with the most words of the query, and returns all sections that have those words. */
-function bestMatches(sections: readonly Section[], matches: readonly Match[]): Found {
+function rankMatches(sections: readonly SearchSection[], matches: readonly Match[]): SearchResult {
   const ranked = sections
     .flatMap((section, id) => {
-      const own = matches.filter(({ scores }) => scores.has(id));
-      if (own.length === 0) return [];
-      const sum = own.reduce((total, { scores }) => total + (scores.get(id) ?? 0), 0);
-      const phrase = own.map(({ term }) => term).join(" ");
-      return [{ section, own, score: sum * weightOf(section) * phraseBonus(section, phrase) }];
+      const matched = matches.filter(({ scores }) => scores.has(id));
+      if (matched.length === 0) return [];
+      const sum = matched.reduce((total, { scores }) => total + (scores.get(id) ?? 0), 0);
+      const phrase = matched.map(({ term }) => term).join(" ");
+      return [
+        {
+          section,
+          own: matched,
+          score: sum * getWeight(section) * getPhraseBonus(section, phrase),
+        },
+      ];
     })
     .sort((a, b) => b.own.length - a.own.length || b.score - a.score);
-  const kept = ranked[0]?.own ?? [];
+  const bestMatched = ranked[0]?.own ?? [];
   return {
     sections: ranked
-      .filter(({ own }) => kept.every((it) => own.includes(it)))
-      .slice(0, foundMax)
+      .filter(({ own: matched }) => bestMatched.every((it) => matched.includes(it)))
+      .slice(0, resultsMax)
       .map(({ section }) => section),
-    dropped: matches.filter((it) => !kept.includes(it)).map(({ word }) => word),
-    approximate: kept.filter(({ isExact }) => !isExact).map(({ word }) => word),
+    dropped: matches.filter((it) => !bestMatched.includes(it)).map(({ word }) => word),
+    approximate: bestMatched.filter(({ isExact }) => !isExact).map(({ word }) => word),
   };
 }
 
-function weightOf({ address, lang }: Section): number {
+function getWeight({ address, lang }: SearchSection): number {
   const weight = weights.find(([pattern]) => pattern.test(address))?.[1] ?? otherWeight;
   return lang === undefined ? weight : weight * untranslatedWeight;
 }
@@ -120,29 +126,29 @@ function weightOf({ address, lang }: Section): number {
  * Favours the top of a page whose title has the phrase, and then a section that has its words next to each other, as
  * in "double-entry" or "getting started".
  */
-function phraseBonus({ title, heading, text }: Section, phrase: string): number {
+function getPhraseBonus({ title, heading, text }: SearchSection, phrase: string): number {
   if (heading === "" && title.toLowerCase().includes(phrase.toLowerCase())) return 4;
-  const tokens = tokensOfQuery(phrase);
+  const tokens = tokenizeQuery(phrase);
   if (tokens.length < 2 || tokens.some(isJapanese)) return 1;
   const adjacent = new RegExp(String.raw`\b${tokens.join(String.raw`\W+`)}`, "i");
   return adjacent.test(`${heading}\n${text}`) ? 3 : 1;
 }
 
 /** Returns the text around the first match of the query, or the start of the text. */
-export function excerptAround(text: string, query: string, length: number): string {
-  const low = text.toLowerCase();
-  const whole = low.indexOf(query.toLowerCase());
-  const places = (whole >= 0 ? [whole] : tokensOfQuery(query).map((it) => low.indexOf(it))).filter(
-    (place) => place >= 0,
-  );
-  const first = Math.min(...places);
+export function getExcerpt(text: string, query: string, length: number): string {
+  const lowerText = text.toLowerCase();
+  const phraseIndex = lowerText.indexOf(query.toLowerCase());
+  const indices = (
+    phraseIndex >= 0 ? [phraseIndex] : tokenizeQuery(query).map((it) => lowerText.indexOf(it))
+  ).filter((index) => index >= 0);
+  const first = Math.min(...indices);
   const start = Math.floor(first - length / 3);
-  if (places.length === 0 || start <= 0) return cut(text, 0, length);
+  if (indices.length === 0 || start <= 0) return truncate(text, 0, length);
   const wordStart = text.indexOf(" ", start) + 1;
-  return `…${cut(text, wordStart > 0 && wordStart <= first ? wordStart : start, length)}`;
+  return `…${truncate(text, wordStart > 0 && wordStart <= first ? wordStart : start, length)}`;
 }
 
-function cut(text: string, start: number, length: number): string {
+function truncate(text: string, start: number, length: number): string {
   const part = text.slice(start, start + length);
   if (start + length >= text.length) return part.trim();
   return `${part.replace(/ \w*$/, "").trim()}…`;

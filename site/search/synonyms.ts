@@ -1,8 +1,8 @@
 /**
- * Words that mean the same in Japanese, the one that the pages use first: other translations, spellings and
- * readings. English terms have their Japanese name, since engineers type either.
+ * Groups of Japanese synonyms. Each starts with the term that the pages use, followed by other translations, spellings
+ * and readings. Loanwords are grouped with their Japanese names, since engineers type either.
  */
-const terms: readonly (readonly string[])[] = [
+const synonymGroups: readonly (readonly string[])[] = [
   ["台帳", "帳簿", "元帳", "だいちょう"],
   ["仕訳", "しわけ", "仕分け"],
   ["明細", "めいさい"],
@@ -28,12 +28,17 @@ const terms: readonly (readonly string[])[] = [
   ["口座", "アカウント"],
 ];
 
-const adopted = new Map(terms.flatMap(([word = "", ...others]) => others.map((it) => [it, word])));
-const others = new RegExp([...adopted.keys()].sort((a, b) => b.length - a.length).join("|"), "g");
+const preferredTerms = new Map(
+  synonymGroups.flatMap(([word = "", ...others]) => others.map((it) => [it, word])),
+);
+const synonymPattern = new RegExp(
+  [...preferredTerms.keys()].sort((a, b) => b.length - a.length).join("|"),
+  "g",
+);
 
-/** Returns the text with every other word for a term replaced by the one that the pages use. */
-export function withAdoptedTerms(text: string): string {
-  return text.replace(others, (word) => adopted.get(word) ?? word);
+/** Replaces every synonym in a text with the term that the pages use. */
+export function normalizeSynonyms(text: string): string {
+  return text.replace(synonymPattern, (word) => preferredTerms.get(word) ?? word);
 }
 
 /** Most manuals exist only in English, so a Japanese term that no page contains is looked up by its English name. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tokensOf, tokensOfQuery } from "./tokens.ts";
+import { tokenizeQuery, tokenizeText } from "./tokens.ts";
 
 test.each([
   ["Two Withdrawals, one", "two withdrawals one", "two withdrawals one"],
@@ -10,7 +10,7 @@ test.each([
   ["SQLの鍵", "sql の鍵 鍵", "sql の鍵"],
   ["フィード", "フィ ィー ード ド", "フィ ィー ード"],
   ["— · …", "", ""],
-])("%s", (text, found, asked) => {
-  expect(tokensOf(text).join(" ")).toBe(found);
-  expect(tokensOfQuery(text).join(" ")).toBe(asked);
+])('splits "%s" into index terms and query terms', (text, indexTerms, queryTerms) => {
+  expect(tokenizeText(text).join(" ")).toBe(indexTerms);
+  expect(tokenizeQuery(text).join(" ")).toBe(queryTerms);
 });

@@ -1,7 +1,7 @@
-import { withAdoptedTerms } from "./synonyms.ts";
+import { normalizeSynonyms } from "./synonyms.ts";
 
 const japaneseLetter = String.raw`\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}ー々〆`;
-const written = new RegExp(
+const segmentPattern = new RegExp(
   `[${japaneseLetter}]+|(?:(?![${japaneseLetter}])[\\p{L}\\p{N}_])+`,
   "gu",
 );
@@ -11,16 +11,16 @@ const japanese = new RegExp(`^[${japaneseLetter}]`, "u");
  * Returns the index terms of a text: whole words in lower case and, for Japanese, which has no spaces, each
  * pair of adjacent characters plus the last character.
  */
-export function tokensOf(text: string): readonly string[] {
-  return stretches(text).flatMap((stretch) =>
-    isJapanese(stretch) ? [...pairs(stretch), stretch.at(-1) ?? ""] : [stretch],
+export function tokenizeText(text: string): readonly string[] {
+  return splitSegments(text).flatMap((segment) =>
+    isJapanese(segment) ? [...toBigrams(segment), segment.at(-1) ?? ""] : [segment],
   );
 }
 
 /** Returns the terms of a query. Japanese is split into character pairs, unless it is a single character. */
-export function tokensOfQuery(query: string): readonly string[] {
-  return stretches(query).flatMap((stretch) =>
-    isJapanese(stretch) && stretch.length > 1 ? pairs(stretch) : [stretch],
+export function tokenizeQuery(query: string): readonly string[] {
+  return splitSegments(query).flatMap((segment) =>
+    isJapanese(segment) && segment.length > 1 ? toBigrams(segment) : [segment],
   );
 }
 
@@ -28,11 +28,11 @@ export function isJapanese(token: string): boolean {
   return japanese.test(token);
 }
 
-function stretches(text: string): readonly string[] {
-  return withAdoptedTerms(text.normalize("NFKC").toLowerCase()).match(written) ?? [];
+function splitSegments(text: string): readonly string[] {
+  return normalizeSynonyms(text.normalize("NFKC").toLowerCase()).match(segmentPattern) ?? [];
 }
 
-function pairs(stretch: string): readonly string[] {
-  const characters = [...stretch];
+function toBigrams(segment: string): readonly string[] {
+  const characters = [...segment];
   return characters.slice(1).map((character, index) => `${characters[index]}${character}`);
 }

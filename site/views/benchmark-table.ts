@@ -1,18 +1,26 @@
 import type { BenchmarkFigure, BenchmarkMeasured } from "@receipts/formats/site/benchmark.ts";
-import { amountIn, ratioText, targetText } from "@receipts/formats/site/benchmark-texts.ts";
-import { type BenchmarkWords, unitName } from "../i18n/benchmark-words.ts";
+import {
+  formatRatio,
+  formatTarget,
+  formatWithUnit,
+} from "@receipts/formats/site/benchmark-format.ts";
+import { type BenchmarkMessages, translateUnit } from "../i18n/benchmark-words.ts";
 import type { Language } from "../i18n/language.ts";
-import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
-import { codeInText } from "./code-in-text.ts";
+import { element, type Markup, type MarkupElement, verdictBadge } from "../markup/markup.ts";
+import { renderInlineCode } from "./inline-code.ts";
 import { scrollable } from "./table.ts";
 
-/** A file that the reference of some figures ran on. */
-type Model = { readonly name: string; readonly href: string; readonly figures: readonly string[] };
+/** A model file that the reference measurement of some figures ran on. */
+type ReferenceModel = {
+  readonly name: string;
+  readonly href: string;
+  readonly figures: readonly string[];
+};
 
-type Reader = {
+type RenderContext = {
   readonly language: Language;
-  readonly words: BenchmarkWords;
-  readonly models?: readonly Model[];
+  readonly messages: BenchmarkMessages;
+  readonly models?: readonly ReferenceModel[];
 };
 
 /** Sizes that only have a budget. Their baseline, the whole site, says nothing about them. */
@@ -22,20 +30,20 @@ const withoutBaseline: ReadonlySet<string> = new Set([
 ]);
 
 /** Renders a row for each figure, with its measurement, reference and target. */
-export function benchmarkTable(
+export function renderBenchmarkTable(
   title: string,
   figures: readonly BenchmarkFigure[],
-  reader: Reader,
+  context: RenderContext,
 ): MarkupElement {
-  const { columns } = reader.words;
-  const number = (name: string) =>
+  const { columns } = context.messages;
+  const numberHeader = (name: string) =>
     element("th", { scope: "col", role: "columnheader", class: "number" }, name);
   const head = [
     element("th", { scope: "col", role: "columnheader" }, columns.figure),
-    [columns.measured, columns.reference, columns.ratio].map(number),
+    [columns.measured, columns.reference, columns.ratio].map(numberHeader),
     element("th", { scope: "col", role: "columnheader" }, columns.target),
   ];
-  const body = figures.map((figure) => row(figure, reader));
+  const body = figures.map((figure) => renderRow(figure, context));
   const table = element(
     "table",
     { class: "benchmark", role: "table" },
@@ -50,18 +58,21 @@ function figureAnchor(id: string): string {
   return id.replaceAll("/", "-");
 }
 
-function row(figure: BenchmarkFigure, { language, words, models = [] }: Reader): Markup {
+function renderRow(
+  figure: BenchmarkFigure,
+  { language, messages, models = [] }: RenderContext,
+): Markup {
   const { id, title, better, reference, target, outcome } = figure;
-  const unit = unitName(figure.unit, language);
+  const unit = translateUnit(figure.unit, language);
   const measured = outcome.status === "measured" ? outcome : undefined;
   const hasBaseline = !withoutBaseline.has(id);
   const compared = hasBaseline ? measured : undefined;
   const links = models
     .filter(({ figures }) => figures.includes(id))
     .map(({ name, href }) => [" · ", element("a", { href }, name)]);
-  const rounds = measured && element("span", { class: "range" }, words.rounds(measured.rounds));
+  const rounds = measured && element("span", { class: "range" }, messages.rounds(measured.rounds));
   // On a phone each cell shows its column's name, and only screen readers get the table's head.
-  const { columns } = words;
+  const { columns } = messages;
   const cell = (column: string, ...content: readonly Markup[]) =>
     element("td", { role: "cell", class: "number", "data-column": column }, ...content);
   return element(
@@ -70,44 +81,50 @@ function row(figure: BenchmarkFigure, { language, words, models = [] }: Reader):
     element(
       "th",
       { scope: "row", role: "rowheader" },
-      codeInText(title[language]),
+      renderInlineCode(title[language]),
       " ",
       element(
         "a",
-        { class: "permalink", href: `#${figureAnchor(id)}`, "aria-label": words.linkTo(id) },
+        { class: "permalink", href: `#${figureAnchor(id)}`, "aria-label": messages.linkTo(id) },
         "#",
       ),
       hasBaseline
-        ? element("span", { class: "beside" }, words.beside, codeInText(reference[language]), links)
+        ? element(
+            "span",
+            { class: "beside" },
+            messages.baselinePrefix,
+            renderInlineCode(reference[language]),
+            links,
+          )
         : undefined,
     ),
-    cell(columns.measured, measured && amountIn(unit, measured.value.median), rounds),
-    cell(columns.reference, compared && amountIn(unit, compared.reference.median)),
-    cell(columns.ratio, compared && ratioWithRange(compared, words)),
+    cell(columns.measured, measured && formatWithUnit(unit, measured.value.median), rounds),
+    cell(columns.reference, compared && formatWithUnit(unit, compared.reference.median)),
+    cell(columns.ratio, compared && renderRatio(compared, messages)),
     element(
       "td",
       { role: "cell", "data-column": columns.target },
-      target === null ? undefined : `${targetText(target, { better, unit })} `,
-      verdict(outcome, words),
+      target === null ? undefined : `${formatTarget(target, { better, unit })} `,
+      renderVerdict(outcome, messages),
     ),
   );
 }
 
-function ratioWithRange({ ratio, rounds }: BenchmarkMeasured, words: BenchmarkWords): Markup {
+function renderRatio({ ratio, rounds }: BenchmarkMeasured, messages: BenchmarkMessages): Markup {
   const { low, median, high } = ratio;
-  if (rounds === 1) return ratioText(median);
-  const range = words.range(ratioText(low), ratioText(high));
-  return [ratioText(median), element("span", { class: "range" }, range)];
+  if (rounds === 1) return formatRatio(median);
+  const range = messages.range(formatRatio(low), formatRatio(high));
+  return [formatRatio(median), element("span", { class: "range" }, range)];
 }
 
-function verdict(outcome: BenchmarkFigure["outcome"], words: BenchmarkWords): Markup {
+function renderVerdict(outcome: BenchmarkFigure["outcome"], messages: BenchmarkMessages): Markup {
   if (outcome.status === "unavailable") {
-    const { why, detail } = outcome;
+    const { why: reason, detail } = outcome;
     return [
-      mark("unavailable", words.unavailable),
-      `: ${words.reasons[why]}${detail === null ? "" : ` (${detail})`}`,
+      verdictBadge("unavailable", messages.unavailable),
+      `: ${messages.reasons[reason]}${detail === null ? "" : ` (${detail})`}`,
     ];
   }
   if (outcome.met === null) return undefined;
-  return outcome.met ? mark("good", words.met) : mark("bad", words.missed);
+  return outcome.met ? verdictBadge("good", messages.met) : verdictBadge("bad", messages.missed);
 }

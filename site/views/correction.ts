@@ -1,43 +1,52 @@
-import { forgeryWords } from "../i18n/forgery-words.ts";
+import { forgeryMessages } from "../i18n/forgery-words.ts";
 import type { Language } from "../i18n/language.ts";
 import { element, type Markup } from "../markup/markup.ts";
 import { columnHead, row, rowHead, table } from "./table.ts";
-import { signedYen } from "./yen.ts";
+import { formatSignedYen } from "./yen.ts";
 
-/** What one journal gives each member, in the order of the members. */
-export type Nets = readonly bigint[];
+/** One journal's net amount for each member, in member order. */
+export type NetAmounts = readonly bigint[];
 
 /**
  * Returns the three journals of a corrected bill that the last member paid and all share equally. Prices are
  * multiples of `members`, so nothing is rounded.
  */
-export function correctionOf(typed: bigint, real: bigint, members: number): readonly Nets[] {
-  const netsOf = (price: bigint) =>
+export function computeCorrectionJournals(
+  enteredPrice: bigint,
+  correctPrice: bigint,
+  members: number,
+): readonly NetAmounts[] {
+  const computeNets = (price: bigint) =>
     Array.from({ length: members }, (_, member) => {
       const share = -price / BigInt(members);
       return member === members - 1 ? price + share : share;
     });
-  return [netsOf(typed), netsOf(typed).map((net) => -net), netsOf(real)];
+  return [
+    computeNets(enteredPrice),
+    computeNets(enteredPrice).map((net) => -net),
+    computeNets(correctPrice),
+  ];
 }
 
 /** Renders the journals as a table: each row adds up to zero, each column to what its member is owed. */
-export function correctionTable(
-  journals: readonly Nets[],
+export function renderCorrectionTable(
+  journals: readonly NetAmounts[],
   names: readonly string[],
   language: Language,
 ): Markup {
-  const { correction: words } = forgeryWords[language];
-  const amount = (net: bigint, name = "amount") => element("td", { class: name }, signedYen(net));
-  const netRow = (title: string | undefined, nets: Nets) =>
-    row([rowHead(title), nets.map((net) => amount(net)), amount(sumOf(nets), "amount zero")]);
-  const owed = names.map((_, member) => sumOf(journals.map((nets) => nets[member] ?? 0n)));
+  const { correction: messages } = forgeryMessages[language];
+  const amount = (net: bigint, name = "amount") =>
+    element("td", { class: name }, formatSignedYen(net));
+  const netRow = (title: string | undefined, nets: NetAmounts) =>
+    row([rowHead(title), nets.map((net) => amount(net)), amount(sumAmounts(nets), "amount zero")]);
+  const owed = names.map((_, member) => sumAmounts(journals.map((nets) => nets[member] ?? 0n)));
   return table({
-    head: [words.journal, ...names, words.sum].map(columnHead),
-    rows: journals.map((nets, at) => netRow(words.rows[at], nets)),
-    foot: netRow(words.owed, owed),
+    head: [messages.journal, ...names, messages.sum].map(columnHead),
+    rows: journals.map((nets, index) => netRow(messages.rows[index], nets)),
+    foot: netRow(messages.owed, owed),
   }).children;
 }
 
-function sumOf(amounts: readonly bigint[]): bigint {
+function sumAmounts(amounts: readonly bigint[]): bigint {
   return amounts.reduce((sum, amount) => sum + amount, 0n);
 }

@@ -1,40 +1,45 @@
 import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
-import { amountIn, amountText } from "@receipts/formats/site/benchmark-texts.ts";
-import { type BenchmarkWords, unitName } from "../i18n/benchmark-words.ts";
+import { formatMeasurement, formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
+import { narrowGrowthFrame, wideGrowthFrame } from "../charts/growth.ts";
+import { type BenchmarkMessages, translateUnit } from "../i18n/benchmark-words.ts";
 import type { Language } from "../i18n/language.ts";
 import { element, type MarkupElement } from "../markup/markup.ts";
-import { narrowGrowth, wideGrowth } from "../pictures/growth.ts";
-import { codeInText } from "./code-in-text.ts";
-import { growthDrawing } from "./growth-picture.ts";
+import { renderGrowthChart } from "./growth-chart.ts";
+import { renderInlineCode } from "./inline-code.ts";
 import { columnHead, numberCell, numberHead, row, rowHead, scrollable, table } from "./table.ts";
 
-type Reader = { readonly language: Language; readonly words: BenchmarkWords };
+type RenderContext = { readonly language: Language; readonly messages: BenchmarkMessages };
 
 /** Renders a curve in two sizes, of which the style sheet shows one, and its amounts as a table. */
-export function growth(curve: BenchmarkCurve, reader: Reader): MarkupElement {
-  const { language, words } = reader;
+export function renderGrowthFigure(curve: BenchmarkCurve, context: RenderContext): MarkupElement {
+  const { language, messages } = context;
   const name = `curve-${curve.id.replaceAll("/", "-")}`;
-  const drawn = (frame: typeof wideGrowth, size: string) =>
-    growthDrawing(curve, { frame, language, words: words.curve, name: `${name}-${size}` });
+  const renderChart = (frame: typeof wideGrowthFrame, size: string) =>
+    renderGrowthChart(curve, {
+      frame,
+      language,
+      messages: messages.curve,
+      name: `${name}-${size}`,
+    });
   return element(
     "figure",
     { class: "wide growth" },
-    element("div", { class: "only-wide" }, drawn(wideGrowth, "wide")),
-    element("div", { class: "only-narrow" }, drawn(narrowGrowth, "narrow")),
-    element("figcaption", {}, codeInText(curve.title[language])),
+    element("div", { class: "only-wide" }, renderChart(wideGrowthFrame, "wide")),
+    element("div", { class: "only-narrow" }, renderChart(narrowGrowthFrame, "narrow")),
+    element("figcaption", {}, renderInlineCode(curve.title[language])),
     element(
       "details",
       { class: "file" },
-      element("summary", {}, words.curve.asTable),
-      scrollable(curve.title[language].replaceAll("`", ""), growthTable(curve, reader)),
+      element("summary", {}, messages.curve.asTable),
+      scrollable(curve.title[language].replaceAll("`", ""), renderGrowthTable(curve, context)),
     ),
   );
 }
 
 /** Renders a row for each size and a column for each series, with the growth exponents below. */
-function growthTable(
+function renderGrowthTable(
   { series, along, unit }: BenchmarkCurve,
-  { language, words }: Reader,
+  { language, messages }: RenderContext,
 ): MarkupElement {
   const sizes = [...new Set(series.flatMap(({ points }) => points.map(({ at }) => at)))];
   const rows = sizes
@@ -42,12 +47,12 @@ function growthTable(
     .map((size) => {
       const cells = series.map(({ points }) => {
         const point = points.find(({ at }) => at === size);
-        return point && amountIn(unitName(unit, language), point.value.median);
+        return point && formatWithUnit(translateUnit(unit, language), point.value.median);
       });
-      return row(rowHead(amountText(size)), cells.map(numberCell));
+      return row(rowHead(formatMeasurement(size)), cells.map(numberCell));
     });
-  const powers = series.map(({ exponent }) => exponent.toFixed(2).replace("-", "\u2212"));
-  const names = series.map(({ title }) => numberHead(codeInText(title[language])));
-  const foot = row(rowHead(words.curve.grows), powers.map(numberCell));
+  const exponents = series.map(({ exponent }) => exponent.toFixed(2).replace("-", "\u2212"));
+  const names = series.map(({ title }) => numberHead(renderInlineCode(title[language])));
+  const foot = row(rowHead(messages.curve.growthExponent), exponents.map(numberCell));
   return table({ head: [columnHead(along[language]), names], rows, foot });
 }

@@ -1,11 +1,15 @@
 import { element, type Markup } from "../markup/markup.ts";
 
 /**
- * Returns a JSON document as a tree that folds, open at its top. Each value has an id to link to: the file's
- * name and its JSON pointer. `rows` words how many entries a branch has.
+ * Renders a JSON document as a collapsible tree with the root expanded. Each value has a linkable id made of the file
+ * name and its JSON pointer. `formatCount` labels the number of entries in a branch.
  */
-export function jsonTree(document: unknown, file: string, rows: (count: number) => string): Markup {
-  const node = (value: unknown, id: string, key?: string): Markup => {
+export function renderJsonTree(
+  document: unknown,
+  file: string,
+  formatCount: (count: number) => string,
+): Markup {
+  const renderNode = (value: unknown, id: string, key?: string): Markup => {
     const label = key === undefined ? undefined : [element("span", { class: "key" }, key), " "];
     const entries = typeof value === "object" && value !== null ? Object.entries(value) : [];
     if (entries.length === 0) {
@@ -13,15 +17,15 @@ export function jsonTree(document: unknown, file: string, rows: (count: number) 
       return element("div", { class: `leaf ${kind}`, id }, label, JSON.stringify(value));
     }
     const [left, right] = Array.isArray(value) ? "[]" : "{}";
-    const size = element("span", { class: "size" }, rows(entries.length));
+    const size = element("span", { class: "size" }, formatCount(entries.length));
     return element(
       "details",
       { open: key === undefined, id },
       element("summary", {}, label, left, size, right),
       entries.map(([name, child]) =>
-        node(child, `${id}/${name.replaceAll("~", "~0").replaceAll("/", "~1")}`, name),
+        renderNode(child, `${id}/${name.replaceAll("~", "~0").replaceAll("/", "~1")}`, name),
       ),
     );
   };
-  return node(document, file);
+  return renderNode(document, file);
 }

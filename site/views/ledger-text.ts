@@ -1,17 +1,21 @@
-import type { Book, BookGroup } from "@receipts/formats/ledger/book.ts";
-import { decimalText } from "@receipts/formats/ledger/minor.ts";
-import { grouped } from "./yen.ts";
+import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import type { LedgerSnapshot, SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
+import { formatThousands } from "./yen.ts";
 
 /** Formats minor units with thousands separators and a minus sign as wide as a digit. */
-export function amountText(book: Book, currency: string, minor: bigint): string {
-  const exponent = book.currencies.find((it) => it.currency === currency)?.exponent;
+export function formatLedgerAmount(
+  snapshot: LedgerSnapshot,
+  currency: string,
+  minor: bigint,
+): string {
+  const exponent = snapshot.currencies.find((entry) => entry.currency === currency)?.exponent;
   if (exponent === undefined) throw new Error(`the book does not say how to write ${currency}`);
-  return decimalText(minor, BigInt(exponent))
-    .replace(/\d+/, (whole) => grouped(BigInt(whole)))
+  return formatDecimal(minor, BigInt(exponent))
+    .replace(/\d+/, (integer) => formatThousands(BigInt(integer)))
     .replace(/^-/, "\u2212");
 }
 
 /** Returns a member's name, or the end of the id if the member is unknown. */
-export function memberName(group: BookGroup, member: string): string {
-  return group.members.find((it) => it.member === member)?.name ?? `…${member.slice(-6)}`;
+export function getMemberName(group: SnapshotGroup, member: string): string {
+  return group.members.find((entry) => entry.member === member)?.name ?? `…${member.slice(-6)}`;
 }

@@ -1,48 +1,61 @@
-import type { Interleaving, InterleavingProperty } from "@receipts/formats/solver/interleaving.ts";
-import type { InterleavingWords } from "../i18n/interleaving-words.ts";
-import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
+import type {
+  InterleavingProperty,
+  InterleavingResult,
+} from "@receipts/formats/solver/interleaving.ts";
+import type { InterleavingMessages } from "../i18n/interleaving-words.ts";
+import { element, type Markup, type MarkupElement, verdictBadge } from "../markup/markup.ts";
 import { cell, columnHead, row, rowHead, scrollable, table } from "./table.ts";
 
 /** The style of mark for each verdict. */
-const looks = { holds: "good", violated: "bad", inconclusive: "inconclusive" } as const;
+const markByVerdict = { holds: "good", violated: "bad", inconclusive: "inconclusive" } as const;
 
 /** Renders the properties with verdicts and exact counts, and how much was explored for them. */
-export function propertyTable(
-  { properties, explored }: Interleaving,
-  words: InterleavingWords,
+export function renderPropertyTable(
+  { properties, explored }: InterleavingResult,
+  messages: InterleavingMessages,
 ): Markup {
-  const all = explored?.interleavings ?? undefined;
+  const total = explored?.interleavings ?? undefined;
   const verdicts = table({
     class: "properties",
-    label: words.properties,
-    head: [words.property, words.verdict, words.interleavings].map(columnHead),
-    rows: properties.map((property) => propertyRow(property, all, words)),
+    label: messages.properties,
+    head: [messages.property, messages.verdict, messages.interleavings].map(columnHead),
+    rows: properties.map((property) => renderPropertyRow(property, total, messages)),
   });
-  return [scrollable(words.properties, verdicts), element("p", {}, exploredText(explored, words))];
+  return [
+    scrollable(messages.properties, verdicts),
+    element("p", {}, formatExplored(explored, messages)),
+  ];
 }
 
-function propertyRow(
+function renderPropertyRow(
   property: InterleavingProperty,
-  all: string | undefined,
-  words: InterleavingWords,
+  total: string | undefined,
+  messages: InterleavingMessages,
 ): MarkupElement {
   const { name, verdict, interleavings, reason } = property;
-  const counted =
-    interleavings === null || all === undefined
-      ? words.notCounted
-      : words.counted(property, interleavings, all);
-  const why = reason === null ? undefined : [element("br"), reason];
+  const countText =
+    interleavings === null || total === undefined
+      ? messages.notCounted
+      : messages.countSummary(property, interleavings, total);
+  const reasonLine = reason === null ? undefined : [element("br"), reason];
   return row(
-    rowHead([words.named(name), element("br"), element("small", {}, words.asked(property))]),
-    cell([mark(looks[verdict], words.verdicts[verdict]), why]),
-    cell(counted),
+    rowHead([
+      messages.translateName(name),
+      element("br"),
+      element("small", {}, messages.expectation(property)),
+    ]),
+    cell([verdictBadge(markByVerdict[verdict], messages.verdicts[verdict]), reasonLine]),
+    cell(countText),
   );
 }
 
-function exploredText(explored: Interleaving["explored"], words: InterleavingWords): string {
-  if (explored === null) return words.notExplored;
+function formatExplored(
+  explored: InterleavingResult["explored"],
+  messages: InterleavingMessages,
+): string {
+  if (explored === null) return messages.notExplored;
   const { interleavings, states, steps, bound } = explored;
   return interleavings === null
-    ? words.stoppedAt(bound)
-    : words.explored(interleavings, states, steps);
+    ? messages.stoppedAt(bound)
+    : messages.explored(interleavings, states, steps);
 }

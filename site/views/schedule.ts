@@ -1,244 +1,278 @@
 import type { ExecutedSchedules } from "@receipts/formats/ledger/executed-schedules.ts";
 import type {
-  HeldValue,
-  Interleaving,
+  CellValue,
+  InterleavingResult,
   InterleavingSchedule,
   InterleavingStep,
 } from "@receipts/formats/solver/interleaving.ts";
 import {
-  type Lanes,
+  buildLanes,
   type LaneValue,
-  lanesOf,
+  type ScheduleLanes,
 } from "@receipts/formats/solver/interleaving-lanes.ts";
-import type { InterleavingWords } from "../i18n/interleaving-words.ts";
-import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
-import { type FurtherLane, lanesPicture } from "./lanes-picture.ts";
+import type { InterleavingMessages } from "../i18n/interleaving-words.ts";
+import { element, type Markup, type MarkupElement, verdictBadge } from "../markup/markup.ts";
+import { type ComparisonLane, renderLanesDiagram } from "./lanes-diagram.ts";
 import { columnHead, scrollable, table } from "./table.ts";
-import { valueText } from "./value-text.ts";
+import { formatCellValue } from "./value-text.ts";
 
 /** Another execution of the schedule, with the cell values observed after each step. */
-export type Elsewhere = {
+export type ObservedExecution = {
   readonly name: string;
-  readonly states: readonly (readonly HeldValue[] | undefined)[];
+  readonly states: readonly (readonly CellValue[] | undefined)[];
 };
 
-export type ScheduleView = {
-  readonly interleaving: Interleaving;
+export type ScheduleViewOptions = {
+  readonly interleaving: InterleavingResult;
   readonly schedule: InterleavingSchedule;
-  readonly words: InterleavingWords;
-  /** Unique on the page. */
+  readonly messages: InterleavingMessages;
+  /** The figure's id, unique on the page. */
   readonly name: string;
-  readonly elsewhere: readonly Elsewhere[];
-  /** How an operation's handler is shown; its name when left out. */
+  readonly executions: readonly ObservedExecution[];
+  /** Renders an operation's handler. By default only its name is shown. */
   readonly handler?: (operation: string) => Markup;
-  /** Stands between the words and the picture; a page puts its controls there. */
+  /** The page's controls, which appear between the caption and the diagram. */
   readonly controls?: Markup;
 };
 
-/** A handler's name, leading to its line in a source. `line` is the anchor of the same line on this page. */
-export type HandlerPlace = { readonly href: string; readonly line: string };
+/**
+ * The location of a handler. `href` links to its line on the source page, and `line` is the anchor of the same line on
+ * this page.
+ */
+export type HandlerLocation = { readonly href: string; readonly line: string };
 
-export function handlerLink(operation: string, place: HandlerPlace | undefined): Markup {
+export function renderHandlerLink(
+  operation: string,
+  location: HandlerLocation | undefined,
+): Markup {
   const name = element("code", {}, operation);
-  return place === undefined
+  return location === undefined
     ? name
-    : element("a", { href: place.href, "data-line": place.line }, name);
+    : element("a", { href: location.href, "data-line": location.line }, name);
 }
 
 /** Renders a schedule as lanes, and as a table. */
-export function scheduleView(view: ScheduleView): MarkupElement {
-  const { schedule, words, name, controls } = view;
+export function renderSchedule(view: ScheduleViewOptions): MarkupElement {
+  const { schedule, messages, name, controls } = view;
   return element(
     "figure",
     { class: "wide schedule", id: name, "data-steps": schedule.steps.length },
     element(
       "figcaption",
       {},
-      words.shows[schedule.shows](schedule.property, schedule.preemptions, schedule.steps.length),
+      messages.shows[schedule.shows](
+        schedule.property,
+        schedule.preemptions,
+        schedule.steps.length,
+      ),
     ),
     controls,
-    scheduleLanes(view),
-    scrollable(words.table, [stepTable(view, lanesIn(view).states, stepSentences(view))]),
+    renderLanes(view),
+    scrollable(messages.table, [
+      renderStepTable(view, computeLanes(view).states, describeSteps(view)),
+    ]),
   );
 }
 
 /** Renders a schedule as lanes alone. */
-function scheduleLanes(view: ScheduleView): Markup {
-  const { schedule, words, elsewhere } = view;
-  return lanesPicture(lanesIn(view), {
-    words,
-    described: stepSentences(view).map((sentence, at) => `${at + 1}. ${sentence}.`),
-    further: elsewhere.map((it) => furtherLane(it, schedule)),
-    breaks: breaksOf(view),
+function renderLanes(view: ScheduleViewOptions): Markup {
+  const { schedule, messages, executions } = view;
+  return renderLanesDiagram(computeLanes(view), {
+    messages,
+    stepDescriptions: describeSteps(view).map(
+      (description, index) => `${index + 1}. ${description}.`,
+    ),
+    comparisons: executions.map((entry) => toComparisonLane(entry, schedule)),
+    breaks: findViolationSteps(view),
   });
 }
 
-function lanesIn({ interleaving, schedule }: ScheduleView): Lanes {
-  return lanesOf(schedule.steps, {
+function computeLanes({ interleaving, schedule }: ScheduleViewOptions): ScheduleLanes {
+  return buildLanes(schedule.steps, {
     operations: interleaving.operations.map(({ id }) => id),
     properties: interleaving.properties.map((property) => property.name),
     initial: interleaving.initial,
   });
 }
 
-function stepSentences(view: ScheduleView): readonly string[] {
-  return view.schedule.steps.map((step, at) => stepWords(view, step, at));
+function describeSteps(view: ScheduleViewOptions): readonly string[] {
+  return view.schedule.steps.map((step, index) => describeStep(view, step, index));
 }
 
 /** Returns the states that the server had in this schedule, or none if it did not run it. */
-export function serverStates(
+export function getServerExecutions(
   { property, shows }: InterleavingSchedule,
   executed: ExecutedSchedules | undefined,
   name: string,
-): readonly Elsewhere[] {
-  const found = executed?.schedules.find((it) => it.property === property && it.shows === shows);
-  return found === undefined ? [] : [{ name, states: found.steps.map(({ state }) => state) }];
+): readonly ObservedExecution[] {
+  const match = executed?.schedules.find(
+    (entry) => entry.property === property && entry.shows === shows,
+  );
+  return match === undefined ? [] : [{ name, states: match.steps.map(({ state }) => state) }];
 }
 
-function furtherLane({ name, states }: Elsewhere, { steps }: InterleavingSchedule): FurtherLane {
-  return { name, same: steps.map(({ state }, at) => sameAs(state, states[at])) };
+function toComparisonLane(
+  { name, states }: ObservedExecution,
+  { steps }: InterleavingSchedule,
+): ComparisonLane {
+  return { name, same: steps.map(({ state }, index) => matchesModel(state, states[index])) };
 }
 
-function sameAs(
-  model: readonly HeldValue[],
-  seen: readonly HeldValue[] | undefined,
+function matchesModel(
+  model: readonly CellValue[],
+  observed: readonly CellValue[] | undefined,
 ): boolean | undefined {
-  return seen?.every((held) => differing(model, held) === undefined);
+  return observed?.every((entry) => findDifference(model, entry) === undefined);
 }
 
-function differing(model: readonly HeldValue[], { cell, value }: HeldValue): string | undefined {
-  const there = JSON.stringify(model.find((held) => held.cell === cell)?.value);
-  return there === JSON.stringify(value) ? undefined : valueText(value);
+function findDifference(
+  model: readonly CellValue[],
+  { cell, value }: CellValue,
+): string | undefined {
+  const expected = JSON.stringify(model.find((entry) => entry.cell === cell)?.value);
+  return expected === JSON.stringify(value) ? undefined : formatCellValue(value);
 }
 
 /** Returns the columns after which an `always` property becomes false. */
-function breaksOf({ interleaving, schedule }: ScheduleView): ReadonlySet<number> {
+function findViolationSteps({ interleaving, schedule }: ScheduleViewOptions): ReadonlySet<number> {
   const { steps } = schedule;
-  return new Set(steps.keys().filter((at) => brokenAt(interleaving, steps, at).length > 0));
+  return new Set(
+    steps.keys().filter((index) => getPropertiesBrokenAt(interleaving, steps, index).length > 0),
+  );
 }
 
-function brokenAt(
-  { properties }: Interleaving,
+function getPropertiesBrokenAt(
+  { properties }: InterleavingResult,
   steps: readonly InterleavingStep[],
-  at: number,
+  index: number,
 ): readonly string[] {
   return properties.flatMap(({ name, expect, moment, verdict }) => {
     if (expect !== "always" || verdict === "inconclusive") return [];
-    if (moment === "end") return isWhole(steps, at) && !holdsAfter(steps, at, name) ? [name] : [];
-    const held = at === 0 || holdsAfter(steps, at - 1, name);
-    return held && !holdsAfter(steps, at, name) ? [name] : [];
+    if (moment === "end")
+      return isLastStep(steps, index) && !holdsAfter(steps, index, name) ? [name] : [];
+    const heldBefore = index === 0 || holdsAfter(steps, index - 1, name);
+    return heldBefore && !holdsAfter(steps, index, name) ? [name] : [];
   });
 }
 
-/** Returns whether this is the last step, after which properties of the end state are judged. */
-function isWhole(steps: readonly InterleavingStep[], at: number): boolean {
-  return at === steps.length - 1;
+/** Returns whether this is the last step, after which properties of the end state are checked. */
+function isLastStep(steps: readonly InterleavingStep[], index: number): boolean {
+  return index === steps.length - 1;
 }
 
-function holdsAfter(steps: readonly InterleavingStep[], at: number, property: string): boolean {
-  return steps[at]?.holds.includes(property) === true;
+function holdsAfter(steps: readonly InterleavingStep[], index: number, property: string): boolean {
+  return steps[index]?.holds.includes(property) === true;
 }
 
-function stepWords(
-  { interleaving, schedule, words }: ScheduleView,
+function describeStep(
+  { interleaving, schedule, messages }: ScheduleViewOptions,
   step: InterleavingStep,
-  at: number,
+  index: number,
 ): string {
-  const held = ({ cell, value }: HeldValue) => words.holding(cell, valueText(value));
+  const formatCell = ({ cell, value }: CellValue) =>
+    messages.cellValue(cell, formatCellValue(value));
   const touched = [
-    ...(step.reads.length > 0 ? [words.reads(step.reads.map(held))] : []),
-    ...(step.writes.length > 0 ? [words.writes(step.writes.map(held))] : []),
+    ...(step.reads.length > 0 ? [messages.reads(step.reads.map(formatCell))] : []),
+    ...(step.writes.length > 0 ? [messages.writes(step.writes.map(formatCell))] : []),
   ];
-  const isShown = schedule.property;
+  const shownProperty = schedule.property;
   const reached =
     schedule.shows === "witness" &&
-    step.holds.includes(isShown) &&
-    (at === 0 || !holdsAfter(schedule.steps, at - 1, isShown));
+    step.holds.includes(shownProperty) &&
+    (index === 0 || !holdsAfter(schedule.steps, index - 1, shownProperty));
   const parts = [
-    ...(step.preempts === null ? [] : [words.interrupts(step.preempts)]),
-    ...step.waiting.map(words.waits),
-    ...(touched.length > 0 ? touched : [words.nothing]),
-    ...shownBreaks(interleaving, schedule, at).map(words.breaks),
-    ...(reached ? [words.reaches(isShown)] : []),
+    ...(step.preempts === null ? [] : [messages.interrupts(step.preempts)]),
+    ...step.waiting.map(messages.waits),
+    ...(touched.length > 0 ? touched : [messages.noSharedState]),
+    ...getOwnViolations(interleaving, schedule, index).map(messages.breaks),
+    ...(reached ? [messages.reaches(shownProperty)] : []),
   ];
-  return `${words.named(step.operation)}: ${parts.join(words.and)}`;
+  return `${messages.translateName(step.operation)}: ${parts.join(messages.separator)}`;
 }
 
 /**
  * Returns the schedule's own property if it breaks at this step. Ignores others, since the schedule may stop
  * early.
  */
-function shownBreaks(
-  interleaving: Interleaving,
+function getOwnViolations(
+  interleaving: InterleavingResult,
   { steps, property, shows }: InterleavingSchedule,
-  at: number,
+  index: number,
 ): readonly string[] {
   return shows === "witness"
     ? []
-    : brokenAt(interleaving, steps, at).filter((name) => name === property);
+    : getPropertiesBrokenAt(interleaving, steps, index).filter((name) => name === property);
 }
 
-function stepTable(
-  view: ScheduleView,
+function renderStepTable(
+  view: ScheduleViewOptions,
   states: readonly (readonly LaneValue[])[],
-  told: readonly string[],
+  descriptions: readonly string[],
 ): MarkupElement {
   const {
     schedule,
-    words,
-    elsewhere,
+    messages,
+    executions,
     interleaving,
-    handler = (name) => handlerLink(name, undefined),
+    handler = (name) => renderHandlerLink(name, undefined),
   } = view;
   const [first = []] = states;
   const headings = [
-    words.step,
-    words.what,
+    messages.step,
+    messages.action,
     ...first.map(({ cell }) => element("code", {}, cell)),
-    ...elsewhere.map(({ name }) => name),
+    ...executions.map(({ name }) => name),
   ];
-  const rows = states.map((state, at) => {
-    const step = schedule.steps[at - 1];
+  const rows = states.map((state, index) => {
+    const step = schedule.steps[index - 1];
     const operation = interleaving.operations.find(({ id }) => id === step?.operation)?.operation;
-    const what =
+    const description =
       step === undefined
-        ? words.starts
+        ? messages.initialState
         : [
-            element("span", { class: "what" }, told[at - 1]),
+            element("span", { class: "what" }, descriptions[index - 1]),
             " ",
             element("small", {}, handler(operation ?? "")),
           ];
     return element(
       "tr",
-      { "data-step": at },
-      element("th", { scope: "row", class: "number" }, at === 0 ? words.before : String(at)),
-      element("td", { class: "happens" }, what),
+      { "data-step": index },
+      element(
+        "th",
+        { scope: "row", class: "number" },
+        index === 0 ? messages.before : String(index),
+      ),
+      element("td", { class: "happens" }, description),
       state.map(({ value, changed }) =>
         element(
           "td",
           { class: changed ? "value changed" : "value" },
-          element("code", {}, valueText(value)),
+          element("code", {}, formatCellValue(value)),
         ),
       ),
-      elsewhere.map(({ states: seen }) =>
-        element("td", {}, step === undefined ? "" : seenCell(step, seen[at - 1], words)),
+      executions.map(({ states: observed }) =>
+        element(
+          "td",
+          {},
+          step === undefined ? "" : renderObservedCell(step, observed[index - 1], messages),
+        ),
       ),
     );
   });
-  return table({ class: "steps", label: words.table, head: headings.map(columnHead), rows });
+  return table({ class: "steps", label: messages.table, head: headings.map(columnHead), rows });
 }
 
-function seenCell(
+function renderObservedCell(
   { state }: InterleavingStep,
-  seen: readonly HeldValue[] | undefined,
-  words: InterleavingWords,
+  observed: readonly CellValue[] | undefined,
+  messages: InterleavingMessages,
 ): Markup {
-  if (seen === undefined) return "–";
-  const others = seen.flatMap((held) => {
-    const other = differing(state, held);
-    return other === undefined ? [] : [words.other(held.cell, other)];
+  if (observed === undefined) return "–";
+  const differences = observed.flatMap((entry) => {
+    const difference = findDifference(state, entry);
+    return difference === undefined ? [] : [messages.other(entry.cell, difference)];
   });
-  return others.length === 0
-    ? mark("good", words.same)
-    : [mark("bad", words.differs), " ", others.join(", ")];
+  return differences.length === 0
+    ? verdictBadge("good", messages.same)
+    : [verdictBadge("bad", messages.differs), " ", differences.join(", ")];
 }

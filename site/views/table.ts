@@ -1,6 +1,6 @@
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 
-type Table = {
+type TableOptions = {
   readonly class?: string;
   readonly caption?: string;
   /** A caption that only screen readers get. */
@@ -10,7 +10,14 @@ type Table = {
   readonly foot?: Markup;
 };
 
-export function table({ class: name, caption, label, head, rows, foot }: Table): MarkupElement {
+export function table({
+  class: name,
+  caption,
+  label,
+  head,
+  rows,
+  foot,
+}: TableOptions): MarkupElement {
   return element(
     "table",
     { class: name },
@@ -29,7 +36,7 @@ export const rowHead = (name: Markup) => element("th", { scope: "row" }, name);
 export const columnHead = (name: Markup) => element("th", { scope: "col" }, name);
 export const numberHead = (name: Markup) => element("th", { scope: "col", class: "number" }, name);
 
-/** Wraps wide content in a box that scrolls, by keyboard too, so that the page does not have to. */
+/** Wraps wide content in a box that scrolls, also with the keyboard, so that the page itself does not scroll sideways. */
 export function scrollable(label: string, content: Markup, className = "scroll"): MarkupElement {
   return element("div", scrollAttributes(label, className), content);
 }

@@ -1,8 +1,8 @@
-import type { HeldValue } from "@receipts/formats/solver/interleaving.ts";
+import type { CellValue } from "@receipts/formats/solver/interleaving.ts";
 
 /** Formats a cell's value compactly. */
-export function valueText(value: HeldValue["value"]): string {
-  if (Array.isArray(value)) return `[${value.map(valueText).join(", ")}]`;
+export function formatCellValue(value: CellValue["value"]): string {
+  if (Array.isArray(value)) return `[${value.map(formatCellValue).join(", ")}]`;
   if (typeof value === "string") return value;
   return JSON.stringify(value);
 }

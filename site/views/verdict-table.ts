@@ -1,57 +1,62 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
-import { operationTable } from "../data/operation-table.ts";
-import type { AdmissionWords } from "../i18n/admission-words.ts";
-import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
-import { sentence } from "./sentence.ts";
+import { buildOperationTable } from "../data/operation-table.ts";
+import type { AdmissionMessages } from "../i18n/admission-words.ts";
+import { element, type Markup, type MarkupElement, verdictBadge } from "../markup/markup.ts";
+import { renderRichText } from "./rich-text.ts";
 import { columnHead, scrollable, table } from "./table.ts";
 
-type Decided = Pick<Admission, "operations" | "replay">;
-type Row = ReturnType<typeof operationTable>["rows"][number];
+type DecidedBatch = Pick<Admission, "operations" | "replay">;
+type Row = ReturnType<typeof buildOperationTable>["rows"][number];
 
 /** Renders the operations in arrival order, with the reasons below each one that was not admitted. */
-export function verdictTable(
-  admission: Decided,
-  words: AdmissionWords,
+export function renderVerdictTable(
+  admission: DecidedBatch,
+  messages: AdmissionMessages,
   anchor: (id: string) => string | undefined,
 ): Markup {
-  const { columns, rows } = operationTable(admission);
-  const headings: Readonly<Record<string, string>> = words.fields;
+  const { columns, rows } = buildOperationTable(admission);
+  const headings: Readonly<Record<string, string>> = messages.fields;
   const fields = columns.map(({ name, numeric }) =>
     element("th", { scope: "col", class: numeric && "number" }, headings[name] ?? name),
   );
-  const bodyRow = ({ operation, cells }: Row): Markup => {
+  const renderRow = ({ operation, cells }: Row): Markup => {
     const { id, verdict } = operation;
-    const values = cells.map((cell, at) =>
-      element("td", { class: columns[at]?.numeric === true && "number" }, cell),
+    const values = cells.map((cell, index) =>
+      element("td", { class: columns[index]?.numeric === true && "number" }, cell),
     );
-    const reasons = words.why(operation, admission);
+    const reasons = messages.explainVerdict(operation, admission);
     return [
       element(
         "tr",
         { id: anchor(id), class: reasons.length > 0 && "has-reason" },
         element("th", { scope: "row" }, element("code", {}, id)),
         values,
-        element("td", {}, mark(verdict, words.verdicts[verdict])),
+        element("td", {}, verdictBadge(verdict, messages.verdicts[verdict])),
       ),
-      reasons.length > 0 && reasonRow(reasons, columns.length),
+      reasons.length > 0 && renderReasonRow(reasons, columns.length),
     ].filter((row) => row !== false);
   };
-  const head = [columnHead(words.operation), fields, columnHead(words.verdict)];
-  const label = words.table;
-  return scrollable(label, table({ class: "verdicts", label, head, rows: rows.map(bodyRow) }));
+  const head = [columnHead(messages.operation), fields, columnHead(messages.verdict)];
+  const label = messages.table;
+  return scrollable(label, table({ class: "verdicts", label, head, rows: rows.map(renderRow) }));
 }
 
 /** Explains which initial value each limiting key would need for every order to be safe. */
-export function independence(
+export function renderIndependenceHints(
   admission: Pick<Admission, "keys">,
-  words: AdmissionWords,
+  messages: AdmissionMessages,
 ): MarkupElement | undefined {
-  const said = words.independence(admission).map((each) => element("p", {}, sentence(each)));
-  return said.length === 0 ? undefined : element("div", { class: "why" }, said);
+  const paragraphs = messages
+    .independence(admission)
+    .map((hint) => element("p", {}, renderRichText(hint)));
+  return paragraphs.length === 0 ? undefined : element("div", { class: "why" }, paragraphs);
 }
 
-function reasonRow(reasons: ReturnType<AdmissionWords["why"]>, width: number): MarkupElement {
-  const paragraphs = reasons.map((reason) => element("p", {}, sentence(reason)));
+function renderReasonRow(
+  reasons: ReturnType<AdmissionMessages["explainVerdict"]>,
+  width: number,
+): MarkupElement {
+  const paragraphs = reasons.map((reason) => element("p", {}, renderRichText(reason)));
   return element(
     "tr",
     { class: "reason" },

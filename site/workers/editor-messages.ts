@@ -1,49 +1,49 @@
-import type { ShownAdmission } from "./shown-admission.ts";
+import type { AdmissionView } from "./admission-view.ts";
 
-/** A text under the path that messages and results show. */
-export type Text = { readonly path: string; readonly text: string };
+/** A file's text, with the path that diagnostics and results show. */
+export type SourceText = { readonly path: string; readonly text: string };
 
-type Inputs = {
-  readonly sources: readonly Text[];
-  readonly batch: Text;
+type AdmitInputs = {
+  readonly sources: readonly SourceText[];
+  readonly batch: SourceText;
 };
 
-/** What a page with an editor asks. */
+/** The requests that a page with an editor sends to the worker. */
 export type EditorCall =
-  | ({ readonly tag: "admit"; readonly searchBound: number } & Inputs)
+  | ({ readonly tag: "admit"; readonly searchBound: number } & AdmitInputs)
   /** Checks the certificate of the last result. */
   | { readonly tag: "certify" }
   /** Returns the problems in the texts, without verdicts. */
-  | ({ readonly tag: "check" } & Inputs)
+  | ({ readonly tag: "check" } & AdmitInputs)
   | {
       readonly tag: "check scenario";
-      readonly sources: readonly Text[];
-      readonly scenario: Text;
+      readonly sources: readonly SourceText[];
+      readonly scenario: SourceText;
     }
   | {
       readonly tag: "type";
-      readonly sources: readonly Text[];
+      readonly sources: readonly SourceText[];
       readonly path: string;
       readonly offset: number;
     }
-  | NameCall;
+  | LanguageCall;
 
-/** What an editor asks about names and the style of a source. */
-export type NameCall =
-  | ({ readonly tag: "definition" } & PlaceAsked)
-  | ({ readonly tag: "complete" } & PlaceAsked)
+/** The editor's language requests: definition, completion, rename and format. */
+export type LanguageCall =
+  | ({ readonly tag: "definition" } & SourcePosition)
+  | ({ readonly tag: "complete" } & SourcePosition)
   | {
       readonly tag: "rename";
-      /** A name is changed in every program that has the file; the first one is asked where it is defined. */
-      readonly programs: readonly (readonly Text[])[];
+      /** The name is changed in every program that includes the file. Its definition is looked up in the first one. */
+      readonly programs: readonly (readonly SourceText[])[];
       readonly path: string;
       readonly offset: number;
       readonly name: string;
     }
-  | { readonly tag: "format"; readonly source: Text };
+  | { readonly tag: "format"; readonly source: SourceText };
 
-type PlaceAsked = {
-  readonly sources: readonly Text[];
+type SourcePosition = {
+  readonly sources: readonly SourceText[];
   readonly path: string;
   readonly offset: number;
 };
@@ -51,24 +51,24 @@ type PlaceAsked = {
 type Region = { readonly start: number; readonly end: number };
 
 /** Where a name is defined: in one of the texts, or in the library. */
-export type Definition =
+export type DefinitionLocation =
   | { readonly tag: "here"; readonly path: string; readonly region: Region }
   | { readonly tag: "library"; readonly package: string; readonly name: string };
 
-type Offered = {
+type Completions = {
   readonly replaces: Region;
-  /** Nearest first. */
+  /** The completions, nearest scope first. */
   readonly items: readonly {
     readonly name: string;
     readonly kind: string;
     readonly type: string;
-    /** The package that it would be imported from, and the text that does so. */
+    /** The package to import the name from. `importing` is the edit that adds the import. */
     readonly from: string | null;
     readonly importing: { readonly at: number; readonly text: string } | undefined;
   }[];
 };
 
-export type Renamed =
+export type RenameResponse =
   | {
       readonly ok: true;
       readonly edits: readonly {
@@ -77,12 +77,12 @@ export type Renamed =
         readonly text: string;
       }[];
     }
-  | { readonly ok: false; readonly why: string };
+  | { readonly ok: false; readonly reason: string };
 
-export type Stage = "compile" | "read" | "decide" | "replay" | "result";
+export type SolverStage = "compile" | "read" | "decide" | "replay" | "result";
 
-/** A fault at its place in a text, in UTF-16 code units. */
-export type Finding = {
+/** A diagnostic with its location in a text. Offsets are in UTF-16 code units. */
+export type EditorFinding = {
   readonly path: string;
   readonly region: { readonly start: number; readonly end: number };
   readonly severity: "error" | "lint";
@@ -91,17 +91,20 @@ export type Finding = {
 };
 
 /** The problems that have a position, and all problems as the command line prints them. */
-export type Findings = { readonly placed: readonly Finding[]; readonly printed: string };
+export type EditorFindings = {
+  readonly located: readonly EditorFinding[];
+  readonly printed: string;
+};
 
-export type TypeFound = {
+export type TypeAtOffset = {
   readonly name: string;
   readonly region: { readonly start: number; readonly end: number };
-  /** In the order to be read: as written, at this use, without aliases. */
+  /** The type in display order: as written, as instantiated at this use, and with aliases expanded. */
   readonly types: readonly string[];
 };
 
 /** The verdict of the certificate checker, which shares no code with the solver. */
-export type Certificate =
+export type CertificateCheck =
   | { readonly ok: true; readonly checked: number; readonly rerun: readonly string[] }
   | {
       readonly ok: false;
@@ -110,13 +113,13 @@ export type Certificate =
       readonly expected: string;
     };
 
-export type AdmitAnswer = {
+export type AdmitResponse = {
   readonly status: number;
-  readonly findings: Findings;
-  /** None where nothing could be run. */
+  readonly findings: EditorFindings;
+  /** The result, or undefined if the solver could not run. */
   readonly decided:
     | {
-        readonly shown: ShownAdmission;
+        readonly view: AdmissionView;
         /** The result file, in UTF-8. */
         readonly bytes: Uint8Array<ArrayBuffer>;
       }
@@ -128,16 +131,16 @@ export type AdmitAnswer = {
 export type EditorProtocol = {
   readonly call: EditorCall;
   readonly answers: {
-    readonly admit: AdmitAnswer;
-    readonly certify: Certificate;
-    readonly check: Findings;
-    readonly "check scenario": Findings;
-    readonly type: TypeFound | undefined;
-    readonly definition: Definition | undefined;
-    readonly complete: Offered;
-    readonly rename: Renamed;
-    /** Nothing where the text cannot be parsed. */
+    readonly admit: AdmitResponse;
+    readonly certify: CertificateCheck;
+    readonly check: EditorFindings;
+    readonly "check scenario": EditorFindings;
+    readonly type: TypeAtOffset | undefined;
+    readonly definition: DefinitionLocation | undefined;
+    readonly complete: Completions;
+    readonly rename: RenameResponse;
+    /** The formatted text, or undefined if the source cannot be parsed. */
     readonly format: string | undefined;
   };
-  readonly stage: Stage;
+  readonly stage: SolverStage;
 };

@@ -1,77 +1,77 @@
 import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { admit, inspect, interleave, type Problem, verifyCertificate } from "yichus";
+import { toAdmissionView } from "./admission-view.ts";
 import type {
-  AdmitAnswer,
+  AdmitResponse,
   EditorCall,
+  EditorFindings,
   EditorProtocol,
-  Findings,
-  Stage,
-  TypeFound,
+  SolverStage,
+  TypeAtOffset,
 } from "./editor-messages.ts";
-import type { AnswerOf } from "./protocol.ts";
-import { serve } from "./serve.ts";
-import { shownOf } from "./shown-admission.ts";
+import type { WorkerResponse } from "./protocol.ts";
+import { serveCalls } from "./serve.ts";
 
-// Runs the solver for a page with an editor. Its answers stay small enough to render, whatever the size of
-// the batch.
+// Runs the solver for a page with an editor. Its responses stay small enough to render, whatever the size of the
+// batch.
 
-serve<EditorProtocol>(answerTo, (answer) =>
-  typeof answer === "object" && "decided" in answer && answer.decided !== undefined
-    ? [answer.decided.bytes.buffer]
+serveCalls<EditorProtocol>(handleCall, (response) =>
+  typeof response === "object" && "decided" in response && response.decided !== undefined
+    ? [response.decided.bytes.buffer]
     : [],
 );
 
-async function answerTo(
+async function handleCall(
   call: EditorCall,
-  onStage: (stage: Stage) => void,
-): Promise<AnswerOf<EditorProtocol>> {
+  onStage: (stage: SolverStage) => void,
+): Promise<WorkerResponse<EditorProtocol>> {
   switch (call.tag) {
     case "admit":
-      return admitted(call, onStage);
+      return runAdmission(call, onStage);
     case "certify":
       return verifyCertificate(lastResult);
     case "check":
-      return checked(call);
+      return checkBatch(call);
     case "check scenario":
-      return checkedScenario(call);
+      return checkScenario(call);
     case "type":
-      return typeFound(call);
+      return findType(call);
     default:
-      return (await import("./answer-names.ts")).answerNames(call);
+      return (await import("./language-requests.ts")).handleLanguageRequest(call);
   }
 }
 
-async function admitted(
+async function runAdmission(
   { sources, batch, searchBound }: Extract<EditorCall, { tag: "admit" }>,
-  onStage: (stage: Stage) => void,
-): Promise<AdmitAnswer> {
-  const began = performance.now();
-  const answered = await admit({ sources, batch, searchBound, onStage, explain: false });
-  const milliseconds = performance.now() - began;
-  const findings = findingsOf(answered);
-  if (!answered.ok) {
-    const isOurs = answered.problems.some(({ code }) => code === "SolverFault");
-    return { status: isOurs ? 3 : 2, findings, decided: undefined, milliseconds };
+  onStage: (stage: SolverStage) => void,
+): Promise<AdmitResponse> {
+  const startTime = performance.now();
+  const result = await admit({ sources, batch, searchBound, onStage, explain: false });
+  const milliseconds = performance.now() - startTime;
+  const findings = toFindings(result);
+  if (!result.ok) {
+    const isInternalError = result.problems.some(({ code }) => code === "SolverFault");
+    return { status: isInternalError ? 3 : 2, findings, decided: undefined, milliseconds };
   }
-  lastResult = answered.document;
-  const shown = shownOf(decodeAdmission(lastResult));
+  lastResult = result.document;
+  const view = toAdmissionView(decodeAdmission(lastResult));
   const bytes = new TextEncoder().encode(lastResult);
-  return { status: answered.isClean ? 0 : 1, findings, decided: { shown, bytes }, milliseconds };
+  return { status: result.isClean ? 0 : 1, findings, decided: { view, bytes }, milliseconds };
 }
 
-function findingsOf({
+function toFindings({
   problems,
   printed,
 }: {
   readonly problems: readonly Problem[];
   readonly printed: string;
-}): Findings {
-  const placed = problems.flatMap(({ place, severity, message, hint }) => {
-    if (place === undefined) return [];
-    const { path, start, end } = place;
+}): EditorFindings {
+  const located = problems.flatMap(({ place: location, severity, message, hint }) => {
+    if (location === undefined) return [];
+    const { path, start, end } = location;
     return [{ path, region: { start, end }, severity, message, hint }];
   });
-  return { placed, printed };
+  return { located, printed };
 }
 
 /** Kept here for `certify`, because it is too large to send back from the page. */
@@ -81,37 +81,40 @@ let lastResult = "";
  * Runs a full admission, because a specification can compile and still be invalid. Uses an empty batch if the
  * real one is too long to decide between keystrokes.
  */
-async function checked({
+async function checkBatch({
   sources,
   batch,
-}: Extract<EditorCall, { tag: "check" }>): Promise<Findings> {
-  const asked = { ...batch, text: batch.text.length <= checkedMax ? batch.text : "[]" };
+}: Extract<EditorCall, { tag: "check" }>): Promise<EditorFindings> {
+  const checkedBatch = {
+    ...batch,
+    text: batch.text.length <= checkedBatchLengthMax ? batch.text : "[]",
+  };
   const limits = { searchBound: 0, replay: "witness", explain: false } as const;
-  return findingsOf(await admit({ sources, batch: asked, ...limits }));
+  return toFindings(await admit({ sources, batch: checkedBatch, ...limits }));
 }
 
-/** In UTF-16 code units; some two hundred transfers. */
-const checkedMax = 20_000;
+/** The longest batch to check between keystrokes, in UTF-16 code units. It is about two hundred transfers. */
+const checkedBatchLengthMax = 20_000;
 
 /** Checks a scenario by exploring one step, which unfolds the programs and evaluates every property. */
-async function checkedScenario({
+async function checkScenario({
   sources,
   scenario,
-}: Extract<EditorCall, { tag: "check scenario" }>): Promise<Findings> {
-  const limits = { lints: "warn", bound: 1, stepsMax: checkedStepsMax } as const;
-  return findingsOf(await interleave({ sources, scenario, ...limits }));
+}: Extract<EditorCall, { tag: "check scenario" }>): Promise<EditorFindings> {
+  const limits = { lints: "warn", bound: 1, stepsMax: checkStepsMax } as const;
+  return toFindings(await interleave({ sources, scenario, ...limits }));
 }
 
 /** The step limit of a check between keystrokes. */
-const checkedStepsMax = 1_000_000;
+const checkStepsMax = 1_000_000;
 
-async function typeFound({
+async function findType({
   sources,
   path,
   offset,
-}: Extract<EditorCall, { tag: "type" }>): Promise<TypeFound | undefined> {
-  const found = await inspect(sources, path, offset);
-  if (found === undefined) return undefined;
-  const { name, region, type, here, expanded } = found;
-  return { name, region, types: [type, here, expanded].filter((it) => it !== null) };
+}: Extract<EditorCall, { tag: "type" }>): Promise<TypeAtOffset | undefined> {
+  const info = await inspect(sources, path, offset);
+  if (info === undefined) return undefined;
+  const { name, region, type, here: instantiated, expanded } = info;
+  return { name, region, types: [type, instantiated, expanded].filter((text) => text !== null) };
 }

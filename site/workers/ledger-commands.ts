@@ -1,19 +1,19 @@
 import {
   type CommandRequest,
-  type Finished,
-  runOverFiles,
-} from "@receipts/command-line/run-over-files.ts";
+  type CommandResult,
+  runInMemory,
+} from "@receipts/command-line/run-in-memory.ts";
 import { evenly } from "evenly/command-line.ts";
-import { type EngineFiles, inPage } from "evenly/in-page.ts";
+import { createBrowserServices, type EngineFiles } from "evenly/in-page.ts";
 
-/** Runs one command of `evenly` over the files that were handed over, as a shell does. */
+/** Runs one `evenly` command on the files in the request, as a shell would. */
 export function runLedgerCommand(
   request: CommandRequest,
   load: () => Promise<EngineFiles | undefined>,
   onStage: (name: string) => void,
-): Promise<Finished> {
+): Promise<CommandResult> {
   const progress = (text: string) => {
     if (text !== "") onStage(text);
   };
-  return runOverFiles(evenly, request, { ...inPage(load), progress });
+  return runInMemory(evenly, request, { ...createBrowserServices(load), progress });
 }

@@ -1,15 +1,15 @@
 import { databaseFiles } from "receipts:database-files";
-import { loadFiles } from "./database/load-files.ts";
+import type { CommandProtocol } from "./command-protocol.ts";
+import { loadDatabaseFiles } from "./database/load-files.ts";
 import { runLedgerCommand } from "./ledger-commands.ts";
-import type { CommandProtocol } from "./messages.ts";
-import { serve } from "./serve.ts";
+import { serveCalls } from "./serve.ts";
 
 // Runs commands of `evenly` in a browser's worker, on PGlite.
 
-serve<CommandProtocol>((request, onStage) => {
+serveCalls<CommandProtocol>((request, onStage) => {
   const load = async () => {
     onStage("loading");
-    return (await loadFiles(databaseFiles, () => undefined)).ready;
+    return (await loadDatabaseFiles(databaseFiles, () => undefined)).ready;
   };
   return runLedgerCommand(request, load, onStage);
 });

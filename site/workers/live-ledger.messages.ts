@@ -1,7 +1,7 @@
-import type { ConsoleAnswer, LedgerView, OpenLedger } from "evenly/worker.ts";
+import type { ConsoleResponse, LedgerView, OpenLedger } from "evenly/worker.ts";
 import type { DatabaseProtocol } from "../islands/database/messages.ts";
 
-/** What a page asks of the ledger in its worker, once that is open. */
+/** The requests that a page sends to the ledger's worker once the database is open. */
 export type LedgerCall =
   | { readonly tag: "apply"; readonly events: string }
   | { readonly tag: "record"; readonly events: string }
@@ -13,19 +13,19 @@ export type LedgerCall =
   | { readonly tag: "statements"; readonly as: "owner" | "application"; readonly sql: string }
   | { readonly tag: "query"; readonly sql: string };
 
-type Given<Name extends keyof OpenLedger> = Awaited<ReturnType<OpenLedger[Name]>>;
+type MethodResult<Name extends keyof OpenLedger> = Awaited<ReturnType<OpenLedger[Name]>>;
 
-/** The answer to each call, by its tag. */
-export type LedgerAnswers = {
-  readonly apply: Given<"apply">;
-  readonly record: Given<"record">;
-  readonly relay: Given<"relay">;
+/** The response type of each call, by its tag. */
+export type LedgerResponses = {
+  readonly apply: MethodResult<"apply">;
+  readonly record: MethodResult<"record">;
+  readonly relay: MethodResult<"relay">;
   readonly view: LedgerView;
   readonly book: string;
-  readonly verify: Given<"verify">;
-  readonly rebuild: Given<"rebuild">;
-  readonly statements: ConsoleAnswer;
-  readonly query: ConsoleAnswer;
+  readonly verify: MethodResult<"verify">;
+  readonly rebuild: MethodResult<"rebuild">;
+  readonly statements: ConsoleResponse;
+  readonly query: ConsoleResponse;
 };
 
-export type LedgerProtocol = DatabaseProtocol<LedgerCall, LedgerAnswers>;
+export type LedgerProtocol = DatabaseProtocol<LedgerCall, LedgerResponses>;

@@ -1,22 +1,22 @@
 import type { OpenLedger } from "evenly/worker.ts";
-import { openStored } from "evenly/worker.ts";
+import { openPrebuiltLedger } from "evenly/worker.ts";
 import { serveDatabase } from "./database/serve-database.ts";
-import type { LedgerAnswers, LedgerCall } from "./live-ledger.messages.ts";
+import type { LedgerCall, LedgerResponses } from "./live-ledger.messages.ts";
 
-// A ledger on PostgreSQL in a thread of the reader's browser, for as long as the page keeps it.
+// Runs a ledger on PostgreSQL in a browser worker, for as long as the page keeps the worker alive.
 
-serveDatabase<OpenLedger, LedgerCall, AnyAnswer>({
+serveDatabase<OpenLedger, LedgerCall, AnyResponse>({
   open: async (from, onStage) => {
     onStage({ tag: "starting" });
     // The cluster was published with this script.
-    return openStored(from);
+    return openPrebuiltLedger(from);
   },
-  answer: answerTo,
+  handleCall,
 });
 
-type AnyAnswer = LedgerAnswers[keyof LedgerAnswers];
+type AnyResponse = LedgerResponses[keyof LedgerResponses];
 
-async function answerTo(ledger: OpenLedger, call: LedgerCall): Promise<AnyAnswer> {
+async function handleCall(ledger: OpenLedger, call: LedgerCall): Promise<AnyResponse> {
   switch (call.tag) {
     case "apply":
       return ledger.apply(call.events);

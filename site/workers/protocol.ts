@@ -1,25 +1,26 @@
-/** The message types of a worker: its calls, the answer for each call's tag, and its progress reports. */
-export type Protocol = {
+/** The message types of a worker: its calls, the response for each call's tag, and its progress reports. */
+export type WorkerProtocol = {
   readonly call: { readonly tag: string };
   readonly answers: object;
   readonly stage: unknown;
 };
 
-export type CallOf<Messages extends Protocol, Tag> = Extract<
+export type WorkerCall<Messages extends WorkerProtocol, Tag> = Extract<
   Messages["call"],
   { readonly tag: Tag }
 >;
 
-export type AnswerOf<Messages extends Protocol> = Messages["answers"][keyof Messages["answers"]];
+export type WorkerResponse<Messages extends WorkerProtocol> =
+  Messages["answers"][keyof Messages["answers"]];
 
-export type ToWorker<Messages extends Protocol> = {
+export type RequestMessage<Messages extends WorkerProtocol> = {
   readonly id: number;
   readonly call: Messages["call"];
 };
 
-/** A worker's message about the call `id`: any number of stages, then an answer or a failure. */
-export type FromWorker<
-  Messages extends Protocol,
+/** A worker's message about the call `id`: any number of stages, then a response or a failure. */
+export type ResponseMessage<
+  Messages extends WorkerProtocol,
   Tag extends keyof Messages["answers"] = keyof Messages["answers"],
 > = { readonly id: number } & (
   | { readonly tag: "stage"; readonly stage: Messages["stage"] }

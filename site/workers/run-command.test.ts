@@ -1,17 +1,17 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import type { CommandRequest } from "@receipts/command-line/run-over-files.ts";
+import type { CommandRequest } from "@receipts/command-line/run-in-memory.ts";
 import { decodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { describe, expect, test } from "vitest";
 import { runCommand } from "./run-command.ts";
 
 const read = (file: string): string => readFileSync(file, "utf8");
 const { runs } = decodeManifest(read("deploy-manifest.json"));
-const ours = runs.filter(
+const solverRuns = runs.filter(
   ({ command: [program], requires }) => program === "yichus" && requires.length === 0,
 );
 
-function requestOf({ command, directory, materials }: Run): CommandRequest {
+function toRequest({ command, directory, materials }: Run): CommandRequest {
   return {
     args: command.slice(1),
     files: materials.map(({ name }) => ({
@@ -21,23 +21,25 @@ function requestOf({ command, directory, materials }: Run): CommandRequest {
   };
 }
 
-describe("what a browser writes is what was accepted", () => {
-  test("of every run but one: pages have the library without the remarks that `doc` shows", () => {
-    const others = ours.filter(({ browser }) => browser?.worker !== "solver");
-    expect(others.map(({ id }) => id)).toEqual(["language/library"]);
+describe("rerunning the solver's runs with the browser's command runner", () => {
+  test("covers every run except language/library, which needs the library comments that pages strip", () => {
+    const withoutBrowser = solverRuns.filter(({ browser }) => browser?.worker !== "solver");
+    expect(withoutBrowser.map(({ id }) => id)).toEqual(["language/library"]);
   });
 
   // tests/site/audit-page.test.ts repeats all of them in a browser, so the one slow run is left to it.
-  const quick = ours.filter(({ id, browser }) => browser && id !== "language/conformance");
+  const quickRuns = solverRuns.filter(
+    ({ id, browser }) => browser && id !== "language/conformance",
+  );
 
-  test("there are runs to compare", () => expect(quick).not.toEqual([]));
+  test("finds at least one run to compare", () => expect(quickRuns).not.toEqual([]));
 
-  test.each(quick)("$id", async (run) => {
-    const finished = await runCommand(requestOf(run), () => undefined);
-    expect(finished.exitCode).toBe(run.exitCode);
-    const written = Object.fromEntries(finished.files.map(({ name, text }) => [name, text]));
+  test.each(quickRuns)("$id writes the accepted outputs", async (run) => {
+    const result = await runCommand(toRequest(run), () => undefined);
+    expect(result.exitCode).toBe(run.exitCode);
+    const outputs = Object.fromEntries(result.files.map(({ name, text }) => [name, text]));
     const accepted = run.products.map(({ name }) => [name, read(`accepted/${run.id}/${name}`)]);
-    expect(written).toEqual(Object.fromEntries(accepted));
+    expect(outputs).toEqual(Object.fromEntries(accepted));
   });
 });
 
@@ -48,7 +50,7 @@ const files = [
 ];
 const run = (line: string) => runCommand({ args: line.split(" "), files }, () => undefined);
 
-describe("a folder of what was handed over is like one of a disk", () => {
+describe("the request's files behave like a directory on disk", () => {
   test.each([
     ["check .", 0, "2 of 2 packages without errors, 0 errors, 0 lints\n"],
     ["check ./more/ more/../a.bosatsu", 0, "2 of 2 packages without errors, 0 errors, 0 lints\n"],
@@ -58,16 +60,19 @@ describe("a folder of what was handed over is like one of a disk", () => {
     ["test .", 2, "No tests found: no package has a value of type Test or ProgTest.\n"],
     ["admit a.bosatsu --batch b.json", 2, "b.json: cannot be read: no such file was provided.\n"],
     ["verify-certificate ../result.json", 2, "not an admission result"],
-  ])("%s", async (line, status, said) => {
-    const { exitCode, stdout, stderr } = await run(line);
-    expect({ exitCode, said: `${stdout}${stderr}` }).toEqual({
-      exitCode: status,
-      said: expect.stringContaining(said),
-    });
-  });
+  ])(
+    '"yichus %s" exits with code %i and prints the expected output',
+    async (line, status, output) => {
+      const { exitCode, stdout, stderr } = await run(line);
+      expect({ exitCode, output: `${stdout}${stderr}` }).toEqual({
+        exitCode: status,
+        output: expect.stringContaining(output),
+      });
+    },
+  );
 });
 
-test("a command line is read as a shell reads it", async () => {
+test("accepts --option=value and rejects an unknown option, like the real command line", async () => {
   const [sources, batch] = ["a.bosatsu", "--batch=b.json"];
   expect(await run(`admit ${sources} ${batch}`)).toMatchObject({
     exitCode: 2,

@@ -1,14 +1,14 @@
 import {
   type CommandRequest,
-  type Finished,
-  runOverFiles,
-} from "@receipts/command-line/run-over-files.ts";
+  type CommandResult,
+  runInMemory,
+} from "@receipts/command-line/run-in-memory.ts";
 import { yichus } from "yichus/command-line.ts";
 
-/** Runs one command of `yichus` over the files that were handed over, as a shell does. */
+/** Runs one `yichus` command on the files in the request, as a shell would. */
 export function runCommand(
   request: CommandRequest,
   onStage: (name: string) => void,
-): Promise<Finished> {
-  return runOverFiles(yichus, request, { progress: onStage });
+): Promise<CommandResult> {
+  return runInMemory(yichus, request, { progress: onStage });
 }

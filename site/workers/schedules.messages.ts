@@ -1,6 +1,6 @@
 import type { InterleavingStep } from "@receipts/formats/solver/interleaving.ts";
 import type { ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
-import type { ExecutedOnOne } from "evenly/schedules/one-connection.ts";
+import type { SingleConnectionExecution } from "evenly/schedules/single-connection.ts";
 import type { DatabaseProtocol } from "../islands/database/messages.ts";
 
 /** Asks the database to run a schedule that needs only one connection. */
@@ -10,6 +10,6 @@ export type ScheduleCall = {
   readonly steps: readonly InterleavingStep[];
 };
 
-export type ScheduleAnswers = { readonly take: ExecutedOnOne };
+export type ScheduleResponses = { readonly take: SingleConnectionExecution };
 
-export type ScheduleProtocol = DatabaseProtocol<ScheduleCall, ScheduleAnswers>;
+export type ScheduleProtocol = DatabaseProtocol<ScheduleCall, ScheduleResponses>;

@@ -1,11 +1,11 @@
-import type { OneConnection } from "evenly/schedules/one-connection.ts";
-import { openOneConnection } from "evenly/schedules/one-connection.ts";
+import type { SingleConnection } from "evenly/schedules/single-connection.ts";
+import { openSingleConnection } from "evenly/schedules/single-connection.ts";
 import { serveDatabase } from "./database/serve-database.ts";
-import type { ScheduleAnswers, ScheduleCall } from "./schedules.messages.ts";
+import type { ScheduleCall, ScheduleResponses } from "./schedules.messages.ts";
 
-// PostgreSQL in a thread of the reader's browser, which takes the steps of schedules.
+// Runs PostgreSQL in a browser worker, and executes the steps of schedules on it.
 
-serveDatabase<OneConnection, ScheduleCall, ScheduleAnswers["take"]>({
-  open: (from, onStage) => openOneConnection({ from, progress: (tag) => onStage({ tag }) }),
-  answer: ({ take }, { database, steps }) => take(database, steps),
+serveDatabase<SingleConnection, ScheduleCall, ScheduleResponses["take"]>({
+  open: (from, onStage) => openSingleConnection({ from, progress: (tag) => onStage({ tag }) }),
+  handleCall: ({ execute }, { database, steps }) => execute(database, steps),
 });

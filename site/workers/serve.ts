@@ -1,22 +1,32 @@
-import type { AnswerOf, FromWorker, Protocol, ToWorker } from "./protocol.ts";
+import type {
+  RequestMessage,
+  ResponseMessage,
+  WorkerProtocol,
+  WorkerResponse,
+} from "./protocol.ts";
 
-/** Answers the page's calls. `transferred` selects the parts of an answer to move instead of copy. */
-export function serve<Messages extends Protocol>(
-  answer: (
+/** Handles the page's calls. `getTransferables` selects the parts of a response to transfer instead of copy. */
+export function serveCalls<Messages extends WorkerProtocol>(
+  handleCall: (
     call: Messages["call"],
     onStage: (stage: Messages["stage"]) => void,
-  ) => Promise<AnswerOf<Messages>>,
-  transferred: (answer: AnswerOf<Messages>) => Transferable[] = () => [],
+  ) => Promise<WorkerResponse<Messages>>,
+  getTransferables: (response: WorkerResponse<Messages>) => Transferable[] = () => [],
 ): void {
-  self.addEventListener("message", ({ data: { id, call } }: MessageEvent<ToWorker<Messages>>) => {
-    const send = (said: FromWorker<Messages>, transfer: Transferable[] = []) =>
-      self.postMessage(said, { transfer });
-    answer(call, (stage) => send({ id, tag: "stage", stage }))
-      .then((given) => send({ id, tag: "answer", answer: given }, transferred(given)))
-      // Send every failure: the page never sees an unhandled rejection, and would wait forever.
-      .catch((problem: unknown) => {
-        const message = problem instanceof Error ? problem.message : String(problem);
-        send({ id, tag: "broken", message });
-      });
-  });
+  self.addEventListener(
+    "message",
+    ({ data: { id, call } }: MessageEvent<RequestMessage<Messages>>) => {
+      const send = (outgoing: ResponseMessage<Messages>, transfer: Transferable[] = []) =>
+        self.postMessage(outgoing, { transfer });
+      handleCall(call, (stage) => send({ id, tag: "stage", stage }))
+        .then((response) =>
+          send({ id, tag: "answer", answer: response }, getTransferables(response)),
+        )
+        // Send every failure: the page never sees an unhandled rejection, and would wait forever.
+        .catch((error: unknown) => {
+          const message = error instanceof Error ? error.message : String(error);
+          send({ id, tag: "broken", message });
+        });
+    },
+  );
 }

@@ -1,7 +1,7 @@
-import type { CommandProtocol } from "./messages.ts";
+import type { CommandProtocol } from "./command-protocol.ts";
 import { runCommand } from "./run-command.ts";
-import { serve } from "./serve.ts";
+import { serveCalls } from "./serve.ts";
 
-// The solver that the command line runs, in a thread of the reader's browser.
+// Runs the same solver as the command line, in a browser worker.
 
-serve<CommandProtocol>(runCommand);
+serveCalls<CommandProtocol>(runCommand);

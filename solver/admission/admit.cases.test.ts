@@ -4,66 +4,70 @@ import type { Admission, AdmissionOperation } from "@receipts/formats/solver/adm
 import { anyAdmissionSchema } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
 import { compile } from "../bosatsu/compile.ts";
-import { render } from "../bosatsu/report/render.ts";
-import { certify } from "../certificate/certificate.ts";
-import { type Fault, FaultError } from "../program/fault.ts";
-import { caseBatch, caseSources } from "./cases/bosatsu-case.ts";
-import { resultText } from "./cases/demo.testing.ts";
-import { type Answer, type KnownAnswer, readKnownAnswers } from "./cases/known-answers.ts";
-import { judge } from "./judge.ts";
+import { renderProblem } from "../bosatsu/report/render.ts";
+import { verifyCertificate } from "../certificate/certificate.ts";
+import { InputError, type InputErrorInfo } from "../program/input-error.ts";
+import { generateCaseBatch, generateCaseSources } from "./cases/bosatsu-case.ts";
+import { encodeDecision } from "./cases/demo.testing.ts";
+import { type ExpectedAnswer, type KnownAnswer, readKnownAnswers } from "./cases/known-answers.ts";
+import { decideBatch } from "./decide-batch.ts";
 
-/** Every known answer once more, through a specification and handlers in Bosatsu. */
+/** Runs every known-answer case end to end, through a Bosatsu specification and handlers. */
 
-const known = readKnownAnswers(readFileSync(new URL("cases/cases.jsonl", import.meta.url), "utf8"));
-const sources = known.map((each, at) => caseSources(`Case${at}`, each));
+const knownAnswers = readKnownAnswers(
+  readFileSync(new URL("cases/cases.jsonl", import.meta.url), "utf8"),
+);
+const sources = knownAnswers.map((knownAnswer, index) =>
+  generateCaseSources(`Case${index}`, knownAnswer),
+);
 // One compilation for all, so that the library is compiled once.
 const compilation = compile(sources.flat());
 
-test("all cases are here, and their programs are clean", () => {
-  expect(known).toHaveLength(145);
+test("all 145 known-answer cases load and compile without diagnostics", () => {
+  expect(knownAnswers).toHaveLength(145);
   const problems = compilation.problems.map((problem) =>
-    render(problem, compilation.texts.get(problem.path) ?? ""),
+    renderProblem(problem, compilation.texts.get(problem.path) ?? ""),
   );
   expect(problems).toEqual([]);
 });
 
-function resultOf(each: KnownAnswer, at: number): string | Fault {
-  const paths = new Set(sources[at]?.map(({ path }) => path));
+function runCase(knownAnswer: KnownAnswer, index: number): string | InputErrorInfo {
+  const paths = new Set(sources[index]?.map(({ path }) => path));
   const { packages, texts } = compilation;
-  const own = packages.filter(({ resolved }) => paths.has(resolved.path));
+  const userPackages = packages.filter(({ resolved }) => paths.has(resolved.path));
   const library = packages.filter(({ resolved }) => resolved.path.startsWith("library/"));
   try {
-    const compiled = { packages: [...library, ...own], own, texts };
-    const judged = judge(compiled, caseBatch(each), {
-      searchBound: each.problem.searchBound,
+    const compiled = { packages: [...library, ...userPackages], userPackages, texts };
+    const batchDecision = decideBatch(compiled, generateCaseBatch(knownAnswer), {
+      searchBound: knownAnswer.problem.searchBound,
     });
-    return resultText(judged);
+    return encodeDecision(batchDecision);
   } catch (error) {
-    if (error instanceof FaultError) return error.fault;
+    if (error instanceof InputError) return error.info;
     throw error;
   }
 }
 
-/** The result in the words of the cases. */
-function answerIn(admission: Admission): unknown {
+/** Converts a result to the answer format of `cases.jsonl`. */
+function toCaseAnswer(admission: Admission): unknown {
   const members = (component: number): readonly string[] =>
     admission.components[component]?.candidates ?? [];
   return {
-    verdicts: admission.operations.map((operation) => verdictIn(operation, admission)),
+    verdicts: admission.operations.map((operation) => toCaseVerdict(operation, admission)),
     admitted: admission.admitted,
-    witness: admission.components.flatMap((component, at) =>
+    witness: admission.components.flatMap((component, index) =>
       component.safeOrders === null || component.allOrders === null
         ? []
         : [
             {
-              component: members(at),
+              component: members(index),
               order: component.order,
               safeOrders: BigInt(component.safeOrders),
               orders: BigInt(component.allOrders),
             },
           ],
     ),
-    intervals: byKey(
+    intervals: sortByKey(
       admission.keys.map(({ key, initial, final, interval }) => ({
         key,
         initial: BigInt(initial),
@@ -75,11 +79,11 @@ function answerIn(admission: Admission): unknown {
   };
 }
 
-function byKey<Item extends { readonly key: string }>(items: readonly Item[]): readonly Item[] {
+function sortByKey<Item extends { readonly key: string }>(items: readonly Item[]): readonly Item[] {
   return items.toSorted((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-function verdictIn(operation: AdmissionOperation, admission: Admission): object {
+function toCaseVerdict(operation: AdmissionOperation, admission: Admission): object {
   const { id, verdict } = operation;
   if (operation.verdict === "inconclusive") {
     const { reason, about } = operation;
@@ -88,8 +92,13 @@ function verdictIn(operation: AdmissionOperation, admission: Admission): object 
         ? {}
         : { component: admission.components[about.component]?.candidates };
     const { key, ...rest } = about;
-    const named = about.keys === undefined && key !== undefined ? { key } : {};
-    return { id, verdict, reason, why: { kind: "inconclusive", ...rest, ...named, ...component } };
+    const keyField = about.keys === undefined && key !== undefined ? { key } : {};
+    return {
+      id,
+      verdict,
+      reason,
+      why: { kind: "inconclusive", ...rest, ...keyField, ...component },
+    };
   }
   if (operation.verdict === "admitted") return { id, verdict, path: operation.path };
   if (operation.verdict === "refused") return { id, verdict };
@@ -110,12 +119,15 @@ function verdictIn(operation: AdmissionOperation, admission: Admission): object 
       },
     };
   }
-  const place = (of: string): number => admission.operations.findIndex((each) => each.id === of);
+  const findPosition = (operationId: string): number =>
+    admission.operations.findIndex((each) => each.id === operationId);
   const consumers = bounds.map(({ key, heldBy }) => {
     const list = admission.keys.find((each) => each.key === key)?.[heldBy.side] ?? [];
-    return list.slice(0, heldBy.upTo).map((held) => ({ id: held.id, amount: BigInt(held.amount) }));
+    return list
+      .slice(0, heldBy.upTo)
+      .map((holder) => ({ id: holder.id, amount: BigInt(holder.amount) }));
   });
-  const later = consumers.flat().some((held) => place(held.id) > place(id));
+  const later = consumers.flat().some((holder) => findPosition(holder.id) > findPosition(id));
   return {
     id,
     verdict,
@@ -123,7 +135,7 @@ function verdictIn(operation: AdmissionOperation, admission: Admission): object 
     why: {
       kind: "bound",
       ...(later ? { later } : {}),
-      bounds: bounds.map(({ bound, key, initial, limit, headroom, need, shortfall }, at) => ({
+      bounds: bounds.map(({ bound, key, initial, limit, headroom, need, shortfall }, index) => ({
         bound,
         key,
         initial: BigInt(initial),
@@ -131,17 +143,17 @@ function verdictIn(operation: AdmissionOperation, admission: Admission): object 
         headroom: BigInt(headroom),
         need: BigInt(need),
         shortfall: BigInt(shortfall),
-        consumers: consumers[at],
+        consumers: consumers[index],
       })),
     },
   };
 }
 
-/** The expected answer without what a result does not repeat. */
-function expectedOf({ measured: _, ...answer }: Answer): unknown {
+/** Returns the expected answer without the fields that a result does not contain. */
+function toComparableAnswer({ measured: _, ...answer }: ExpectedAnswer): unknown {
   return {
     ...answer,
-    intervals: byKey(answer.intervals),
+    intervals: sortByKey(answer.intervals),
     verdicts: answer.verdicts.map((verdict) => {
       if (verdict.why?.kind !== "property") return verdict;
       const { properties: _all, ...why } = verdict.why;
@@ -150,11 +162,11 @@ function expectedOf({ measured: _, ...answer }: Answer): unknown {
   };
 }
 
-describe("known answers, through Bosatsu", () => {
-  for (const [at, each] of known.entries()) {
-    test(each.name, () => {
-      const { expected } = each;
-      const result = resultOf(each, at);
+describe("known-answer cases, compiled from Bosatsu", () => {
+  for (const [index, knownAnswer] of knownAnswers.entries()) {
+    test(knownAnswer.name, () => {
+      const { expected } = knownAnswer;
+      const result = runCase(knownAnswer, index);
       if ("error" in expected) {
         const field = { id: "id", op: "operation" }[expected.field] ?? `input/${expected.field}`;
         expect(result).toHaveProperty("at", {
@@ -164,19 +176,19 @@ describe("known answers, through Bosatsu", () => {
         return;
       }
       if (typeof result !== "string") throw new Error(result.message);
-      const found: Admission = JSON.parse(result);
-      expect(certify(result)).toMatchObject({ ok: true });
-      expect(answerIn(found)).toEqual(expectedOf(expected));
-      expect(found.replay).toMatchObject({
+      const admission: Admission = JSON.parse(result);
+      expect(verifyCertificate(result)).toMatchObject({ ok: true });
+      expect(toCaseAnswer(admission)).toEqual(toComparableAnswer(expected));
+      expect(admission.replay).toMatchObject({
         status: expect.stringMatching("verified|not run"),
         drift: null,
       });
       // The fields are already in the schema's order.
-      expect(result).toBe(encodeWith(anyAdmissionSchema, found));
+      expect(result).toBe(encodeWith(anyAdmissionSchema, admission));
       const { maximum, withSomeOrder } = expected.measured;
-      if (found.price === null || maximum === undefined) return;
-      expect(found.price.bestAnyOrder).toEqual({ size: maximum.size, proof: "table" });
-      expect(found.price.bestFixedOrder).toEqual({ size: withSomeOrder, proof: "table" });
+      if (admission.price === null || maximum === undefined) return;
+      expect(admission.price.bestAnyOrder).toEqual({ size: maximum.size, proof: "table" });
+      expect(admission.price.bestFixedOrder).toEqual({ size: withSomeOrder, proof: "table" });
     });
   }
 });

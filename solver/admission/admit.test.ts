@@ -4,35 +4,35 @@ import {
   anyAdmissionSchema,
   decodeAdmission,
 } from "@receipts/formats/solver/admission.ts";
-import { replaySentence } from "@receipts/formats/solver/admission-sentences.ts";
+import { formatReplay } from "@receipts/formats/solver/admission-messages.ts";
 import { describe, expect, test } from "vitest";
-import { certify } from "../certificate/certificate.ts";
+import { verifyCertificate } from "../certificate/certificate.ts";
 import {
   admitFiles,
-  batchName,
-  edited,
-  type Files,
-  handlers,
+  batchFileName,
+  type DemoFiles,
+  handlersFileName,
   miniLedger,
   parityLedger as parity,
-  spec,
+  replaceInFile,
+  specFileName,
   withFile,
 } from "./cases/demo.testing.ts";
 
 const edit =
   (name: string, from: string, to: string) =>
-  (files: Files): Files =>
-    edited(files, name, from, to);
+  (files: DemoFiles): DemoFiles =>
+    replaceInFile(files, name, from, to);
 
-async function admissionOf(files: Files): Promise<Admission> {
+async function runAdmission(files: DemoFiles): Promise<Admission> {
   const { result, problems } = await admitFiles(files);
   if (result === undefined) throw new Error(problems);
   expect(encodeWith(anyAdmissionSchema, JSON.parse(result))).toBe(result);
   return decodeAdmission(result);
 }
 
-/** `t1 admitted, t4 deferred non-negative A, t5 inconclusive unknown key` */
-function verdicts({ operations }: Admission): readonly string[] {
+/** Summarizes each verdict as a string, such as `t1 admitted escrow` or `t4 deferred non-negative A`. */
+function summarizeVerdicts({ operations }: Admission): readonly string[] {
   return operations.map((operation) => {
     const { id, verdict } = operation;
     if (operation.verdict === "admitted") return `${id} ${verdict} ${operation.path}`;
@@ -46,10 +46,10 @@ function verdicts({ operations }: Admission): readonly string[] {
 }
 
 describe("the sample batch", () => {
-  test("is turned away by a floor and by D's cap", async () => {
-    const answered = await admitFiles(miniLedger, "error");
-    expect(answered).toMatchObject({ status: 0, problems: "" });
-    expect(verdicts(decodeAdmission(answered.result ?? ""))).toEqual([
+  test("defers the transfers that would violate a lower bound or D's upper bound", async () => {
+    const outcome = await admitFiles(miniLedger, "error");
+    expect(outcome).toMatchObject({ status: 0, problems: "" });
+    expect(summarizeVerdicts(decodeAdmission(outcome.result ?? ""))).toEqual([
       "t1 admitted escrow",
       "t2 admitted escrow",
       "t3 admitted escrow",
@@ -61,10 +61,10 @@ describe("the sample batch", () => {
     ]);
   });
 
-  test("with the parity policy, by the policy too, and something is admitted on each path", async () => {
-    const answered = await admitFiles(parity, "error");
-    expect(answered).toMatchObject({ status: 0, problems: "" });
-    expect(verdicts(decodeAdmission(answered.result ?? ""))).toEqual([
+  test("with the parity property, also defers t5 and admits by both escrow and search", async () => {
+    const outcome = await admitFiles(parity, "error");
+    expect(outcome).toMatchObject({ status: 0, problems: "" });
+    expect(summarizeVerdicts(decodeAdmission(outcome.result ?? ""))).toEqual([
       "t1 admitted search",
       "t2 admitted escrow",
       "t3 admitted escrow",
@@ -76,7 +76,7 @@ describe("the sample batch", () => {
     ]);
   });
 
-  test("is explained in sentences", async () => {
+  test("prints an explanation for each deferred operation", async () => {
     const { text } = await admitFiles(parity);
     expect(text.split("\n").slice(10)).toEqual([
       "4 admitted, 4 deferred, 0 inconclusive.",
@@ -103,21 +103,21 @@ describe("the sample batch", () => {
     ]);
   });
 
-  test("gives the same bytes whatever the order of an input's fields and the form of its integers", async () => {
-    const plain = await admissionOf(miniLedger);
+  test("gives the same result regardless of input field order and integer notation", async () => {
+    const baseline = await runAdmission(miniLedger);
     const shuffled = edit(
-      batchName,
+      batchFileName,
       '"source": "A", "target": "D", "amount": "30"',
       '"amount": 30, "target": "D", "source": "A"',
     );
-    const { batch: _, ...other } = await admissionOf(shuffled(miniLedger));
-    expect(plain).toMatchObject(other);
+    const { batch: _, ...other } = await runAdmission(shuffled(miniLedger));
+    expect(baseline).toMatchObject(other);
   });
 
-  test("an empty batch is decided", async () => {
-    const answered = await admitFiles(withFile(miniLedger, batchName, "[]"));
-    expect(answered.status).toBe(0);
-    expect(decodeAdmission(answered.result ?? "")).toMatchObject({
+  test("an empty batch succeeds with no operations", async () => {
+    const outcome = await admitFiles(withFile(miniLedger, batchFileName, "[]"));
+    expect(outcome.status).toBe(0);
+    expect(decodeAdmission(outcome.result ?? "")).toMatchObject({
       operations: [],
       order: "any",
       rounds: { serial: 0, escrow: 0 },
@@ -127,27 +127,32 @@ describe("the sample batch", () => {
 });
 
 describe("a bound on a sum of keys", () => {
-  const summed = edited(
-    edited(miniLedger, spec, "AllKeys, Key, Entries", "AllKeys, Key, SumOf, Entries"),
-    spec,
+  const withSumBound = replaceInFile(
+    replaceInFile(
+      miniLedger,
+      specFileName,
+      "AllKeys, Key, Entries",
+      "AllKeys, Key, SumOf, Entries",
+    ),
+    specFileName,
     '    AtMost("credit-cap"',
     '    AtLeast("reserve", SumOf(["B", "C"]), _ -> 90),\n    AtMost("credit-cap"',
   );
   const batch = (...moves: readonly (readonly [string, string, number])[]): string =>
     JSON.stringify(
-      moves.map(([source, target, amount], at) => ({
-        id: `t${at + 1}`,
+      moves.map(([source, target, amount], index) => ({
+        id: `t${index + 1}`,
         operation: "transfer",
         input: { source, target, amount },
       })),
     );
 
-  test("what moves within it is free, and what leaves it is held to it", async () => {
+  test("ignores transfers within the sum and limits transfers out of it", async () => {
     const moves = batch(["B", "C", 60], ["C", "A", 10], ["C", "A", 10]);
-    const answered = await admitFiles(withFile(summed, batchName, moves));
-    expect(answered.status).toBe(0);
-    const admission = decodeAdmission(answered.result ?? "");
-    expect(verdicts(admission)).toEqual([
+    const outcome = await admitFiles(withFile(withSumBound, batchFileName, moves));
+    expect(outcome.status).toBe(0);
+    const admission = decodeAdmission(outcome.result ?? "");
+    expect(summarizeVerdicts(admission)).toEqual([
       "t1 admitted escrow",
       "t2 admitted escrow",
       "t3 deferred reserve reserve",
@@ -158,99 +163,117 @@ describe("a bound on a sum of keys", () => {
       initial: "100",
       interval: { low: "90", high: "100" },
     });
-    expect(encodeWith(anyAdmissionSchema, admission)).toBe(answered.result);
-    expect(certify(answered.result ?? "")).toMatchObject({ ok: true });
-    const tampered = (answered.result ?? "").replace('"initial": "100"', '"initial": "101"');
-    expect(certify(tampered)).toMatchObject({ ok: false });
+    expect(encodeWith(anyAdmissionSchema, admission)).toBe(outcome.result);
+    expect(verifyCertificate(outcome.result ?? "")).toMatchObject({ ok: true });
+    const tampered = (outcome.result ?? "").replace('"initial": "100"', '"initial": "101"');
+    expect(verifyCertificate(tampered)).toMatchObject({ ok: false });
   });
 
-  test("is not called like a key, and adds up keys that there are", async () => {
-    const named = edited(summed, spec, '"reserve"', '"B"');
-    expect((await admitFiles(named)).problems).toContain(
+  test("is rejected if it has the name of a key or refers to an unknown key", async () => {
+    const nameClash = replaceInFile(withSumBound, specFileName, '"reserve"', '"B"');
+    expect((await admitFiles(nameClash)).problems).toContain(
       'The sum bound "B" has the same name as a key.',
     );
-    const unknown = edited(summed, spec, '["B", "C"]', '["B", "Z"]');
+    const unknown = replaceInFile(withSumBound, specFileName, '["B", "C"]', '["B", "Z"]');
     expect((await admitFiles(unknown)).problems).toContain(
       'refers to the key "Z", which is not in the state',
     );
   });
 
-  test("a start that breaks it stops what touches its keys, and nothing else", async () => {
+  test("if violated initially, makes only the operations on its keys inconclusive", async () => {
     const moves = batch(["B", "A", 1], ["A", "D", 1]);
-    const low = edited(withFile(summed, batchName, moves), spec, "_ -> 90", "_ -> 101");
-    const answered = await admitFiles(low);
-    expect(verdicts(decodeAdmission(answered.result ?? ""))).toEqual([
+    const belowBound = replaceInFile(
+      withFile(withSumBound, batchFileName, moves),
+      specFileName,
+      "_ -> 90",
+      "_ -> 101",
+    );
+    const outcome = await admitFiles(belowBound);
+    expect(summarizeVerdicts(decodeAdmission(outcome.result ?? ""))).toEqual([
       "t1 inconclusive initial state violates reserve",
       "t2 admitted escrow",
     ]);
-    expect(certify(answered.result ?? "")).toMatchObject({ ok: true });
+    expect(verifyCertificate(outcome.result ?? "")).toMatchObject({ ok: true });
   });
 });
 
-describe("model drift takes back the whole batch", () => {
+describe("model drift makes the whole batch inconclusive", () => {
   const credit = "debited.with_balance(target, balance_of(debited, target).add(amount))";
-  const rows: readonly (readonly [string, (files: Files) => Files, string])[] = [
+  const cases: readonly (readonly [string, (files: DemoFiles) => DemoFiles, string])[] = [
     [
-      "a credit that is made twice",
-      edit(handlers, ".add(amount))", ".add(amount).add(amount))"),
+      "when the handler applies a credit twice",
+      edit(handlersFileName, ".add(amount))", ".add(amount).add(amount))"),
       "Model drift at step 1 of the witness order, t1 (transfer): D should be 180 and is 210. See ledger_handlers.bosatsu:19:10.",
     ],
     [
-      "a debit that is dropped",
-      edit(handlers, "balance_of(now, source).sub(amount)", "balance_of(now, source)"),
+      "when the handler omits a debit",
+      edit(handlersFileName, "balance_of(now, source).sub(amount)", "balance_of(now, source)"),
       "Model drift at step 1 of the witness order, t1 (transfer): A should be 170 and is 200. See ledger_handlers.bosatsu:19:10.",
     ],
     [
-      "two loads of one account: only a transfer within it shows that",
+      "when a stale read breaks a transfer from an account to itself",
       (files) =>
         withFile(
-          edited(files, handlers, "balance_of(debited, target)", "balance_of(now, target)"),
-          batchName,
+          replaceInFile(
+            files,
+            handlersFileName,
+            "balance_of(debited, target)",
+            "balance_of(now, target)",
+          ),
+          batchFileName,
           '[{"id": "s", "operation": "transfer", "input": {"source": "C", "target": "C", "amount": 7}}]',
         ),
       "Model drift at step 1 of the witness order, s (transfer): C should be 40 and is 47. See ledger_handlers.bosatsu:19:10.",
     ],
     [
-      "a key that no row mentions",
-      edit(handlers, credit, `${credit}.with_balance("FEE", 1)`),
+      "when the handler writes a key that no effect declares",
+      edit(handlersFileName, credit, `${credit}.with_balance("FEE", 1)`),
       "Model drift at step 1 of the witness order, t1 (transfer): FEE should not exist and is 1. See ledger_handlers.bosatsu:19:10.",
     ],
     [
-      "a key that vanishes",
-      edit(handlers, credit, `${credit}.remove_key("B")`),
+      "when the handler deletes a key",
+      edit(handlersFileName, credit, `${credit}.remove_key("B")`),
       "Model drift at step 1 of the witness order, t1 (transfer): B should be 60 and is missing. See ledger_handlers.bosatsu:19:10.",
     ],
     [
-      "the first of several keys, in the order of the view",
-      edit(handlers, credit, `${credit}.with_balance("C", 0).with_balance("B", 0)`),
+      "and reports the first of several drifted keys, in view order",
+      edit(handlersFileName, credit, `${credit}.with_balance("C", 0).with_balance("B", 0)`),
       "Model drift at step 1 of the witness order, t1 (transfer): B should be 60 and is 0. See ledger_handlers.bosatsu:19:10.",
     ],
     [
-      "a guard that is stricter than the bound: it refuses in some orders only",
+      "when a guard stricter than the bound rejects a transfer in some orders only",
       edit(
-        handlers,
+        handlersFileName,
         "if now.permits(request)",
         "if cmp_Int(balance_of(now, source), amount.add(40)) matches GT",
       ),
       "Model drift at step 3 of the reverse order, t3 (transfer): B should be 30 and is 75. See ledger_handlers.bosatsu:14:1.",
     ],
     [
-      "a cell that starts with another state than declared",
-      edit(handlers, 'cell("accounts", opening)', 'cell("accounts", opening.with_balance("A", 5))'),
+      "when the cell's initial state differs from the declared one",
+      edit(
+        handlersFileName,
+        'cell("accounts", opening)',
+        'cell("accounts", opening.with_balance("A", 5))',
+      ),
       "Model drift before the first operation: A should be 200 and is 5. See ledger_handlers.bosatsu:11:1.",
     ],
     [
-      "a second write: it is the last one that is pointed at",
-      edit(handlers, "    pure(True)", "    _ <- accounts.write(now).bind()\n    pure(True)"),
+      "and points to the last write if the handler writes twice",
+      edit(
+        handlersFileName,
+        "    pure(True)",
+        "    _ <- accounts.write(now).bind()\n    pure(True)",
+      ),
       "Model drift at step 1 of the witness order, t1 (transfer): A should be 170 and is 200. See ledger_handlers.bosatsu:20:10.",
     ],
   ];
-  for (const [name, change, sentence] of rows) {
+  for (const [name, change, message] of cases) {
     test(name, async () => {
-      const answered = await admitFiles(change(miniLedger));
-      expect(answered.status).toBe(1);
-      const admission = decodeAdmission(answered.result ?? "");
-      expect(replaySentence(admission.replay)).toBe(sentence);
+      const outcome = await admitFiles(change(miniLedger));
+      expect(outcome.status).toBe(1);
+      const admission = decodeAdmission(outcome.result ?? "");
+      expect(formatReplay(admission.replay)).toBe(message);
       expect(admission).toMatchObject({ admitted: [], order: "any", price: null });
       expect(
         admission.operations.every(
@@ -260,136 +283,156 @@ describe("model drift takes back the whole batch", () => {
     });
   }
 
-  test("also from operations that another reason had left undecided, and that never ran", async () => {
+  test("including operations that were already inconclusive and never ran", async () => {
     const transfer = (id: string, source: string, target: string): object => ({
       id,
       operation: "transfer",
       input: { source, target, amount: "2" },
     });
-    const searched = Array.from({ length: 9 }, (_, at) => transfer(`d${at}`, "A", "D"));
+    const searched = Array.from({ length: 9 }, (_, index) => transfer(`d${index}`, "A", "D"));
     const batch = [...searched, transfer("unknown", "A", "Z"), transfer("runs", "A", "B")];
-    const files = withFile(parity, batchName, JSON.stringify(batch));
-    const honest = verdicts(await admissionOf(files)).map((line) => line.replace(/^\w+ /, ""));
-    expect([...new Set(honest)]).toEqual([
+    const files = withFile(parity, batchFileName, JSON.stringify(batch));
+    const verdictsWithoutDrift = summarizeVerdicts(await runAdmission(files)).map((line) =>
+      line.replace(/^\w+ /, ""),
+    );
+    expect([...new Set(verdictsWithoutDrift)]).toEqual([
       "inconclusive search bound exhausted",
       "inconclusive unknown key",
       "admitted escrow",
     ]);
-    const twice = edited(files, handlers, ".add(amount))", ".add(amount).add(amount))");
-    const drifted = await admissionOf(twice);
+    const doubleCredit = replaceInFile(
+      files,
+      handlersFileName,
+      ".add(amount))",
+      ".add(amount).add(amount))",
+    );
+    const drifted = await runAdmission(doubleCredit);
     expect(drifted.replay.drift).toMatchObject({ id: "runs", step: 1, key: "B" });
     for (const operation of drifted.operations) {
       expect(operation).toMatchObject({ reason: "model drift", about: { operation: "runs" } });
     }
   });
 
-  test("a guard that only one subset of a group shows to be too strict is found from the subsets", async () => {
-    // The last transfer out of A is refused when exactly t2 has run: no whole order begins like that.
+  test("when only the subset replay reveals that a guard is too strict", async () => {
+    // The last transfer out of A is rejected when exactly t2 has run, and no full order that is replayed has that
+    // prefix.
     const files = edit(
-      handlers,
+      handlersFileName,
       "if now.permits(request)",
       'if not(balance_of(now, "A").eq_Int(100).and(source.eq_String("B")))',
     )(miniLedger);
-    const { replay } = await admissionOf(files);
-    expect(replaySentence(replay)).toContain("of the subset order, t3 (transfer)");
+    const { replay } = await runAdmission(files);
+    expect(formatReplay(replay)).toContain("of the subset order, t3 (transfer)");
     expect(replay.drift?.after).toEqual(["t2"]);
   });
 
-  test("deleting the guard alone changes nothing but the digest of the source", async () => {
-    const unguarded = edit(handlers, "if now.permits(request)", "if True")(miniLedger);
-    const { sources: _, ...rest } = await admissionOf(unguarded);
-    expect(await admissionOf(miniLedger)).toMatchObject(rest);
+  test("but removing the guard is not drift and changes only the source digest", async () => {
+    const unguarded = edit(handlersFileName, "if now.permits(request)", "if True")(miniLedger);
+    const { sources: _, ...rest } = await runAdmission(unguarded);
+    expect(await runAdmission(miniLedger)).toMatchObject(rest);
   });
 
-  test("a handler that keeps the policy itself does not drift: other orders were never promised", async () => {
+  test("but a handler that enforces the parity property itself does not drift in the witness order", async () => {
     const files = edit(
-      handlers,
+      handlersFileName,
       "if now.permits(request)",
       'if now.permits(request).and(balance_of(now, "D").mod_Int(2).eq_Int(0))',
     )(parity);
-    expect((await admissionOf(files)).replay.status).toBe("verified");
+    expect((await runAdmission(files)).replay.status).toBe("verified");
   });
 });
 
-const resetHandler = (body: string): ((files: Files) => Files) => {
+const addResetHandler = (body: string): ((files: DemoFiles) => DemoFiles) => {
   return (files) =>
-    edited(
-      edited(files, handlers, "export (accounts, transfer)", "export (accounts, transfer, reset)"),
-      handlers,
+    replaceInFile(
+      replaceInFile(
+        files,
+        handlersFileName,
+        "export (accounts, transfer)",
+        "export (accounts, transfer, reset)",
+      ),
+      handlersFileName,
       "# Moves the amount",
       `${body}\n\n# Moves the amount`,
     );
 };
 
-/** The handlers with a value that they import from a package of their own. */
-function imported(files: Files, name: string, definition: string, used: string): Files {
-  const tools = `package MiniLedger/Tools\nfrom Yichus/IO import ${used}\nexport ${name}\nexposes Yichus/IO\n\n${definition}`;
-  return edited(
+/** Makes the handlers import `name` from a separate helper package. */
+function withImportedHelper(
+  files: DemoFiles,
+  name: string,
+  definition: string,
+  ioImports: string,
+): DemoFiles {
+  const tools = `package MiniLedger/Tools\nfrom Yichus/IO import ${ioImports}\nexport ${name}\nexposes Yichus/IO\n\n${definition}`;
+  return replaceInFile(
     withFile(files, "tools.bosatsu", tools),
-    handlers,
+    handlersFileName,
     "from MiniLedger/Ledger",
     `from MiniLedger/Tools import ${name}\nfrom MiniLedger/Ledger`,
   );
 }
 
-describe("who can write is read off the code", () => {
-  const everythingOpen = Array.from(
+describe("static detection of handlers that write the state cell", () => {
+  const allInconclusive = Array.from(
     { length: 8 },
-    (_, at) => `t${at + 1} inconclusive unclassified write`,
+    (_, index) => `t${index + 1} inconclusive unclassified write`,
   );
-  const rows: readonly (readonly [string, (files: Files) => Files])[] = [
-    ["directly", resetHandler("def reset(_: Int) -> IO[Unit]: accounts.write(opening)")],
+  const cases: readonly (readonly [string, (files: DemoFiles) => DemoFiles])[] = [
+    ["directly", addResetHandler("def reset(_: Int) -> IO[Unit]: accounts.write(opening)")],
     [
       "through a helper",
-      resetHandler(
+      addResetHandler(
         "def put(now): accounts.write(now)\n\ndef reset(_: Int) -> IO[Unit]: put(opening)",
       ),
     ],
     [
       "through a helper that takes the cell",
-      resetHandler(
+      addResetHandler(
         "def put(place, now): place.write(now)\n\ndef reset(_: Int) -> IO[Unit]: put(accounts, opening)",
       ),
     ],
     [
       "through a helper of a helper",
-      resetHandler(
+      addResetHandler(
         "def put(now): accounts.write(now)\n\ndef begin_with(now): put(now)\n\ndef reset(_: Int) -> IO[Unit]: begin_with(opening)",
       ),
     ],
     [
-      "in a lambda that goes on after a read",
-      resetHandler(
+      "in a continuation after a read",
+      addResetHandler(
         "def reset(_: Int) -> IO[Unit]: accounts.read().bind(now -> accounts.write(now))",
       ),
     ],
     [
-      "in a lambda that lies in a list",
-      resetHandler(
+      "in a lambda stored in a list",
+      addResetHandler(
         "def reset(_: Int) -> IO[Unit]:\n  match [() -> accounts.write(opening)]:\n    case [first, *_]: first()\n    case []: pure(())",
       ),
     ],
     [
       "in a lambda",
-      resetHandler(
+      addResetHandler(
         "def reset(_: Int) -> IO[Unit]:\n  again = () -> accounts.write(opening)\n  again()",
       ),
     ],
     [
-      "by passing `write` on",
-      resetHandler(
+      "by passing `write` as an argument",
+      addResetHandler(
         "def apply(fn, place, now): fn(place, now)\n\ndef reset(_: Int) -> IO[Unit]: apply(write, accounts, opening)",
       ),
     ],
     [
-      "under another name of the cell",
-      resetHandler("alias = accounts\n\ndef reset(_: Int) -> IO[Unit]: alias.write(opening)"),
+      "through an alias of the cell",
+      addResetHandler("alias = accounts\n\ndef reset(_: Int) -> IO[Unit]: alias.write(opening)"),
     ],
     [
-      "by an imported package that is given a function to run",
+      "through a callback passed to an imported package",
       (files) =>
-        resetHandler("def reset(_: Int) -> IO[Unit]: twice(now -> accounts.write(now), opening)")(
-          imported(
+        addResetHandler(
+          "def reset(_: Int) -> IO[Unit]: twice(now -> accounts.write(now), opening)",
+        )(
+          withImportedHelper(
             files,
             "twice",
             "def twice(act: a -> IO[Unit], value: a) -> IO[Unit]:\n  _ <- act(value).bind()\n  act(value)\n",
@@ -398,17 +441,17 @@ describe("who can write is read off the code", () => {
         ),
     ],
     [
-      "by an imported package that gives `write` another name",
+      "through an imported alias of `write`",
       (files) =>
-        resetHandler("def reset(_: Int) -> IO[Unit]: put(accounts, opening)")(
-          imported(files, "put", "put = write\n", "write"),
+        addResetHandler("def reset(_: Int) -> IO[Unit]: put(accounts, opening)")(
+          withImportedHelper(files, "put", "put = write\n", "write"),
         ),
     ],
     [
       "through an imported package",
       (files) =>
-        resetHandler("def reset(_: Int) -> IO[Unit]: put(accounts, opening)")(
-          imported(
+        addResetHandler("def reset(_: Int) -> IO[Unit]: put(accounts, opening)")(
+          withImportedHelper(
             files,
             "put",
             "def put(place: Cell[a], value: a) -> IO[Unit]: write(place, value)\n",
@@ -417,54 +460,58 @@ describe("who can write is read off the code", () => {
         ),
     ],
   ];
-  for (const [name, change] of rows) {
-    test(`a write without a row, ${name}: nothing is decided`, async () => {
-      const answered = await admitFiles(change(miniLedger));
-      expect(answered.problems).not.toContain("error");
-      expect(answered.status).toBe(1);
-      const admission = decodeAdmission(answered.result ?? "");
-      expect(verdicts(admission)).toEqual(everythingOpen);
+  for (const [name, change] of cases) {
+    test(`a handler with no declared effects that writes ${name}: every operation is inconclusive`, async () => {
+      const outcome = await admitFiles(change(miniLedger));
+      expect(outcome.problems).not.toContain("error");
+      expect(outcome.status).toBe(1);
+      const admission = decodeAdmission(outcome.result ?? "");
+      expect(summarizeVerdicts(admission)).toEqual(allInconclusive);
       expect(admission.replay.status).toBe("not run");
       expect(admission.price).toBeNull();
     });
   }
 
-  test("a handler that reads, or writes another cell, needs no row and can be asked for", async () => {
-    const change = resetHandler(
+  test("a handler that only reads the state or writes another cell is admitted without declared effects", async () => {
+    const change = addResetHandler(
       'audit = cell("audit", 0)\n\ndef reset(_: Int) -> IO[Int]:\n  now <- accounts.read().bind()\n  _ <- audit.write(1).bind()\n  pure(now.balance_of("A"))',
     );
-    const asking = edit(batchName, "[", '[\n  { "id": "t0", "operation": "reset", "input": 3 },');
-    const admission = await admissionOf(asking(change(miniLedger)));
-    expect(verdicts(admission)[0]).toBe("t0 admitted escrow");
+    const addResetOperation = edit(
+      batchFileName,
+      "[",
+      '[\n  { "id": "t0", "operation": "reset", "input": 3 },',
+    );
+    const admission = await runAdmission(addResetOperation(change(miniLedger)));
+    expect(summarizeVerdicts(admission)[0]).toBe("t0 admitted escrow");
     expect(admission.operations[0]).toMatchObject({ footprint: [], effects: [], input: "3" });
     expect(admission.admitted).toHaveLength(6);
   });
 
-  const inPlaceOfTheWrite = (step: string, definitions = ""): ((files: Files) => Files) => {
+  const replaceWrite = (step: string, definitions = ""): ((files: DemoFiles) => DemoFiles) => {
     return (files) =>
-      edited(
-        edited(files, handlers, "_ <- accounts.write(credited).bind()", step),
-        handlers,
+      replaceInFile(
+        replaceInFile(files, handlersFileName, "_ <- accounts.write(credited).bind()", step),
+        handlersFileName,
         "# Moves the amount",
         `${definitions}# Moves the amount`,
       );
   };
   const log = 'log = cell("log", opening)\n\n';
-  const withoutWrite: readonly (readonly [string, (files: Files) => Files])[] = [
-    ["does nothing", inPlaceOfTheWrite("_ = credited")],
+  const withoutWrite: readonly (readonly [string, (files: DemoFiles) => DemoFiles])[] = [
+    ["does nothing", replaceWrite("_ = credited")],
     [
       "has a helper that writes another cell",
-      inPlaceOfTheWrite("_ <- put(credited).bind()", `${log}def put(now): log.write(now)\n\n`),
+      replaceWrite("_ <- put(credited).bind()", `${log}def put(now): log.write(now)\n\n`),
     ],
     [
       "has a lambda that writes another cell",
-      inPlaceOfTheWrite("put = after -> log.write(after)\n    _ <- put(credited).bind()", log),
+      replaceWrite("put = after -> log.write(after)\n    _ <- put(credited).bind()", log),
     ],
     [
-      "gives the cell to an imported package that only reads it",
+      "passes the cell to an imported package that only reads it",
       (files) =>
-        inPlaceOfTheWrite("_ = credited\n    _ <- put(accounts).bind()")(
-          imported(
+        replaceWrite("_ = credited\n    _ <- put(accounts).bind()")(
+          withImportedHelper(
             files,
             "put",
             "def put(place: Cell[a]) -> IO[a]: read(place)\n",
@@ -474,10 +521,10 @@ describe("who can write is read off the code", () => {
     ],
   ];
   for (const [name, change] of withoutWrite) {
-    test(`rows for a handler that ${name}: no implementing write`, async () => {
-      const admission = await admissionOf(change(miniLedger));
-      expect(verdicts(admission)).toEqual(
-        Array.from({ length: 8 }, (_, at) => `t${at + 1} inconclusive no implementing write`),
+    test(`effects declared for a handler that ${name}: no implementing write`, async () => {
+      const admission = await runAdmission(change(miniLedger));
+      expect(summarizeVerdicts(admission)).toEqual(
+        Array.from({ length: 8 }, (_, index) => `t${index + 1} inconclusive no implementing write`),
       );
       expect(admission.admitted).toEqual([]);
       expect(admission.replay.status).toBe("not run");
@@ -485,8 +532,8 @@ describe("who can write is read off the code", () => {
   }
 });
 
-describe("a state that could hold a program that writes", () => {
-  const box = (fieldType: string, field: string, run: string): Files =>
+describe("a handler with no declared effects that reads the state", () => {
+  const createBoxProgram = (fieldType: string, field: string, run: string): DemoFiles =>
     new Map([
       [
         "box.bosatsu",
@@ -518,16 +565,18 @@ spec: Spec[Box] = Spec {
 }
 `,
       ],
-      [batchName, '[{"id": "p", "operation": "put", "input": 3}]'],
+      [batchFileName, '[{"id": "p", "operation": "put", "input": 3}]'],
     ]);
 
-  test("makes whoever reads it a possible writer", async () => {
-    const admission = await admissionOf(box("IO[Unit]", "pure(())", "more"));
-    expect(verdicts(admission)).toEqual(["p inconclusive unclassified write"]);
+  test("counts as a writer if the state can contain an IO action", async () => {
+    const admission = await runAdmission(createBoxProgram("IO[Unit]", "pure(())", "more"));
+    expect(summarizeVerdicts(admission)).toEqual(["p inconclusive unclassified write"]);
   });
 
-  test("and one that could not does not", async () => {
-    const admission = await admissionOf(box("Option[Int]", "None", "_ = more\n  pure(())"));
-    expect(verdicts(admission)).toEqual(["p admitted escrow"]);
+  test("does not count as a writer if the state cannot contain an IO action", async () => {
+    const admission = await runAdmission(
+      createBoxProgram("Option[Int]", "None", "_ = more\n  pure(())"),
+    );
+    expect(summarizeVerdicts(admission)).toEqual(["p admitted escrow"]);
   });
 });

@@ -1,56 +1,61 @@
-import type { AdmissionInParts } from "@receipts/formats/solver/admission-text.ts";
-import { withoutMark } from "@receipts/formats/text/byte-order-mark.ts";
+import type { LazyAdmission } from "@receipts/formats/solver/encode-admission.ts";
+import { stripByteOrderMark } from "@receipts/formats/text/byte-order-mark.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { type CompileOptions, compile } from "../bosatsu/compile.ts";
 import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import { type Fault, FaultError } from "../program/fault.ts";
 import {
+  createErrorFinding,
+  createLimitFinding,
   type Findings,
-  findingsOf,
-  oneFinding,
-  tooLarge,
+  renderFindings,
   withWarnings,
 } from "../program/findings.ts";
+import { InputError, type InputErrorInfo } from "../program/input-error.ts";
 import { isUndecided } from "./decide/question.ts";
-import type { Judged } from "./judge.ts";
-import { type Compiled, type JudgeOptions, judge, withOwn } from "./judge.ts";
-import type { Layout } from "./layout/layout.ts";
-import type { Program } from "./program/program.ts";
-import { Contradiction } from "./replay/replay.ts";
-import { type AdmissionFiles, resultInParts } from "./result/result.ts";
-import type { Tables } from "./tables.ts";
+import type { BatchDecision } from "./decide-batch.ts";
+import {
+  type CompiledSources,
+  type DecideOptions,
+  decideBatch,
+  withUserPackages,
+} from "./decide-batch.ts";
+import type { FileLayout } from "./layout/layout.ts";
+import type { AdmissionProgram } from "./program/program.ts";
+import { ReplayContradictionError } from "./replay/replay.ts";
+import { type AdmissionFiles, buildLazyResult } from "./result/result.ts";
+import type { TableSupport } from "./tables.ts";
 
 /** An input file. `sha256` is set when `text` was decoded or generated from other bytes. */
-export type GivenFile = Source & { readonly sha256?: string | undefined };
+export type InputFile = Source & { readonly sha256?: string | undefined };
 
-export type Submission = {
-  readonly sources: readonly GivenFile[];
+export type AdmissionSubmission = {
+  readonly sources: readonly InputFile[];
   /** True when the sources were generated from a JSON declaration, so the user wrote no handlers. */
   readonly isDeclared?: boolean | undefined;
-  readonly batch: GivenFile;
-  /** What earlier batches have left out; a file of schema `yichus.deferred`. */
+  readonly batch: InputFile;
+  /** The operations that earlier batches deferred, as a file with the schema `yichus.deferred`. */
   readonly carried?: Source | undefined;
   /** Accepts a state other than the one that `carried` expects. */
   readonly acceptState?: boolean | undefined;
   /** The balances to start from, in place of those of the specification. */
-  readonly state?: GivenFile | undefined;
+  readonly state?: InputFile | undefined;
   /** The path for the state after the write, which is encoded only if this is set. */
   readonly nextState?: string | undefined;
-  readonly layout?: Layout | undefined;
+  readonly layout?: FileLayout | undefined;
   /** Loads support for states and for batches other than JSON arrays. Pages leave it out. */
-  readonly tables?: (() => Promise<{ readonly tables: Tables }>) | undefined;
+  readonly tables?: (() => Promise<{ readonly tables: TableSupport }>) | undefined;
   readonly options: AdmitOptions;
 };
 
-export type AdmitOptions = CompileOptions & JudgeOptions;
+export type AdmitOptions = CompileOptions & DecideOptions;
 
-export type Admitted = Findings &
+export type AdmitOutcome = Findings &
   (
     | {
         /** 0: every operation is decided and the replay is clean. 1: something is inconclusive or drifted. */
         readonly status: 0 | 1;
-        readonly admission: AdmissionInParts;
+        readonly admission: LazyAdmission;
         /** The text of the queue for the next batch; undefined unless a queue was given. */
         readonly deferred: string | undefined;
         /** The text of the state after the write; undefined unless it was requested. */
@@ -60,107 +65,119 @@ export type Admitted = Findings &
     | { readonly status: 2 | 3; readonly admission?: undefined }
   );
 
-/** Runs a whole admission: compiles the sources, judges the batch and builds the result. */
-export async function admit(submission: Submission): Promise<Admitted> {
+/** Runs an admission end to end: compiles the sources, decides the batch and builds the result. */
+export async function admit(submission: AdmissionSubmission): Promise<AdmitOutcome> {
   const { sources, batch, options } = submission;
   options.onStage?.("compile");
   const compilation = compile(sources, options);
-  const refuse = async (fault?: Fault): Promise<Admitted> => ({
+  const toFailure = async (diagnostic?: InputErrorInfo): Promise<AdmitOutcome> => ({
     status: 2,
-    ...(await findingsOf({ ...compilation, ok: false, fault }, batch)),
+    ...(await renderFindings({ ...compilation, ok: false, error: diagnostic }, batch)),
   });
-  if (compilation.failed) return refuse();
+  if (compilation.failed) return toFailure();
   try {
-    const { warnings, ...decided } = await admitCompiled(withOwn(compilation, sources), submission);
-    const findings = await findingsOf({ ...compilation, ok: true }, batch);
-    return { ...decided, ...withWarnings(findings, warnings) };
+    const { warnings, ...outcome } = await admitCompiled(
+      withUserPackages(compilation, sources),
+      submission,
+    );
+    const findings = await renderFindings({ ...compilation, ok: true }, batch);
+    return { ...outcome, ...withWarnings(findings, warnings) };
   } catch (error) {
-    if (error instanceof FaultError) return refuse(withoutGenerated(error.fault));
-    if (error instanceof EvaluationLimit) return { status: 2, ...tooLarge(error) };
-    if (!(error instanceof Contradiction)) throw error;
+    if (error instanceof InputError) return toFailure(stripGeneratedLocation(error.info));
+    if (error instanceof EvaluationLimit) return { status: 2, ...createLimitFinding(error) };
+    if (!(error instanceof ReplayContradictionError)) throw error;
     const message = `Internal error in the solver, not in your program: ${error.message}.`;
-    return { status: 3, ...oneFinding("SolverFault", message) };
+    return { status: 3, ...createErrorFinding("SolverFault", message) };
   }
 }
 
 /** Replaces a position in the program generated from JSON rules, which the user never sees, with the path. */
-export function withoutGenerated(fault: Fault): Fault {
-  const { at, message } = fault;
-  if (at.tag !== "source" || !at.place.path.toLowerCase().endsWith(".json")) return fault;
-  return { ...fault, at: { tag: "sources" }, message: `${at.place.path}: ${message}` };
+export function stripGeneratedLocation(diagnostic: InputErrorInfo): InputErrorInfo {
+  const { at, message } = diagnostic;
+  if (at.tag !== "source" || !at.place.path.toLowerCase().endsWith(".json")) return diagnostic;
+  return { ...diagnostic, at: { tag: "sources" }, message: `${at.place.path}: ${message}` };
 }
 
-async function admitCompiled(compiled: Compiled, submission: Submission) {
+async function admitCompiled(compiled: CompiledSources, submission: AdmissionSubmission) {
   const { batch, carried, state, nextState, options, acceptState } = submission;
   const { scale = 0 } = submission.layout ?? {};
-  const { state: given, ...files } = await digests(submission);
+  const { state: stateDigest, ...files } = await digestInputFiles(submission);
   const queue =
-    carried && (await import("./state/queue.ts")).readQueue(carried, given, { scale, acceptState });
-  const { states, readerFor } = await readersOf(submission, queue?.batchNumber);
-  const judged = judge(compiled, batch.text, {
+    carried &&
+    (await import("./state/queue.ts")).readQueue(carried, stateDigest, { scale, acceptState });
+  const { states, readerFor: createReader } = await loadReaders(submission, queue?.batchNumber);
+  const batchDecision = decideBatch(compiled, batch.text, {
     ...options,
     carried: queue,
-    readerFor,
-    askWith: states && ((program) => states.askFrom(program, state)),
+    createReader,
+    createProblemSource: states && ((program) => states.createProblemSource(program, state)),
   });
   options.onStage?.("result");
-  const next = nextState && states?.nextStateText(judged.replay.final, nextState);
-  const size = judged.start?.size ?? 0;
-  const admission = resultInParts(judged, {
+  const nextStateText = nextState && states?.encodeNextState(batchDecision.replay.final, nextState);
+  const size = batchDecision.startState?.size ?? 0;
+  const admission = buildLazyResult(batchDecision, {
     ...files,
-    ...(given === undefined ? {} : { state: { ...given, keys: size } }),
+    ...(stateDigest === undefined ? {} : { state: { ...stateDigest, keys: size } }),
     ...(submission.isDeclared === true ? { handlers: "none" } : {}),
     ...(scale === 0 ? {} : { scale }),
   });
-  const deferred = await queue?.textAfter(judged, { given, next });
-  const status = isClean(judged) ? 0 : 1;
+  const deferred = await queue?.encodeNextQueue(batchDecision, {
+    before: stateDigest,
+    next: nextStateText,
+  });
+  const status = isClean(batchDecision) ? 0 : 1;
   const warnings = states?.warnings ?? [];
-  return { status, admission, deferred, nextState: next, warnings } as const;
+  return { status, admission, deferred, nextState: nextStateText, warnings } as const;
 }
 
 /** Loads the readers for a state and for a batch other than a JSON array, if the submission needs them. */
-async function readersOf(submission: Submission, batchNumber: number | undefined) {
+async function loadReaders(submission: AdmissionSubmission, batchNumber: number | undefined) {
   const { batch, state, nextState, layout, tables: load } = submission;
-  const isAboutState = state !== undefined || nextState !== undefined;
-  const isOther = !isJsonArray(batch) || (layout?.scale ?? 0) > 0;
-  const tables = isAboutState || isOther ? (await load?.())?.tables : undefined;
+  const usesState = state !== undefined || nextState !== undefined;
+  const needsOtherReader = !isJsonArray(batch) || (layout?.scale ?? 0) > 0;
+  const tables = usesState || needsOtherReader ? (await load?.())?.tables : undefined;
   return {
-    states: isAboutState ? tables?.givenStates(layout) : undefined,
+    states: usesState ? tables?.givenStates(layout) : undefined,
     readerFor:
-      isOther && tables
-        ? (program: Program) => tables.otherReader(program, batch, { ...layout, batchNumber })
+      needsOtherReader && tables
+        ? (program: AdmissionProgram) =>
+            tables.otherReader(program, batch, { ...layout, batchNumber })
         : undefined,
   };
 }
 
-/** Returns whether the batch begins as an array of JSON, which is read without `tables`. */
+/** Returns whether the batch starts like a JSON array, which can be read without `tables`. */
 function isJsonArray({ text }: Source): boolean {
-  const [first = "["] = withoutMark(text.slice(0, 1000)).trimStart();
+  const [first = "["] = stripByteOrderMark(text.slice(0, 1000)).trimStart();
   return first === "[";
 }
 
 /** Returns whether every operation is decided and the replay found no drift. */
-export function isClean({ decision, replay: replayed }: Judged): boolean {
+export function isClean({ decision, replay: replayed }: BatchDecision): boolean {
   return replayed.drift === undefined && !decision.reasons.some(isUndecided);
 }
 
 /** Returns the path and digest of each input file. */
-export async function digests({
+export async function digestInputFiles({
   sources,
   batch,
   carried,
   state,
-}: Pick<Submission, "sources" | "batch" | "carried" | "state">): Promise<
+}: Pick<AdmissionSubmission, "sources" | "batch" | "carried" | "state">): Promise<
   Omit<AdmissionFiles, "state"> & { readonly state?: AdmissionFiles["batch"] }
 > {
-  const file = async ({ path, text, sha256 }: GivenFile): Promise<AdmissionFiles["batch"]> => ({
+  const digestFile = async ({
+    path,
+    text,
+    sha256,
+  }: InputFile): Promise<AdmissionFiles["batch"]> => ({
     path,
     sha256: sha256 ?? (await sha256OfText(text)),
   });
   return {
-    sources: await Promise.all(sources.map(file)),
-    batch: await file(batch),
-    ...(carried === undefined ? {} : { carried: await file(carried) }),
-    ...(state === undefined ? {} : { state: await file(state) }),
+    sources: await Promise.all(sources.map(digestFile)),
+    batch: await digestFile(batch),
+    ...(carried === undefined ? {} : { carried: await digestFile(carried) }),
+    ...(state === undefined ? {} : { state: await digestFile(state) }),
   };
 }

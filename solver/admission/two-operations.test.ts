@@ -1,12 +1,12 @@
 import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { expect, test } from "vitest";
-import { admitFiles, batchName, type Files } from "./cases/demo.testing.ts";
+import { admitFiles, batchFileName, type DemoFiles } from "./cases/demo.testing.ts";
 
 /**
- * Two operations with inputs of different types in one specification, and a state that is no
- * dictionary, seen through a listing.
+ * A specification with two operations whose inputs have different types, and a state that is not a dictionary and is
+ * viewed through a listing.
  */
-const files: Files = new Map([
+const files: DemoFiles = new Map([
   [
     "shop.bosatsu",
     `package Shop/Stock
@@ -86,7 +86,7 @@ def deliver(Delivery(what, size): Delivery) -> IO[Unit]:
 `,
   ],
   [
-    batchName,
+    batchFileName,
     `[
   {"id": "o1", "operation": "order", "input": {"bolts": 9007199254740992, "nuts": 4}},
   {"id": "o2", "operation": "order", "input": {"bolts": "1", "nuts": "6"}},
@@ -97,10 +97,10 @@ def deliver(Delivery(what, size): Delivery) -> IO[Unit]:
   ],
 ]);
 
-test("each operation is read, judged and replayed by its own input, beyond 2^53", async () => {
-  const answered = await admitFiles(files, "error");
-  expect(answered.problems).toBe("");
-  const admission = decodeAdmission(answered.result ?? "");
+test("operations with different input types are parsed, decided and replayed, with amounts beyond 2^53", async () => {
+  const outcome = await admitFiles(files, "error");
+  expect(outcome.problems).toBe("");
+  const admission = decodeAdmission(outcome.result ?? "");
   expect(admission.admitted).toEqual(["o1", "o2", "d1", "d2"]);
   expect(admission.keys.map(({ key, final }) => `${key} ${final}`)).toEqual(["nuts 13", "bolts 1"]);
   expect(admission.operations[2]).toMatchObject({

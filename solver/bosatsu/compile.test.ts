@@ -21,7 +21,7 @@ function names(...texts: readonly string[]): readonly string[] {
 
 const library = ["Bosatsu/Predef"];
 
-test("Predef is always there, other packages of the library when something imports them", () => {
+test("Predef is always included, and other library packages only when imported", () => {
   expect(names()).toEqual(library);
   expect(names("package A\nfrom Bosatsu/Eval import done\nexport x\nx = done(1)")).toEqual([
     "Bosatsu/Predef",
@@ -31,7 +31,7 @@ test("Predef is always there, other packages of the library when something impor
   ]);
 });
 
-test("every package of the library is sound, lints included", () => {
+test("every library package compiles without errors or lints", () => {
   const phases = librarySources.map(parse);
   const ordered = orderPackages(phases.flatMap((phase) => (phase.ok ? [phase.product] : [])));
   const packages = ordered.ok ? ordered.product : [];
@@ -51,7 +51,7 @@ test("every package of the library is sound, lints included", () => {
   expect(checked.size).toBe(librarySources.length);
 });
 
-test("a package takes the place of one of the library with the same name", () => {
+test("a source package replaces the library package of the same name", () => {
   const lazy = "package Bosatsu/Lazy\nexport Lazy(), lazy, get_Lazy\nstruct Lazy[a](fn: () -> a)\n";
   const body = "def lazy[a](fn: () -> a) -> Lazy[a]: Lazy(fn)\ndef get_Lazy(Lazy(fn)): fn()";
   const user = "package A\nfrom Bosatsu/Eval import done, eval\nexport x\nx = eval(done(1))";
@@ -63,7 +63,7 @@ test("a package takes the place of one of the library with the same name", () =>
     "Bosatsu/Eval library/eval.bosatsu",
     "A 1.bosatsu",
   ]);
-  // What was compiled against it is not kept for other programs.
+  // Packages compiled against the replacement are not cached for other programs.
   expect(compile(sources(user)).packages.map(({ resolved }) => resolved.path)).toEqual([
     "library/predef.bosatsu",
     "library/lazy.bosatsu",
@@ -72,7 +72,7 @@ test("a package takes the place of one of the library with the same name", () =>
   ]);
 });
 
-test("a package of the library may be meant by an unknown import", () => {
+test("an unknown import suggests a library package", () => {
   const { problems } = compile(
     sources("package A\nfrom Bosatsu/Collection/Aray import x\nexport x\nx = 1"),
   );
@@ -81,14 +81,14 @@ test("a package of the library may be meant by an unknown import", () => {
   ]);
 });
 
-test("imports come first, whatever the order of the files", () => {
+test("packages are ordered after their imports, regardless of file order", () => {
   const c = "package C\nfrom B import y\nexport z\nz = y";
   const b = "package B\nfrom A import x\nexport y\ny = x";
   const a = "package A\nexport x\nx = 1";
   expect(names(c, b, a)).toEqual([...library, "A", "B", "C"]);
 });
 
-test("a package with errors is left out, and so is what imports it; others stay", () => {
+test("a package with errors and its importers are excluded, and other packages are kept", () => {
   const a = "package A\nexport x\nx = nope";
   const b = "package B\nfrom A import x\nexport y\ny = x";
   const c = "package C\nexport z\nz = 1";
@@ -108,7 +108,7 @@ test.each(["Bosatsu/Predef", "Yichus/Spec", "Yichus/IO"])("%s cannot be declared
   ]);
 });
 
-test("a fault in a top-level pattern is told once, not once for each name", () => {
+test("an error in a top-level pattern is reported once, not once per name", () => {
   const { problems } = compile(sources("package A\nexport a, b\n(a, b, Some(1)) = (1, 2)"));
   expect(problems.map(({ code }) => code)).toEqual(["ContextualTypeError"]);
 });
@@ -117,20 +117,20 @@ test.each([
   ["a byte order mark", "\uFEFFpackage A\nexport x\nx = nope\n"],
   ["CR LF", "package A\r\nexport x\r\nx = nope\r\n"],
   ["CR alone", "package A\rexport x\rx = nope\r"],
-])("a file with %s is read as one without", (_, text) => {
+])("a file with %s compiles the same as one without", (_, text) => {
   const plain = compile(sources("package A\nexport x\nx = nope\n"));
   const saved = compile(sources(text));
   expect(saved.problems).toEqual(plain.problems);
   expect(saved.texts).toEqual(plain.texts);
 });
 
-test("every text is kept by its path, the library's too", () => {
+test("the compilation has every source text by path, including the library's", () => {
   const { texts } = compile(sources("package A\nexport x\nx = 1"));
   expect([...texts.keys()].filter((path) => !path.startsWith("library/"))).toEqual(["1.bosatsu"]);
   expect(texts.get("library/predef.bosatsu")).toContain("package Bosatsu/Predef");
 });
 
-test("lints fail a compilation unless they are warnings; either way the package is there", () => {
+test("lints fail a compilation unless they are warnings, and the package is returned either way", () => {
   const text = "package A\nexport x\nexposes B\nx = 1";
   for (const lints of ["error", "warn"] as const) {
     const { failed, problems, packages } = compile(sources(text), { lints });
@@ -140,7 +140,7 @@ test("lints fail a compilation unless they are warnings; either way the package 
   }
 });
 
-describe("chains of ten thousand compile", () => {
+describe("chains of ten thousand elements compile", () => {
   const times = (piece: string) => piece.repeat(10_000);
   const then = [
     "def then(o: Option[Int], f: Int -> Option[Int]) -> Option[Int]:",
@@ -161,7 +161,7 @@ describe("chains of ten thousand compile", () => {
   });
 });
 
-test("a file beyond the limit is refused, and of many problems the first are told", () => {
+test("rejects an oversized file, and reports only the first of many problems", () => {
   const fits = `package A\nexport x\nx = 1\n`.padEnd(sourceLengthMax, " ");
   expect(compile(sources(fits)).problems).toEqual([]);
   const tooLong = compile(sources(`${fits}\n`));
@@ -173,7 +173,7 @@ test("a file beyond the limit is refused, and of many problems the first are tol
 test.each([
   ["errors", "x = nope", "MoreProblems"],
   ["lints", "x = 1", "MoreLints"],
-])("of many %s the first are told, and how many more there are", (_, line, code) => {
+])("reports the first of many %s, and counts the rest", (_, line, code) => {
   const lines = Array.from({ length: problemsMax + 7 }, (_, at) => line.replace("x", `x${at}`));
   const { problems } = compile(sources(`package A\n${lines.join("\n")}\nlast = 1`));
   expect(problems).toHaveLength(problemsMax + 1);
@@ -182,7 +182,7 @@ test.each([
   expect(last && isLint(last)).toBe(code === "MoreLints");
 });
 
-test("nesting beyond the stack is a fault of the package, and others compile", () => {
+test("nesting that overflows the stack is an error in that package only", () => {
   const deep = `package A\nexport x\nx: ${"Int -> ".repeat(20_000)}Int = y -> y`;
   const { problems, packages } = compile(sources(deep, "package B\nexport y\ny = 1"));
   expect(problems.map(({ code }) => code)).toEqual(["NestedTooDeep"]);

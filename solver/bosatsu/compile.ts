@@ -1,20 +1,20 @@
 import { check } from "./check/check.ts";
 import { isStackOverflow } from "./evaluate/limit.ts";
 import { librarySources } from "./library/sources.ts";
-import { declaredName, libraryNames, librarySelection } from "./library-selection.ts";
+import { libraryNames, scanPackageName, selectLibrary } from "./library-selection.ts";
 import { parse } from "./parse/parse.ts";
 import { orderPackages } from "./resolve/package-graph.ts";
 import { resolve } from "./resolve/resolve.ts";
-import { shippedPackage } from "./shipped-library.ts";
+import { loadLibraryPackage } from "./shipped-library.ts";
 import type { CheckedPackage } from "./tree/checked.ts";
 import type { ResolvedPackage } from "./tree/core.ts";
 import type { Problem } from "./tree/problem.ts";
 import { isLint } from "./tree/problem.ts";
-import { plainSource, type Source } from "./tree/source.ts";
+import { normalizeSource, type Source } from "./tree/source.ts";
 import type { PackageSyntax } from "./tree/syntax.ts";
 import { predef } from "./tree/type.ts";
 
-/** `lints` says whether a lint makes the whole fail. It is reported either way. */
+/** `lints` sets whether a lint fails the compilation. Lints are reported either way. */
 export type CompileOptions = { readonly lints: "error" | "warn" };
 
 export type Compilation = {
@@ -23,7 +23,7 @@ export type Compilation = {
    * packages that they need come first.
    */
   readonly packages: readonly CheckedPackage[];
-  /** By package in the order of `packages`, then by place. Parse failures come first. */
+  /** Sorted by package in the order of `packages`, then by location. Parse failures come first. */
   readonly problems: readonly Problem[];
   readonly failed: boolean;
   /** Every source text by path, including the library's, for showing problems. */
@@ -43,15 +43,15 @@ export function compile(
   written: readonly Source[],
   { lints }: CompileOptions = { lints: "error" },
 ): Compilation {
-  const sources = written.map(plainSource);
+  const sources = written.map(normalizeSource);
   const parsed = sources.map((source) => ({ source, phase: parse(source) }));
   const read = parsed.flatMap(({ phase }) => (phase.ok ? [phase.product] : []));
   const unread = parsed.flatMap(({ source, phase }) =>
-    phase.ok ? [] : (declaredName(source) ?? []),
+    phase.ok ? [] : (scanPackageName(source) ?? []),
   );
   const partly = parsed.flatMap(({ phase }) => (phase.ok ? [] : (phase.partial ?? [])));
-  const { asShipped, changed } = librarySelection([...read, ...partly], unread);
-  const shipped = asShipped.map(shippedPackage);
+  const { asShipped, changed } = selectLibrary([...read, ...partly], unread);
+  const shipped = asShipped.map(loadLibraryPackage);
   const syntaxes = [...changed, ...read];
   const ordered = orderPackages(syntaxes, {
     paths: new Map(shipped.map(({ resolved }) => [resolved.name, resolved.path])),
@@ -61,16 +61,16 @@ export function compile(
   const state: State = {
     resolved: new Map(shipped.map(({ resolved }) => [resolved.name, resolved])),
     checked: new Map(shipped.map((each) => [each.resolved.name, each])),
-    unsound: new Set([...unread, ...leftOut(syntaxes, packages)]),
+    unsound: new Set([...unread, ...findUnorderedPackages(syntaxes, packages)]),
     typed: new Map(),
     problems: [
       ...parsed.flatMap(({ phase }) => phase.problems),
-      ...ordered.problems.filter((problem) => !isAboutUnread(problem, unread)),
+      ...ordered.problems.filter((problem) => !concernsUnparsedFile(problem, unread)),
     ],
   };
   for (const syntax of packages) compilePackage(state, syntax);
-  for (const syntax of partly) typeReadPart(state, syntax);
-  const problems = truncated(withoutRepeats(state.problems));
+  for (const syntax of partly) inferPartialFile(state, syntax);
+  const problems = truncateProblems(dedupeProblems(state.problems));
   return {
     packages: [...state.checked.values()],
     problems,
@@ -96,7 +96,9 @@ function compilePackage(state: State, syntax: PackageSyntax): void {
     state.unsound.add(name);
     return;
   }
-  const { resolved, checked, problems } = withinStack(syntax, () => throughPhases(state, syntax));
+  const { resolved, checked, problems } = catchStackOverflow(syntax, () =>
+    runPhases(state, syntax),
+  );
   addProblems(state, problems);
   if (checked !== undefined) state.typed.set(syntax.path, { syntax, checked });
   if (resolved === undefined || checked === undefined || !problems.every(isLint)) {
@@ -118,20 +120,20 @@ type Outcome = {
   readonly problems: readonly Problem[];
 };
 
-function throughPhases(state: State, syntax: PackageSyntax): Outcome {
+function runPhases(state: State, syntax: PackageSyntax): Outcome {
   const resolved = resolve(syntax, state.resolved);
   if (!resolved.ok) {
     return {
       resolved: undefined,
       checked: undefined,
-      problems: resolved.problems.toSorted(byPlace),
+      problems: resolved.problems.toSorted(compareLocations),
     };
   }
   const checked = check(resolved.product, state.checked);
   return {
     resolved: resolved.product,
     checked: checked.ok ? checked.product : checked.partial,
-    problems: [...resolved.problems, ...checked.problems].sort(byPlace),
+    problems: [...resolved.problems, ...checked.problems].sort(compareLocations),
   };
 }
 
@@ -139,14 +141,17 @@ function throughPhases(state: State, syntax: PackageSyntax): Outcome {
  * Infers types for the parsed part of a file with syntax errors. Drops its problems, which may be
  * spurious.
  */
-function typeReadPart(state: State, syntax: PackageSyntax): void {
+function inferPartialFile(state: State, syntax: PackageSyntax): void {
   if (!syntax.imports.every((it) => state.checked.has(it.package.text))) return;
-  const { checked } = withinStack(syntax, () => throughPhases(state, syntax));
+  const { checked } = catchStackOverflow(syntax, () => runPhases(state, syntax));
   if (checked !== undefined) state.typed.set(syntax.path, { syntax, checked });
 }
 
 /** Runs `run`, and turns a stack overflow into a `NestedTooDeep` problem. */
-function withinStack({ path, name: { region } }: PackageSyntax, run: () => Outcome): Outcome {
+function catchStackOverflow(
+  { path, name: { region } }: PackageSyntax,
+  run: () => Outcome,
+): Outcome {
   try {
     return run();
   } catch (thrown) {
@@ -157,7 +162,7 @@ function withinStack({ path, name: { region } }: PackageSyntax, run: () => Outco
 }
 
 /**
- * Tells whether a package must be skipped because an import is missing or has errors, and reports the
+ * Returns whether a package must be skipped because an import is missing or has errors, and reports the
  * latter once.
  */
 function isBlocked(state: State, { path, name, imports }: PackageSyntax): boolean {
@@ -171,21 +176,21 @@ function isBlocked(state: State, { path, name, imports }: PackageSyntax): boolea
   return missing.length > 0 || (name.text !== predef && !state.checked.has(predef));
 }
 
-function byPlace(left: Problem, right: Problem): number {
+function compareLocations(left: Problem, right: Problem): number {
   return left.region.start - right.region.start || left.region.end - right.region.end;
 }
 
-function isAboutUnread(problem: Problem, unread: readonly string[]): boolean {
+function concernsUnparsedFile(problem: Problem, unread: readonly string[]): boolean {
   return problem.code === "UnknownImportPackage" && unread.includes(problem.name);
 }
 
 /** Returns the packages that could not be ordered because of an import cycle. */
-function leftOut(
+function findUnorderedPackages(
   all: readonly PackageSyntax[],
   ordered: readonly PackageSyntax[],
 ): readonly string[] {
-  const kept = new Set(ordered.map(({ name }) => name.text));
-  return all.map(({ name }) => name.text).filter((name) => !kept.has(name));
+  const orderedNames = new Set(ordered.map(({ name }) => name.text));
+  return all.map(({ name }) => name.text).filter((name) => !orderedNames.has(name));
 }
 
 /** The most problems that one compilation reports. */
@@ -195,7 +200,7 @@ export const problemsMax = 1000;
  * Cuts the list at `problemsMax` and adds an entry that counts the rest. That entry is a lint if all
  * the rest are.
  */
-function truncated(problems: readonly Problem[]): readonly Problem[] {
+function truncateProblems(problems: readonly Problem[]): readonly Problem[] {
   const left = problems.slice(problemsMax);
   const error = left.find((problem) => !isLint(problem));
   const next = error ?? left[0];
@@ -206,7 +211,7 @@ function truncated(problems: readonly Problem[]): readonly Problem[] {
 }
 
 /** Removes duplicates, which arise because a top-level pattern is matched once for each name it binds. */
-function withoutRepeats(problems: readonly Problem[]): readonly Problem[] {
+function dedupeProblems(problems: readonly Problem[]): readonly Problem[] {
   const seen = new Set<string>();
   return problems.filter(({ path, region, code }) => {
     const key = `${path}:${region.start}:${region.end}:${code}`;

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { compile } from "./compile.ts";
-import { unfitExternals } from "./host-types.ts";
+import { findMismatchedExternals } from "./host-types.ts";
 
-function unfit(...texts: readonly string[]): readonly string[] {
+function findMismatches(...texts: readonly string[]): readonly string[] {
   const sources = texts.map((text, at) => ({ path: `${at}.bosatsu`, text }));
   const { packages, failed, problems } = compile(sources, { lints: "warn" });
   if (failed) throw new Error(JSON.stringify(problems));
-  return unfitExternals(packages);
+  return findMismatchedExternals(packages);
 }
 
 const lazy = "package Bosatsu/Lazy\nexport Lazy, lazy\nexternal struct Lazy[a: +*]\n";
@@ -27,9 +27,9 @@ test.each([
   ],
   ["a package of its own", "package Own\nexternal def lazy(n: Int) -> Int", []],
 ])("%s", (_, text, expected) => {
-  expect(unfit(text)).toEqual(expected);
+  expect(findMismatches(text)).toEqual(expected);
 });
 
-test("packages of the library fit", () => {
-  expect(unfit("package A\nfrom Bosatsu/Eval import done\nx = done(1)")).toEqual([]);
+test("the library's own externals match their native implementations", () => {
+  expect(findMismatches("package A\nfrom Bosatsu/Eval import done\nx = done(1)")).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { expect, test, vi } from "vitest";
 import { compile } from "./compile.ts";
 import { evaluate } from "./evaluate/evaluate.ts";
 import { libraryExternals } from "./evaluate/externals.ts";
-import { neededBy } from "./evaluate/needed.ts";
+import { collectTransitiveImports } from "./evaluate/transitive-imports.ts";
 import { libraryNames } from "./library-selection.ts";
 import {
   decodeInterface,
@@ -13,48 +13,48 @@ import {
   encodeValues,
   valuesKey,
 } from "./package-interface.ts";
-import { shippedPackage } from "./shipped-library.ts";
+import { loadLibraryPackage } from "./shipped-library.ts";
 import type { CheckedPackage } from "./tree/checked.ts";
 import type { Source } from "./tree/source.ts";
 
 test.each(libraryNames())("%s is the same after encoding and decoding", (name) => {
-  const whole = shippedPackage(name);
-  const asked: string[] = [];
-  const decoded = decodeInterface(encodeInterface(whole), {
+  const fullPackage = loadLibraryPackage(name);
+  const requested: string[] = [];
+  const decoded = decodeInterface(encodeInterface(fullPackage), {
     values: () => {
-      asked.push("values");
-      return whole.resolved.values;
+      requested.push("values");
+      return fullPackage.resolved.values;
     },
     checked: () => {
-      asked.push("checked");
-      return whole;
+      requested.push("checked");
+      return fullPackage;
     },
   });
-  expect({ ...decoded.resolved }).toEqual(whole.resolved);
-  expect(decodeValues(encodeValues(whole.resolved))).toEqual(whole.resolved.values);
-  expect(decoded.types).toEqual(whole.types);
-  expect(decoded.valueTypes).toEqual(whole.valueTypes);
-  asked.length = 0;
-  expect(decoded.resolved.values).toBe(whole.resolved.values);
-  expect(decoded.exprTypes).toBe(whole.exprTypes);
-  expect(decoded.patternTypes).toBe(whole.patternTypes);
-  expect(decoded.localTypes).toBe(whole.localTypes);
-  expect(asked).toEqual(["values", "checked", "checked", "checked"]);
+  expect({ ...decoded.resolved }).toEqual(fullPackage.resolved);
+  expect(decodeValues(encodeValues(fullPackage.resolved))).toEqual(fullPackage.resolved.values);
+  expect(decoded.types).toEqual(fullPackage.types);
+  expect(decoded.valueTypes).toEqual(fullPackage.valueTypes);
+  requested.length = 0;
+  expect(decoded.resolved.values).toBe(fullPackage.resolved.values);
+  expect(decoded.exprTypes).toBe(fullPackage.exprTypes);
+  expect(decoded.patternTypes).toBe(fullPackage.patternTypes);
+  expect(decoded.localTypes).toBe(fullPackage.localTypes);
+  expect(requested).toEqual(["values", "checked", "checked", "checked"]);
 });
 
-test("the same is found out with interfaces as without", async () => {
+test("compiling with precompiled interfaces gives the same results as without", async () => {
   const interfaces = Object.fromEntries(
     libraryNames().flatMap((name) => [
-      [name, encodeInterface(shippedPackage(name))],
-      [valuesKey(name), encodeValues(shippedPackage(name).resolved)],
+      [name, encodeInterface(loadLibraryPackage(name))],
+      [valuesKey(name), encodeValues(loadLibraryPackage(name).resolved)],
     ]),
   );
   vi.resetModules();
   vi.doMock("./library/interfaces.ts", () => ({ libraryInterfaces: interfaces }));
   const { compile: compileWith } = await import("./compile.ts");
-  const folder = join(import.meta.dirname, "../../content/demos/language");
-  const demos = readdirSync(folder).map((name): Source => {
-    return { path: name, text: readFileSync(join(folder, name), "utf8") };
+  const directory = join(import.meta.dirname, "../../content/demos/language");
+  const demos = readdirSync(directory).map((name): Source => {
+    return { path: name, text: readFileSync(join(directory, name), "utf8") };
   });
   const wrong: Source = {
     path: "wrong.bosatsu",
@@ -64,8 +64,8 @@ test("the same is found out with interfaces as without", async () => {
   const [without, withThem] = [compile(sources), compileWith(sources)];
   expect(withThem.problems).toEqual(without.problems);
   expect(without.problems.length).toBe(4);
-  expect(withThem.packages.map(valueTypesOf)).toEqual(without.packages.map(valueTypesOf));
-  const needed = neededBy(withThem.packages, "Conformance/Library/Json");
+  expect(withThem.packages.map(listValueTypes)).toEqual(without.packages.map(listValueTypes));
+  const needed = collectTransitiveImports(withThem.packages, "Conformance/Library/Json");
   const evaluation = evaluate(
     needed,
     libraryExternals(() => {}),
@@ -74,6 +74,6 @@ test("the same is found out with interfaces as without", async () => {
   expect(text).toBe("NaN:0x7ff8000000000000");
 });
 
-function valueTypesOf({ resolved, valueTypes }: CheckedPackage) {
+function listValueTypes({ resolved, valueTypes }: CheckedPackage) {
   return [resolved.path, [...valueTypes]];
 }

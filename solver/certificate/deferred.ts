@@ -1,136 +1,154 @@
 import type { AdmissionKey, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
-import { type Check, such, Words } from "./claim.ts";
-import { brokenAtStart, checkInconclusive } from "./inconclusive.ts";
+import { type ClaimCheck, Expectation, valueIf } from "./claim.ts";
+import { checkInconclusive, getInitiallyViolatedBounds } from "./inconclusive.ts";
 import {
-  type Ledger,
-  limitedSide,
-  type Part,
-  roomUnder,
-  sideOf,
-  sizeOf,
-  sum,
-  touchedBy,
-} from "./ledger.ts";
-import { arrivedBefore, isByArrival, rangeOf } from "./range.ts";
+  type CheckGroup,
+  getBoundHeadroom,
+  getBoundSide,
+  getDeltaSide,
+  getTouchedKeys,
+  type IndexedResult,
+  parseMagnitude,
+  sumAmounts,
+} from "./indexed-result.ts";
+import { computeAdmittedRange, countEarlierHolders, dependsOnlyOnEarlier } from "./range.ts";
 
-type Held = AdmissionKey["debits"];
+type Reservations = AdmissionKey["debits"];
 
-/** How many holders a refusal names one by one. */
-const namedMax = 32;
+/** The most holders that an explanation lists individually. */
+const namedHoldersMax = 32;
 
-/** Recomputes each refusal from its holders, and each range of admissible amounts. */
-export const checkDeferred: Part = (ledger, check) => {
-  const isDrifted = ledger.admission.replay.drift !== null;
-  for (const [at, operation] of ledger.admission.operations.entries()) {
-    const pointer = `/operations/${at}`;
+/** Recomputes each deferral from its holders, and each range of admissible amounts. */
+export const checkDeferred: CheckGroup = (indexed, check) => {
+  const isDrifted = indexed.admission.replay.drift !== null;
+  for (const [index, operation] of indexed.admission.operations.entries()) {
+    const pointer = `/operations/${index}`;
     if (operation.verdict === "inconclusive") {
-      checkInconclusive(ledger, operation, pointer, check);
+      checkInconclusive(indexed, operation, pointer, check);
       continue;
     }
     if (operation.verdict === "refused") {
-      // A drift takes back every verdict.
+      // A drift revokes every verdict.
       check(`${pointer}/verdict`, operation.verdict, isDrifted ? "inconclusive" : "refused");
       check(`${pointer}/effects`, operation.effects, []);
       continue;
     }
-    const touched = touchedBy(ledger, operation.footprint);
-    const isBarred = isDrifted || touched.some((key) => brokenAtStart(ledger, key).length > 0);
-    check(`${pointer}/verdict`, operation.verdict, isBarred ? "inconclusive" : operation.verdict);
-    check(`${pointer}/admittedIff`, operation.admittedIff, rangeOf(ledger, operation, at));
-    if (operation.verdict === "deferred") checkRefusal(ledger, operation, at, check);
+    const touched = getTouchedKeys(indexed, operation.footprint);
+    const isBlocked =
+      isDrifted || touched.some((key) => getInitiallyViolatedBounds(indexed, key).length > 0);
+    check(`${pointer}/verdict`, operation.verdict, isBlocked ? "inconclusive" : operation.verdict);
+    check(
+      `${pointer}/admittedIff`,
+      operation.admittedIff,
+      computeAdmittedRange(indexed, operation, index),
+    );
+    if (operation.verdict === "deferred") checkDeferral(indexed, operation, index, check);
   }
 };
 
 type Deferred = Extract<AdmissionOperation, { readonly verdict: "deferred" }>;
 
-function checkRefusal(ledger: Ledger, operation: Deferred, at: number, check: Check): void {
+function checkDeferral(
+  indexed: IndexedResult,
+  operation: Deferred,
+  index: number,
+  check: ClaimCheck,
+): void {
   const { effects, why, path, fitsAfterWrite } = operation;
-  const fits = effects.every(({ key, delta }) => fitsAtEnd(ledger, key, delta));
-  // What fits by its bounds may still break a property.
-  const fitting = fits && path === "search" ? (fitsAfterWrite ?? fits) : fits;
-  check(`/operations/${at}/fitsAfterWrite`, fitsAfterWrite, fitting);
-  const expected = boundRefusals(ledger, operation, at);
-  const pointer = `/operations/${at}/why`;
+  const fits = effects.every(({ key, delta }) => fitsFinalBalance(indexed, key, delta));
+  // An operation that fits its bounds may still violate a property.
+  const expectedFits = fits && path === "search" ? (fitsAfterWrite ?? fits) : fits;
+  check(`/operations/${index}/fitsAfterWrite`, fitsAfterWrite, expectedFits);
+  const expected = computeBoundViolations(indexed, operation, index);
+  const pointer = `/operations/${index}/why`;
   if (expected.length > 0 || path === "escrow") check(pointer, why, expected);
-  else checkByProperty(ledger, operation, pointer, check);
+  else checkByProperty(indexed, operation, pointer, check);
 }
 
-/** Checks the fields of a refusal by a property. Evaluating the property itself needs a rerun. */
+/** Checks the fields of a deferral by a property. Evaluating the property itself needs a rerun. */
 function checkByProperty(
-  { admission: { components } }: Ledger,
+  { admission: { components } }: IndexedResult,
   { id, why }: Deferred,
   pointer: string,
-  check: Check,
+  check: ClaimCheck,
 ): void {
   const [first] = why;
-  const at = components.findIndex(({ candidates }) => candidates.includes(id));
-  const { admitted = [], properties = [] } = components[at] ?? {};
+  const index = components.findIndex(({ candidates }) => candidates.includes(id));
+  const { admitted = [], properties = [] } = components[index] ?? {};
   if (first === undefined || "bound" in first) {
-    check(pointer, why, new Words("a property, since no bound is broken"));
+    check(pointer, why, new Expectation("a property, since no bound is broken"));
     return;
   }
   const { property, smallest, repair } = first;
-  const fewest = (named: typeof repair): unknown => {
-    const ids = admitted.filter((each) => named?.ids?.includes(each));
+  const toExpectedIdSet = (claimed: typeof repair): unknown => {
+    const ids = admitted.filter((each) => claimed?.ids?.includes(each));
     return { count: ids.length, ids };
   };
   const expected = {
-    property: such(property, properties.includes(property), "a property of the component"),
-    component: at,
+    property: valueIf(property, properties.includes(property), "a property of the component"),
+    component: index,
     with: admitted,
-    smallest: fewest(smallest),
-    repair: repair === null ? null : fewest(repair),
+    smallest: toExpectedIdSet(smallest),
+    repair: repair === null ? null : toExpectedIdSet(repair),
   };
   check(pointer, why, [expected]);
 }
 
-/** Returns the bounds that leave an operation out. Later holders count only when earlier ones leave room. */
-export function boundRefusals(ledger: Ledger, operation: Deferred, at: number): readonly unknown[] {
-  const earlier = refusals(ledger, operation, (held) => arrivedBefore(ledger, held, at));
-  const isByEarlier = earlier.length > 0 || isByArrival(ledger);
-  return isByEarlier ? earlier : refusals(ledger, operation, (held) => held.length);
+/** Returns the bounds that defer an operation. Later holders count only if the earlier ones leave enough headroom. */
+export function computeBoundViolations(
+  indexed: IndexedResult,
+  operation: Deferred,
+  index: number,
+): readonly unknown[] {
+  const earlier = listViolations(indexed, operation, (reservations) =>
+    countEarlierHolders(indexed, reservations, index),
+  );
+  const blamesEarlierOnly = earlier.length > 0 || dependsOnlyOnEarlier(indexed);
+  return blamesEarlierOnly
+    ? earlier
+    : listViolations(indexed, operation, (reservations) => reservations.length);
 }
 
-/** Returns every bound that breaks when only the first `prefix(held)` holders of each key count. */
-function refusals(
-  { keys }: Ledger,
+/** Returns every bound that is violated when only the first `prefix(reservations)` holders of each key count. */
+function listViolations(
+  { keys }: IndexedResult,
   operation: AdmissionOperation,
-  prefix: (held: Held) => number,
+  prefix: (reservations: Reservations) => number,
 ): readonly unknown[] {
   return operation.effects.flatMap(({ key, delta }) => {
     const state = keys.get(key);
-    const side = sideOf(delta);
-    const need = sizeOf(delta);
-    const held = state?.[side] ?? [];
-    const upTo = prefix(held);
-    const holders = held.slice(0, upTo);
-    const total = sum(holders);
+    const side = getDeltaSide(delta);
+    const need = parseMagnitude(delta);
+    const reservations = state?.[side] ?? [];
+    const upTo = prefix(reservations);
+    const holders = reservations.slice(0, upTo);
+    const total = sumAmounts(holders);
     return (state?.bounds ?? []).flatMap((bound) => {
-      const room = roomUnder(state?.initial ?? "0", bound);
-      const shortfall = need - (room - total);
-      if (limitedSide(bound) !== side || shortfall <= 0n) return [];
+      const headroom = getBoundHeadroom(state?.initial ?? "0", bound);
+      const shortfall = need - (headroom - total);
+      if (getBoundSide(bound) !== side || shortfall <= 0n) return [];
       return [
         {
           bound: bound.name,
           key,
           limit: bound.limit,
           initial: state?.initial ?? "0",
-          headroom: String(room - total),
+          headroom: String(headroom - total),
           need: String(need),
           shortfall: String(shortfall),
           heldBy: {
             side,
             upTo,
             total: String(total),
-            ...(upTo <= namedMax ? { ids: holders.map(({ id }) => id) } : {}),
+            ...(upTo <= namedHoldersMax ? { ids: holders.map(({ id }) => id) } : {}),
           },
-          smallest: fewest(holders, room - need + 1n),
-          repair: fewest(holders, shortfall),
+          smallest: findFewestHolders(holders, headroom - need + 1n),
+          repair: findFewestHolders(holders, shortfall),
           admissibleIf: {
             ...(side === "debits"
               ? { depositAtLeast: String(shortfall) }
               : { withdrawalAtLeast: String(shortfall) }),
-            amountAtMost: String(room - total),
+            amountAtMost: String(headroom - total),
           },
         },
       ];
@@ -139,20 +157,20 @@ function refusals(
 }
 
 /** Returns the fewest holders that reach the threshold, earliest on ties, or null if all together fall short. */
-function fewest(holders: Held, threshold: bigint): unknown {
-  if (sum(holders) < threshold) return null;
-  const left = holders.map(({ amount }) => BigInt(amount)).sort((a, b) => (a < b ? 1 : -1));
-  const largest = (size: number): bigint =>
-    left.slice(0, size).reduce((total, amount) => total + amount, 0n);
+function findFewestHolders(holders: Reservations, threshold: bigint): unknown {
+  if (sumAmounts(holders) < threshold) return null;
+  const remaining = holders.map(({ amount }) => BigInt(amount)).sort((a, b) => (a < b ? 1 : -1));
+  const sumLargest = (size: number): bigint =>
+    remaining.slice(0, size).reduce((total, amount) => total + amount, 0n);
   let count = 0;
-  for (let total = 0n; total < threshold; count += 1) total += left[count] ?? 0n;
-  if (count > namedMax) return { count };
+  for (let total = 0n; total < threshold; count += 1) total += remaining[count] ?? 0n;
+  if (count > namedHoldersMax) return { count };
   const ids: string[] = [];
   let missing = threshold;
   for (const { id, amount } of holders) {
     if (ids.length === count) break;
-    left.splice(left.indexOf(BigInt(amount)), 1);
-    if (BigInt(amount) + largest(count - ids.length - 1) < missing) continue;
+    remaining.splice(remaining.indexOf(BigInt(amount)), 1);
+    if (BigInt(amount) + sumLargest(count - ids.length - 1) < missing) continue;
     ids.push(id);
     missing -= BigInt(amount);
   }
@@ -160,11 +178,12 @@ function fewest(holders: Held, threshold: bigint): unknown {
 }
 
 /** Returns whether the change fits, alone, into the balances that this write leaves. */
-export function fitsAtEnd({ keys }: Ledger, key: string, delta: string): boolean {
+export function fitsFinalBalance({ keys }: IndexedResult, key: string, delta: string): boolean {
   const state = keys.get(key);
-  const side = sideOf(delta);
+  const side = getDeltaSide(delta);
   return (state?.bounds ?? []).every(
     (bound) =>
-      limitedSide(bound) !== side || roomUnder(state?.final ?? "0", bound) >= sizeOf(delta),
+      getBoundSide(bound) !== side ||
+      getBoundHeadroom(state?.final ?? "0", bound) >= parseMagnitude(delta),
   );
 }

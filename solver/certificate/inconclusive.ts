@@ -1,19 +1,19 @@
 import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
-import { type Check, Words } from "./claim.ts";
-import { type Ledger, roomUnder, touchedBy } from "./ledger.ts";
+import { type ClaimCheck, Expectation } from "./claim.ts";
+import { getBoundHeadroom, getTouchedKeys, type IndexedResult } from "./indexed-result.ts";
 
 type Inconclusive = Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>;
 
 /** Checks the reason for an inconclusive verdict, as far as the result shows it. */
 export function checkInconclusive(
-  ledger: Ledger,
+  indexed: IndexedResult,
   inconclusive: Inconclusive,
   pointer: string,
-  check: Check,
+  check: ClaimCheck,
 ): void {
   const { reason, about, footprint, operation, id } = inconclusive;
-  const { components, replay, searchBound } = ledger.admission;
-  const unknown = footprint.filter((key) => !ledger.keys.has(key));
+  const { components, replay, searchBound } = indexed.admission;
+  const unknown = footprint.filter((key) => !indexed.keys.has(key));
   if (replay.drift !== null) {
     check(`${pointer}/reason`, reason, "model drift");
     check(
@@ -25,7 +25,11 @@ export function checkInconclusive(
   }
   switch (reason) {
     case "model drift":
-      check(`${pointer}/reason`, reason, new Words("another reason, since there was no drift"));
+      check(
+        `${pointer}/reason`,
+        reason,
+        new Expectation("another reason, since there was no drift"),
+      );
       return;
     case "unknown key":
       // Suggestions cannot be checked without the state.
@@ -42,7 +46,9 @@ export function checkInconclusive(
       return;
     }
     case "unclassified write":
-      check(`${pointer}/about`, about, { operation: about.operation ?? new Words("a handler") });
+      check(`${pointer}/about`, about, {
+        operation: about.operation ?? new Expectation("a handler"),
+      });
       return;
     case "no implementing write":
       check(`${pointer}/about`, about, { operation });
@@ -51,45 +57,50 @@ export function checkInconclusive(
       check(
         `${pointer}/footprint`,
         footprint,
-        footprint.filter((key) => ledger.keys.has(key)),
+        footprint.filter((key) => indexed.keys.has(key)),
       );
-      checkStart(ledger, inconclusive, pointer, check);
+      checkInitialViolations(indexed, inconclusive, pointer, check);
   }
 }
 
 /** Checks the bounds that the initial state breaks. Broken properties need a rerun. */
-function checkStart(
-  ledger: Ledger,
+function checkInitialViolations(
+  indexed: IndexedResult,
   { reason, about, footprint }: Inconclusive,
   pointer: string,
-  check: Check,
+  check: ClaimCheck,
 ): void {
-  const touched = touchedBy(ledger, footprint);
-  const broken = touched.filter((key) => brokenAtStart(ledger, key).length > 0);
-  const bounds = [...new Set(broken.flatMap((key) => brokenAtStart(ledger, key)))];
+  const touched = getTouchedKeys(indexed, footprint);
+  const broken = touched.filter((key) => getInitiallyViolatedBounds(indexed, key).length > 0);
+  const bounds = [...new Set(broken.flatMap((key) => getInitiallyViolatedBounds(indexed, key)))];
   const { violated = [], key = "" } = about;
-  const properties = new Set(violated.filter((name) => !isBound(ledger, name)));
+  const properties = new Set(violated.filter((name) => !isBound(indexed, name)));
   // The result does not show which of these keys a property reads.
   const [first] = properties.size === 0 ? broken : touched.filter((each) => each === key);
-  const left = [...bounds];
-  const named = violated.map((name) => (properties.delete(name) ? name : left.shift()));
+  const remainingBounds = [...bounds];
+  const expectedNames = violated.map((name) =>
+    properties.delete(name) ? name : remainingBounds.shift(),
+  );
   const expected = {
-    key: first ?? new Words("a key of the footprint"),
-    violated: [...named, ...left],
+    key: first ?? new Expectation("a key of the footprint"),
+    violated: [...expectedNames, ...remainingBounds],
   };
   check(`${pointer}/about`, about, expected);
   check(`${pointer}/reason`, reason, `initial state violates ${violated[0]}`);
 }
 
 /** Returns the bounds that the key's initial balance breaks. */
-export function brokenAtStart({ keys }: Ledger, key: string): readonly string[] {
+export function getInitiallyViolatedBounds(
+  { keys }: IndexedResult,
+  key: string,
+): readonly string[] {
   const state = keys.get(key);
   return (state?.bounds ?? []).flatMap((bound) =>
-    roomUnder(state?.initial ?? "0", bound) < 0n ? [bound.name] : [],
+    getBoundHeadroom(state?.initial ?? "0", bound) < 0n ? [bound.name] : [],
   );
 }
 
 /** Returns whether the name belongs to a bound rather than a property. */
-export function isBound({ admission }: Ledger, name: string): boolean {
+export function isBound({ admission }: IndexedResult, name: string): boolean {
   return admission.keys.some(({ bounds }) => bounds.some((bound) => bound.name === name));
 }

@@ -3,77 +3,83 @@ import type {
   AdmissionKey,
   AdmissionOperation,
 } from "@receipts/formats/solver/admission.ts";
-import { type Check, such } from "./claim.ts";
+import { type ClaimCheck, valueIf } from "./claim.ts";
 import {
-  leastOf,
-  limitedSide,
-  type Part,
-  roomUnder,
-  type Side,
-  sideOf,
-  sizeOf,
-  sum,
-} from "./ledger.ts";
+  type CheckGroup,
+  type DeltaSide,
+  findMinimum,
+  getBoundHeadroom,
+  getBoundSide,
+  getDeltaSide,
+  parseMagnitude,
+  sumAmounts,
+} from "./indexed-result.ts";
 
 /**
  * Checks each key's holders, final balance, interval and `independentIff`, and that its bounds hold in
  * every order.
  */
-export const checkKeys: Part = ({ admission, decided, isDecided }, check) => {
+export const checkKeys: CheckGroup = ({ admission, decided, isDecided }, check) => {
   checkSums(admission, check);
-  const admitted = heldBy(decided.filter(({ verdict }) => verdict === "admitted"));
-  const asked = heldBy(decided);
-  for (const [at, key] of admission.keys.entries()) {
-    const pointer = `/keys/${at}`;
+  const admitted = indexReservations(decided.filter(({ verdict }) => verdict === "admitted"));
+  const requested = indexReservations(decided);
+  for (const [index, key] of admission.keys.entries()) {
+    const pointer = `/keys/${index}`;
     const { debits, credits } = admitted(key.key);
     check(`${pointer}/debits`, key.debits, debits);
     check(`${pointer}/credits`, key.credits, credits);
-    const low = BigInt(key.initial) - sum(debits);
-    const high = BigInt(key.initial) + sum(credits);
+    const low = BigInt(key.initial) - sumAmounts(debits);
+    const high = BigInt(key.initial) + sumAmounts(credits);
     check(`${pointer}/interval`, key.interval, { low: String(low), high: String(high) });
     check(`${pointer}/final`, key.final, String(low + high - BigInt(key.initial)));
-    for (const [place, bound] of key.bounds.entries()) {
-      // A bound that is broken from the start is reported on the operations that it stops.
+    for (const [position, bound] of key.bounds.entries()) {
+      // A bound that is violated initially is reported on the operations that it blocks.
       const balance =
         debits.length + credits.length === 0 ? undefined : { debits: low, credits: high };
-      const end = balance?.[limitedSide(bound)];
-      const holds = end === undefined || roomUnder(String(end), bound) >= 0n;
+      const end = balance?.[getBoundSide(bound)];
+      const holds = end === undefined || getBoundHeadroom(String(end), bound) >= 0n;
       check(
-        `${pointer}/bounds/${place}/limit`,
+        `${pointer}/bounds/${position}/limit`,
         bound.limit,
-        such(bound.limit, holds, `a limit that ${end} satisfies`),
+        valueIf(bound.limit, holds, `a limit that ${end} satisfies`),
       );
     }
-    const range = isDecided ? independentRange(key, asked(key.key)) : undefined;
+    const range = isDecided ? computeIndependentRange(key, requested(key.key)) : undefined;
     check(`${pointer}/independentIff`, key.independentIff, range);
   }
 };
 
-type Held = Pick<AdmissionKey, Side>;
+type KeyReservations = Pick<AdmissionKey, DeltaSide>;
 
 /** Returns a lookup of each key's debits and credits, in arrival order. */
-function heldBy(operations: readonly AdmissionOperation[]): (key: string) => Held {
-  const held = new Map<string, Held>();
-  const heldOn = (key: string): Held => held.get(key) ?? { debits: [], credits: [] };
+function indexReservations(
+  operations: readonly AdmissionOperation[],
+): (key: string) => KeyReservations {
+  const byKey = new Map<string, KeyReservations>();
+  const getReservations = (key: string): KeyReservations =>
+    byKey.get(key) ?? { debits: [], credits: [] };
   for (const { id, effects } of operations) {
     for (const { key, delta } of effects) {
-      const changes = heldOn(key);
-      changes[sideOf(delta)].push({ id, amount: String(sizeOf(delta)) });
-      held.set(key, changes);
+      const changes = getReservations(key);
+      changes[getDeltaSide(delta)].push({ id, amount: String(parseMagnitude(delta)) });
+      byKey.set(key, changes);
     }
   }
-  return heldOn;
+  return getReservations;
 }
 
 /** Returns the initial balances for which all decided operations, even deferred ones, keep the key's bounds. */
-function independentRange({ initial, bounds }: AdmissionKey, asked: Held): unknown {
-  const left = (side: Side): bigint | undefined =>
-    leastOf(
+function computeIndependentRange(
+  { initial, bounds }: AdmissionKey,
+  requested: KeyReservations,
+): unknown {
+  const getSlack = (side: DeltaSide): bigint | undefined =>
+    findMinimum(
       bounds
-        .filter((bound) => limitedSide(bound) === side)
-        .map((bound) => roomUnder(initial, bound) - sum(asked[side])),
+        .filter((bound) => getBoundSide(bound) === side)
+        .map((bound) => getBoundHeadroom(initial, bound) - sumAmounts(requested[side])),
     );
-  const [below, above] = [left("debits"), left("credits")];
+  const [below, above] = [getSlack("debits"), getSlack("credits")];
   return {
     initialAtLeast: below === undefined ? null : String(BigInt(initial) - below),
     initialAtMost: above === undefined ? null : String(BigInt(initial) + above),
@@ -81,22 +87,23 @@ function independentRange({ initial, bounds }: AdmissionKey, asked: Held): unkno
 }
 
 /** Checks that each sum is named after its bound, and starts and changes as the total of its keys. */
-function checkSums({ keys, operations }: Admission, check: Check): void {
-  for (const [at, { key: name, sumOf, initial, bounds }] of keys.entries()) {
+function checkSums({ keys, operations }: Admission, check: ClaimCheck): void {
+  for (const [index, { key: name, sumOf, initial, bounds }] of keys.entries()) {
     if (sumOf === undefined) continue;
     const parts = keys.filter((each) => each.sumOf === undefined && sumOf.includes(each.key));
-    const found = new Set(parts.map(({ key }) => key));
-    check(`/keys/${at}/key`, name, bounds[0]?.name);
-    check(`/keys/${at}/sumOf`, sumOf, [...new Set(sumOf.filter((key) => found.has(key)))]);
+    const partKeys = new Set(parts.map(({ key }) => key));
+    check(`/keys/${index}/key`, name, bounds[0]?.name);
+    check(`/keys/${index}/sumOf`, sumOf, [...new Set(sumOf.filter((key) => partKeys.has(key)))]);
     const start = parts.reduce((total, part) => total + BigInt(part.initial), 0n);
-    check(`/keys/${at}/initial`, initial, String(start));
-    for (const [place, { effects }] of operations.entries()) {
-      const changes = effects.filter(({ key }) => found.has(key));
+    check(`/keys/${index}/initial`, initial, String(start));
+    for (const [position, { effects }] of operations.entries()) {
+      const changes = effects.filter(({ key }) => partKeys.has(key));
       const delta = changes.reduce((total, change) => total + BigInt(change.delta), 0n);
-      const pointer = `/operations/${place}/effects`;
-      const own = effects.findIndex(({ key }) => key === name);
-      if (own !== -1) check(`${pointer}/${own}/delta`, effects[own]?.delta, String(delta));
-      else check(pointer, effects, such(effects, delta === 0n, `${delta} on ${name} as well`));
+      const pointer = `/operations/${position}/effects`;
+      const sumEffectIndex = effects.findIndex(({ key }) => key === name);
+      if (sumEffectIndex !== -1)
+        check(`${pointer}/${sumEffectIndex}/delta`, effects[sumEffectIndex]?.delta, String(delta));
+      else check(pointer, effects, valueIf(effects, delta === 0n, `${delta} on ${name} as well`));
     }
   }
 }

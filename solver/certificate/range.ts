@@ -1,43 +1,51 @@
 import type { AdmissionKey, AdmittedIff } from "@receipts/formats/solver/admission.ts";
 import {
-  type Decided,
-  type Ledger,
-  leastOf,
-  limitedSide,
-  roomUnder,
-  type Side,
-  sideOf,
-  sizeOf,
-  sum,
-} from "./ledger.ts";
+  type DecidedOperation,
+  type DeltaSide,
+  findMinimum,
+  getBoundHeadroom,
+  getBoundSide,
+  getDeltaSide,
+  type IndexedResult,
+  parseMagnitude,
+  sumAmounts,
+} from "./indexed-result.ts";
 
 /** Returns whether each verdict depends only on earlier operations: greedy mode without a search. */
-export function isByArrival({ admission: { components, mode } }: Ledger): boolean {
+export function dependsOnlyOnEarlier({ admission: { components, mode } }: IndexedResult): boolean {
   return mode === "greedy" && components.every(({ searched }) => !searched);
 }
 
 /**
- * Returns the range of amounts for which the operation is admitted; negative amounts move the other way.
- * Returns undefined if a property judges it or its changes do not have exactly one size.
+ * Returns the range of amounts for which the operation is admitted. Negative amounts move in the opposite direction.
+ * Returns undefined if the operation affects a property, or if its effects do not have exactly one magnitude.
  */
-export function rangeOf(ledger: Ledger, operation: Decided, at: number): AdmittedIff | undefined {
+export function computeAdmittedRange(
+  indexed: IndexedResult,
+  operation: DecidedOperation,
+  index: number,
+): AdmittedIff | undefined {
   const { effects, id, path } = operation;
   if (path === "search") return undefined;
-  if (new Set(effects.map(({ delta }) => sizeOf(delta))).size !== 1) return undefined;
-  const byArrival = isByArrival(ledger);
-  const roomOn = (key: string, side: Side): readonly bigint[] => {
-    const state = ledger.keys.get(key);
-    const held = state?.[side] ?? [];
+  if (new Set(effects.map(({ delta }) => parseMagnitude(delta))).size !== 1) return undefined;
+  const byArrival = dependsOnlyOnEarlier(indexed);
+  const getHeadrooms = (key: string, side: DeltaSide): readonly bigint[] => {
+    const state = indexed.keys.get(key);
+    const holders = state?.[side] ?? [];
     const others = byArrival
-      ? held.slice(0, arrivedBefore(ledger, held, at))
-      : held.filter((holder) => holder.id !== id);
-    const bounds = state?.bounds.filter((bound) => limitedSide(bound) === side) ?? [];
-    return bounds.map((bound) => roomUnder(state?.initial ?? "0", bound) - sum(others));
+      ? holders.slice(0, countEarlierHolders(indexed, holders, index))
+      : holders.filter((holder) => holder.id !== id);
+    const bounds = state?.bounds.filter((bound) => getBoundSide(bound) === side) ?? [];
+    return bounds.map(
+      (bound) => getBoundHeadroom(state?.initial ?? "0", bound) - sumAmounts(others),
+    );
   };
-  const high = leastOf(effects.flatMap(({ key, delta }) => roomOn(key, sideOf(delta))));
-  const low = leastOf(
+  const high = findMinimum(
+    effects.flatMap(({ key, delta }) => getHeadrooms(key, getDeltaSide(delta))),
+  );
+  const low = findMinimum(
     effects.flatMap(({ key, delta }) =>
-      roomOn(key, sideOf(delta) === "debits" ? "credits" : "debits"),
+      getHeadrooms(key, getDeltaSide(delta) === "debits" ? "credits" : "debits"),
     ),
   );
   return {
@@ -47,12 +55,12 @@ export function rangeOf(ledger: Ledger, operation: Decided, at: number): Admitte
   };
 }
 
-/** Returns how many of the holders arrived before the operation at `at`. */
-export function arrivedBefore(
-  { places }: Ledger,
-  held: AdmissionKey["debits"],
-  at: number,
+/** Returns how many of the holders arrived before the operation at `index`. */
+export function countEarlierHolders(
+  { indexById }: IndexedResult,
+  holders: AdmissionKey["debits"],
+  index: number,
 ): number {
-  const later = held.findIndex(({ id }) => (places.get(id) ?? at) >= at);
-  return later === -1 ? held.length : later;
+  const later = holders.findIndex(({ id }) => (indexById.get(id) ?? index) >= index);
+  return later === -1 ? holders.length : later;
 }

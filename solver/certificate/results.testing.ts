@@ -1,44 +1,44 @@
 import {
   admitFiles,
-  answer,
-  batchName,
-  carriedName,
-  domain,
-  edited,
-  type Files,
-  handlers,
+  admitWithText,
+  batchFileName,
+  carriedFileName,
+  type DemoFiles,
+  domainFileName,
+  handlersFileName,
   miniLedger,
   parityLedger,
-  spec,
-  stateName,
+  replaceInFile,
+  specFileName,
+  stateFileName,
   withFile,
-  withoutRule,
+  withoutPositiveAmountRule,
 } from "../admission/cases/demo.testing.ts";
-import { programOf } from "../declared/program-of.ts";
+import { convertRules } from "../declared/convert-rules.ts";
 
 /** Results of all kinds from the real `admit`. The certificate must accept them and reject tampered copies. */
 
-const escrow = withoutRule(miniLedger);
-const parity = withoutRule(parityLedger);
+const escrow = withoutPositiveAmountRule(miniLedger);
+const parity = withoutPositiveAmountRule(parityLedger);
 
-/** An edit of a file: which one, what stands there, and what is to stand there. */
+/** An edit: the file, the text to find, and its replacement. */
 type Edit = readonly [file: string, from: string, to: string];
 
-function withEdits(files: Files, ...edits: readonly Edit[]): Files {
-  return edits.reduce((before, [file, from, to]) => edited(before, file, from, to), files);
+function withEdits(files: DemoFiles, ...edits: readonly Edit[]): DemoFiles {
+  return edits.reduce((before, [file, from, to]) => replaceInFile(before, file, from, to), files);
 }
 
-/** `A>B:30` is a transfer of 30 from A to B; its id is its place, from `t1`. */
-function transfers(text: string, first = 1, operation = "transfer") {
-  return text.split(" ").flatMap((each, at) => {
+/** Parses transfers. `A>B:30` is a transfer of 30 from A to B. Ids follow the position, starting at `t1`. */
+function parseTransfers(text: string, first = 1, operation = "transfer") {
+  return text.split(" ").flatMap((each, index) => {
     const [, source = "", target = "", amount = ""] = /^(.)>(.):(-?\d+)$/.exec(each) ?? [];
     const input = { source, target, amount };
-    return each === "" ? [] : [{ id: `t${first + at}`, operation, input }];
+    return each === "" ? [] : [{ id: `t${first + index}`, operation, input }];
   });
 }
 
-function batch(files: Files, text: string): Files {
-  return withFile(files, batchName, JSON.stringify(transfers(text)));
+function withBatch(files: DemoFiles, text: string): DemoFiles {
+  return withFile(files, batchFileName, JSON.stringify(parseTransfers(text)));
 }
 
 const imports = "AtLeast, AtMost, AllKeys, Key,";
@@ -46,44 +46,56 @@ const bounds = "bounds: [\n";
 const even = 'KeyProperty("d-stays-even", ["D"], is_even)';
 const write = "accounts.write(credited)";
 const guard = "now.permits(request)";
-const guarded = (condition: string): Edit => [handlers, guard, `${guard}.and(${condition})`];
+const addGuard = (condition: string): Edit => [
+  handlersFileName,
+  guard,
+  `${guard}.and(${condition})`,
+];
 const atLeast60 = "cmp_Int(balance_of(now, source).sub(amount), 60) matches GT | EQ";
 const atMost75 = "cmp_Int(balance_of(now, target).add(amount), 75) matches LT | EQ";
-const rows = "[Dec(source_of, amount_of), Inc(target_of, amount_of)]";
+const effectRows = "[Dec(source_of, amount_of), Inc(target_of, amount_of)]";
 
-/** A bound on what A and B have together. */
-const summed = (limit: number): Files =>
+/** Adds a bound on the sum of A and B. */
+const withSumBound = (limit: number): DemoFiles =>
   withEdits(
     escrow,
-    [spec, imports, `${imports} SumOf,`],
-    [spec, bounds, `${bounds}    AtLeast("a-and-b", SumOf(["A", "B"]), _ -> ${limit}),\n`],
+    [specFileName, imports, `${imports} SumOf,`],
+    [specFileName, bounds, `${bounds}    AtLeast("a-and-b", SumOf(["A", "B"]), _ -> ${limit}),\n`],
   );
 
 /** Two properties that read other keys: one at every step, one at the end. */
 const twoProperties = withEdits(
   parity,
-  [spec, "KeyProperty\n", "KeyProperty, CommitProperty\n"],
-  [spec, even, `${even}, CommitProperty("b-ends-even", ["B", "C"], is_even)`],
+  [specFileName, "KeyProperty\n", "KeyProperty, CommitProperty\n"],
+  [specFileName, even, `${even}, CommitProperty("b-ends-even", ["B", "C"], is_even)`],
 );
 
-/** One balance that D must not have: what may run alone may not run after another. */
-const neverSo = withEdits(parity, [spec, ".mod_Int(2).eq_Int(0)", ".cmp_Int(160) matches LT | GT"]);
+/** Forbids one balance of D, so an operation that is safe alone may be unsafe after another. */
+const forbiddenBalance = withEdits(parity, [
+  specFileName,
+  ".mod_Int(2).eq_Int(0)",
+  ".cmp_Int(160) matches LT | GT",
+]);
 
-/** What is credited is twice what is debited, and so it is declared. */
+/** Credits twice the debited amount, in both the handler and the specification. */
 const doubled = withEdits(
   escrow,
-  [handlers, "target).add(amount)", "target).add(amount).add(amount)"],
-  [spec, "Inc(target_of, amount_of)", "Inc(target_of, twice_of)"],
-  [spec, "spec: Spec", "def twice_of(Transfer(_, _, amount)): amount.add(amount)\n\nspec: Spec"],
+  [handlersFileName, "target).add(amount)", "target).add(amount).add(amount)"],
+  [specFileName, "Inc(target_of, amount_of)", "Inc(target_of, twice_of)"],
+  [
+    specFileName,
+    "spec: Spec",
+    "def twice_of(Transfer(_, _, amount)): amount.add(amount)\n\nspec: Spec",
+  ],
 );
 
 /** A second handler, which writes or only reads. */
-const withHandler = (action: string): Files =>
+const withHandler = (action: string): DemoFiles =>
   withEdits(
     escrow,
-    [handlers, "export (accounts, transfer)", "export (accounts, transfer, look)"],
+    [handlersFileName, "export (accounts, transfer)", "export (accounts, transfer, look)"],
     [
-      handlers,
+      handlersFileName,
       "# Moves the amount",
       `def look(_: Transfer) -> IO[Bool]:\n  now <- accounts.read().bind()\n  ${action}\n\n# Moves the amount`,
     ],
@@ -91,151 +103,169 @@ const withHandler = (action: string): Files =>
 
 const unclassified = withHandler("_ <- accounts.write(now).bind()\n  pure(True)");
 const notWriting = withEdits(withHandler('pure(now.get_key("A") matches Some(_))'), [
-  spec,
-  `Operation("transfer", ${rows}),`,
-  `Operation("transfer", ${rows}), Operation("look", ${rows}),`,
+  specFileName,
+  `Operation("transfer", ${effectRows}),`,
+  `Operation("transfer", ${effectRows}), Operation("look", ${effectRows}),`,
 ]);
 
-const broken = withEdits(escrow, [domain, '"C": 40, "D": 150', '"C": -40, "D": 250']);
+const broken = withEdits(escrow, [domainFileName, '"C": 40, "D": 150', '"C": -40, "D": 250']);
 
-/** Programs whose handlers do as they declare, each with other bounds and properties. */
-export const ledgers: Readonly<Record<string, Files>> = {
+/** Programs whose handlers match their specifications, each with different bounds and properties. */
+export const ledgerVariants: Readonly<Record<string, DemoFiles>> = {
   escrow,
   parity,
   doubled,
   broken,
-  "never so": neverSo,
+  "never so": forbiddenBalance,
   "two properties": twoProperties,
-  summed: summed(220),
+  summed: withSumBound(220),
 };
 
-/** Adds a queue of `waiting` transfers with these ages, and a batch of `fresh` ones. */
-function withCarried(files: Files, ages: readonly number[], waiting: string, fresh: string): Files {
-  const operations = transfers(waiting).map((each, at) => ({ ...each, age: ages[at] }));
+/** Adds a queue of `queued` transfers with these ages, and a batch of `fresh` ones. */
+function withCarried(
+  files: DemoFiles,
+  ages: readonly number[],
+  queued: string,
+  fresh: string,
+): DemoFiles {
+  const operations = parseTransfers(queued).map((each, index) => ({ ...each, age: ages[index] }));
   return withFile(
-    withFile(files, batchName, JSON.stringify(transfers(fresh, ages.length + 1))),
-    carriedName,
+    withFile(files, batchFileName, JSON.stringify(parseTransfers(fresh, ages.length + 1))),
+    carriedFileName,
     JSON.stringify({ schema: "yichus.deferred/1", operations }),
   );
 }
 
-const asking = (files: Files, text: string, also: string): Files =>
-  withFile(files, batchName, JSON.stringify([...transfers(text), ...transfers(also, 9, "look")]));
+const withLookBatch = (files: DemoFiles, text: string, lookTransfers: string): DemoFiles =>
+  withFile(
+    files,
+    batchFileName,
+    JSON.stringify([...parseTransfers(text), ...parseTransfers(lookTransfers, 9, "look")]),
+  );
 
-const withState = (files: Files): Files =>
-  withFile(files, stateName, "key,balance\nA,200\nB,60\nC,40\nX,7\nb,1\nz,0\n");
+const withState = (files: DemoFiles): DemoFiles =>
+  withFile(files, stateFileName, "key,balance\nA,200\nB,60\nC,40\nX,7\nb,1\nz,0\n");
 
 /** Credits a key that no operation declares. */
 const creditsX = withEdits(escrow, [
-  handlers,
+  handlersFileName,
   write,
   write.replace("credited", 'credited.add_key("X", 1)'),
 ]);
 
 type Options = Parameters<typeof admitFiles>[2];
 
-/** By name: sources and batch, and with which options. */
-const asked: Readonly<Record<string, readonly [Files, Options?]>> = {
-  "by bounds": [batch(escrow, "A>D:30 D>B:5 A>C:180 B>D:25 B>B:7")],
-  "largest set": [batch(escrow, "A>B:150 A>C:60 A>D:50 A>B:40"), { mode: "maximum" }],
-  "of a sum": [batch(summed(220), "A>B:30 A>C:30 B>D:20 C>A:10")],
-  "of two sizes": [batch(doubled, "A>B:30 B>D:30 A>C:10 C>C:5 A>D:20")],
-  "refused among many": [batch(escrow, "A>B:10 A>C:50 A>B:20 A>D:30 A>C:30 A>B:90 A>B:81")],
+/** The files and admission options of each fixture, by name. */
+const fixtures: Readonly<Record<string, readonly [DemoFiles, Options?]>> = {
+  "deferrals by bounds": [withBatch(escrow, "A>D:30 D>B:5 A>C:180 B>D:25 B>B:7")],
+  "maximum mode": [withBatch(escrow, "A>B:150 A>C:60 A>D:50 A>B:40"), { mode: "maximum" }],
+  "a sum bound": [withBatch(withSumBound(220), "A>B:30 A>C:30 B>D:20 C>A:10")],
+  "effects of two sizes": [withBatch(doubled, "A>B:30 B>D:30 A>C:10 C>C:5 A>D:20")],
+  "many holders": [withBatch(escrow, "A>B:10 A>C:50 A>B:20 A>D:30 A>C:30 A>B:90 A>B:81")],
   carried: [withCarried(escrow, [1, 2], "A>B:250 A>C:300", "A>D:50 A>B:160")],
-  "none carried": [withCarried(escrow, [], "", "A>D:50")],
-  "the witness alone": [batch(escrow, "A>D:30 D>B:15"), { replay: "witness" }],
-  "of nothing": [batch(escrow, "")],
-  "all of them": [batch(escrow, "A>B:30 B>C:10 D>C:0")],
-  "none of them": [batch(escrow, "A>B:300 B>C:110")],
-  "none decided": [batch(escrow, "A>X:1 Y>Z:2")],
-  "one undecided": [batch(escrow, "A>X:1")],
-  "unknown key and broken bound": [batch(broken, "A>Z:1 C>D:5 A>B:10 C>C:1")],
-  "broken sum": [batch(summed(300), "A>D:1 C>D:5")],
+  "an empty queue": [withCarried(escrow, [], "", "A>D:50")],
+  "witness-only replay": [withBatch(escrow, "A>D:30 D>B:15"), { replay: "witness" }],
+  "an empty batch": [withBatch(escrow, "")],
+  "all admitted": [withBatch(escrow, "A>B:30 B>C:10 D>C:0")],
+  "none admitted": [withBatch(escrow, "A>B:300 B>C:110")],
+  "all inconclusive": [withBatch(escrow, "A>X:1 Y>Z:2")],
+  "one inconclusive operation": [withBatch(escrow, "A>X:1")],
+  "unknown key and broken bound": [withBatch(broken, "A>Z:1 C>D:5 A>B:10 C>C:1")],
+  "broken sum": [withBatch(withSumBound(300), "A>D:1 C>D:5")],
   "broken property": [
-    batch(withEdits(parity, [domain, '"D": 150', '"D": -151']), "A>D:1 D>C:5 A>B:10"),
+    withBatch(withEdits(parity, [domainFileName, '"D": 150', '"D": -151']), "A>D:1 D>C:5 A>B:10"),
   ],
-  "unclassified write": [asking(unclassified, "A>B:1", "A>B:1")],
-  "no implementing write": [asking(notWriting, "A>B:1", "A>B:1")],
-  "by a property": [batch(parity, "A>D:3 D>B:5 A>D:7 B>C:10 D>C:151")],
-  "by a property, largest set": [batch(parity, "A>D:3 A>D:5 A>D:2 B>C:10"), { mode: "maximum" }],
-  "two components": [batch(twoProperties, "A>D:2 A>B:3 D>A:1 B>A:4 C>A:10")],
-  "two components, all of them": [batch(twoProperties, "A>D:2 A>B:2")],
-  "by its neighbour": [batch(neverSo, "A>D:4 A>D:6")],
-  "in another order": [batch(neverSo, "A>D:10 D>B:2 A>D:4")],
-  "one component too large": [batch(twoProperties, "A>B:2 A>D:2 D>A:2"), { searchBound: 1 }],
-  "past the search bound": [batch(parity, "A>D:2 B>C:20 D>A:2 B>A:50"), { searchBound: 1 }],
+  "unclassified write": [withLookBatch(unclassified, "A>B:1", "A>B:1")],
+  "no implementing write": [withLookBatch(notWriting, "A>B:1", "A>B:1")],
+  "deferrals by a property": [withBatch(parity, "A>D:3 D>B:5 A>D:7 B>C:10 D>C:151")],
+  "a property in maximum mode": [
+    withBatch(parity, "A>D:3 A>D:5 A>D:2 B>C:10"),
+    { mode: "maximum" },
+  ],
+  "two components": [withBatch(twoProperties, "A>D:2 A>B:3 D>A:1 B>A:4 C>A:10")],
+  "two components, all admitted": [withBatch(twoProperties, "A>D:2 A>B:2")],
+  "a conflict between two operations": [withBatch(forbiddenBalance, "A>D:4 A>D:6")],
+  "a reordered witness": [withBatch(forbiddenBalance, "A>D:10 D>B:2 A>D:4")],
+  "one component too large": [withBatch(twoProperties, "A>B:2 A>D:2 D>A:2"), { searchBound: 1 }],
+  "an exhausted search bound": [withBatch(parity, "A>D:2 B>C:20 D>A:2 B>A:50"), { searchBound: 1 }],
   "drift at the start": [
-    batch(
-      withEdits(escrow, [spec, "initial: opening", 'initial: opening.add_key("A", 201)']),
+    withBatch(
+      withEdits(escrow, [specFileName, "initial: opening", 'initial: opening.add_key("A", 201)']),
       "A>B:1",
     ),
   ],
-  "drift of nothing": [
-    batch(withEdits(escrow, [spec, "initial: opening", 'initial: opening.add_key("A", 201)']), ""),
+  "drift in an empty batch": [
+    withBatch(
+      withEdits(escrow, [specFileName, "initial: opening", 'initial: opening.add_key("A", 201)']),
+      "",
+    ),
   ],
   "drift in the witness": [
-    batch(
-      withEdits(parity, [handlers, write, `${write.replace("credited", "debited")}`]),
+    withBatch(
+      withEdits(parity, [handlersFileName, write, `${write.replace("credited", "debited")}`]),
       "B>B:4 A>D:2 A>B:3 D>C:1",
     ),
   ],
-  "drift in reverse": [batch(withEdits(escrow, guarded(atLeast60)), "A>B:10 B>C:10")],
-  "drift with debits first": [batch(withEdits(escrow, guarded(atLeast60)), "A>B:10 B>C:10 A>B:10")],
-  "drift of a subset": [batch(withEdits(escrow, guarded(atMost75)), "A>B:10 B>C:10 A>B:10")],
-  "drift to an unknown key": [batch(creditsX, "A>B:1")],
+  "drift in reverse": [withBatch(withEdits(escrow, addGuard(atLeast60)), "A>B:10 B>C:10")],
+  "drift with debits first": [
+    withBatch(withEdits(escrow, addGuard(atLeast60)), "A>B:10 B>C:10 A>B:10"),
+  ],
+  "drift of a subset": [withBatch(withEdits(escrow, addGuard(atMost75)), "A>B:10 B>C:10 A>B:10")],
+  "drift to an unknown key": [withBatch(creditsX, "A>B:1")],
   // Version 2.
-  "refused by a rule": [batch(miniLedger, "A>B:30 A>C:-5 A>Z:0 A>C:180")],
-  "of a given state": [batch(withState(escrow), "A>B:30 A>Z:1 B>C:100")],
-  "drift to a key that is not listed": [batch(withState(creditsX), "A>B:1")],
+  "rejections by a rule": [withBatch(miniLedger, "A>B:30 A>C:-5 A>Z:0 A>C:180")],
+  "a supplied state": [withBatch(withState(escrow), "A>B:30 A>Z:1 B>C:100")],
+  "drift to a key that is not listed": [withBatch(withState(creditsX), "A>B:1")],
   "drift of a given state": [
-    batch(withState(withEdits(escrow, guarded(atLeast60))), "A>B:10 B>C:10"),
+    withBatch(withState(withEdits(escrow, addGuard(atLeast60))), "A>B:10 B>C:10"),
   ],
 };
 
-const declaredName = "without handlers";
+const declaredName = "no handlers";
 
-export const resultNames: readonly string[] = [...Object.keys(asked), declaredName];
+export const fixtureNames: readonly string[] = [...Object.keys(fixtures), declaredName];
 
-const made = new Map<string, Promise<string>>();
+const resultCache = new Map<string, Promise<string>>();
 
-/** Returns the text of a result of that name; made once. Throws when the sources or the batch are refused. */
-export function namedResult(name: string): Promise<string> {
-  const [files = new Map(), options] = asked[name] ?? [];
-  const known =
-    made.get(name) ?? (name === declaredName ? declaredResult() : resultFor(files, options));
-  made.set(name, known);
-  return known;
+/** Returns the cached result text of the named fixture. Throws if the sources or the batch are rejected. */
+export function getFixtureResult(name: string): Promise<string> {
+  const [files = new Map(), options] = fixtures[name] ?? [];
+  const result =
+    resultCache.get(name) ??
+    (name === declaredName ? computeDeclaredResult() : computeResult(files, options));
+  resultCache.set(name, result);
+  return result;
 }
 
-/** Returns the text of the result of transfers that only bounds judge. */
-export function transfersResult(text: string, options?: Options): Promise<string> {
-  return resultFor(batch(escrow, text), options);
+/** Returns the result text for transfers that only bounds constrain. */
+export function getTransfersResult(text: string, options?: Options): Promise<string> {
+  return computeResult(withBatch(escrow, text), options);
 }
 
 /** Returns `count` transfers of 1, followed by `last`. */
-export function onesThen(count: number, last: string): string {
+export function unitTransfersThen(count: number, last: string): string {
   return [...Array.from({ length: count }, () => "A>B:1"), last].join(" ");
 }
 
-async function resultFor(files: Files, options: Options = {}): Promise<string> {
+async function computeResult(files: DemoFiles, options: Options = {}): Promise<string> {
   const { result, problems } = await admitFiles(files, "warn", options);
   if (result === undefined) throw new Error(problems);
   return result;
 }
 
 /** Returns the text of a result whose rules are declared as data. */
-async function declaredResult(): Promise<string> {
+async function computeDeclaredResult(): Promise<string> {
   const rules = {
     operations: { transfer: { takes: ["source"], adds: ["target"], amount: "amount" } },
     limits: { floor: { atLeast: 0 } },
   };
-  const source = await programOf({ path: "rules.json", text: JSON.stringify(rules) });
+  const source = await convertRules({ path: "rules.json", text: JSON.stringify(rules) });
   if (typeof source === "string") throw new Error(source);
-  const { result, problems } = await answer({
+  const { result, problems } = await admitWithText({
     sources: [source],
     isDeclared: true,
-    batch: { path: batchName, text: JSON.stringify(transfers("A>B:150 A>B:60")) },
-    state: { path: stateName, text: "key,balance\nA,200\nB,60\n" },
+    batch: { path: batchFileName, text: JSON.stringify(parseTransfers("A>B:150 A>B:60")) },
+    state: { path: stateFileName, text: "key,balance\nA,200\nB,60\n" },
     tables: () => import("../admission/tables.ts"),
     options: { lints: "error", searchBound: 8 },
   });

@@ -1,13 +1,13 @@
-import { valueAt } from "@receipts/formats/json/json-pointer.ts";
+import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 import { anyAdmissionSchema } from "@receipts/formats/solver/admission.ts";
 import { expect, test } from "vitest";
-import { type Certified, certify, certifyAdmission } from "./certificate.ts";
-import type { Claim } from "./claim.ts";
-import { namedResult, resultNames } from "./results.testing.ts";
-import { tamperings } from "./tamperings.testing.ts";
+import { type CertificateResult, verifyAdmission, verifyCertificate } from "./certificate.ts";
+import type { RefutedClaim } from "./claim.ts";
+import { fixtureNames, getFixtureResult } from "./results.testing.ts";
+import { generateTamperings } from "./tamperings.testing.ts";
 
-/** What a sum cannot settle: the sentence that the certificate says so with, and the places it is about. */
-const open: readonly (readonly [string, RegExp])[] = [
+/** The claims that arithmetic cannot verify: the start of the certificate's message, and the pointers that it covers. */
+const rerunOnlyClaims: readonly (readonly [string, RegExp])[] = [
   ["the file digests", /^\/(sources|batch|carried|state|mode|searchBound)\b/],
   ["the initial keys", /^\/keys(\/\d+(\/(key|sumOf|initial|bounds)\b.*)?)?$/],
   ["the arrival order", /^\/operations(\/\d+(\/(id|operation|input|footprint|effects)\b.*)?)?$/],
@@ -25,40 +25,47 @@ const open: readonly (readonly [string, RegExp])[] = [
   ["the behavior of the handlers during replay", /^\/replay\b/],
 ];
 
-test.for(resultNames)("every change of a result is noticed, or needs a rerun: %s", async (name) => {
-  const result = await namedResult(name);
-  const certified = certify(result);
-  expect(certified).toMatchObject({ ok: true });
-  const { rerun } = "rerun" in certified ? certified : { rerun: [] };
-  const openHere = open.filter(([sentence]) => rerun.some((each) => each.startsWith(sentence)));
-  const isOpen = (pointer: string): boolean => openHere.some(([, place]) => place.test(pointer));
-  const unseen: string[] = [];
-  const astray: string[] = [];
-  for (const { pointer, what, json } of tamperings(JSON.parse(result))) {
-    const changed = certifiedOf(json, `${pointer.replaceAll(/\/\d+/g, "/*")}: ${what}`);
-    if (changed?.ok === true && !isOpen(pointer)) unseen.push(`${pointer}: ${what}`);
-    if (changed?.ok === false && !isThere(changed.claim, json)) {
-      astray.push(`${pointer}: ${what}: ${JSON.stringify(changed.claim)}`);
+test.for(fixtureNames)(
+  "any tampering with the result with %s is refuted or listed as needing a rerun",
+  async (name) => {
+    const result = await getFixtureResult(name);
+    const verification = verifyCertificate(result);
+    expect(verification).toMatchObject({ ok: true });
+    const { rerun } = "rerun" in verification ? verification : { rerun: [] };
+    const applicableClaims = rerunOnlyClaims.filter(([claimPrefix]) =>
+      rerun.some((each) => each.startsWith(claimPrefix)),
+    );
+    const needsRerun = (pointer: string): boolean =>
+      applicableClaims.some(([, pattern]) => pattern.test(pointer));
+    const undetected: string[] = [];
+    const misreported: string[] = [];
+    for (const { pointer, description, json } of generateTamperings(JSON.parse(result))) {
+      const outcome = verifyTampered(json, `${pointer.replaceAll(/\/\d+/g, "/*")}: ${description}`);
+      if (outcome?.ok === true && !needsRerun(pointer))
+        undetected.push(`${pointer}: ${description}`);
+      if (outcome?.ok === false && !pointsToFoundValue(outcome.claim, json)) {
+        misreported.push(`${pointer}: ${description}: ${JSON.stringify(outcome.claim)}`);
+      }
     }
-  }
-  expect(unseen).toEqual([]);
-  expect(astray).toEqual([]);
-});
+    expect(undetected).toEqual([]);
+    expect(misreported).toEqual([]);
+  },
+);
 
-/** Fields that no admission is without, and fields that are never null. */
-const refused = new Set<string>();
+/** Kinds of tampering that the schema rejects: removing a required field, or setting a non-nullable one to null. */
+const schemaRejected = new Set<string>();
 
 /** Returns undefined if the schema already rejects the document. */
-function certifiedOf(json: unknown, kind: string): Certified | undefined {
-  if (refused.has(kind)) return undefined;
-  const read = anyAdmissionSchema.safeParse(json);
-  if (read.success) return certifyAdmission(read.data);
-  if (/: (null|taken out)$/.test(kind)) refused.add(kind);
+function verifyTampered(json: unknown, kind: string): CertificateResult | undefined {
+  if (schemaRejected.has(kind)) return undefined;
+  const parsed = anyAdmissionSchema.safeParse(json);
+  if (parsed.success) return verifyAdmission(parsed.data);
+  if (/: (null|taken out)$/.test(kind)) schemaRejected.add(kind);
   return undefined;
 }
 
-/** Whether what the claim says that it found stands where it points. */
-function isThere({ pointer, found }: Claim, json: unknown): boolean {
-  const stands = pointer === "" ? undefined : (valueAt(json, pointer) ?? null);
-  return JSON.stringify(stands) === JSON.stringify(found);
+/** Returns whether the value that the claim reports is really at the claim's pointer. */
+function pointsToFoundValue({ pointer, found }: RefutedClaim, json: unknown): boolean {
+  const actual = pointer === "" ? undefined : (getAtPointer(json, pointer) ?? null);
+  return JSON.stringify(actual) === JSON.stringify(found);
 }

@@ -1,8 +1,12 @@
-/** A document in which one place was changed, and how. */
-export type Tampering = { readonly pointer: string; readonly what: string; readonly json: unknown };
+/** A document with one change, and a description of that change. */
+export type Tampering = {
+  readonly pointer: string;
+  readonly description: string;
+  readonly json: unknown;
+};
 
-/** Values of the schema that stand for one another. */
-const tags: readonly (readonly string[])[] = [
+/** Groups of schema values that can replace one another. */
+const tagFamilies: readonly (readonly string[])[] = [
   ["admitted", "deferred", "inconclusive"],
   ["escrow", "search"],
   ["greedy", "maximum"],
@@ -19,43 +23,47 @@ const tags: readonly (readonly string[])[] = [
  * Yields every small change to a document: numbers off by one, other strings, tags and booleans, null, and
  * items or fields removed, doubled, moved or copied from a neighbour.
  */
-export function* tamperings(json: unknown): Generator<Tampering> {
-  for (const { path, value } of places(json, [])) {
+export function* generateTamperings(json: unknown): Generator<Tampering> {
+  for (const { path, value } of walkJson(json, [])) {
     const pointer = path.map((name) => `/${name}`).join("");
-    for (const other of others(value)) {
-      yield { pointer, what: JSON.stringify(other), json: changed(json, path, () => other) };
+    for (const other of getReplacements(value)) {
+      yield {
+        pointer,
+        description: JSON.stringify(other),
+        json: updateAtPath(json, path, () => other),
+      };
     }
-    for (const [name, what, other] of otherParts(value)) {
-      const place = name === undefined ? pointer : `${pointer}/${name}`;
-      yield { pointer: place, what, json: changed(json, path, () => other) };
+    for (const [name, description, other] of generateStructuralEdits(value)) {
+      const childPointer = name === undefined ? pointer : `${pointer}/${name}`;
+      yield { pointer: childPointer, description, json: updateAtPath(json, path, () => other) };
     }
   }
 }
 
 type JsonNode = { readonly path: readonly string[]; readonly value: unknown };
 
-function* places(value: unknown, path: readonly string[]): Generator<JsonNode> {
+function* walkJson(value: unknown, path: readonly string[]): Generator<JsonNode> {
   yield { path, value };
   if (typeof value !== "object" || value === null) return;
-  for (const [name, part] of Object.entries(value)) yield* places(part, [...path, name]);
+  for (const [name, part] of Object.entries(value)) yield* walkJson(part, [...path, name]);
 }
 
 /** Returns replacements for a value. */
-function others(value: unknown): readonly unknown[] {
+function getReplacements(value: unknown): readonly unknown[] {
   if (value === null) return ["0", "t1", 0, { count: 0, ids: [] }];
   if (typeof value === "boolean") return [!value, null];
   if (typeof value === "number") return [value + 1, value - 1, null];
   if (typeof value !== "string") return [null];
   if (/^-?\d+$/.test(value)) return [String(BigInt(value) + 1n), String(BigInt(value) - 1n), null];
-  const family = tags.find((each) => each.includes(value)) ?? [`${value}x`, ""];
+  const family = tagFamilies.find((each) => each.includes(value)) ?? [`${value}x`, ""];
   return [...family.filter((tag) => tag !== value), null];
 }
 
-type OtherPart = readonly [part: string | undefined, what: string, value: unknown];
+type StructuralEdit = readonly [part: string | undefined, what: string, value: unknown];
 
 /** Yields the list or object with one part removed, added or moved. */
-function* otherParts(value: unknown): Generator<OtherPart> {
-  if (Array.isArray(value)) yield* otherItems(value);
+function* generateStructuralEdits(value: unknown): Generator<StructuralEdit> {
+  if (Array.isArray(value)) yield* generateListEdits(value);
   else if (typeof value === "object" && value !== null) {
     for (const name of Object.keys(value)) {
       const rest = Object.entries(value).filter(([other]) => other !== name);
@@ -64,20 +72,21 @@ function* otherParts(value: unknown): Generator<OtherPart> {
   }
 }
 
-function* otherItems(list: readonly unknown[]): Generator<OtherPart> {
-  for (const [at, item] of list.entries()) {
-    yield [String(at), "taken out", list.toSpliced(at, 1)];
-    yield [undefined, `${at} twice`, list.toSpliced(at, 0, item)];
-    if (at < list.length - 1) yield [undefined, `${at} last`, [...list.toSpliced(at, 1), item]];
-    for (const [name, part] of missingFields(item, list)) {
+function* generateListEdits(list: readonly unknown[]): Generator<StructuralEdit> {
+  for (const [index, item] of list.entries()) {
+    yield [String(index), "taken out", list.toSpliced(index, 1)];
+    yield [undefined, `${index} twice`, list.toSpliced(index, 0, item)];
+    if (index < list.length - 1)
+      yield [undefined, `${index} last`, [...list.toSpliced(index, 1), item]];
+    for (const [name, part] of getMissingFields(item, list)) {
       const filled = Object.assign({}, item, { [name]: part });
-      yield [`${at}/${name}`, "from another", list.with(at, filled)];
+      yield [`${index}/${name}`, "from another", list.with(index, filled)];
     }
   }
 }
 
 /** Returns the fields that other items of the list have and this one has not. */
-function missingFields(item: unknown, list: readonly unknown[]): ReadonlyMap<string, unknown> {
+function getMissingFields(item: unknown, list: readonly unknown[]): ReadonlyMap<string, unknown> {
   const missing = new Map<string, unknown>();
   if (typeof item !== "object" || item === null) return missing;
   for (const other of list) {
@@ -89,10 +98,10 @@ function missingFields(item: unknown, list: readonly unknown[]): ReadonlyMap<str
 
 /** Returns a copy with another value at an existing pointer; `undefined` removes the value. */
 export function withValue(json: unknown, pointer: string, value: unknown): unknown {
-  return changed(json, pointer.split("/").slice(1), () => value);
+  return updateAtPath(json, pointer.split("/").slice(1), () => value);
 }
 
-function changed(
+function updateAtPath(
   json: unknown,
   path: readonly string[],
   change: (value: unknown) => unknown,
@@ -100,8 +109,8 @@ function changed(
   const [name, ...rest] = path;
   if (name === undefined) return change(json);
   if (Array.isArray(json))
-    return json.with(Number(name), changed(json[Number(name)], rest, change));
+    return json.with(Number(name), updateAtPath(json[Number(name)], rest, change));
   if (typeof json !== "object" || json === null) throw new Error(`nothing at ${name}`);
   if (!Object.hasOwn(json, name)) return json;
-  return { ...json, [name]: changed(Reflect.get(json, name), rest, change) };
+  return { ...json, [name]: updateAtPath(Reflect.get(json, name), rest, change) };
 }

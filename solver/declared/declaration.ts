@@ -1,6 +1,6 @@
 import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
 import * as z from "zod";
-import { jsonUnits } from "../admission/layout/amounts.ts";
+import { parseJsonAmount } from "../admission/layout/amounts.ts";
 
 const name = z
   .string()
@@ -15,11 +15,11 @@ const limit = z.union(
 
 const operation = z
   .strictObject({
-    /** Fields of the input that name a key; from each the amount is taken. */
+    /** The input fields that name a key from which the amount is subtracted. */
     takes: z.array(name).default([]),
     /** Fields that name a key to which the amount is added. */
     adds: z.array(name).default([]),
-    /** The field that says how much, or the same number for all. */
+    /** The field that holds the amount, or a constant amount. */
     amount: z
       .union([name, z.number().positive("a positive number")], "a field name or a positive number")
       .default(1),
@@ -59,49 +59,56 @@ const declarationSchema = z.strictObject({
   newKeys: limit.optional(),
 });
 
-type Written = z.output<typeof declarationSchema>;
+type RawDeclaration = z.output<typeof declarationSchema>;
 
-/** Rules whose numbers are whole units. An operation's `amount` is a field name or a number. */
-export type Declaration = Omit<Written, "operations"> & {
+/** Rules whose numbers are integer minor units. An operation's `amount` is a field name or a number. */
+export type RulesDeclaration = Omit<RawDeclaration, "operations"> & {
   readonly operations: Readonly<
-    Record<string, Omit<Written["operations"][string], "amount"> & { amount: string | bigint }>
+    Record<
+      string,
+      Omit<RawDeclaration["operations"][string], "amount"> & { amount: string | bigint }
+    >
   >;
 };
 
 /** Reads a declaration whose numbers have `scale` decimal places, or returns an error message with its location. */
-export function readDeclaration(text: string, scale = 0): Declaration | string {
-  const read = readPlainJson(text);
-  if (!read.ok) return `${read.problem.line}:${read.problem.column}: ${read.problem.message}`;
-  const declared = declarationSchema.safeParse(read.value);
-  if (declared.success) return inUnits(declared.data, scale);
+export function readDeclaration(text: string, scale = 0): RulesDeclaration | string {
+  const parsed = readPlainJson(text);
+  if (!parsed.ok)
+    return `${parsed.problem.line}:${parsed.problem.column}: ${parsed.problem.message}`;
+  const declared = declarationSchema.safeParse(parsed.value);
+  if (declared.success) return scaleDeclaration(declared.data, scale);
   const [issue] = declared.error.issues;
-  const place = issue?.path.map((step) => `/${String(step)}`).join("") ?? "";
-  const at = ` at ${place || "the top level"}: `;
-  if (issue?.code === "unrecognized_keys") return `${at}unknown field ${issue.keys.join(", ")}`;
+  const pointer = issue?.path.map((step) => `/${String(step)}`).join("") ?? "";
+  const prefix = ` at ${pointer || "the top level"}: `;
+  if (issue?.code === "unrecognized_keys") return `${prefix}unknown field ${issue.keys.join(", ")}`;
   const { message = "" } = (issue?.code === "invalid_key" ? issue.issues[0] : issue) ?? {};
-  return `${at}expected ${message.replace(/^(?:Invalid input: )?(?:expected )?/, "")}`;
+  return `${prefix}expected ${message.replace(/^(?:Invalid input: )?(?:expected )?/, "")}`;
 }
 
-function inUnits({ operations, limits, newKeys }: Written, scale: number): Declaration | string {
+function scaleDeclaration(
+  { operations, limits, newKeys }: RawDeclaration,
+  scale: number,
+): RulesDeclaration | string {
   const problems: string[] = [];
-  const units = (written: string | number | bigint, pointer: string): bigint => {
-    const read = jsonUnits(Number.isSafeInteger(written) ? BigInt(written) : written, scale);
-    if (!read.ok) problems.push(` at ${pointer}: ${read.why}`);
-    return read.ok ? BigInt(String(read.json)) : 0n;
+  const toUnits = (raw: string | number | bigint, pointer: string): bigint => {
+    const parsed = parseJsonAmount(Number.isSafeInteger(raw) ? BigInt(raw) : raw, scale);
+    if (!parsed.ok) problems.push(` at ${pointer}: ${parsed.reason}`);
+    return parsed.ok ? BigInt(String(parsed.json)) : 0n;
   };
-  const optional = (written: Written["newKeys"], pointer: string) =>
-    written === undefined ? undefined : units(written, pointer);
+  const toOptionalUnits = (raw: RawDeclaration["newKeys"], pointer: string) =>
+    raw === undefined ? undefined : toUnits(raw, pointer);
   const declaration = {
     operations: mapValues(operations, ({ amount, ...fields }, key) => ({
       ...fields,
-      amount: typeof amount === "string" ? amount : units(amount, `/operations/${key}/amount`),
+      amount: typeof amount === "string" ? amount : toUnits(amount, `/operations/${key}/amount`),
     })),
     limits: mapValues(limits, ({ atLeast, atMost, ...keys }, key) => ({
       ...keys,
-      atLeast: optional(atLeast, `/limits/${key}/atLeast`),
-      atMost: optional(atMost, `/limits/${key}/atMost`),
+      atLeast: toOptionalUnits(atLeast, `/limits/${key}/atLeast`),
+      atMost: toOptionalUnits(atMost, `/limits/${key}/atMost`),
     })),
-    newKeys: optional(newKeys, "/newKeys"),
+    newKeys: toOptionalUnits(newKeys, "/newKeys"),
   };
   return problems[0] ?? declaration;
 }
@@ -110,5 +117,7 @@ function mapValues<From, To>(
   record: Readonly<Record<string, From>>,
   change: (value: From, key: string) => To,
 ): Record<string, To> {
-  return Object.fromEntries(Object.entries(record).map(([key, it]) => [key, change(it, key)]));
+  return Object.fromEntries(
+    Object.entries(record).map(([key, value]) => [key, change(value, key)]),
+  );
 }

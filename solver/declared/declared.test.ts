@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { answer } from "../admission/cases/demo.testing.ts";
-import { certify } from "../certificate/certificate.ts";
+import { admitWithText } from "../admission/cases/demo.testing.ts";
+import { verifyCertificate } from "../certificate/certificate.ts";
+import { convertRules } from "./convert-rules.ts";
 import { readDeclaration } from "./declaration.ts";
-import { programOf } from "./program-of.ts";
 
 const rules = `{
   "operations": {
@@ -17,8 +17,8 @@ const rules = `{
   "newKeys": 1
 }`;
 
-test("operations that are declared as data are decided, explained and certified without a handler", async () => {
-  const source = await programOf({ path: "rules.json", text: rules });
+test("operations declared as JSON rules are decided, explained and certified without handlers", async () => {
+  const source = await convertRules({ path: "rules.json", text: rules });
   if (typeof source === "string") throw new Error(source);
   const batch = {
     path: "batch.csv",
@@ -33,13 +33,13 @@ test("operations that are declared as data are decided, explained and certified 
     tables: () => import("../admission/tables.ts"),
     options: { lints: "error", searchBound: 8 },
   } as const;
-  const admitted = await answer(submission);
-  expect(admitted).toMatchObject({
+  const outcome = await admitWithText(submission);
+  expect(outcome).toMatchObject({
     status: 0,
     diagnostics: [],
     nextState: "key,balance\na,5\nb,8\nc,2\n",
   });
-  const { result, text } = admitted;
+  const { result, text } = outcome;
   const document = JSON.parse(result ?? "");
   expect(document).toMatchObject({
     schema: "yichus.admission/2",
@@ -51,7 +51,7 @@ test("operations that are declared as data are decided, explained and certified 
     'm3 is refused regardless of balances: it fails the requirement "size above 0".',
   );
   expect(text).toContain(`m2 is deferred by cap \${of} "b" (b at most 9)`);
-  expect(certify(result ?? "")).toMatchObject({ ok: true });
+  expect(verifyCertificate(result ?? "")).toMatchObject({ ok: true });
 });
 
 test.each([
@@ -77,8 +77,8 @@ test.each([
     '{"operations": {"a": {"adds": ["k"]}}, "newKeys": 0.25}',
     ' at /newKeys: "0.25" is not an integer; for decimal amounts, pass --scale 2',
   ],
-])("%s is refused with its place", (text, why) => {
-  expect(readDeclaration(text)).toBe(why);
+])("rejects the invalid rules %s and reports the location", (text, message) => {
+  expect(readDeclaration(text)).toBe(message);
 });
 
 test.each([
@@ -88,12 +88,12 @@ test.each([
     { top_up: { adds: ["k"] }, topUp: { adds: ["k"] } },
     "/operations/topUp: the name is too similar to top_up; rename one of them",
   ],
-])("a name that breaks the generated program is reported: %j", async (operations, why) => {
+])("a name that breaks the generated program is reported: %j", async (operations, message) => {
   const text = JSON.stringify({ operations });
-  expect(await programOf({ path: "r.json", text })).toBe(`r.json: at ${why}.`);
+  expect(await convertRules({ path: "r.json", text })).toBe(`r.json: at ${message}.`);
 });
 
 test("a reserved name is accepted if the generated program does not use it", async () => {
   const text = '{"operations": {"inc": {"takes": ["k"]}}}';
-  expect(await programOf({ path: "r.json", text })).toMatchObject({ path: "r.json" });
+  expect(await convertRules({ path: "r.json", text })).toMatchObject({ path: "r.json" });
 });

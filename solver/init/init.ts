@@ -1,30 +1,33 @@
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { CannotRun, type World } from "@receipts/command-line/world.ts";
-import { whyNot } from "@receipts/disk/why.ts";
-import { filesOf, type templateNames } from "./templates.ts";
+import { CannotRunError, type CommandContext } from "@receipts/command-line/context.ts";
+import { describeFsError } from "@receipts/disk/fs-error.ts";
+import { getTemplateFiles, type templateNames } from "./templates.ts";
 
-type Options = {
+type InitOptions = {
   readonly template: (typeof templateNames)[number];
   readonly folder: string | undefined;
 };
 
-/** Makes a working folder from a template. A file that is there already stops it before anything is written. */
-export function init({ template, folder = template }: Options, { write, out }: World): number {
-  const files = Array.from(filesOf(template), ([name, text]) => ({
+/** Creates a project directory from a template. If any of the files already exists, it fails before writing anything. */
+export function init(
+  { template, folder = template }: InitOptions,
+  { write, out }: CommandContext,
+): number {
+  const files = Array.from(getTemplateFiles(template), ([name, text]) => ({
     path: join(folder, name),
     text,
   }));
-  const taken = files.find(({ path }) => existsSync(path));
-  if (taken !== undefined) {
-    throw new CannotRun(
-      `${taken.path} already exists. Choose another directory: yichus init ${template} --folder mine`,
+  const existing = files.find(({ path }) => existsSync(path));
+  if (existing !== undefined) {
+    throw new CannotRunError(
+      `${existing.path} already exists. Choose another directory: yichus init ${template} --folder mine`,
     );
   }
   try {
     mkdirSync(folder, { recursive: true });
   } catch (error) {
-    throw new CannotRun(`${folder}: cannot be created: ${whyNot(error)}.`);
+    throw new CannotRunError(`${folder}: cannot be created: ${describeFsError(error)}.`);
   }
   write(files);
   out(

@@ -1,29 +1,34 @@
-import type { Declaration } from "../declared/declaration.ts";
-import { programText, type Wording } from "../declared/program-text.ts";
+import type { RulesDeclaration } from "../declared/declaration.ts";
+import { generateProgram, type ProgramOptions } from "../declared/generate-program.ts";
 
-/** What a working folder begins with. */
+/** The initial contents of a project directory. */
 type Template = {
-  readonly declaration: Declaration;
-  readonly wording: Wording;
-  /** Tables: the balances to start from, and a batch of which not all can be admitted. */
+  readonly declaration: RulesDeclaration;
+  readonly programOptions: ProgramOptions;
+  /** The initial balances as CSV. `batch` is a CSV batch that cannot be admitted in full. */
   readonly balances: string;
   readonly batch: string;
   /** Suggested first edits, one per line. */
-  readonly change: readonly [string, string, string];
+  readonly suggestedEdits: readonly [string, string, string];
 };
 
-const none = { takes: [], adds: [], notes: [] };
+const noFields = { takes: [], adds: [], notes: [] };
 
 const templates = {
   transfer: {
     declaration: {
-      operations: { transfer: { ...none, takes: ["source"], adds: ["target"], amount: "amount" } },
+      operations: {
+        transfer: { ...noFields, takes: ["source"], adds: ["target"], amount: "amount" },
+      },
       limits: { "no overdraft": { atLeast: 0 } },
     },
-    wording: { package: "Transfer", about: "Transfers between accounts, with no overdrafts." },
+    programOptions: {
+      package: "Transfer",
+      description: "Transfers between accounts, with no overdrafts.",
+    },
     balances: "account,balance\nann,200\nbo,60\ncy,40\n",
     batch: "id,source,target,amount\nrent,ann,bo,150\ngift,ann,cy,80\nlunch,bo,cy,20\n",
-    change: [
+    suggestedEdits: [
       "List your accounts in balances.csv, with amounts in minor units such as cents.",
       'Add a cap: put `AtMost("cap", Key("cy"), _ -> 500)` in the list of bounds.',
       "Add a fee: one more `Dec` in the specification, and one more `with_change` in the handler.",
@@ -32,16 +37,16 @@ const templates = {
   seats: {
     declaration: {
       operations: {
-        reserve: { ...none, takes: ["show"], amount: "seats", notes: ["customer"] },
-        release: { ...none, adds: ["show"], amount: "seats" },
+        reserve: { ...noFields, takes: ["show"], amount: "seats", notes: ["customer"] },
+        release: { ...noFields, adds: ["show"], amount: "seats" },
       },
       limits: { "not oversold": { atLeast: 0 }, "the hall": { atMost: 150 } },
     },
-    wording: { package: "Seats", about: "Seat reservations and releases for shows." },
+    programOptions: { package: "Seats", description: "Seat reservations and releases for shows." },
     balances: "show,free\nmatinee,40\nevening,120\nlate,12\n",
     batch:
       "id,operation,show,seats,customer\nr1,reserve,late,8,ann\nr2,release,late,4,\nr3,reserve,late,6,bo\nr4,reserve,evening,2,cy\n",
-    change: [
+    suggestedEdits: [
       "List your shows and their free seats in balances.csv.",
       "Change the hall's capacity: edit the `AtMost` bound.",
       "Add a field such as a price to a reservation: edit its `struct` and each pattern that matches it.",
@@ -50,21 +55,21 @@ const templates = {
   budget: {
     declaration: {
       operations: {
-        approve: { ...none, takes: ["department"], amount: "cost", notes: ["approver"] },
+        approve: { ...noFields, takes: ["department"], amount: "cost", notes: ["approver"] },
       },
       limits: {
         "department budget": { atLeast: 0 },
         "company reserve": { atLeast: 50_000, sumOf: ["sales", "it", "hr"] },
       },
     },
-    wording: {
+    programOptions: {
       package: "Budget",
-      about: "Spending limits for each department and for the company.",
+      description: "Spending limits for each department and for the company.",
     },
     balances: "department,left\nsales,30000\nit,60000\nhr,5000\n",
     batch:
       "id,department,cost,approver\np1,sales,20000,kim\np2,it,20000,lee\np3,sales,15000,kim\np4,it,9000,lee\n",
-    change: [
+    suggestedEdits: [
       "List your departments and their remaining budgets in balances.csv.",
       "Change the reserve and the departments that share it: edit the `SumOf` bound.",
       "Add refunds: a `cancel` operation with an `Inc`, like `release` in the seats template.",
@@ -73,20 +78,20 @@ const templates = {
   quota: {
     declaration: {
       operations: {
-        call: { ...none, takes: ["customer"], amount: "weight", notes: ["endpoint"] },
+        call: { ...noFields, takes: ["customer"], amount: "weight", notes: ["endpoint"] },
       },
       limits: { quota: { atLeast: 0 } },
       newKeys: 100,
     },
-    wording: {
+    programOptions: {
       package: "Quota",
-      about: "API call quotas. A new customer starts with 100.",
+      description: "API call quotas. A new customer starts with 100.",
       defaults: { weight: "1" },
     },
     balances: "customer,left\nacme,60\nbob,3\n",
     batch:
       "id,customer,weight,endpoint\nc1,bob,2,/search\nc2,bob,5,/export\nc3,acme,,/search\nc4,newcomer,1,/search\n",
-    change: [
+    suggestedEdits: [
       "List your customers and their remaining quotas in balances.csv.",
       "Change a new customer's quota: edit `new_keys` and the same number in `with_change`.",
       "Refuse expensive calls: add a `Require` to the specification and the same check to the handler.",
@@ -95,16 +100,16 @@ const templates = {
   points: {
     declaration: {
       operations: {
-        earn: { ...none, adds: ["member"], amount: "cents" },
-        redeem: { ...none, takes: ["member"], amount: "points" },
-        gift: { ...none, takes: ["giver"], adds: ["receiver"], amount: "points" },
+        earn: { ...noFields, adds: ["member"], amount: "cents" },
+        redeem: { ...noFields, takes: ["member"], amount: "points" },
+        gift: { ...noFields, takes: ["giver"], adds: ["receiver"], amount: "points" },
       },
       limits: { "no debt": { atLeast: 0 }, cap: { atMost: 10_000 } },
       newKeys: 0,
     },
-    wording: {
+    programOptions: {
       package: "Points",
-      about: "Loyalty points that members earn, redeem and give to each other.",
+      description: "Loyalty points that members earn, redeem and give to each other.",
       effects: { earn: "points_for(cents)" },
       helpers:
         "# Two points for each whole euro.\ndef points_for(cents: Int) -> Int: cents.div(100).mul(2)",
@@ -112,7 +117,7 @@ const templates = {
     balances: "member,points\nann,9800\nbo,1200\ncy,0\n",
     batch:
       "id,operation,member,cents,points,giver,receiver\ne1,earn,ann,12050,,,\nx1,redeem,ann,,500,,\ng1,gift,,,1000,bo,cy\nx2,redeem,cy,,300,,\n",
-    change: [
+    suggestedEdits: [
       "List your members and their points in balances.csv.",
       "Change the points per euro: edit `points_for`, which the specification and the handler share.",
       "Change the cap: edit the `AtMost` bound.",
@@ -124,24 +129,25 @@ export const templateNames = ["transfer", "seats", "budget", "quota", "points"] 
 
 type TemplateName = (typeof templateNames)[number];
 
-/** Returns the files of a working folder by name. */
-export function filesOf(name: TemplateName): ReadonlyMap<string, string> {
-  const { declaration, wording, balances, batch, change }: Template = templates[name];
+/** Returns the files of a new project directory, by name. */
+export function getTemplateFiles(name: TemplateName): ReadonlyMap<string, string> {
+  const { declaration, programOptions, balances, batch, suggestedEdits }: Template =
+    templates[name];
   const rows = balances.trimEnd().split("\n").slice(1);
   const opening = rows.map((row): [string, string] => {
     const [key = "", balance = ""] = row.split(",");
     return [key, balance];
   });
   return new Map([
-    [`${name}.bosatsu`, programText(declaration, { ...wording, opening })],
-    [`${name}_test.bosatsu`, testText(wording.package)],
+    [`${name}.bosatsu`, generateProgram(declaration, { ...programOptions, opening })],
+    [`${name}_test.bosatsu`, generateTests(programOptions.package)],
     ["balances.csv", balances],
     ["batch.csv", batch],
-    ["README.md", readme(name, wording.about, change)],
+    ["README.md", generateReadme(name, programOptions.description, suggestedEdits)],
   ]);
 }
 
-function testText(name: string): string {
+function generateTests(name: string): string {
   return `# \`yichus test .\` runs these.
 package ${name}/Test
 
@@ -154,10 +160,14 @@ tests = TestSuite("balances", [
 `;
 }
 
-function readme(name: string, about: string, change: Template["change"]): string {
+function generateReadme(
+  name: string,
+  description: string,
+  suggestedEdits: Template["suggestedEdits"],
+): string {
   return `# ${name}
 
-${about}
+${description}
 
 \`\`\`sh
 yichus admit . --batch batch.csv --state balances.csv --next-state after.csv --explain
@@ -168,6 +178,6 @@ yichus watch . --batch batch.csv --state balances.csv   # reruns on every save
 
 Suggested first edits (in ${name}.bosatsu unless another file is named):
 
-${change.map((line) => `- ${line}`).join("\n")}
+${suggestedEdits.map((line) => `- ${line}`).join("\n")}
 `;
 }

@@ -1,28 +1,28 @@
 import { type FSWatcher, watch } from "node:fs";
 import { dirname } from "node:path";
-import { CannotRun, type World } from "@receipts/command-line/world.ts";
-import { whyNot } from "@receipts/disk/why.ts";
+import { CannotRunError, type CommandContext } from "@receipts/command-line/context.ts";
+import { describeFsError } from "@receipts/disk/fs-error.ts";
 
 /** Milliseconds to wait, so that files saved together cause one run. */
 const debounceMs = 100;
 
-/** Runs `work` now and after every change in these folders or beside these files. Never returns. */
-export async function watching(
+/** Runs `task` now and after every change in these directories or next to these files. Never returns. */
+export async function watchAndRun(
   paths: readonly string[],
-  { files, error }: Pick<World, "files" | "error">,
-  work: () => Promise<unknown>,
+  { files, error }: Pick<CommandContext, "files" | "error">,
+  task: () => Promise<unknown>,
 ): Promise<never> {
   let wake: () => void = () => undefined;
-  const folders = new Set(
+  const directories = new Set(
     paths.map((path) => (files.kind(path) === "folder" ? path : dirname(path))),
   );
   const watchers: FSWatcher[] = [];
-  for (const folder of folders) {
+  for (const directory of directories) {
     try {
-      watchers.push(watch(folder, () => wake()));
-    } catch (fault) {
-      for (const each of watchers) each.close();
-      throw new CannotRun(`${folder}: cannot be watched: ${whyNot(fault)}.`);
+      watchers.push(watch(directory, () => wake()));
+    } catch (caught) {
+      for (const watcher of watchers) watcher.close();
+      throw new CannotRunError(`${directory}: cannot be watched: ${describeFsError(caught)}.`);
     }
   }
   for (;;) {
@@ -30,10 +30,10 @@ export async function watching(
       wake = resolve;
     });
     try {
-      await work();
-    } catch (fault) {
-      if (!(fault instanceof CannotRun)) throw fault;
-      error(`${fault.message}\n`);
+      await task();
+    } catch (caught) {
+      if (!(caught instanceof CannotRunError)) throw caught;
+      error(`${caught.message}\n`);
     }
     await changed;
     await new Promise((resolve) => setTimeout(resolve, debounceMs));

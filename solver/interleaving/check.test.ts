@@ -1,5 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { ask, check, scenarioOf, verdicts } from "./small-model.testing.ts";
+import {
+  checkOrThrow,
+  createScenario,
+  runCheck,
+  summarizeVerdicts,
+} from "./small-model.testing.ts";
 
 const counter = `
 n = cell("n", 0)
@@ -17,37 +22,40 @@ def n_is(value: Int) -> IO[Bool]:
 def is_two(now: Int) -> Bool: now.eq_Int(2)
 `;
 
-const lost = `${counter}
+const lostUpdate = `${counter}
 properties = [AlwaysAtEnd("none is lost", n_is(2)), Sometimes("both count", n_is(2))]
 export (increment, at_once, properties)
 `;
 
-describe("exact counts", () => {
-  // States, a and b being equal: none written and 0, 1 or 2 have read; one written and the other waits,
-  // holds 0 or holds 1; both written and the counter is 1 or 2. Steps: 7 between these, 4 to see first
-  // that each alone touches the counter.
+describe("exact interleaving counts", () => {
+  // a and b are symmetric, so there are 8 states. Neither has written, and 0, 1 or 2 have read (3). One has written,
+  // and the other has not read, read 0 or read 1 (3). Both have written, and the counter is 1 or 2 (2). There are 7
+  // steps between these states, plus 4 that first explore each operation alone.
   //
-  // Of aAbB abAB abBA baAB baBA bBaA (a and b read, A and B write) the first and the last keep both.
-  test("two increments: 6 interleavings, 4 lose one", async () => {
-    const found = await check(lost, scenarioOf("a: increment 1, b: increment 1"));
-    expect(found.explored).toMatchObject({ interleavings: "6", states: 8, steps: 11 });
-    expect(found.explored?.reduction).toEqual({ components: 1, symmetric: [["a", "b"]] });
-    expect(verdicts(found)).toEqual([
+  // Of aAbB abAB abBA baAB baBA bBaA (a and b read, A and B write), only the first and last keep both updates.
+  test("two increments have 6 interleavings, of which 4 lose an update", async () => {
+    const result = await checkOrThrow(lostUpdate, createScenario("a: increment 1, b: increment 1"));
+    expect(result.explored).toMatchObject({ interleavings: "6", states: 8, steps: 11 });
+    expect(result.explored?.reduction).toEqual({ components: 1, symmetric: [["a", "b"]] });
+    expect(summarizeVerdicts(result)).toEqual([
       "none is lost: violated, 4, abba 1",
       "both count: holds, 2, aabb 0",
     ]);
   });
 
-  test("in one transaction each: 2 interleavings, none loses one", async () => {
-    const found = await check(lost, scenarioOf("a: at_once 1, b: at_once 1"));
-    expect(found.explored).toMatchObject({ interleavings: "2", states: 3 });
-    expect(verdicts(found)).toEqual(["none is lost: holds, 0", "both count: holds, 2, ab 0"]);
+  test("two transactional increments have 2 interleavings, and neither loses an update", async () => {
+    const result = await checkOrThrow(lostUpdate, createScenario("a: at_once 1, b: at_once 1"));
+    expect(result.explored).toMatchObject({ interleavings: "2", states: 3 });
+    expect(summarizeVerdicts(result)).toEqual([
+      "none is lost: holds, 0",
+      "both count: holds, 2, ab 0",
+    ]);
   });
 
-  // b not yet: forgetful at its read, holding 0, before its last write with n 5, at its end: 4 states.
-  // b done: at its read; holding 0 or 1; before its last write with n 5 or, whatever was read, 6; at its
-  // end with n 5 or 6: 7 states.
-  test("what was read and is needed no more tells no states apart", async () => {
+  // Before b runs, a has 4 states: before its read, having read 0, before its last write with n = 5, and finished.
+  // After b it has 7: before its read; having read 0 or 1; before its last write with n = 5 or 6, whatever it read;
+  // and finished with n = 5 or 6.
+  test("a value that was read but is no longer needed does not distinguish states", async () => {
     const body = `${counter}
 def forgetful(by: Int) -> IO[Unit]:
   seen <- n.read().bind()
@@ -57,12 +65,12 @@ def forgetful(by: Int) -> IO[Unit]:
 properties = [AlwaysAtEnd("not one", n_is(5)), Sometimes("six", n_is(6))]
 export (forgetful, at_once, properties)
 `;
-    const found = await check(body, scenarioOf("a: forgetful 5, b: at_once 1"));
-    expect(found.explored).toMatchObject({ interleavings: "4", states: 11 });
+    const result = await checkOrThrow(body, createScenario("a: forgetful 5, b: at_once 1"));
+    expect(result.explored).toMatchObject({ interleavings: "4", states: 11 });
   });
 
-  // After its read, an operation has only `n.write(1)` left, whatever its input. None has written: 4 states.
-  // One has: the other is a or b at its read, or either at its write, 3 states. Both have: 1.
+  // After its read, an operation has only `n.write(1)` left, whatever its input. There are 4 states where neither has
+  // written, 3 where one has (a or b before its read, or either before its write), and 1 where both have.
   test("different operations with the same steps left share states", async () => {
     const body = `${counter}
 def raise(by: Int) -> IO[Unit]:
@@ -72,12 +80,12 @@ def raise(by: Int) -> IO[Unit]:
 properties = [SometimesAtEnd("one", n_is(1))]
 export (raise, properties)
 `;
-    const found = await check(body, scenarioOf("a: raise 1, b: raise 2"));
-    expect(found.explored).toMatchObject({ interleavings: "6", states: 8 });
-    expect(verdicts(found)).toEqual(["one: holds, 6, aabb 0"]);
+    const result = await checkOrThrow(body, createScenario("a: raise 1, b: raise 2"));
+    expect(result.explored).toMatchObject({ interleavings: "6", states: 8 });
+    expect(summarizeVerdicts(result)).toEqual(["one: holds, 6, aabb 0"]);
   });
 
-  test("operations that hold long values which differ only at the end stay apart", async () => {
+  test("operations whose long values differ only in the last element are not merged", async () => {
     const body = `${counter}
 def add_all(items: List[Int]) -> IO[Unit]: at_once(items.foldl_List(0, add))
 
@@ -87,12 +95,12 @@ def long(last: Int) -> IO[Unit]:
 properties = [SometimesAtEnd("three", n_is(3))]
 export (long, properties)
 `;
-    const found = await check(body, scenarioOf("a: long 1, b: long 2"));
-    expect(verdicts(found)).toEqual(["three: holds, 6, aabb 0"]);
+    const result = await checkOrThrow(body, createScenario("a: long 1, b: long 2"));
+    expect(summarizeVerdicts(result)).toEqual(["three: holds, 6, aabb 0"]);
   });
 
-  // b goes before, after, or into one of the two gaps of a, and is then lost.
-  test("what was read and is needed later is kept over a step on another cell", async () => {
+  // b runs before a, after a, or in one of a's two gaps, where its update is lost.
+  test("a value that is needed later is retained across a step on another cell", async () => {
     const body = `${counter}
 m = cell("m", 0)
 
@@ -104,36 +112,36 @@ def late(by: Int) -> IO[Unit]:
 properties = [AlwaysAtEnd("none is lost", n_is(2)), Sometimes("both count", n_is(2))]
 export (late, at_once, properties)
 `;
-    const found = await check(body, scenarioOf("a: late 1, b: at_once 1"));
-    expect(found.explored).toMatchObject({ interleavings: "4", states: 11 });
-    expect(verdicts(found)).toEqual([
+    const result = await checkOrThrow(body, createScenario("a: late 1, b: at_once 1"));
+    expect(result.explored).toMatchObject({ interleavings: "4", states: 11 });
+    expect(summarizeVerdicts(result)).toEqual([
       "none is lost: violated, 2, aaba 1",
       "both count: holds, 2, aaab 0",
     ]);
   });
 
-  // Where the transaction goes into aA: before, between (and is then lost), or after.
-  test("one of each: 3 interleavings, 1 loses one", async () => {
-    const found = await check(lost, scenarioOf("a: increment 1, b: at_once 1"));
-    expect(found.explored).toMatchObject({ interleavings: "3", reduction: { symmetric: [] } });
-    expect(verdicts(found)).toEqual([
+  // The transaction runs before a's read, between its read and write (where its update is lost), or after.
+  test("a plain and a transactional increment have 3 interleavings, of which 1 loses an update", async () => {
+    const result = await checkOrThrow(lostUpdate, createScenario("a: increment 1, b: at_once 1"));
+    expect(result.explored).toMatchObject({ interleavings: "3", reduction: { symmetric: [] } });
+    expect(summarizeVerdicts(result)).toEqual([
       "none is lost: violated, 1, aba 1",
       "both count: holds, 2, aab 0",
     ]);
   });
 
   // 8!/2!^4 = 2520; the 4! serial ones lose nothing.
-  test("four increments: 2520 interleavings, 2496 lose one", async () => {
-    const body = lost.replaceAll("n_is(2)", "n_is(4)");
-    const found = await check(
+  test("four increments have 2520 interleavings, of which 2496 lose an update", async () => {
+    const body = lostUpdate.replaceAll("n_is(2)", "n_is(4)");
+    const result = await checkOrThrow(
       body,
-      scenarioOf([..."abcd"].map((id) => `${id}: increment 1`).join(", ")),
+      createScenario([..."abcd"].map((id) => `${id}: increment 1`).join(", ")),
     );
-    expect(found.explored?.interleavings).toBe("2520");
-    expect(found.properties.map(({ interleavings }) => interleavings)).toEqual(["2496", "24"]);
+    expect(result.explored?.interleavings).toBe("2520");
+    expect(result.properties.map(({ interleavings }) => interleavings)).toEqual(["2496", "24"]);
   });
 
-  test("a violation in between is not one at the end, and is found where it first can be", async () => {
+  test("an intermediate violation fails Always at the earliest step, but not AlwaysAtEnd", async () => {
     const body = `${counter}
 def is_not(value: Int) -> IO[Bool]:
   now <- n.read().bind()
@@ -146,8 +154,11 @@ properties = [
 ]
 export (at_once, properties)
 `;
-    const found = await check(body, scenarioOf("a: at_once 1, b: at_once 1, c: at_once 1"));
-    expect(verdicts(found)).toEqual([
+    const result = await checkOrThrow(
+      body,
+      createScenario("a: at_once 1, b: at_once 1, c: at_once 1"),
+    );
+    expect(summarizeVerdicts(result)).toEqual([
       "never two: violated, 6, ab 0",
       "not two at the end: holds, 0",
       "one: holds, 6, a 0",
@@ -155,7 +166,7 @@ export (at_once, properties)
   });
 });
 
-const two = `${counter}
+const twoCounters = `${counter}
 m = cell("m", 0)
 
 def other(by: Int) -> IO[Unit]:
@@ -173,36 +184,40 @@ def both(at_n: Int, at_m: Int) -> IO[Bool]:
   pure(and(is_n, is_m))
 `;
 
-describe("what is explored apart", () => {
-  test("operations on different cells: counts are of the whole", async () => {
-    const body = `${two}
+describe("independent groups", () => {
+  test("operations on different cells are explored separately, but counted together", async () => {
+    const body = `${twoCounters}
 properties = [Sometimes("n", n_is(2)), SometimesAtEnd("m", m_is(2)), AlwaysAtEnd("n at the end", n_is(2))]
 export (increment, other, properties)
 `;
-    const found = await check(body, scenarioOf("a: increment 1, b: increment 1, c: other 1"));
+    const result = await checkOrThrow(
+      body,
+      createScenario("a: increment 1, b: increment 1, c: other 1"),
+    );
     // Two groups, of 4 steps in 6 ways and of 3 steps in one: 6 * 7!/(4! 3!) = 210.
-    expect(found.explored).toMatchObject({ interleavings: "210", reduction: { components: 2 } });
-    expect(found.operations.map(({ component }) => component)).toEqual([0, 0, 1]);
-    expect(verdicts(found)).toEqual([
+    expect(result.explored).toMatchObject({ interleavings: "210", reduction: { components: 2 } });
+    expect(result.operations.map(({ component }) => component)).toEqual([0, 0, 1]);
+    expect(summarizeVerdicts(result)).toEqual([
       "n: holds, 70, aabb 0",
       "m: holds, 210, cccaabb 0",
       "n at the end: violated, 140, abbaccc 1",
     ]);
   });
 
-  test("a property that reads cells of both joins them", async () => {
-    const body = `${two}
+  test("a property that reads cells of two groups merges the groups", async () => {
+    const body = `${twoCounters}
 properties = [Sometimes("both", both(1, 1))]
 export (increment, other, properties)
 `;
-    const found = await check(body, scenarioOf("a: increment 1, c: other 1"));
-    expect(found.explored).toMatchObject({ interleavings: "10", reduction: { components: 1 } });
-    // n is 1 from the second a on, m up to the third c: that one is last of all, 4!/(2! 2!) ways.
-    expect(verdicts(found)).toEqual(["both: holds, 6, aacc 0"]);
+    const result = await checkOrThrow(body, createScenario("a: increment 1, c: other 1"));
+    expect(result.explored).toMatchObject({ interleavings: "10", reduction: { components: 1 } });
+    // n is 1 after the second a, and m is 1 until the third c. That step must come last, which leaves 4!/(2! 2!)
+    // orders.
+    expect(summarizeVerdicts(result)).toEqual(["both: holds, 6, aacc 0"]);
   });
 
-  test("a cell that is touched only in some interleavings joins all the same", async () => {
-    const body = `${two}
+  test("a cell that is touched only in some interleavings still merges the groups", async () => {
+    const body = `${twoCounters}
 def copies(_: Int) -> IO[Unit]:
   seen <- n.read().bind()
   if is_two(seen):
@@ -213,15 +228,18 @@ def copies(_: Int) -> IO[Unit]:
 properties = [Sometimes("m", m_is(2)), Sometimes("n", n_is(2))]
 export (copies, increment, other, properties)
 `;
-    const found = await check(body, scenarioOf("a: increment 2, b: copies, c: other 5"));
-    expect(found.explored?.reduction.components).toBe(1);
-    // b copies after aa: aabb with ccc among it, 7!/(4! 3!) ways. Else b only reads: in 2 ways before
-    // the second a, with ccc among these three, 2 * 6!/(3! 3!).
-    expect(verdicts(found)).toEqual(["m: holds, 35, aabb 0", "n: holds, 75, aa 0"]);
+    const result = await checkOrThrow(
+      body,
+      createScenario("a: increment 2, b: copies, c: other 5"),
+    );
+    expect(result.explored?.reduction.components).toBe(1);
+    // b copies if it runs after aa: aabb interleaved with ccc gives 7!/(4! 3!) orders. Otherwise b only reads, at one
+    // of 2 positions before the second a, which with ccc gives 2 * 6!/(3! 3!).
+    expect(summarizeVerdicts(result)).toEqual(["m: holds, 35, aabb 0", "n: holds, 75, aa 0"]);
   });
 });
 
-const locked = `${counter}
+const lockedCounter = `${counter}
 lock = cell("lock", False)
 
 def is_free(taken: Bool) -> Bool: not(taken)
@@ -240,26 +258,26 @@ def twice(_: Int) -> IO[Unit]:
   transaction(take(0))
 `;
 
-describe("waiting", () => {
-  const body = `${locked}
+describe("blocking operations", () => {
+  const body = `${lockedCounter}
 properties = [AlwaysAtEnd("none is lost", n_is(2)), Sometimes("both count", n_is(2))]
 export (guarded, twice, properties)
 `;
 
-  test("behind a lock, two increments have 2 interleavings", async () => {
-    const found = await check(body, scenarioOf("a: guarded 1, b: guarded 1"));
-    expect(found.explored?.interleavings).toBe("2");
-    expect(verdicts(found)).toEqual([
+  test("two increments under a lock have 2 interleavings", async () => {
+    const result = await checkOrThrow(body, createScenario("a: guarded 1, b: guarded 1"));
+    expect(result.explored?.interleavings).toBe("2");
+    expect(summarizeVerdicts(result)).toEqual([
       "none is lost: holds, 0",
       "both count: holds, 2, aaaabbb 0",
       "every operation comes to its end: holds, 0",
     ]);
-    expect(found.schedules[0]?.steps[1]?.waiting).toEqual(["b"]);
+    expect(result.schedules[0]?.steps[1]?.waiting).toEqual(["b"]);
   });
 
-  test("what waits for ever is reported, and is not an end", async () => {
-    const found = await check(body, scenarioOf("a: twice, b: guarded 1"));
-    expect(verdicts(found)).toEqual([
+  test("a deadlock is reported, and does not count as an end state", async () => {
+    const result = await checkOrThrow(body, createScenario("a: twice, b: guarded 1"));
+    expect(summarizeVerdicts(result)).toEqual([
       "none is lost: holds, 0",
       "both count: violated, no interleaving reaches it, 0",
       // Before b, after b, or with b's four steps done in between: the lock keeps them together.
@@ -268,15 +286,18 @@ export (guarded, twice, properties)
   });
 });
 
-describe("reported before anything is explored", () => {
-  const reasonOf = async (properties: string, operations = "a: increment 1"): Promise<unknown> => {
-    const body = `${two}
+describe("property defects reported before exploration", () => {
+  const getReasons = async (
+    properties: string,
+    operations = "a: increment 1",
+  ): Promise<unknown> => {
+    const body = `${twoCounters}
 properties = ${properties}
 export (increment, other, properties)
 `;
-    const { explored, properties: judged } = await check(body, scenarioOf(operations));
+    const { explored, properties: results } = await checkOrThrow(body, createScenario(operations));
     expect(explored).toBeNull();
-    return judged.map(({ verdict, reason }) => `${verdict}: ${reason}`);
+    return results.map(({ verdict, reason }) => `${verdict}: ${reason}`);
   };
 
   test.each([
@@ -298,43 +319,43 @@ export (increment, other, properties)
       "inconclusive: not paired: add a Sometimes property on the same cells to show that it is not vacuous",
     ],
   ])("%s", async (properties, reason) => {
-    const [first] = (await reasonOf(properties)) as string[];
+    const [first] = (await getReasons(properties)) as string[];
     expect(first).toBe(reason);
   });
 
-  test("the others are then not explored", async () => {
-    expect(await reasonOf('[Sometimes("x", n_is(0)), Sometimes("y", n_is(1))]')).toEqual([
+  test("one defective property prevents exploring the others", async () => {
+    expect(await getReasons('[Sometimes("x", n_is(0)), Sometimes("y", n_is(1))]')).toEqual([
       "inconclusive: vacuous: true at the start, before any operation has run",
       "inconclusive: not explored, because of another property",
     ]);
   });
 });
 
-describe("the bound", () => {
-  test("what was not found is inconclusive; what was found stands", async () => {
-    const body = `${lost.replace("properties = [", 'properties = [Sometimes("one", n_is(1)), ')}`;
-    const scenario = scenarioOf(
-      [..."abcdef"].map((id, at) => `${id}: increment ${at + 1}`).join(", "),
+describe("search bound", () => {
+  test("properties decided within the bound keep their verdicts, and the rest are inconclusive", async () => {
+    const body = `${lostUpdate.replace("properties = [", 'properties = [Sometimes("one", n_is(1)), ')}`;
+    const scenario = createScenario(
+      [..."abcdef"].map((id, index) => `${id}: increment ${index + 1}`).join(", "),
     );
-    const found = await check(body, scenario, { bound: 40 });
-    expect(found.explored).toMatchObject({ interleavings: null, bound: 40 });
-    expect(found.properties.map(({ name, verdict, reason }) => [name, verdict, reason])).toEqual([
+    const result = await checkOrThrow(body, scenario, { bound: 40 });
+    expect(result.explored).toMatchObject({ interleavings: null, bound: 40 });
+    expect(result.properties.map(({ name, verdict, reason }) => [name, verdict, reason])).toEqual([
       ["one", "holds", null],
       ["none is lost", "inconclusive", "search bound exhausted"],
       ["both count", "holds", null],
     ]);
-    expect(found.schedules[0]?.fewest).toBe(false);
+    expect(result.schedules[0]?.fewest).toBe(false);
   });
 });
 
 describe("replay", () => {
-  const scenario = scenarioOf("a: increment 1, b: increment 1");
+  const scenario = createScenario("a: increment 1, b: increment 1");
 
   test("follows one schedule and shows the state after each step", async () => {
-    const found = await check(lost, scenario, { replay: ["a", "b", "b", "a"] });
-    expect(found.schedule.map(({ state }) => state[0]?.value)).toEqual(["0", "0", "1", "1"]);
-    expect(found.schedule.map(({ preempts }) => preempts)).toEqual([null, "a", null, null]);
-    expect(verdicts(found)).toEqual([
+    const result = await checkOrThrow(lostUpdate, scenario, { replay: ["a", "b", "b", "a"] });
+    expect(result.schedule.map(({ state }) => state[0]?.value)).toEqual(["0", "0", "1", "1"]);
+    expect(result.schedule.map(({ preempts }) => preempts)).toEqual([null, "a", null, null]);
+    expect(summarizeVerdicts(result)).toEqual([
       "none is lost: violated",
       "both count: inconclusive, this schedule does not reach it",
     ]);
@@ -343,21 +364,25 @@ describe("replay", () => {
   test.each([
     [["a", "x"], 'replay.json: at /1: the scenario has no operation "x".'],
     [["a", "a", "a"], "replay.json: at /2: a has already finished."],
-  ])("%j", async (replay, problem) => {
-    const { status, problems } = await ask(lost, scenario, { replay });
+  ])("rejects the schedule %j", async (replay, problem) => {
+    const { status, problems } = await runCheck(lostUpdate, scenario, { replay });
     expect(status).toBe(2);
     expect(problems).toContain(problem);
   });
 });
 
-describe("what does not fit", () => {
+describe("invalid programs and scenarios", () => {
   test.each([
-    [lost, "a: decrement 1", 'at /operations/0/operation: there is no handler "decrement"'],
-    [lost, "a: increment x", "at /operations/0/input: expected an integer"],
-    [lost, "a: increment 1, a: increment 1", 'at /operations/1/id: the id "a" is already used'],
+    [lostUpdate, "a: decrement 1", 'at /operations/0/operation: there is no handler "decrement"'],
+    [lostUpdate, "a: increment x", "at /operations/0/input: expected an integer"],
+    [
+      lostUpdate,
+      "a: increment 1, a: increment 1",
+      'at /operations/1/id: the id "a" is already used',
+    ],
     [`${counter}export increment\n`, "a: increment 1", "No package exports properties"],
     [
-      lost.replace("n_is(2)", 'n_is(2)), Sometimes("none is lost", n_is(1)'),
+      lostUpdate.replace("n_is(2)", 'n_is(2)), Sometimes("none is lost", n_is(1)'),
       "a: increment 1",
       'Two properties are named "none is lost".',
     ],
@@ -374,16 +399,19 @@ export (increment, properties)
       'The property "x" must be read-only, but it contains a write.',
     ],
     [
-      `${lost}\ndef inner(by: Int) -> IO[Unit]:\n  _ <- increment(by).bind()\n  cell("new", 0).write(1)\nexport inner\n`,
+      `${lostUpdate}\ndef inner(by: Int) -> IO[Unit]:\n  _ <- increment(by).bind()\n  cell("new", 0).write(1)\nexport inner\n`,
       "a: inner 1",
       'The cell "new" is not a top-level value',
     ],
-    [`${lost}\nk = cell("n", 0)\nexport k\n`, "a: increment 1", 'Two cells are named "n".'],
-  ])("%#", async (body, operations, problem) => {
-    const { status, problems } = await ask(body, scenarioOf(operations));
-    expect(status).toBe(2);
-    expect(problems).toContain(problem);
-  });
+    [`${lostUpdate}\nk = cell("n", 0)\nexport k\n`, "a: increment 1", 'Two cells are named "n".'],
+  ])(
+    "exits with status 2 and explains the problem (case %#)",
+    async (body, operations, problem) => {
+      const { status, problems } = await runCheck(body, createScenario(operations));
+      expect(status).toBe(2);
+      expect(problems).toContain(problem);
+    },
+  );
 
   test.each([
     [{ initial: { x: "1" } }, 'at /initial/x: there is no cell "x"'],
@@ -394,22 +422,28 @@ export (increment, properties)
       'at /steps: unknown field "steps"; a scenario has schema, operations, initial, properties, database',
     ],
     [{ schema: "yichus.scenario/2" }, 'at /schema: expected "yichus.scenario/1"'],
-  ])("%j", async (rest, problem) => {
-    const { status, problems } = await ask(lost, scenarioOf("a: increment 1", rest));
+  ])("rejects a scenario with %j", async (overrides, problem) => {
+    const { status, problems } = await runCheck(
+      lostUpdate,
+      createScenario("a: increment 1", overrides),
+    );
     expect(status).toBe(2);
     expect(problems).toContain(problem);
   });
 });
 
-test("a scenario sets what cells start with, and which properties are checked", async () => {
-  const rest = { initial: { n: "5" }, properties: ["both count"] };
-  const found = await check(lost, scenarioOf("a: increment -3", rest));
-  expect(found.initial).toEqual([{ cell: "n", value: "5" }]);
-  expect(verdicts(found)).toEqual(["both count: holds, 1, aa 0"]);
+test("a scenario sets the initial cell values and selects the properties to check", async () => {
+  const overrides = { initial: { n: "5" }, properties: ["both count"] };
+  const result = await checkOrThrow(lostUpdate, createScenario("a: increment -3", overrides));
+  expect(result.initial).toEqual([{ cell: "n", value: "5" }]);
+  expect(summarizeVerdicts(result)).toEqual(["both count: holds, 1, aa 0"]);
 });
 
-test("the text tells the violation step by step", async () => {
-  const { text, status } = await ask(lost, scenarioOf("a: increment 1, b: increment 1"));
+test("the text report lists a violation step by step", async () => {
+  const { text, status } = await runCheck(
+    lostUpdate,
+    createScenario("a: increment 1, b: increment 1"),
+  );
   expect(status).toBe(1);
   expect(text).toBe(`VIOLATED  always at the end: none is lost (broken by 4 of 6)
 holds     sometimes: both count (reached by 2 of 6)

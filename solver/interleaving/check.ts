@@ -1,106 +1,120 @@
-import type { Interleaving } from "@receipts/formats/solver/interleaving.ts";
+import type { InterleavingResult } from "@receipts/formats/solver/interleaving.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { type Compilation, type CompileOptions, compile } from "../bosatsu/compile.ts";
 import type { MeterOptions } from "../bosatsu/evaluate/meter.ts";
 import type { Problem } from "../bosatsu/tree/problem.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import { type Fault, FaultError } from "../program/fault.ts";
+import { InputError, type InputErrorInfo } from "../program/input-error.ts";
 import { exploreGroups } from "./explore.ts";
-import { judge } from "./judge.ts";
 import { precheck } from "./precheck.ts";
-import { loadModel, type Model } from "./program/model.ts";
+import { type InterleavingModel, loadModel } from "./program/model.ts";
 import { readSchedule } from "./read-schedule.ts";
 import {
-  doubtedResult,
-  exploredResult,
+  buildExplorationResult,
+  buildInvalidPropertyResult,
+  buildReplayResult,
   type InterleavingFiles,
-  replayedResult,
 } from "./result/result.ts";
 import { simulate } from "./simulate.ts";
+import { decideProperties } from "./verdicts.ts";
 
-export type Inquiry = {
+export type InterleavingRequest = {
   readonly sources: readonly Source[];
   readonly scenario: Source;
   /** A schedule to replay instead of exploring. */
   readonly replay?: Source | undefined;
-  readonly options: InquiryOptions;
+  readonly options: InterleavingOptions;
 };
 
-type InquiryOptions = CompileOptions &
+type InterleavingOptions = CompileOptions &
   MeterOptions & {
     /** Exploring stops after this many steps. */
     readonly bound: number;
     /** Called before each stage. */
-    readonly onStage?: ((stage: InquiryStage) => void) | undefined;
+    readonly onStage?: ((stage: InterleavingStage) => void) | undefined;
   };
 
-type InquiryStage = "compile" | "unfold" | "explore" | "judge";
+type InterleavingStage = "compile" | "unfold" | "explore" | "judge";
 
-export type Checked = {
+export type InterleavingOutcome = {
   readonly problems: readonly Problem[];
   readonly texts: ReadonlyMap<string, string>;
 } & (
-  | { readonly ok: true; readonly interleaving: Interleaving }
+  | { readonly ok: true; readonly interleaving: InterleavingResult }
   /** `fault` is `undefined` when the compiler's problems stopped the check. */
-  | { readonly ok: false; readonly fault: Fault | undefined }
+  | { readonly ok: false; readonly error: InputErrorInfo | undefined }
 );
 
 /**
- * Compiles sources and scenario into a model, reports vacuous properties, explores the model, and judges every
+ * Compiles the sources and scenario into a model, reports vacuous properties, explores the model, and decides every
  * property.
  */
-export async function checkInterleavings(inquiry: Inquiry): Promise<Checked> {
-  const { sources, scenario, replay, options } = inquiry;
+export async function checkInterleavings(
+  request: InterleavingRequest,
+): Promise<InterleavingOutcome> {
+  const { sources, scenario, replay, options } = request;
   options.onStage?.("compile");
   const compilation = compile(sources, options);
   const { problems, texts } = compilation;
-  if (compilation.failed) return { ok: false, problems, fault: undefined, texts };
+  if (compilation.failed) return { ok: false, problems, error: undefined, texts };
   try {
     options.onStage?.("unfold");
-    const model = modelOf(compilation, sources, scenario.text, options);
-    const files = await digests(sources, scenario);
+    const model = buildModel(compilation, sources, scenario.text, options);
+    const files = await hashInputs(sources, scenario);
     const interleaving =
-      replay === undefined ? explored(model, files, options) : replayed(model, files, replay);
+      replay === undefined
+        ? exploreModel(model, files, options)
+        : replaySchedule(model, files, replay);
     return { ok: true, interleaving, problems, texts };
   } catch (error) {
-    if (!(error instanceof FaultError)) throw error;
-    return { ok: false, problems, fault: error.fault, texts };
+    if (!(error instanceof InputError)) throw error;
+    return { ok: false, problems, error: error.info, texts };
   }
 }
 
-/** Returns the model of a scenario. Throws a `FaultError` when it does not fit the compiled packages. */
-export function modelOf(
+/** Builds the model for a scenario. Throws if the scenario does not match the compiled packages. */
+export function buildModel(
   { packages }: Pick<Compilation, "packages">,
   sources: readonly Source[],
   scenario: string,
   limits: MeterOptions = {},
-): Model {
+): InterleavingModel {
   const paths = new Set(sources.map(({ path }) => path));
-  const own = packages.filter(({ resolved }) => paths.has(resolved.path));
-  return loadModel(packages, own, scenario, limits);
+  const userPackages = packages.filter(({ resolved }) => paths.has(resolved.path));
+  return loadModel(packages, userPackages, scenario, limits);
 }
 
-function explored(
-  model: Model,
+function exploreModel(
+  model: InterleavingModel,
   files: InterleavingFiles,
-  { bound, onStage }: Inquiry["options"],
-): Interleaving {
-  const doubts = precheck(model);
-  if (doubts.length > 0) return doubtedResult(model, doubts, files);
+  { bound, onStage }: InterleavingRequest["options"],
+): InterleavingResult {
+  const defects = precheck(model);
+  if (defects.length > 0) return buildInvalidPropertyResult(model, defects, files);
   onStage?.("explore");
   const exploration = exploreGroups(model, bound);
   onStage?.("judge");
-  return exploredResult(model, exploration, judge(model, exploration), { files, bound });
+  return buildExplorationResult(model, exploration, decideProperties(model, exploration), {
+    files,
+    bound,
+  });
 }
 
-function replayed(model: Model, files: InterleavingFiles, replay: Source): Interleaving {
-  return replayedResult(model, simulate(model, readSchedule(model, replay)), files);
+function replaySchedule(
+  model: InterleavingModel,
+  files: InterleavingFiles,
+  replay: Source,
+): InterleavingResult {
+  return buildReplayResult(model, simulate(model, readSchedule(model, replay)), files);
 }
 
-async function digests(sources: readonly Source[], scenario: Source): Promise<InterleavingFiles> {
-  const file = async ({ path, text }: Source): Promise<InterleavingFiles["scenario"]> => ({
+async function hashInputs(
+  sources: readonly Source[],
+  scenario: Source,
+): Promise<InterleavingFiles> {
+  const hashFile = async ({ path, text }: Source): Promise<InterleavingFiles["scenario"]> => ({
     path,
     sha256: await sha256OfText(text),
   });
-  return { sources: await Promise.all(sources.map(file)), scenario: await file(scenario) };
+  return { sources: await Promise.all(sources.map(hashFile)), scenario: await hashFile(scenario) };
 }

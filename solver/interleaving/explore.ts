@@ -1,34 +1,40 @@
-import { connectedGroups } from "../orders/groups.ts";
-import { cellsIn, explore, type Graph, type Threads, threadsMax } from "../orders/interleavings.ts";
-import { questionFault } from "../program/fault.ts";
-import type { Model } from "./program/model.ts";
-import { remembered } from "./program/remember.ts";
-import { ended } from "./program/unfold.ts";
+import { findConnectedGroups } from "../orders/groups.ts";
+import {
+  exploreStates,
+  getCells,
+  type StateGraph,
+  type ThreadModel,
+  threadsMax,
+} from "../orders/interleavings.ts";
+import { createPointerError } from "../program/input-error.ts";
+import { memoizeAction } from "./program/memoize-action.ts";
+import type { InterleavingModel } from "./program/model.ts";
+import { endPosition } from "./program/unfold.ts";
 
 /** Operations that share cells or properties only with each other, and their state graph. */
-export type Group = {
-  /** Places in the scenario, ascending; thread n of the graph is member n. */
+export type OperationGroup = {
+  /** Operation indexes in the scenario, ascending. Thread n of the graph is member n. */
   readonly members: readonly number[];
   /** By member: its class of equal operations, which breaks ties between schedules. */
   readonly ranks: readonly number[];
-  readonly graph: Graph;
+  readonly graph: StateGraph;
   /** By cell: whether a member was seen to read or write it. */
   readonly touched: readonly boolean[];
-  readonly properties: readonly Answers[];
+  readonly properties: readonly PropertyValues[];
 };
 
 /** The value of one property in every state of a group. */
-type Answers = {
+type PropertyValues = {
   /** By node: 1 for true. */
-  readonly answers: Uint8Array;
+  readonly values: Uint8Array;
   /** By cell: whether the property read it in some state. */
   readonly reads: readonly boolean[];
 };
 
 export type Exploration = {
-  readonly groups: readonly Group[];
+  readonly groups: readonly OperationGroup[];
   readonly complete: boolean;
-  /** Steps taken in all, those of smaller groups that were joined later included. */
+  /** The total number of steps, including those of smaller groups that were later merged. */
   readonly steps: number;
 };
 
@@ -37,19 +43,19 @@ export type Exploration = {
  * merges groups that touched one cell or that one property reads, until none are left to merge. No group then
  * touches a cell of another, so it behaves in any interleaving as it did alone (by induction on the steps).
  */
-export function exploreGroups(model: Model, stepsMax: number): Exploration {
+export function exploreGroups(model: InterleavingModel, stepsMax: number): Exploration {
   let steps = 0;
-  const exploreGroup = (members: readonly number[]): Group => {
-    const group = explored(model, members, Math.max(0, stepsMax - steps));
+  const exploreGroup = (members: readonly number[]): OperationGroup => {
+    const group = buildGroup(model, members, Math.max(0, stepsMax - steps));
     steps += group.graph.target.length;
     return group;
   };
   let groups = model.operations.map((_, operation) => exploreGroup([operation]));
   for (;;) {
-    const joined = connectedGroups(model.operations.length, linksOf(model, groups));
-    if (joined.length === groups.length) break;
+    const merged = findConnectedGroups(model.operations.length, findDependencies(model, groups));
+    if (merged.length === groups.length) break;
     const known = groups;
-    groups = joined.map(
+    groups = merged.map(
       (members) =>
         known.find((group) => String(group.members) === String(members)) ?? exploreGroup(members),
     );
@@ -57,10 +63,14 @@ export function exploreGroups(model: Model, stepsMax: number): Exploration {
   return { groups, complete: groups.every(({ graph }) => graph.complete), steps };
 }
 
-/** Explores one group. Throws a `FaultError` when it has more than `threadsMax` members. */
-function explored(model: Model, members: readonly number[], stepsMax: number): Group {
+/** Explores one group. Throws if it has more than `threadsMax` members. */
+function buildGroup(
+  model: InterleavingModel,
+  members: readonly number[],
+  stepsMax: number,
+): OperationGroup {
   if (members.length > threadsMax) {
-    throw questionFault(
+    throw createPointerError(
       `/operations/${members[threadsMax]}`,
       `${members.length} operations share cells, and at most ${threadsMax} can be explored together.`,
       "Remove some operations: most concurrency bugs need only a few.",
@@ -68,50 +78,60 @@ function explored(model: Model, members: readonly number[], stepsMax: number): G
   }
   const touched = model.cells.map(() => false);
   const operations = members.flatMap((member) => model.operations[member] ?? []);
-  const threads: Threads = {
+  const threads: ThreadModel = {
     positions: operations.map(({ start }) => start),
     cells: [...model.initial],
-    step: model.unfolding.rememberedStep(touched),
-    hasEnded: (position) => position === ended,
+    step: model.unfolding.createMemoizedStep(touched),
+    hasEnded: (position) => position === endPosition,
   };
-  const graph = explore(threads, stepsMax);
+  const graph = exploreStates(threads, stepsMax);
   const ranks = operations.map((operation) => operation.class);
-  return { members, ranks, graph, touched, properties: answersIn(model, graph) };
+  return { members, ranks, graph, touched, properties: evaluateProperties(model, graph) };
 }
 
-function answersIn({ properties, cells, unfolding }: Model, graph: Graph): readonly Answers[] {
+function evaluateProperties(
+  { properties, cells, unfolding }: InterleavingModel,
+  graph: StateGraph,
+): readonly PropertyValues[] {
   const state = new Int32Array(cells.length);
   return properties.map((property) => {
     const reads = cells.map(() => false);
-    const ask = remembered(
-      (_, values, touch) => (unfolding.ask(property, values, touch) ? 1 : 0),
+    const evaluate = memoizeAction(
+      (_, cellValues, touch) => (unfolding.evaluateProperty(property, cellValues, touch) ? 1 : 0),
       reads,
     );
-    const answers = new Uint8Array(graph.nodes);
+    const values = new Uint8Array(graph.nodes);
     for (let node = 0; node < graph.nodes; node += 1) {
-      answers[node] = ask(0, cellsIn(graph, node, state));
+      values[node] = evaluate(0, getCells(graph, node, state));
     }
-    return { answers, reads };
+    return { values, reads };
   });
 }
 
 /** Yields the sets of operations that must be explored together. */
-function* linksOf(
-  { cells, properties }: Model,
-  groups: readonly Group[],
+function* findDependencies(
+  { cells, properties }: InterleavingModel,
+  groups: readonly OperationGroup[],
 ): Generator<readonly number[]> {
   for (const { members } of groups) yield members;
   for (const cell of cells.keys()) {
     yield groups.flatMap(({ members, touched }) => (touched[cell] === true ? members : []));
   }
   for (const property of properties.keys()) {
-    yield groups.flatMap((group) => (isAbout(groups, property, group) ? group.members : []));
+    yield groups.flatMap((group) =>
+      affectsProperty(groups, property, group) ? group.members : [],
+    );
   }
 }
 
 /** Returns whether a group touches a cell that the property reads in any state of any group. */
-export function isAbout(groups: readonly Group[], property: number, { touched }: Group): boolean {
+export function affectsProperty(
+  groups: readonly OperationGroup[],
+  property: number,
+  { touched }: OperationGroup,
+): boolean {
   return touched.some(
-    (is, cell) => is && groups.some(({ properties }) => properties[property]?.reads[cell] === true),
+    (isTouched, cell) =>
+      isTouched && groups.some(({ properties }) => properties[property]?.reads[cell] === true),
   );
 }

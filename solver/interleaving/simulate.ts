@@ -1,7 +1,7 @@
-import type { HeldValue, InterleavingStep } from "@receipts/formats/solver/interleaving.ts";
+import type { CellValue, InterleavingStep } from "@receipts/formats/solver/interleaving.ts";
 import { blocked } from "../orders/interleavings.ts";
-import { heldValues, type Model } from "./program/model.ts";
-import { ended } from "./program/unfold.ts";
+import { formatCellValues, type InterleavingModel } from "./program/model.ts";
+import { endPosition } from "./program/unfold.ts";
 
 /** One interleaving, step by step. */
 export type Simulation = {
@@ -9,72 +9,78 @@ export type Simulation = {
   readonly preemptions: number;
   /** By property: whether its condition is true before each step and at the end. */
   readonly holds: readonly (readonly boolean[])[];
-  /** Whether all operations have come to their end. */
+  /** Whether all operations have finished. */
   readonly ended: boolean;
   /** The index in the order at which an operation could not step, and why. */
-  readonly stopped: { readonly at: number; readonly because: "ended" | "waits" } | undefined;
+  readonly stopped: { readonly index: number; readonly reason: "ended" | "waits" } | undefined;
 };
 
-/** Follows an order of operations, each given by its place in the scenario. */
-export function simulate(model: Model, order: readonly number[]): Simulation {
+/** Runs one schedule, given as the scenario index of the operation for each step. */
+export function simulate(model: InterleavingModel, order: readonly number[]): Simulation {
   const { operations, properties, unfolding } = model;
   const positions = operations.map(({ start }) => start);
   let cells = model.initial;
-  const taken = operations.map(() => 0);
+  const stepCounts = operations.map(() => 0);
   const steps: InterleavingStep[] = [];
   const holds: boolean[][] = properties.map(() => []);
   let preemptions = 0;
-  judge();
+  evaluateProperties();
   let stopped: Simulation["stopped"];
-  for (const [at, operation] of order.entries()) {
-    const next = stepOf(operation);
+  for (const [index, operation] of order.entries()) {
+    const next = tryStep(operation);
     if (next === "ended" || next === "waits") {
-      stopped = { at, because: next };
+      stopped = { index, reason: next };
       break;
     }
-    const interrupted = interruptedBy(operation, order[at - 1]);
+    const interrupted = findPreempted(operation, order[index - 1]);
     if (interrupted !== null) preemptions += 1;
-    const waiting = operations.flatMap(({ id }, other) => (stepOf(other) === "waits" ? [id] : []));
+    const waiting = operations.flatMap(({ id }, other) => (tryStep(other) === "waits" ? [id] : []));
     positions[operation] = next.position;
     cells = next.cells;
-    taken[operation] = (taken[operation] ?? 0) + 1;
+    stepCounts[operation] = (stepCounts[operation] ?? 0) + 1;
     steps.push({
       operation: operations[operation]?.id ?? "",
-      step: taken[operation] ?? 0,
+      step: stepCounts[operation] ?? 0,
       reads: next.reads,
       writes: next.writes,
       preempts: interrupted,
       waiting,
-      state: heldValues(model.cells, cells),
-      holds: judge(),
+      state: formatCellValues(model.cells, cells),
+      holds: evaluateProperties(),
     });
   }
-  return { steps, preemptions, holds, ended: positions.every((each) => each === ended), stopped };
+  return {
+    steps,
+    preemptions,
+    holds,
+    ended: positions.every((each) => each === endPosition),
+    stopped,
+  };
 
-  function judge(): string[] {
-    return properties.flatMap((property, at) => {
-      const answer = unfolding.ask(property, cells, () => {});
-      holds[at]?.push(answer);
-      return answer ? [property.name] : [];
+  function evaluateProperties(): string[] {
+    return properties.flatMap((property, index) => {
+      const isTrue = unfolding.evaluateProperty(property, cells, () => {});
+      holds[index]?.push(isTrue);
+      return isTrue ? [property.name] : [];
     });
   }
 
-  function interruptedBy(operation: number, last: number | undefined): string | null {
+  function findPreempted(operation: number, last: number | undefined): string | null {
     if (last === undefined || last === operation) return null;
-    return typeof stepOf(last) === "string" ? null : (operations[last]?.id ?? null);
+    return typeof tryStep(last) === "string" ? null : (operations[last]?.id ?? null);
   }
 
-  function stepOf(operation: number): Taken | "ended" | "waits" {
-    const position = positions[operation] ?? ended;
-    if (position === ended) return "ended";
+  function tryStep(operation: number): StepResult | "ended" | "waits" {
+    const position = positions[operation] ?? endPosition;
+    if (position === endPosition) return "ended";
     const after = Int32Array.from(cells);
     const touches = { read: [], write: [] } as Record<"read" | "write", InterleavingStep["reads"]>;
-    const next = unfolding.step(position, after, (cell, how, value) => {
-      const { name = "", shown } = model.cells[cell] ?? {};
-      const touch = { cell: name, value: shown?.(value) ?? null };
+    const next = unfolding.step(position, after, (cell, access, value) => {
+      const { name = "", toJson } = model.cells[cell] ?? {};
+      const touch = { cell: name, value: toJson?.(value) ?? null };
       // List a repeated access with the same value once.
-      if (!touches[how].some((known) => known.cell === name && isSame(known, touch))) {
-        touches[how].push(touch);
+      if (!touches[access].some((known) => known.cell === name && hasSameValue(known, touch))) {
+        touches[access].push(touch);
       }
     });
     if (next === blocked) return "waits";
@@ -82,11 +88,11 @@ export function simulate(model: Model, order: readonly number[]): Simulation {
   }
 }
 
-function isSame(one: HeldValue, other: HeldValue): boolean {
+function hasSameValue(one: CellValue, other: CellValue): boolean {
   return JSON.stringify(one.value) === JSON.stringify(other.value);
 }
 
-type Taken = {
+type StepResult = {
   readonly position: number;
   readonly cells: Int32Array<ArrayBuffer>;
   readonly reads: InterleavingStep["reads"];

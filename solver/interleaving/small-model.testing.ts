@@ -1,10 +1,13 @@
-import { decodeInterleaving, type Interleaving } from "@receipts/formats/solver/interleaving.ts";
+import {
+  decodeInterleaving,
+  type InterleavingResult,
+} from "@receipts/formats/solver/interleaving.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { boundDefault } from "../limits.ts";
-import { answerInquiry, type InterleavingAnswer } from "./answer.ts";
+import { type InterleavingReport, runInterleavingCheck } from "./run-check.ts";
 
-/** Wraps handlers and properties in a package. `export` lines may stand anywhere in the body. */
-export function smallPackage(body: string): Source {
+/** Wraps handlers and properties in a package. `export` lines may appear anywhere in the body. */
+export function wrapInPackage(body: string): Source {
   const exports = [...body.matchAll(/^export \(?(.+?)\)?$/gm)].map(([, names]) => names);
   const text = `package Small
 
@@ -18,49 +21,54 @@ ${body.replaceAll(/^export .*$/gm, "")}`;
 }
 
 /** Builds a scenario from operations written as `id: handler input`, separated by commas. */
-export function scenarioOf(
+export function createScenario(
   operations: string,
-  rest: Readonly<Record<string, unknown>> = {},
+  overrides: Readonly<Record<string, unknown>> = {},
 ): Source {
-  const list = operations.split(", ").map((written) => {
-    const [id = "", operation = "", input = "0"] = written.split(/: | /);
+  const list = operations.split(", ").map((entry) => {
+    const [id = "", operation = "", input = "0"] = entry.split(/: | /);
     return { id, operation, input };
   });
   return {
     path: "scenario.json",
-    text: JSON.stringify({ schema: "yichus.scenario/1", operations: list, ...rest }),
+    text: JSON.stringify({ schema: "yichus.scenario/1", operations: list, ...overrides }),
   };
 }
 
-export function ask(
+export function runCheck(
   body: string,
   scenario: Source,
   { bound = boundDefault, replay }: { bound?: number; replay?: readonly string[] } = {},
-): Promise<InterleavingAnswer> {
-  return answerInquiry({
-    sources: [smallPackage(body)],
+): Promise<InterleavingReport> {
+  return runInterleavingCheck({
+    sources: [wrapInPackage(body)],
     scenario,
     replay: replay && { path: "replay.json", text: JSON.stringify(replay) },
     options: { lints: "warn", bound },
   });
 }
 
-export async function check(...asked: Parameters<typeof ask>): Promise<Interleaving> {
-  const { result, problems } = await ask(...asked);
+export async function checkOrThrow(
+  ...args: Parameters<typeof runCheck>
+): Promise<InterleavingResult> {
+  const { result, problems } = await runCheck(...args);
   if (result === undefined) throw new Error(problems);
   return decodeInterleaving(result);
 }
 
 /** Returns a line for each property: name, verdict, count of interleavings, schedule and preemptions. */
-export function verdicts({ properties, schedules }: Interleaving): readonly string[] {
+export function summarizeVerdicts({
+  properties,
+  schedules,
+}: InterleavingResult): readonly string[] {
   return properties.map(({ name, verdict, interleavings, schedule, reason }) => {
-    const shown = schedule === null ? undefined : schedules[schedule];
-    const order = shown?.steps.map(({ operation }) => operation).join("");
+    const example = schedule === null ? undefined : schedules[schedule];
+    const order = example?.steps.map(({ operation }) => operation).join("");
     return [
       `${name}: ${verdict}`,
       ...(reason === null ? [] : [reason]),
       ...(interleavings === null ? [] : [interleavings]),
-      ...(shown === undefined ? [] : [`${order} ${shown.preemptions}`]),
+      ...(example === undefined ? [] : [`${order} ${example.preemptions}`]),
     ].join(", ");
   });
 }

@@ -1,12 +1,12 @@
 import { realpathSync } from "node:fs";
 import path from "node:path";
-import type { Files, FolderEntry } from "@receipts/command-line/world.ts";
+import type { DirectoryEntry, FileReader } from "@receipts/command-line/context.ts";
 import { librarySources } from "../bosatsu/library/sources.ts";
-import { declaredName, importsIn } from "../bosatsu/library-selection.ts";
+import { scanImports, scanPackageName } from "../bosatsu/library-selection.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import { createDocument, openFiles, type Project } from "./project.ts";
+import { createDocument, type EditorProject, getOpenFiles } from "./project.ts";
 
-// Keeps a project's closed files in step with the disk. Not every editor reports changes to them.
+// Keeps a project's closed files in sync with the disk. Not every editor reports changes to them.
 
 /** The server reads at most this many files of a workspace, and warns if there are more. */
 const projectFilesMax = 10_000;
@@ -14,23 +14,23 @@ const projectFilesMax = 10_000;
 /** The number of directories searched for open files outside the workspace, such as one in `$HOME`. */
 export const fallbackDirectoriesMax = 1000;
 
-const libraryPackages = new Set(librarySources.map(declaredName));
+const libraryPackages = new Set(librarySources.map(scanPackageName));
 
 /**
  * Rereads the workspace folders, and the directory of each open file that they do not cover. Returns a
  * warning if a limit was reached.
  */
 export function readClosedFiles(
-  project: Project,
+  project: EditorProject,
   folders: readonly string[],
-  files: Files,
+  files: FileReader,
 ): string | undefined {
   project.closed.clear();
   project.unreadable.clear();
-  const { found, isComplete } = findSources(project, folders, files);
+  const { found: sourcePaths, isComplete } = findSources(project, folders, files);
   // An editor keeps one buffer for a file and its symbolic links, and would apply each edit twice.
   const seen = new Set([...project.open.keys()].map(realPath));
-  for (const file of found) {
+  for (const file of sourcePaths) {
     const real = realPath(file);
     if (seen.has(real) || project.isLibraryCopy(file) || files.kind(file) !== "file") continue;
     seen.add(real);
@@ -50,11 +50,15 @@ export function readClosedFiles(
  * Returns whether a program needs `readClosedFiles`: one of its closed files changed or is gone, or it
  * imports a package that a new file may declare. Cheap enough for each keystroke.
  */
-export function isOutdated(project: Project, program: readonly Source[], files: Files): boolean {
-  const declared = new Set(program.map(declaredName));
+export function isOutdated(
+  project: EditorProject,
+  program: readonly Source[],
+  files: FileReader,
+): boolean {
+  const declared = new Set(program.map(scanPackageName));
   const isMissing = (name: string) => !declared.has(name) && !libraryPackages.has(name);
   return program.some(({ path: file, text }) => {
-    if (importsIn(text).some(isMissing)) return true;
+    if (scanImports(text).some(isMissing)) return true;
     if (project.open.has(file)) return false;
     const read = files.read(file);
     return !read.ok || read.text !== project.closed.get(file)?.raw;
@@ -62,8 +66,8 @@ export function isOutdated(project: Project, program: readonly Source[], files: 
 }
 
 /** Searches breadth first, so that a limit drops the most distant files. */
-function findSources(project: Project, folders: readonly string[], files: Files) {
-  const found: string[] = [];
+function findSources(project: EditorProject, folders: readonly string[], files: FileReader) {
+  const sourcePaths: string[] = [];
   const visited = new Set<string>();
   const search = (roots: readonly string[], directoriesMax: number): boolean => {
     const queue = [...roots];
@@ -72,23 +76,23 @@ function findSources(project: Project, folders: readonly string[], files: Files)
       if (visited.has(directory)) continue;
       if (visited.size >= limit) return false;
       visited.add(directory);
-      const entries = entriesOf(directory, files);
+      const entries = listSourceEntries(directory, files);
       queue.push(...entries.directories);
-      found.push(...entries.sources);
+      sourcePaths.push(...entries.sources);
     }
     return true;
   };
   search(folders, Number.POSITIVE_INFINITY);
-  const directories = openFiles(project).map((file) => path.posix.dirname(file));
-  return { found, isComplete: search(directories, fallbackDirectoriesMax) };
+  const directories = getOpenFiles(project).map((file) => path.posix.dirname(file));
+  return { found: sourcePaths, isComplete: search(directories, fallbackDirectoriesMax) };
 }
 
 /** Lists subdirectories and Bosatsu files in name order, without hidden entries and `node_modules`. */
-function entriesOf(directory: string, files: Files) {
-  const entries = list(directory, files).filter(
+function listSourceEntries(directory: string, files: FileReader) {
+  const entries = tryList(directory, files).filter(
     ({ name }) => !name.startsWith(".") && name !== "node_modules",
   );
-  const paths = (kind: FolderEntry["kind"]) =>
+  const paths = (kind: DirectoryEntry["kind"]) =>
     entries
       .filter((it) => it.kind === kind)
       .map((it) => path.posix.join(directory, it.name))
@@ -99,7 +103,7 @@ function entriesOf(directory: string, files: Files) {
   };
 }
 
-function list(directory: string, files: Files): readonly FolderEntry[] {
+function tryList(directory: string, files: FileReader): readonly DirectoryEntry[] {
   try {
     return files.list(directory);
   } catch {

@@ -13,7 +13,7 @@ import {
   StreamMessageWriter,
 } from "vscode-languageserver/node";
 
-type Options = {
+type EditorOptions = {
   readonly args?: readonly string[];
   readonly capabilities?: ClientCapabilities;
   readonly hasWorkspace?: boolean;
@@ -25,17 +25,17 @@ type Options = {
  */
 export async function startEditor(
   sources: Readonly<Record<string, string | Uint8Array>>,
-  { args = [], capabilities = {}, hasWorkspace = true }: Options = {},
+  { args = [], capabilities = {}, hasWorkspace = true }: EditorOptions = {},
 ) {
   const root = mkdtempSync(path.join(realpathSync(tmpdir()), "editor-"));
   const temporary = path.join(root, "tmp");
   mkdirSync(temporary);
-  const pathOf = (name: string) => path.join(root, "my project", name);
-  const uriOf = (name: string) => pathToFileURL(pathOf(name)).href;
-  const nameOf = (uri: string) => path.relative(pathOf(""), fileURLToPath(uri));
+  const toPath = (name: string) => path.join(root, "my project", name);
+  const toUri = (name: string) => pathToFileURL(toPath(name)).href;
+  const toName = (uri: string) => path.relative(toPath(""), fileURLToPath(uri));
   const write = (name: string, content: string | Uint8Array) => {
-    mkdirSync(path.dirname(pathOf(name)), { recursive: true });
-    writeFileSync(pathOf(name), content);
+    mkdirSync(path.dirname(toPath(name)), { recursive: true });
+    writeFileSync(toPath(name), content);
   };
   for (const [name, content] of Object.entries(sources)) write(name, content);
 
@@ -61,7 +61,7 @@ export async function startEditor(
   const warnings: string[] = [];
   connection.onNotification("textDocument/publishDiagnostics", (it: PublishDiagnosticsParams) => {
     const codes = it.diagnostics.map(({ code }) => code);
-    problems.set(nameOf(it.uri), codes);
+    problems.set(toName(it.uri), codes);
   });
   connection.onRequest("client/registerCapability", ({ registrations }: RegistrationParams) => {
     registered.push(...registrations.map(({ method }) => method));
@@ -70,27 +70,27 @@ export async function startEditor(
     warnings.push(message);
   });
   connection.listen();
-  const rootUri = hasWorkspace ? uriOf("") : null;
+  const rootUri = hasWorkspace ? toUri("") : null;
   await connection.sendRequest("initialize", { processId: null, rootUri, capabilities });
   await connection.sendNotification("initialized", {});
 
   return {
     ...{ server, exited, connection, temporary, problems, registered, warnings },
-    ...{ pathOf, uriOf, nameOf, write },
+    ...{ toPath, toUri, toName, write },
     open: (name: string, text: string) =>
       connection.sendNotification("textDocument/didOpen", {
-        textDocument: { uri: uriOf(name), languageId: "bosatsu", version: 1, text },
+        textDocument: { uri: toUri(name), languageId: "bosatsu", version: 1, text },
       }),
     change: (name: string, text: string, version: number) =>
       connection.sendNotification("textDocument/didChange", {
-        textDocument: { uri: uriOf(name), version },
+        textDocument: { uri: toUri(name), version },
         contentChanges: [{ text }],
       }),
-    ask: <Result>(method: string, [name, line, character]: Cursor, more: object = {}) =>
+    request: <Result>(method: string, [name, line, character]: Cursor, params: object = {}) =>
       connection.sendRequest<Result>(`textDocument/${method}`, {
-        textDocument: { uri: uriOf(name) },
+        textDocument: { uri: toUri(name) },
         position: { line, character },
-        ...more,
+        ...params,
       }),
   };
 }

@@ -4,42 +4,42 @@ import path from "node:path";
 import { librarySources } from "../bosatsu/library/sources.ts";
 
 /** Copies of the Bosatsu library's sources on disk, so that editors can open them. */
-export type Library = {
+export type LibraryCopies = {
   /** Returns whether a path is one of the copies. */
   readonly contains: (file: string) => boolean;
   /** Writes the copy of a library source and returns its path. */
-  readonly fileOf: (path: string) => string;
+  readonly writeCopy: (path: string) => string;
 };
 
-export function libraryText(file: string): string {
+export function getLibraryText(file: string): string {
   return librarySources.find((it) => it.path === file)?.text ?? "";
 }
 
 /** Returns a library that creates its private temporary directory on first use. */
-export function temporaryLibrary(): Library {
+export function createLibraryCopies(): LibraryCopies {
   const copies = new Set<string>();
   let directory: string | undefined;
   return {
-    contains: (file) => copies.has(comparable(file)),
-    fileOf: (file) => {
+    contains: (file) => copies.has(normalizeDriveLetter(file)),
+    writeCopy: (file) => {
       // The system may clean its temporary directory during a long session.
-      if (directory === undefined || !existsSync(directory)) directory = privateDirectory();
+      if (directory === undefined || !existsSync(directory)) directory = createPrivateDirectory();
       const copy = `${directory}/${file}`;
       mkdirSync(path.dirname(copy), { recursive: true });
-      writeFileSync(copy, libraryText(file));
-      copies.add(comparable(copy));
+      writeFileSync(copy, getLibraryText(file));
+      copies.add(normalizeDriveLetter(copy));
       return copy;
     },
   };
 }
 
 /** VS Code sends Windows drive letters in lower case. */
-function comparable(file: string): string {
+function normalizeDriveLetter(file: string): string {
   return file.replace(/^[A-Z]:/, (drive) => drive.toLowerCase());
 }
 
 /** Creates a directory that only this user can read, and removes it when the process ends. */
-function privateDirectory(): string {
+function createPrivateDirectory(): string {
   // Editors may resolve symbolic links, and on macOS the temporary directory is behind one.
   const directory = mkdtempSync(path.join(realpathSync(tmpdir()), "yichus-library-"));
   const remove = () => rmSync(directory, { recursive: true, force: true });

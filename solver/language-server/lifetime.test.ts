@@ -10,7 +10,7 @@ const sources = { "a.bosatsu": "package A\nexport x\n\nx = add(1, 2)\n" };
 
 /** Goes to the definition of `add`, and returns the name of the directory that the server created. */
 async function jumpIntoLibrary(editor: Editor): Promise<string> {
-  const { uri } = await editor.ask<Location>("definition", ["a.bosatsu", 3, 5]);
+  const { uri } = await editor.request<Location>("definition", ["a.bosatsu", 3, 5]);
   const [directory = ""] = readdirSync(editor.temporary);
   expect(fileURLToPath(uri)).toContain(path.join(editor.temporary, directory));
   return directory;
@@ -44,14 +44,14 @@ test("each server copies the library into its own private directory, and removes
 test("a library name cannot be renamed while the library's copy is open", async () => {
   const json = "package B\nfrom Bosatsu/Json import JNull\nexport x\n\nx = JNull\n";
   const editor = await startEditor({ "b.bosatsu": json });
-  const { uri, range } = await editor.ask<Location>("definition", ["b.bosatsu", 4, 5]);
-  const copy = editor.nameOf(uri);
+  const { uri, range } = await editor.request<Location>("definition", ["b.bosatsu", 4, 5]);
+  const copy = editor.toName(uri);
   await editor.open(copy, readFileSync(new URL(uri), "utf8"));
   for (const cursor of [
     ["b.bosatsu", 4, 5],
     [copy, range.start.line, range.start.character],
   ] as const) {
-    await expect(editor.ask("rename", cursor, { newName: "JNothing" })).rejects.toThrow(
+    await expect(editor.request("rename", cursor, { newName: "JNothing" })).rejects.toThrow(
       /defined in this project/,
     );
   }

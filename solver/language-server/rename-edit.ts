@@ -1,69 +1,80 @@
 import path from "node:path";
-import type { Files } from "@receipts/command-line/world.ts";
+import type { FileReader } from "@receipts/command-line/context.ts";
 import type { Position, TextEdit, WorkspaceEdit } from "vscode-languageserver";
-import { compiled } from "../bosatsu/inspect/inspect-sources.ts";
-import { declaredName, importsIn } from "../bosatsu/library-selection.ts";
+import { compileCached } from "../bosatsu/inspect/inspect-sources.ts";
+import { scanImports, scanPackageName } from "../bosatsu/library-selection.ts";
 import type { Source, SourceLocation } from "../bosatsu/tree/source.ts";
-import { definitionIn, diagnose, type Renaming, rename } from "./answers.ts";
-import { rangeOf, uriOf } from "./places.ts";
-import { documentOf, type Project, programOf, textOf } from "./project.ts";
-import { distinct, programsUsing } from "./uses.ts";
+import { diagnose, findDefinition, type RenameResult, renameSymbol } from "./language-features.ts";
+import { pathToUri, regionToRange } from "./positions.ts";
+import { type EditorProject, getDocument, getText, resolveProgram } from "./project.ts";
+import { dedupeLocations, findProgramsUsing } from "./references.ts";
 
 type Edit = SourceLocation & { readonly text: string };
 
-/** Returns the edits that rename a name in the whole project. Refuses if a use could be missed or damaged. */
+/** Returns the edits that rename a name in the whole project. Fails if a use could be missed or damaged. */
 export function renameInProject(
-  project: Project,
-  at: { readonly path: string; readonly offset: number; readonly name: string },
-  files: Files,
-): Renaming {
-  const definition = definitionIn(programOf(project, at.path), at.path, at.offset);
-  const text = definition && textOf(project, definition.path);
+  project: EditorProject,
+  request: { readonly path: string; readonly offset: number; readonly name: string },
+  files: FileReader,
+): RenameResult {
+  const definition = findDefinition(
+    resolveProgram(project, request.path),
+    request.path,
+    request.offset,
+  );
+  const text = definition && getText(project, definition.path);
   if (definition === undefined || text === undefined || project.isLibraryCopy(definition.path)) {
-    return { ok: false, why: "Only names defined in this project can be renamed." };
+    return { ok: false, reason: "Only names defined in this project can be renamed." };
   }
   const { start, end } = definition.region;
   const edits: Edit[] = [];
-  const unchecked: Obstacle[] = unreadableFiles(project, files);
-  for (const sources of programsUsing(project, definition, at.path)) {
-    const renamed = rename(sources, { path: definition.path, offset: start, name: at.name });
+  const unchecked: RenameBlocker[] = findUnreadableFiles(project, files);
+  for (const sources of findProgramsUsing(project, definition, request.path)) {
+    const renamed = renameSymbol(sources, {
+      path: definition.path,
+      offset: start,
+      name: request.name,
+    });
     if (!renamed.ok) return renamed;
     edits.push(...renamed.edits);
-    unchecked.push(...uncompiledFiles(sources));
+    unchecked.push(...findUncompiledFiles(sources));
   }
   const edited = [...new Set(edits.map((it) => it.path))];
-  const packages = edited.map((it) => declaredName({ path: it, text: textOf(project, it) ?? "" }));
-  const allEdits = distinct(edits);
-  const mayMissUse = ({ path: file, text: other }: Obstacle) => {
+  const packages = edited.map((it) =>
+    scanPackageName({ path: it, text: getText(project, it) ?? "" }),
+  );
+  const allEdits = dedupeLocations(edits);
+  const mayMissUse = ({ path: file, text: other }: RenameBlocker) => {
     if (other === undefined) return true;
-    const own = allEdits.filter((it) => it.path === file);
-    const canSeeName = own.length > 0 || importsIn(other).some((it) => packages.includes(it));
+    const fileEdits = allEdits.filter((it) => it.path === file);
+    const canSeeName =
+      fileEdits.length > 0 || scanImports(other).some((it) => packages.includes(it));
     const mentions = other.split(/\W+/).filter((word) => word === text.slice(start, end));
-    return canSeeName && mentions.length > own.length;
+    return canSeeName && mentions.length > fileEdits.length;
   };
-  const obstacle = unchecked.find(mayMissUse) ?? ambiguousFiles(project, edited)[0];
-  if (obstacle === undefined) return { ok: true, edits: allEdits };
-  return { ok: false, why: `Cannot rename: ${path.basename(obstacle.path)}: ${obstacle.why}.` };
+  const blocker = unchecked.find(mayMissUse) ?? findAmbiguousFiles(project, edited)[0];
+  if (blocker === undefined) return { ok: true, edits: allEdits };
+  return { ok: false, reason: `Cannot rename: ${path.basename(blocker.path)}: ${blocker.reason}.` };
 }
 
 /** Converts edits to the protocol's form. With versions, the editor rejects edits to a newer text. */
-export function workspaceEditOf(
-  project: Project,
+export function toWorkspaceEdit(
+  project: EditorProject,
   edits: readonly Edit[],
   hasVersions: boolean,
 ): WorkspaceEdit {
   const documentChanges = [...new Set(edits.map((it) => it.path))].map((file) => {
-    const { text = "", raw = "", version = null } = documentOf(project, file) ?? {};
+    const { text = "", raw = "", version = null } = getDocument(project, file) ?? {};
     // Editors strip a byte order mark when they load a file. One that sends the mark also counts it.
-    const mark = project.open.has(file) && raw.startsWith("\uFEFF") ? 1 : 0;
-    const shifted = (it: Position) =>
-      it.line > 0 ? it : { ...it, character: it.character + mark };
+    const bomLength = project.open.has(file) && raw.startsWith("\uFEFF") ? 1 : 0;
+    const shiftForBom = (it: Position) =>
+      it.line > 0 ? it : { ...it, character: it.character + bomLength };
     const textEdit = ({ region, text: newText }: Edit): TextEdit => {
-      const { start, end } = rangeOf(text, region);
-      return { range: { start: shifted(start), end: shifted(end) }, newText };
+      const { start, end } = regionToRange(text, region);
+      return { range: { start: shiftForBom(start), end: shiftForBom(end) }, newText };
     };
-    const own = edits.filter((it) => it.path === file).map(textEdit);
-    return { textDocument: { uri: uriOf(file), version }, edits: own };
+    const fileEdits = edits.filter((it) => it.path === file).map(textEdit);
+    return { textDocument: { uri: pathToUri(file), version }, edits: fileEdits };
   });
   if (hasVersions) return { documentChanges };
   const changes = documentChanges.map((it) => [it.textDocument.uri, it.edits] as const);
@@ -71,32 +82,35 @@ export function workspaceEditOf(
 }
 
 /** A file that prevents a rename if it uses the name. `text` is as much of it as is known. */
-type Obstacle = { readonly path: string; readonly why: string; readonly text?: string };
+type RenameBlocker = { readonly path: string; readonly reason: string; readonly text?: string };
 
-function unreadableFiles({ unreadable }: Project, files: Files): Obstacle[] {
+function findUnreadableFiles({ unreadable }: EditorProject, files: FileReader): RenameBlocker[] {
   return [...unreadable].map(([file, reason]) => {
-    const obstacle = { path: file, why: `may use this name but cannot be read: ${reason}` };
-    const read = files.octets(file);
-    if (!read.ok) return obstacle;
+    const blocker = { path: file, reason: `may use this name but cannot be read: ${reason}` };
+    const read = files.readBytes(file);
+    if (!read.ok) return blocker;
     // Names are ASCII, so this finds them in single-byte encodings and in UTF-16.
-    const ascii = read.octets.filter((octet) => octet > 0 && octet < 0x80);
-    return { ...obstacle, text: new TextDecoder().decode(ascii) };
+    const ascii = read.bytes.filter((byte) => byte > 0 && byte < 0x80);
+    return { ...blocker, text: new TextDecoder().decode(ascii) };
   });
 }
 
 /** Returns the files whose uses may be incomplete because they do not compile. */
-function uncompiledFiles(sources: readonly Source[]): readonly Obstacle[] {
-  const { typed } = compiled(sources);
+function findUncompiledFiles(sources: readonly Source[]): readonly RenameBlocker[] {
+  const { typed } = compileCached(sources);
   const errors = diagnose(sources).filter((it) => it.severity !== "lint");
   const isBroken = (file: string) => !typed.has(file) || errors.some((it) => it.file === file);
-  const why = "may use this name but does not compile. Fix its errors first";
-  return sources.filter((it) => isBroken(it.path)).map((it) => ({ ...it, why }));
+  const reason = "may use this name but does not compile. Fix its errors first";
+  return sources.filter((it) => isBroken(it.path)).map((it) => ({ ...it, reason }));
 }
 
 /** Returns the files whose line numbers depend on the editor: Neovim does not end a line at a lone CR. */
-function ambiguousFiles(project: Project, files: readonly string[]): readonly Obstacle[] {
-  const why = "has a carriage return without a line feed. Save it with LF or CR LF line endings";
+function findAmbiguousFiles(
+  project: EditorProject,
+  files: readonly string[],
+): readonly RenameBlocker[] {
+  const reason = "has a carriage return without a line feed. Save it with LF or CR LF line endings";
   return files
-    .filter((file) => /\r(?!\n)/.test(documentOf(project, file)?.raw ?? ""))
-    .map((file) => ({ path: file, why }));
+    .filter((file) => /\r(?!\n)/.test(getDocument(project, file)?.raw ?? ""))
+    .map((file) => ({ path: file, reason }));
 }

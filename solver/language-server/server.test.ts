@@ -14,33 +14,33 @@ import {
   type WorkspaceEdit,
 } from "vscode-languageserver/node";
 
-// A session of an editor: the protocol's own client talks to `yichus lsp` over pipes, about copies of the
-// files of the admission demo.
+// Tests an editor session: the protocol's reference client talks to `yichus lsp` over pipes, using copies of the
+// admission demo's files.
 
 const demo = path.join(import.meta.dirname, "../../content/demos/admission");
 const names = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"] as const;
-const folder = mkdtempSync(path.join(tmpdir(), "editor-"));
+const directory = mkdtempSync(path.join(tmpdir(), "editor-"));
 const texts = new Map(names.map((name) => [name, readFileSync(path.join(demo, name), "utf8")]));
 const problems = new Map<string, PublishDiagnosticsParams>();
 let server: ChildProcess;
 let editor: ProtocolConnection;
 
-const uriOf = (name: string) => pathToFileURL(path.join(folder, name)).href;
-const textOf = (name: (typeof names)[number]) => texts.get(name) ?? "";
+const toUri = (name: string) => pathToFileURL(path.join(directory, name)).href;
+const getText = (name: (typeof names)[number]) => texts.get(name) ?? "";
 
-/** Just after a stretch of text. */
-function after(text: string, before: string) {
-  const lines = text.slice(0, text.indexOf(before) + before.length).split("\n");
+/** Returns the position just after the first occurrence of `needle`. */
+function getPositionAfter(text: string, needle: string) {
+  const lines = text.slice(0, text.indexOf(needle) + needle.length).split("\n");
   return { line: lines.length - 1, character: lines.at(-1)?.length ?? 0 };
 }
 
-function applied(text: string, edits: readonly TextEdit[]): string {
+function applyEdits(text: string, edits: readonly TextEdit[]): string {
   const lines = text.split("\n");
-  const last = edits.toSorted(
+  const lastFirst = edits.toSorted(
     ({ range: a }, { range: b }) =>
       b.start.line - a.start.line || b.start.character - a.start.character,
   );
-  for (const { range, newText } of last) {
+  for (const { range, newText } of lastFirst) {
     const line = lines[range.start.line] ?? "";
     lines[range.start.line] =
       line.slice(0, range.start.character) + newText + line.slice(range.end.character);
@@ -49,7 +49,7 @@ function applied(text: string, edits: readonly TextEdit[]): string {
 }
 
 beforeAll(async () => {
-  for (const [name, text] of texts) writeFileSync(path.join(folder, name), text);
+  for (const [name, text] of texts) writeFileSync(path.join(directory, name), text);
   server = spawn(process.execPath, [path.join(import.meta.dirname, "../main.ts"), "lsp"], {
     stdio: ["pipe", "pipe", "inherit"],
   });
@@ -65,7 +65,7 @@ beforeAll(async () => {
   editor.listen();
   await editor.sendRequest("initialize", {
     processId: process.pid,
-    rootUri: pathToFileURL(folder).href,
+    rootUri: pathToFileURL(directory).href,
     capabilities: {},
   });
   await editor.sendNotification("initialized", {});
@@ -76,55 +76,58 @@ afterAll(async () => {
   const ended = new Promise((resolve) => server.once("exit", resolve));
   await editor.sendNotification("exit");
   expect(await ended).toBe(0);
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
-async function problemsOf(name: string, count: number): Promise<readonly string[]> {
-  const said = () => problems.get(name)?.diagnostics ?? [];
-  await expect.poll(() => problems.has(name) && said().length === count).toBe(true);
-  return said().map(({ code, range }) => `${range.start.line + 1} ${code}`);
+async function waitForProblems(name: string, count: number): Promise<readonly string[]> {
+  const getDiagnostics = () => problems.get(name)?.diagnostics ?? [];
+  await expect.poll(() => problems.has(name) && getDiagnostics().length === count).toBe(true);
+  return getDiagnostics().map(({ code, range }) => `${range.start.line + 1} ${code}`);
 }
 
-test("a demo is opened, a mistake is made and named, and is gone when it is mended", async () => {
+test("a diagnostic appears when an edit introduces an error, and clears when it is fixed", async () => {
   const [name] = names;
-  const uri = uriOf(name);
-  const open = { uri, languageId: "bosatsu", version: 1, text: textOf(name) };
+  const uri = toUri(name);
+  const open = { uri, languageId: "bosatsu", version: 1, text: getText(name) };
   await editor.sendNotification("textDocument/didOpen", { textDocument: open });
-  expect(await problemsOf(name, 0)).toEqual([]);
-  const wrong = textOf(name).replace(".sub(amount)", ".sub(amuont)");
+  expect(await waitForProblems(name, 0)).toEqual([]);
+  const misspelled = getText(name).replace(".sub(amount)", ".sub(amuont)");
   const change = (text: string, version: number) =>
     editor.sendNotification("textDocument/didChange", {
       textDocument: { uri, version },
       contentChanges: [{ text }],
     });
-  await change(wrong, 2);
-  const line = after(wrong, "amuont").line + 1;
-  expect(await problemsOf(name, 1)).toEqual([`${line} VarNotInScope`]);
-  await change(textOf(name), 3);
-  expect(await problemsOf(name, 0)).toEqual([]);
+  await change(misspelled, 2);
+  const line = getPositionAfter(misspelled, "amuont").line + 1;
+  expect(await waitForProblems(name, 1)).toEqual([`${line} VarNotInScope`]);
+  await change(getText(name), 3);
+  expect(await waitForProblems(name, 0)).toEqual([]);
 });
 
-test("a name is explained, and leads to its definition in another file or in the library", async () => {
-  const text = textOf("ledger_handlers.bosatsu");
-  const textDocument = { uri: uriOf("ledger_handlers.bosatsu") };
-  const position = after(text, "(Transfer");
-  const found = await editor.sendRequest("textDocument/definition", { textDocument, position });
-  expect(found).toMatchObject({
-    uri: uriOf("ledger.bosatsu"),
-    range: { start: after(textOf("ledger.bosatsu"), "\nstruct ") },
+test("hover shows a name's type, and go to definition reaches another file or the library", async () => {
+  const text = getText("ledger_handlers.bosatsu");
+  const textDocument = { uri: toUri("ledger_handlers.bosatsu") };
+  const position = getPositionAfter(text, "(Transfer");
+  const definition = await editor.sendRequest("textDocument/definition", {
+    textDocument,
+    position,
   });
-  const ledger = { uri: uriOf("ledger.bosatsu") };
+  expect(definition).toMatchObject({
+    uri: toUri("ledger.bosatsu"),
+    range: { start: getPositionAfter(getText("ledger.bosatsu"), "\nstruct ") },
+  });
+  const ledger = { uri: toUri("ledger.bosatsu") };
   const hover = {
     textDocument: ledger,
-    position: after(textOf("ledger.bosatsu"), "  target_after = balance_of"),
+    position: getPositionAfter(getText("ledger.bosatsu"), "  target_after = balance_of"),
   };
   expect(await editor.sendRequest("textDocument/hover", hover)).toMatchObject({
     contents: { value: expect.stringContaining("balance_of: (Dict[String, Int], String) -> Int") },
   });
   const call = {
     textDocument: ledger,
-    position: after(
-      textOf("ledger.bosatsu"),
+    position: getPositionAfter(
+      getText("ledger.bosatsu"),
       "matches LT | EQ\n\ndef in_bounds(account: String, balance: Int) -> Bool:\n  above_floor = floor_of(account) <= balance\n  if account.eq_S",
     ),
   };
@@ -132,13 +135,16 @@ test("a name is explained, and leads to its definition in another file or in the
   expect(readFileSync(fileURLToPath(library.uri), "utf8")).toContain("package Bosatsu/Predef");
 });
 
-test("a name is changed in three files at once, and not into one that is taken", async () => {
+test("rename edits three files at once, and rejects a name that is taken or invalid", async () => {
   const request = {
-    textDocument: { uri: uriOf("ledger.bosatsu") },
-    position: after(textOf("ledger.bosatsu"), "\nstruct "),
+    textDocument: { uri: toUri("ledger.bosatsu") },
+    position: getPositionAfter(getText("ledger.bosatsu"), "\nstruct "),
   };
-  const taken = editor.sendRequest("textDocument/rename", { ...request, newName: "Dict" });
-  await expect(taken).rejects.toThrow(/Cannot rename/);
+  const conflictingRename = editor.sendRequest("textDocument/rename", {
+    ...request,
+    newName: "Dict",
+  });
+  await expect(conflictingRename).rejects.toThrow(/Cannot rename/);
   await expect(
     editor.sendRequest("textDocument/rename", { ...request, newName: "transfer" }),
   ).rejects.toThrow(/uppercase letter/);
@@ -146,24 +152,24 @@ test("a name is changed in three files at once, and not into one that is taken",
     ...request,
     newName: "Payment",
   })) as WorkspaceEdit;
-  expect(Object.keys(renamed.changes ?? {}).toSorted()).toEqual(names.map(uriOf));
+  expect(Object.keys(renamed.changes ?? {}).toSorted()).toEqual(names.map(toUri));
   for (const name of names) {
-    const changed = applied(textOf(name), renamed.changes?.[uriOf(name)] ?? []);
-    expect(changed).toBe(textOf(name).replaceAll(/\bTransfer\b/g, "Payment"));
+    const changed = applyEdits(getText(name), renamed.changes?.[toUri(name)] ?? []);
+    expect(changed).toBe(getText(name).replaceAll(/\bTransfer\b/g, "Payment"));
   }
 });
 
-test("a word is completed with its import, and a text is put in style", async () => {
-  const uri = uriOf("new.bosatsu");
+test("completion adds the missing import, and formatting normalizes the document", async () => {
+  const uri = toUri("new.bosatsu");
   const text = "package New\nexport   x\nx = render_J";
   const open = { uri, languageId: "bosatsu", version: 1, text };
   await editor.sendNotification("textDocument/didOpen", { textDocument: open });
   const items = (await editor.sendRequest("textDocument/completion", {
     textDocument: { uri },
-    position: after(text, "render_J"),
+    position: getPositionAfter(text, "render_J"),
   })) as readonly { label: string; additionalTextEdits: readonly TextEdit[] }[];
   const item = items.find(({ label }) => label === "render_Json");
-  expect(applied(text, item?.additionalTextEdits ?? [])).toContain(
+  expect(applyEdits(text, item?.additionalTextEdits ?? [])).toContain(
     "from Bosatsu/Json import render_Json\n",
   );
   const edits = (await editor.sendRequest("textDocument/formatting", {

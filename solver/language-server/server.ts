@@ -1,4 +1,4 @@
-import type { Files } from "@receipts/command-line/world.ts";
+import type { FileReader } from "@receipts/command-line/context.ts";
 import {
   type ClientCapabilities,
   type Connection,
@@ -6,17 +6,17 @@ import {
   DidChangeWatchedFilesNotification,
   TextDocumentSyncKind,
 } from "vscode-languageserver/node";
-import { pathOf } from "./places.ts";
-import { checker } from "./problems.ts";
+import { createDiagnosticsPublisher } from "./diagnostics.ts";
+import { uriToPath } from "./positions.ts";
 import { createDocument } from "./project.ts";
-import { answerQuestions } from "./questions.ts";
-import { createWorkspace, type Workspace } from "./workspace.ts";
+import { registerRequestHandlers } from "./request-handlers.ts";
+import { createWorkspace, type EditorWorkspace } from "./workspace.ts";
 
 /**
- * Serves an editor over the language server protocol, on standard input and output, until the editor ends
- * it. `vscode-languageserver` reads `--clientProcessId` itself, and exits when that process is gone.
+ * Runs the language server on standard input and output until the editor stops it. `vscode-languageserver` reads
+ * `--clientProcessId` itself, and exits when that process is gone.
  */
-export function serve(files: Files, version: string): void {
+export function startLanguageServer(files: FileReader, version: string): void {
   const connection = createConnection(process.stdin, process.stdout);
   connection.onInitialize((params) => {
     const workspace = createWorkspace(params, files, (message) =>
@@ -24,7 +24,7 @@ export function serve(files: Files, version: string): void {
     );
     const { capabilities } = params;
     trackChanges(connection, workspace);
-    answerQuestions(connection, workspace, capabilities);
+    registerRequestHandlers(connection, workspace, capabilities);
     connection.onInitialized(() => registerWatcher(connection, capabilities));
     return {
       serverInfo: { name: "yichus", version },
@@ -43,15 +43,15 @@ export function serve(files: Files, version: string): void {
 }
 
 /** Records the editor's changes, and publishes diagnostics after each. */
-function trackChanges(connection: Connection, workspace: Workspace): void {
+function trackChanges(connection: Connection, workspace: EditorWorkspace): void {
   const { open } = workspace.project;
-  const checkSoon = checker(connection, workspace);
+  const checkSoon = createDiagnosticsPublisher(connection, workspace);
   const rereadSoon = () => {
     workspace.invalidate();
     checkSoon();
   };
   const store = ({ uri, version }: { uri: string; version: number }, text: string) => {
-    const file = pathOf(uri);
+    const file = uriToPath(uri);
     if (file !== undefined) open.set(file, createDocument(text, version));
   };
   connection.onDidOpenTextDocument(({ textDocument }) => {
@@ -64,7 +64,7 @@ function trackChanges(connection: Connection, workspace: Workspace): void {
     checkSoon();
   });
   connection.onDidCloseTextDocument(({ textDocument: { uri } }) => {
-    open.delete(pathOf(uri) ?? "");
+    open.delete(uriToPath(uri) ?? "");
     rereadSoon();
   });
   connection.onDidSaveTextDocument(rereadSoon);
@@ -74,6 +74,6 @@ function trackChanges(connection: Connection, workspace: Workspace): void {
 function registerWatcher(connection: Connection, { workspace }: ClientCapabilities): void {
   if (workspace?.didChangeWatchedFiles?.dynamicRegistration !== true) return;
   const watchers = [{ globPattern: "**/*.bosatsu" }];
-  // If the editor refuses, diagnostics are updated at the next edit instead of at once.
+  // If the editor rejects the watcher, diagnostics are updated at the next edit instead of immediately.
   connection.client.register(DidChangeWatchedFilesNotification.type, { watchers }).catch(() => {});
 }

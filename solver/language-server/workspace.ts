@@ -1,36 +1,36 @@
 import path from "node:path";
-import type { Files } from "@receipts/command-line/world.ts";
+import type { FileReader } from "@receipts/command-line/context.ts";
 import type { InitializeParams } from "vscode-languageserver";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { isOutdated, readClosedFiles } from "./closed-files.ts";
-import { type Library, temporaryLibrary } from "./library-files.ts";
-import { pathOf } from "./places.ts";
-import { createProject, type Project } from "./project.ts";
+import { createLibraryCopies, type LibraryCopies } from "./library-files.ts";
+import { uriToPath } from "./positions.ts";
+import { createProject, type EditorProject } from "./project.ts";
 
 /** The state of one editor session. */
-export type Workspace = {
-  readonly project: Project;
-  readonly library: Library;
-  readonly files: Files;
-  /** Records that any file may have changed, so that the next `current` rereads them all. */
+export type EditorWorkspace = {
+  readonly project: EditorProject;
+  readonly library: LibraryCopies;
+  readonly files: FileReader;
+  /** Records that any file may have changed, so that the next `selectFresh` rereads them all. */
   readonly invalidate: () => void;
   /** Rereads all closed files now, and warns if some were left out. */
   readonly reread: () => void;
   /** Returns the programs that `select` picks, with the current disk contents of their closed files. */
-  readonly current: (select: () => Programs) => Programs;
+  readonly selectFresh: (select: () => Programs) => Programs;
 };
 
 type Programs = readonly (readonly Source[])[];
 
 export function createWorkspace(
   { workspaceFolders, rootUri }: InitializeParams,
-  files: Files,
+  files: FileReader,
   warn: (message: string) => void,
-): Workspace {
+): EditorWorkspace {
   const uris = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
   // `join` with "." drops a trailing slash.
-  const folders = uris.flatMap((uri) => pathOf(uri) ?? []).map((it) => path.posix.join(it, "."));
-  const library = temporaryLibrary();
+  const folders = uris.flatMap((uri) => uriToPath(uri) ?? []).map((it) => path.posix.join(it, "."));
+  const library = createLibraryCopies();
   const project = createProject(library.contains);
   let isInvalid = true;
   let warning: string | undefined;
@@ -48,9 +48,9 @@ export function createWorkspace(
       isInvalid = true;
     },
     reread: () => read(true),
-    current: (select) => {
-      const known = isInvalid ? undefined : select();
-      if (known?.every((program) => !isOutdated(project, program, files))) return known;
+    selectFresh: (select) => {
+      const cached = isInvalid ? undefined : select();
+      if (cached?.every((program) => !isOutdated(project, program, files))) return cached;
       read(false);
       return select();
     },

@@ -1,19 +1,19 @@
-import { type Graph, isLast, multiplicityOf } from "./interleavings.ts";
-import { numberAt } from "./numbers.ts";
+import { getInt } from "./int-array.ts";
+import { getMultiplicity, isTerminal, type StateGraph } from "./interleavings.ts";
 
-/** How many interleavings there are of each length in steps; exact. */
-export type Counts = readonly bigint[];
+/** The exact number of interleavings of each length in steps. */
+export type PathCounts = readonly bigint[];
 
-/** A topological order of a complete graph. */
-export type Order = {
+/** A topological order of a fully explored graph. */
+export type TopologicalOrder = {
   readonly nodes: Int32Array;
   /** By node: its depth; `undefined` when paths of different lengths lead to one node. */
   readonly depths: Int32Array | undefined;
 };
 
-export function forwardOrder(graph: Graph): Order {
+export function getTopologicalOrder(graph: StateGraph): TopologicalOrder {
   const { levels, nodes } = graph;
-  if (levels === undefined) return { nodes: sorted(graph), depths: undefined };
+  if (levels === undefined) return { nodes: sortTopologically(graph), depths: undefined };
   const depths = new Int32Array(nodes);
   for (const [depth, start] of levels.entries()) depths.fill(depth, start);
   const inOrder = new Int32Array(nodes);
@@ -21,17 +21,17 @@ export function forwardOrder(graph: Graph): Order {
   return { nodes: inOrder, depths };
 }
 
-function sorted({ nodes, first, target }: Graph): Int32Array {
-  const open = new Int32Array(nodes);
-  for (const node of target) open[node] = numberAt(open, node) + 1;
+function sortTopologically({ nodes, first, target }: StateGraph): Int32Array {
+  const inDegrees = new Int32Array(nodes);
+  for (const node of target) inDegrees[node] = getInt(inDegrees, node) + 1;
   const order = new Int32Array(nodes);
   let size = 1;
-  for (let at = 0; at < size; at += 1) {
-    const node = numberAt(order, at);
-    for (let edge = numberAt(first, node); edge < numberAt(first, node + 1); edge += 1) {
-      const next = numberAt(target, edge);
-      open[next] = numberAt(open, next) - 1;
-      if (open[next] === 0) {
+  for (let index = 0; index < size; index += 1) {
+    const node = getInt(order, index);
+    for (let edge = getInt(first, node); edge < getInt(first, node + 1); edge += 1) {
+      const next = getInt(target, edge);
+      inDegrees[next] = getInt(inDegrees, next) - 1;
+      if (inDegrees[next] === 0) {
         order[size] = next;
         size += 1;
       }
@@ -42,148 +42,146 @@ function sorted({ nodes, first, target }: Graph): Int32Array {
 }
 
 /** A node without edges, and the number of paths to it. */
-export type Ending = { readonly node: number; readonly counts: Counts };
+export type TerminalPaths = { readonly node: number; readonly counts: PathCounts };
 
 /**
  * Counts the complete interleavings that visit only allowed nodes, by their last node. An edge counts once for
  * each thread that could take it.
  */
-export function endingPaths(
-  graph: Graph,
-  order: Order,
+export function countPathsByTerminal(
+  graph: StateGraph,
+  order: TopologicalOrder,
   isAllowed: (node: number) => boolean,
-): readonly Ending[] {
+): readonly TerminalPaths[] {
   return (
-    smallPaths(graph, order, isAllowed) ??
-    layeredPaths(graph, order, isAllowed) ??
-    paths(graph, order, isAllowed)
+    countWithDoubles(graph, order, isAllowed) ??
+    countWithBigInts(graph, order, isAllowed) ??
+    countByLength(graph, order, isAllowed)
   );
 }
 
 /** Counts the complete interleavings that visit only allowed nodes, by length. */
 export function countPaths(
-  graph: Graph,
-  order: Order,
+  graph: StateGraph,
+  order: TopologicalOrder,
   isAllowed: (node: number) => boolean,
-): Counts {
-  return sumOf(endingPaths(graph, order, isAllowed));
+): PathCounts {
+  return sumPathCounts(countPathsByTerminal(graph, order, isAllowed));
 }
 
-export function sumOf(endings: readonly Ending[]): Counts {
+export function sumPathCounts(terminals: readonly TerminalPaths[]): PathCounts {
   const sum: bigint[] = [];
-  for (const { counts } of endings) addTo(sum, counts, 0, 1n);
+  for (const { counts } of terminals) addTo(sum, counts, 0, 1n);
   return sum;
 }
 
 /** Counts in doubles. Returns `undefined` when nodes have no single depth or a count exceeds the safe integers. */
-function smallPaths(
-  graph: Graph,
-  { nodes, depths }: Order,
+function countWithDoubles(
+  graph: StateGraph,
+  { nodes, depths }: TopologicalOrder,
   isAllowed: (node: number) => boolean,
-): readonly Ending[] | undefined {
+): readonly TerminalPaths[] | undefined {
   if (depths === undefined) return undefined;
-  const { first, target, stepped } = graph;
+  const { first, target, edgeSteps } = graph;
   const ways = new Float64Array(graph.nodes);
   ways[0] = 1;
-  const endings: Ending[] = [];
-  for (let at = 0; at < nodes.length; at += 1) {
-    const node = numberAt(nodes, at);
-    const here = ways[node] ?? 0;
-    if (here === 0 || !isAllowed(node)) continue;
+  const terminals: TerminalPaths[] = [];
+  for (let index = 0; index < nodes.length; index += 1) {
+    const node = getInt(nodes, index);
+    const current = ways[node] ?? 0;
+    if (current === 0 || !isAllowed(node)) continue;
     // A sum that was rounded earlier is above the limit too.
-    if (here > Number.MAX_SAFE_INTEGER) return undefined;
-    const end = numberAt(first, node + 1);
-    if (first[node] === end) endings.push(endingAt(node, numberAt(depths, node), BigInt(here)));
-    for (let edge = numberAt(first, node); edge < end; edge += 1) {
-      const next = numberAt(target, edge);
-      ways[next] = (ways[next] ?? 0) + here * multiplicityOf(numberAt(stepped, edge));
+    if (current > Number.MAX_SAFE_INTEGER) return undefined;
+    const end = getInt(first, node + 1);
+    if (first[node] === end)
+      terminals.push(createTerminalPaths(node, getInt(depths, node), BigInt(current)));
+    for (let edge = getInt(first, node); edge < end; edge += 1) {
+      const next = getInt(target, edge);
+      ways[next] = (ways[next] ?? 0) + current * getMultiplicity(getInt(edgeSteps, edge));
     }
   }
-  return endings;
+  return terminals;
 }
 
-function layeredPaths(
-  graph: Graph,
-  { nodes, depths }: Order,
+function countWithBigInts(
+  graph: StateGraph,
+  { nodes, depths }: TopologicalOrder,
   isAllowed: (node: number) => boolean,
-): readonly Ending[] | undefined {
+): readonly TerminalPaths[] | undefined {
   if (depths === undefined) return undefined;
-  const { first, target, stepped } = graph;
+  const { first, target, edgeSteps } = graph;
   const ways: bigint[] = [1n];
-  const endings: Ending[] = [];
+  const terminals: TerminalPaths[] = [];
   for (const node of nodes) {
-    const here = ways[node];
-    if (here === undefined || !isAllowed(node)) continue;
-    if (isLast(graph, node)) endings.push(endingAt(node, numberAt(depths, node), here));
-    for (let edge = numberAt(first, node); edge < numberAt(first, node + 1); edge += 1) {
-      const next = numberAt(target, edge);
-      ways[next] = (ways[next] ?? 0n) + here * BigInt(multiplicityOf(numberAt(stepped, edge)));
+    const current = ways[node];
+    if (current === undefined || !isAllowed(node)) continue;
+    if (isTerminal(graph, node))
+      terminals.push(createTerminalPaths(node, getInt(depths, node), current));
+    for (let edge = getInt(first, node); edge < getInt(first, node + 1); edge += 1) {
+      const next = getInt(target, edge);
+      ways[next] = (ways[next] ?? 0n) + current * BigInt(getMultiplicity(getInt(edgeSteps, edge)));
     }
   }
-  return endings;
+  return terminals;
 }
 
-function endingAt(node: number, length: number, ways: bigint): Ending {
+function createTerminalPaths(node: number, length: number, ways: bigint): TerminalPaths {
   const counts: bigint[] = [];
   counts[length] = ways;
   return { node, counts };
 }
 
 /** Counts by length in every node, for graphs in which paths of different lengths meet. */
-function paths(
-  graph: Graph,
-  { nodes }: Order,
+function countByLength(
+  graph: StateGraph,
+  { nodes }: TopologicalOrder,
   isAllowed: (node: number) => boolean,
-): readonly Ending[] {
+): readonly TerminalPaths[] {
   const ways: (bigint[] | undefined)[] = [[1n]];
-  const endings: Ending[] = [];
+  const terminals: TerminalPaths[] = [];
   for (const node of nodes) {
-    const here = ways[node];
+    const current = ways[node];
     ways[node] = undefined;
-    if (here === undefined || !isAllowed(node)) continue;
-    if (isLast(graph, node)) endings.push({ node, counts: here });
-    for (
-      let edge = numberAt(graph.first, node);
-      edge < numberAt(graph.first, node + 1);
-      edge += 1
-    ) {
-      const next = numberAt(graph.target, edge);
-      const there = ways[next] ?? [];
-      ways[next] = there;
-      addTo(there, here, 1, BigInt(multiplicityOf(numberAt(graph.stepped, edge))));
+    if (current === undefined || !isAllowed(node)) continue;
+    if (isTerminal(graph, node)) terminals.push({ node, counts: current });
+    for (let edge = getInt(graph.first, node); edge < getInt(graph.first, node + 1); edge += 1) {
+      const next = getInt(graph.target, edge);
+      const nextCounts = ways[next] ?? [];
+      ways[next] = nextCounts;
+      addTo(nextCounts, current, 1, BigInt(getMultiplicity(getInt(graph.edgeSteps, edge))));
     }
   }
-  return endings;
+  return terminals;
 }
 
-/** Adds `counts`, shifted by `longer` and multiplied by `factor`. Lengths that no path has stay holes. */
-function addTo(sum: bigint[], counts: readonly bigint[], longer: number, factor: bigint): void {
+/** Adds `counts`, shifted by `shift` and multiplied by `factor`. Lengths that no path has stay holes. */
+function addTo(sum: bigint[], counts: readonly bigint[], shift: number, factor: bigint): void {
   counts.forEach((count, length) => {
-    const at = length + longer;
-    sum[at] = (sum[at] ?? 0n) + (factor === 1n ? count : count * factor);
+    const index = length + shift;
+    sum[index] = (sum[index] ?? 0n) + (factor === 1n ? count : count * factor);
   });
 }
 
 /** Counts the interleavings of two independent sets of threads. */
-export function shuffled(left: Counts, right: Counts): Counts {
+export function interleaveCounts(left: PathCounts, right: PathCounts): PathCounts {
   const both: bigint[] = [];
   left.forEach((a, i) => {
     right.forEach((b, j) => {
-      both[i + j] = (both[i + j] ?? 0n) + a * b * choose(i + j, i);
+      both[i + j] = (both[i + j] ?? 0n) + a * b * binomial(i + j, i);
     });
   });
   return both;
 }
 
-export function total(counts: Counts): bigint {
+export function countTotal(counts: PathCounts): bigint {
   return counts.reduce((sum, count) => sum + count, 0n);
 }
 
 /** Returns the binomial coefficient. */
-export function choose(n: number, k: number): bigint {
+export function binomial(n: number, k: number): bigint {
   let ways = 1n;
-  for (let at = 1; at <= Math.min(k, n - k); at += 1) {
-    ways = (ways * BigInt(n + 1 - at)) / BigInt(at);
+  for (let index = 1; index <= Math.min(k, n - k); index += 1) {
+    ways = (ways * BigInt(n + 1 - index)) / BigInt(index);
   }
   return ways;
 }

@@ -1,44 +1,49 @@
-import { append, growingInts } from "./growing-ints.ts";
-import { type Graph, placeAfter, placeOf } from "./interleavings.ts";
-import { numberAt } from "./numbers.ts";
-import { componentOf } from "./vector-table.ts";
+import { getInt } from "./int-array.ts";
+import { appendInt, createIntList } from "./int-list.ts";
+import { getSourceSlot, getTargetSlot, type StateGraph } from "./interleavings.ts";
+import { getComponent } from "./vector-table.ts";
 
-export type Path = {
+export type SchedulePath = {
   /** The thread that takes each step. */
   readonly threads: readonly number[];
-  /** Switches away from a thread that could have gone on. */
+  /** The number of switches away from a thread that could have continued. */
   readonly preemptions: number;
 };
 
 /**
- * Returns the path to a goal with the fewest preemptions, then the fewest steps, or `undefined` if there is
- * none. Readers understand such a schedule soonest (Musuvathi and Qadeer, "Iterative Context Bounding for
- * Systematic Testing of Multithreaded Programs", 2007). To break ties, it tries threads of lower rank first.
+ * Returns the path to a goal with the fewest preemptions, then the fewest steps, or `undefined` if there is none. Such
+ * a schedule is the easiest to understand (Musuvathi and Qadeer, "Iterative Context Bounding for Systematic Testing of
+ * Multithreaded Programs", 2007). To break ties, it tries threads of lower rank first.
  */
-export function fewestPreemptions(
-  graph: Graph,
+export function findFewestPreemptions(
+  graph: StateGraph,
   isGoal: (node: number) => boolean,
   ranks: readonly number[],
-): Path | undefined {
+): SchedulePath | undefined {
   if (!hasGoal(graph, isGoal)) return undefined;
   if (isGoal(0)) return { threads: [], preemptions: 0 };
-  const { first, target, stepped, vectors } = graph;
+  const { first, target, edgeSteps, vectors } = graph;
   const width = ranks.length;
   const byRank = [...ranks.keys()].sort(compareRanks);
-  // The search visits a node once for each place that can have stepped last.
+  // The search visits a node once for each slot that can have stepped last.
   const visited = new Uint8Array(graph.nodes * width);
-  // Nodes do not record which thread stands where, so each visit does: it is the offset of a record of the
-  // visit before, the thread that stepped, and every thread's position.
-  const visits = growingInts();
-  for (const value of [0, -1, ...graph.threads.positions]) append(visits, value);
+  // Nodes do not record which thread is at which position, so each visit does. A visit is the offset of a record that
+  // holds the previous visit, the thread that stepped, and every thread's position.
+  const visits = createIntList();
+  for (const value of [0, -1, ...graph.threads.positions]) appendInt(visits, value);
   let level: Buckets = [];
-  leave(0, 0, bucketAt(level, 0), []);
+  enqueueMoves(0, 0, getBucket(level, 0), []);
   for (let preemptions = 0; level.length > 0; preemptions += 1) {
     const next: Buckets = [];
     for (const [steps, bucket] of level.entries()) {
       if (bucket.length === 0) continue;
-      const found = searchBucket(bucket, bucketAt(level, steps + 1), bucketAt(next, steps + 1));
-      if (found !== undefined) return { threads: threadsUpTo(visits.values, found), preemptions };
+      const goalVisit = searchBucket(
+        bucket,
+        getBucket(level, steps + 1),
+        getBucket(next, steps + 1),
+      );
+      if (goalVisit !== undefined)
+        return { threads: reconstructSchedule(visits.values, goalVisit), preemptions };
     }
     level = next;
   }
@@ -47,60 +52,65 @@ export function fewestPreemptions(
   /** Takes the moves of a bucket, and returns the first visit of a goal. */
   function searchBucket(
     bucket: readonly Move[],
-    going: Move[],
+    nonPreempting: Move[],
     preempting: Move[],
   ): number | undefined {
     for (const move of bucket) {
-      if (visited[keyOf(move.edge)] === 1) continue;
-      visited[keyOf(move.edge)] = 1;
-      const node = numberAt(target, move.edge);
-      const visit = arrive(move, node);
+      if (visited[getVisitKey(move.edge)] === 1) continue;
+      visited[getVisitKey(move.edge)] = 1;
+      const node = getInt(target, move.edge);
+      const visit = recordVisit(move, node);
       if (isGoal(node)) return visit;
-      leave(visit, node, going, preempting);
+      enqueueMoves(visit, node, nonPreempting, preempting);
     }
     return undefined;
   }
 
-  function arrive({ from, edge, thread }: Move, node: number): number {
+  function recordVisit({ from, edge, thread }: Move, node: number): number {
     const visit = visits.size;
-    const position = componentOf(vectors, node, placeAfter(numberAt(stepped, edge)));
-    append(visits, from);
-    append(visits, thread);
-    for (let each = 0; each < width; each += 1) {
-      append(visits, each === thread ? position : positionIn(from, each));
+    const position = getComponent(vectors, node, getTargetSlot(getInt(edgeSteps, edge)));
+    appendInt(visits, from);
+    appendInt(visits, thread);
+    for (let other = 0; other < width; other += 1) {
+      appendInt(visits, other === thread ? position : getPosition(from, other));
     }
     return visit;
   }
 
-  /** Adds the moves from a visit to `preempting` if they cost a preemption, else to `going`. */
-  function leave(from: number, node: number, going: Move[], preempting: Move[]): void {
-    const last = numberAt(visits.values, from + 1);
+  /** Adds the moves from a visit to `preempting` if they cost a preemption, and otherwise to `nonPreempting`. */
+  function enqueueMoves(
+    from: number,
+    node: number,
+    nonPreempting: Move[],
+    preempting: Move[],
+  ): void {
+    const last = getInt(visits.values, from + 1);
     const moves: Move[] = [];
-    let canGoOn = false;
-    for (let edge = numberAt(first, node); edge < numberAt(first, node + 1); edge += 1) {
-      const position = componentOf(vectors, node, placeOf(numberAt(stepped, edge)));
-      const thread = threadAt(from, position, last);
-      canGoOn ||= thread === last;
-      if (visited[keyOf(edge)] === 0) moves.push({ from, edge, thread });
+    let canContinue = false;
+    for (let edge = getInt(first, node); edge < getInt(first, node + 1); edge += 1) {
+      const position = getComponent(vectors, node, getSourceSlot(getInt(edgeSteps, edge)));
+      const thread = pickThread(from, position, last);
+      canContinue ||= thread === last;
+      if (visited[getVisitKey(edge)] === 0) moves.push({ from, edge, thread });
     }
     for (const move of moves.sort((a, b) => compareRanks(a.thread, b.thread))) {
-      (canGoOn && move.thread !== last ? preempting : going).push(move);
+      (canContinue && move.thread !== last ? preempting : nonPreempting).push(move);
     }
   }
 
   /** Chooses among the threads at a position: the one that stepped last, else the first by rank. */
-  function threadAt(visit: number, position: number, last: number): number {
-    if (last >= 0 && positionIn(visit, last) === position) return last;
-    for (const thread of byRank) if (positionIn(visit, thread) === position) return thread;
+  function pickThread(visit: number, position: number, last: number): number {
+    if (last >= 0 && getPosition(visit, last) === position) return last;
+    for (const thread of byRank) if (getPosition(visit, thread) === position) return thread;
     throw new Error(`no thread stands at position ${position}`);
   }
 
-  function positionIn(visit: number, thread: number): number {
-    return numberAt(visits.values, visit + 2 + thread);
+  function getPosition(visit: number, thread: number): number {
+    return getInt(visits.values, visit + 2 + thread);
   }
 
-  function keyOf(edge: number): number {
-    return numberAt(target, edge) * width + placeAfter(numberAt(stepped, edge));
+  function getVisitKey(edge: number): number {
+    return getInt(target, edge) * width + getTargetSlot(getInt(edgeSteps, edge));
   }
 
   function compareRanks(one: number, other: number): number {
@@ -109,7 +119,7 @@ export function fewestPreemptions(
 }
 
 /** Scans the nodes, which costs far less than a search that finds nothing. */
-function hasGoal({ nodes }: Graph, isGoal: (node: number) => boolean): boolean {
+function hasGoal({ nodes }: StateGraph, isGoal: (node: number) => boolean): boolean {
   for (let node = 0; node < nodes; node += 1) if (isGoal(node)) return true;
   return false;
 }
@@ -117,18 +127,18 @@ function hasGoal({ nodes }: Graph, isGoal: (node: number) => boolean): boolean {
 /** A step that the search can take from a visit. */
 type Move = { readonly from: number; readonly edge: number; readonly thread: number };
 
-/** The moves that cost one number of preemptions, by the number of steps before them. */
+/** The moves with the same number of preemptions, indexed by the number of preceding steps. */
 type Buckets = Move[][];
 
-function bucketAt(buckets: Buckets, steps: number): Move[] {
+function getBucket(buckets: Buckets, steps: number): Move[] {
   while (buckets.length <= steps) buckets.push([]);
   return buckets[steps] ?? [];
 }
 
-function threadsUpTo(visits: Int32Array, goal: number): readonly number[] {
+function reconstructSchedule(visits: Int32Array, goal: number): readonly number[] {
   const threads: number[] = [];
-  for (let visit = goal; visit !== 0; visit = numberAt(visits, visit)) {
-    threads.push(numberAt(visits, visit + 1));
+  for (let visit = goal; visit !== 0; visit = getInt(visits, visit)) {
+    threads.push(getInt(visits, visit + 1));
   }
   return threads.reverse();
 }

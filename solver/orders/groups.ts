@@ -1,41 +1,41 @@
 /**
- * Splits `count` things, numbered from 0, into connected groups: `links` lists sets of things that
- * belong together. Every thing is in one group; groups and their members are in ascending order.
+ * Splits `count` elements, numbered from 0, into connected groups. Each entry of `links` is a set of elements that
+ * belong together. Every element is in one group, and groups and their members are in ascending order.
  */
-export function connectedGroups(
+export function findConnectedGroups(
   count: number,
   links: Iterable<readonly number[]>,
 ): readonly (readonly number[])[] {
-  const parents = Array.from({ length: count }, (_, thing) => thing);
+  const parents = Array.from({ length: count }, (_, element) => element);
   for (const link of links) {
     const [first] = link;
     if (first === undefined) continue;
-    for (const thing of link) join(parents, first, thing);
+    for (const element of link) union(parents, first, element);
   }
   const groups = new Map<number, number[]>();
-  for (let thing = 0; thing < count; thing += 1) {
-    const root = rootOf(parents, thing);
+  for (let element = 0; element < count; element += 1) {
+    const root = findRoot(parents, element);
     const group = groups.get(root);
-    if (group === undefined) groups.set(root, [thing]);
-    else group.push(thing);
+    if (group === undefined) groups.set(root, [element]);
+    else group.push(element);
   }
   return [...groups.values()];
 }
 
 /** Joins two groups under the lower root, so that a group's root is its first member. */
-function join(parents: number[], left: number, right: number): void {
-  const a = rootOf(parents, left);
-  const b = rootOf(parents, right);
+function union(parents: number[], left: number, right: number): void {
+  const a = findRoot(parents, left);
+  const b = findRoot(parents, right);
   parents[Math.max(a, b)] = Math.min(a, b);
 }
 
-function rootOf(parents: number[], thing: number): number {
-  let at = thing;
+function findRoot(parents: number[], element: number): number {
+  let current = element;
   for (;;) {
-    const parent = parents[at] ?? at;
-    if (parent === at) return at;
-    const above = parents[parent] ?? parent;
-    parents[at] = above;
-    at = above;
+    const parent = parents[current] ?? current;
+    if (parent === current) return current;
+    const grandparent = parents[parent] ?? parent;
+    parents[current] = grandparent;
+    current = grandparent;
   }
 }

@@ -1,17 +1,17 @@
-import { append, appended, type GrowingInts, growingInts } from "./growing-ints.ts";
+import { appendInt, createIntList, type IntList, toInt32Array } from "./int-list.ts";
 import {
-  componentOf,
   copyComponents,
-  numberOfVector,
+  createVectorTable,
+  getComponent,
+  internVector,
   type VectorTable,
-  vectorTable,
 } from "./vector-table.ts";
 
 /**
  * Threads that take atomic steps on shared cells. A thread's position and a cell's value are numbers, to which
  * only the caller gives meaning.
  */
-export type Threads = {
+export type ThreadModel = {
   /** Where each thread starts. */
   readonly positions: readonly number[];
   /** The value that each cell starts with. */
@@ -26,26 +26,26 @@ export type Threads = {
 
 export const blocked = -1;
 
-/** A step is packed into one number, with a byte for each of the places in it. */
+/** A step is packed into one number, with one byte for each slot index. */
 export const threadsMax = 255;
 
 /**
  * Every state that some interleaving reaches, as an acyclic graph. Node 0 is the start.
  *
- * A step depends on the position alone, not on the thread that stands there. So a node lists the positions in
- * ascending order, and stands for every state that assigns them to threads, equal operations or not. An index
- * into that list is a place. Threads at one position share an edge, whose multiplicity keeps counts exact.
+ * A step depends only on the position, not on which thread is there. A node therefore lists the positions in ascending
+ * order, and represents every assignment of them to threads, whether or not the operations are equal. An index into
+ * that list is a slot. Threads at the same position share an edge, whose multiplicity keeps counts exact.
  */
-export type Graph = {
-  readonly threads: Threads;
+export type StateGraph = {
+  readonly threads: ThreadModel;
   /** By node: the positions in ascending order, then the cells. */
   readonly vectors: VectorTable;
   readonly nodes: number;
   /** The edges of node n are those from `first[n]` to before `first[n + 1]`. */
   readonly first: Int32Array;
   readonly target: Int32Array;
-  /** By edge: the place that steps, its place in the target, and how many threads could take the step. */
-  readonly stepped: Int32Array;
+  /** By edge, packed: the slot that steps, its slot in the target, and how many threads could take the step. */
+  readonly edgeSteps: Int32Array;
   /** The first node of each depth; `undefined` when paths of different lengths lead to one node. */
   readonly levels: readonly number[] | undefined;
   /** False when the bound on steps stopped the search; nodes from `expanded` on have no edges then. */
@@ -53,15 +53,15 @@ export type Graph = {
   readonly expanded: number;
 };
 
-export const placeOf = (stepped: number): number => stepped & 0xff;
-export const placeAfter = (stepped: number): number => (stepped >> 8) & 0xff;
-export const multiplicityOf = (stepped: number): number => stepped >> 16;
+export const getSourceSlot = (packedStep: number): number => packedStep & 0xff;
+export const getTargetSlot = (packedStep: number): number => (packedStep >> 8) & 0xff;
+export const getMultiplicity = (packedStep: number): number => packedStep >> 16;
 
-/** Explores breadth first, and expands no further node once it has taken `stepsMax` steps. */
-export function explore(threads: Threads, stepsMax: number): Graph {
+/** Explores the states breadth first, and expands no further node once it has taken `maxSteps` steps. */
+export function exploreStates(threads: ThreadModel, stepsMax: number): StateGraph {
   const search = startSearch(threads);
-  const { vectors, target, stepped } = search;
-  const first = growingInts();
+  const { vectors, target, edgeSteps } = search;
+  const first = createIntList();
   const levels = [0];
   let node = 0;
   for (; node < vectors.size && target.size < stepsMax; node += 1) {
@@ -69,26 +69,26 @@ export function explore(threads: Threads, stepsMax: number): Graph {
       levels.push(node);
       search.levelEnd = vectors.size;
     }
-    append(first, target.size);
+    appendInt(first, target.size);
     expand(search, node);
   }
-  while (first.size <= vectors.size) append(first, target.size);
+  while (first.size <= vectors.size) appendInt(first, target.size);
   return {
     threads,
     vectors,
     nodes: vectors.size,
-    first: appended(first),
-    target: appended(target),
-    stepped: appended(stepped),
+    first: toInt32Array(first),
+    target: toInt32Array(target),
+    edgeSteps: toInt32Array(edgeSteps),
     levels: search.isLayered ? levels : undefined,
     complete: node === vectors.size,
     expanded: node,
   };
 }
 
-type Search = Pick<Graph, "threads" | "vectors"> & {
-  readonly target: GrowingInts;
-  readonly stepped: GrowingInts;
+type Search = Pick<StateGraph, "threads" | "vectors"> & {
+  readonly target: IntList;
+  readonly edgeSteps: IntList;
   /** Scratch space for the state after a step, and a view of its cells. */
   readonly state: Int32Array;
   readonly cells: Int32Array;
@@ -97,19 +97,19 @@ type Search = Pick<Graph, "threads" | "vectors"> & {
   isLayered: boolean;
 };
 
-function startSearch(threads: Threads): Search {
+function startSearch(threads: ThreadModel): Search {
   const { positions, cells } = threads;
   if (positions.length > threadsMax) {
     throw new RangeError(`${positions.length} threads; at most ${threadsMax}`);
   }
   const state = Int32Array.from([...positions.toSorted((a, b) => a - b), ...cells]);
-  const vectors = vectorTable(state.length);
-  numberOfVector(vectors, state);
+  const vectors = createVectorTable(state.length);
+  internVector(vectors, state);
   return {
     threads,
     vectors,
-    target: growingInts(),
-    stepped: growingInts(),
+    target: createIntList(),
+    edgeSteps: createIntList(),
     state,
     cells: state.subarray(positions.length),
     levelEnd: 1,
@@ -120,45 +120,47 @@ function startSearch(threads: Threads): Search {
 /** Adds an edge for each distinct position of the node at which a thread can step. */
 function expand(search: Search, node: number): void {
   const { threads, vectors, state } = search;
-  const places = threads.positions.length;
-  for (let place = 0, after = 0; place < places; place = after) {
-    const position = componentOf(vectors, node, place);
-    while (after < places && componentOf(vectors, node, after) === position) after += 1;
+  const slotCount = threads.positions.length;
+  for (let slot = 0, after = 0; slot < slotCount; slot = after) {
+    const position = getComponent(vectors, node, slot);
+    while (after < slotCount && getComponent(vectors, node, after) === position) after += 1;
     if (threads.hasEnded(position)) continue;
     copyComponents(vectors, node, 0, state);
     const next = threads.step(position, search.cells);
     if (next === blocked) continue;
-    const moved = replaceSorted(state, places, place, next);
-    const reached = numberOfVector(vectors, state);
+    const targetSlot = replaceSorted(state, slotCount, slot, next);
+    const reached = internVector(vectors, state);
     if (reached < search.levelEnd) search.isLayered = false;
-    append(search.target, reached);
-    append(search.stepped, place | (moved << 8) | ((after - place) << 16));
+    appendInt(search.target, reached);
+    appendInt(search.edgeSteps, slot | (targetSlot << 8) | ((after - slot) << 16));
   }
 }
 
-/** Replaces the position at `place`, keeps the positions sorted, and returns the first place of the new one. */
-function replaceSorted(state: Int32Array, places: number, place: number, next: number): number {
-  let at = place;
-  for (; at + 1 < places && (state[at + 1] ?? 0) < next; at += 1) state[at] = state[at + 1] ?? 0;
-  for (; at > 0 && (state[at - 1] ?? 0) >= next; at -= 1) state[at] = state[at - 1] ?? 0;
-  state[at] = next;
-  return at;
+/** Replaces the position at `slot`, keeps the positions sorted, and returns the first slot of the new position. */
+function replaceSorted(state: Int32Array, slotCount: number, slot: number, next: number): number {
+  let index = slot;
+  for (; index + 1 < slotCount && (state[index + 1] ?? 0) < next; index += 1)
+    state[index] = state[index + 1] ?? 0;
+  for (; index > 0 && (state[index - 1] ?? 0) >= next; index -= 1)
+    state[index] = state[index - 1] ?? 0;
+  state[index] = next;
+  return index;
 }
 
 /** Returns whether the node has no edge: every thread has ended or is blocked. */
-export function isLast({ first }: Graph, node: number): boolean {
+export function isTerminal({ first }: StateGraph, node: number): boolean {
   return first[node] === first[node + 1];
 }
 
-export function allEnded(graph: Graph, node: number): boolean {
-  if (!isLast(graph, node)) return false;
+export function allEnded(graph: StateGraph, node: number): boolean {
+  if (!isTerminal(graph, node)) return false;
   const { threads, vectors } = graph;
-  return threads.positions.every((_, place) => threads.hasEnded(componentOf(vectors, node, place)));
+  return threads.positions.every((_, slot) => threads.hasEnded(getComponent(vectors, node, slot)));
 }
 
 /** Returns the values of the cells in a node. A caller that visits many nodes passes `cells` to be reused. */
-export function cellsIn(
-  { threads, vectors }: Graph,
+export function getCells(
+  { threads, vectors }: StateGraph,
   node: number,
   cells = new Int32Array(threads.cells.length),
 ): Int32Array {

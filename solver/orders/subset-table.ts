@@ -1,46 +1,46 @@
 /**
- * A table over the 2^n subsets of n things, such as operations. When a state depends only on which things have
- * happened, the table answers questions about all n! orders. A subset is a bit mask in which bit i stands for
- * thing i; its byte in the table is 1 for yes.
+ * A table over the 2^n subsets of n elements, such as operations. When a state depends only on which elements have
+ * been applied, the table answers questions about all n! orders. A subset is a bit mask in which bit i stands for
+ * element i. Its byte in the table is 1 for true.
  */
 export type SubsetTable = Uint8Array;
 
 /** The largest n of a table, which then takes a megabyte. */
 export const searchedOperationsMax = 20;
 
-/** Maintains the state of the current subset while `tabulate` adds and removes things. */
-export type Tracker = {
-  readonly add: (thing: number) => void;
-  readonly remove: (thing: number) => void;
+/** Maintains the state of the current subset while `tabulate` adds and removes elements. */
+export type SubsetTracker = {
+  readonly add: (element: number) => void;
+  readonly remove: (element: number) => void;
   /** Returns whether the current subset is allowed. */
   readonly allowed: () => boolean;
 };
 
 /**
- * Fills a table by visiting every subset once. Neighbours differ in few things, so the tracker sees
- * about two changes per subset.
+ * Fills a table by visiting every subset once. Consecutive subsets differ in few elements, so the tracker sees about
+ * two changes per subset.
  */
-export function tabulate(things: number, tracker: Tracker): SubsetTable {
-  refuseTooMany(things);
-  const table = new Uint8Array(2 ** things);
-  const visit = (thing: number, subset: number): void => {
-    if (thing === things) {
+export function tabulate(elementCount: number, tracker: SubsetTracker): SubsetTable {
+  assertTableSize(elementCount);
+  const table = new Uint8Array(2 ** elementCount);
+  const visit = (element: number, subset: number): void => {
+    if (element === elementCount) {
       table[subset] = tracker.allowed() ? 1 : 0;
       return;
     }
-    visit(thing + 1, subset);
-    tracker.add(thing);
-    visit(thing + 1, subset | (1 << thing));
-    tracker.remove(thing);
+    visit(element + 1, subset);
+    tracker.add(element);
+    visit(element + 1, subset | (1 << element));
+    tracker.remove(element);
   };
   visit(0, 0);
   return table;
 }
 
 /** Returns the subsets that some order reaches with every prefix allowed, the empty one included. */
-export function reachable(things: number, allowed: SubsetTable): SubsetTable {
-  refuseTooMany(things);
-  const table = new Uint8Array(2 ** things);
+export function tabulateReachable(elementCount: number, allowed: SubsetTable): SubsetTable {
+  assertTableSize(elementCount);
+  const table = new Uint8Array(2 ** elementCount);
   table[0] = allowed[0] ?? 0;
   for (let subset = 1; subset < table.length; subset += 1) {
     if (allowed[subset] !== 1) continue;
@@ -58,12 +58,12 @@ export function reachable(things: number, allowed: SubsetTable): SubsetTable {
  * Returns the largest subset of `within` that has a 1, if any. Ties go to the lexicographically first: {0, 3}
  * before {1, 2}.
  */
-export function largestSubset(within: number, table: SubsetTable): number | undefined {
+export function findLargestSubset(within: number, table: SubsetTable): number | undefined {
   let best: number | undefined;
   let size = -1;
   for (let subset = within; ; subset = (subset - 1) & within) {
     if (table[subset] === 1) {
-      const count = countThings(subset);
+      const count = countElements(subset);
       if (count > size || (count === size && comesFirst(subset, best ?? 0))) {
         best = subset;
         size = count;
@@ -74,14 +74,14 @@ export function largestSubset(within: number, table: SubsetTable): number | unde
 }
 
 /** Returns the smallest wanted subset of `within`, if any. Ties go to the lexicographically first. */
-export function smallestSubset(
+export function findSmallestSubset(
   within: number,
   isWanted: (subset: number) => boolean,
 ): number | undefined {
   let best: number | undefined;
   let size = Number.POSITIVE_INFINITY;
   for (let subset = within; ; subset = (subset - 1) & within) {
-    const count = countThings(subset);
+    const count = countElements(subset);
     if (count < size || (count === size && comesFirst(subset, best ?? 0))) {
       if (isWanted(subset)) {
         best = subset;
@@ -92,28 +92,28 @@ export function smallestSubset(
   }
 }
 
-/** Returns whether `subset` holds the lowest thing in which the two differ. */
+/** Returns whether `subset` contains the lowest element in which the two differ. */
 function comesFirst(subset: number, other: number): boolean {
   const differing = subset ^ other;
   return (subset & differing & -differing) !== 0;
 }
 
 /** Returns the lexicographically first order of `goal` in which every prefix is allowed, if any. */
-export function firstOrder(goal: number, allowed: SubsetTable): readonly number[] | undefined {
+export function findFirstOrder(goal: number, allowed: SubsetTable): readonly number[] | undefined {
   if (allowed[0] !== 1) return undefined;
-  const dead = new Set<number>();
+  const deadEnds = new Set<number>();
   const order: number[] = [];
   const extend = (done: number): boolean => {
     if (done === goal) return true;
     for (let rest = goal & ~done; rest !== 0; rest &= rest - 1) {
       const bit = rest & -rest;
       const next = done | bit;
-      if (allowed[next] !== 1 || dead.has(next)) continue;
+      if (allowed[next] !== 1 || deadEnds.has(next)) continue;
       order.push(31 - Math.clz32(bit));
       if (extend(next)) return true;
       order.pop();
     }
-    dead.add(done);
+    deadEnds.add(done);
     return false;
   };
   return extend(0) ? order : undefined;
@@ -121,10 +121,10 @@ export function firstOrder(goal: number, allowed: SubsetTable): readonly number[
 
 /** Counts the orders of `goal` in which every prefix is allowed. */
 export function countOrders(goal: number, allowed: SubsetTable): bigint {
-  const things = countThings(goal);
-  refuseTooMany(things);
-  const size = 2 ** things;
-  // From 19 things on there are more orders than a number holds exactly, so each count is in two parts.
+  const elementCount = countElements(goal);
+  assertTableSize(elementCount);
+  const size = 2 ** elementCount;
+  // With 19 or more elements, the number of orders exceeds the safe integers, so each count has a low and a high part.
   const low = new Float64Array(size);
   const high = new Float64Array(size);
   low[0] = allowed[0] === 1 ? 1 : 0;
@@ -140,36 +140,37 @@ export function countOrders(goal: number, allowed: SubsetTable): bigint {
       lows += low[before] ?? 0;
       highs += high[before] ?? 0;
     }
-    const carried = Math.floor(lows / lowPart);
-    low[compact] = lows - carried * lowPart;
+    const carried = Math.floor(lows / lowPartModulus);
+    low[compact] = lows - carried * lowPartModulus;
     high[compact] = highs + carried;
   }
-  return BigInt(high[size - 1] ?? 0) * BigInt(lowPart) + BigInt(low[size - 1] ?? 0);
+  return BigInt(high[size - 1] ?? 0) * BigInt(lowPartModulus) + BigInt(low[size - 1] ?? 0);
 }
 
-const lowPart = 2 ** 32;
+const lowPartModulus = 2 ** 32;
 
-export function factorial(things: number): bigint {
+export function factorial(elementCount: number): bigint {
   let product = 1n;
-  for (let factor = 2n; factor <= BigInt(things); factor += 1n) product *= factor;
+  for (let factor = 2n; factor <= BigInt(elementCount); factor += 1n) product *= factor;
   return product;
 }
 
 /** Returns the members of a subset in ascending order. */
-export function thingsOf(subset: number): readonly number[] {
-  const things: number[] = [];
-  for (let rest = subset; rest !== 0; rest &= rest - 1) things.push(31 - Math.clz32(rest & -rest));
-  return things;
+export function listElements(subset: number): readonly number[] {
+  const elements: number[] = [];
+  for (let rest = subset; rest !== 0; rest &= rest - 1)
+    elements.push(31 - Math.clz32(rest & -rest));
+  return elements;
 }
 
-export function countThings(subset: number): number {
+export function countElements(subset: number): number {
   // Adds up neighbouring bits, pairs, and nibbles; the product adds up the bytes.
   const pairs = subset - ((subset >>> 1) & 0x55555555);
   const nibbles = (pairs & 0x33333333) + ((pairs >>> 2) & 0x33333333);
   return Math.imul((nibbles + (nibbles >>> 4)) & 0x0f0f0f0f, 0x01010101) >>> 24;
 }
 
-function refuseTooMany(things: number): void {
-  if (things > searchedOperationsMax)
-    throw new RangeError(`a table over ${things} things; at most ${searchedOperationsMax}`);
+function assertTableSize(elementCount: number): void {
+  if (elementCount > searchedOperationsMax)
+    throw new RangeError(`a table over ${elementCount} things; at most ${searchedOperationsMax}`);
 }

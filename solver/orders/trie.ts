@@ -1,40 +1,41 @@
-import { append, type GrowingInts, growingInts } from "./growing-ints.ts";
+import { appendInt, createIntList, type IntList } from "./int-list.ts";
 
 /**
- * Maps sequences of 32-bit integers to such integers. A node holds its first child itself, and only further
- * children go into a hash table, so a path without branches is read from one place in memory.
+ * Maps sequences of 32-bit integers to 32-bit integers. A node stores its first child inline, and only further
+ * children go into a hash table, so a path without branches is contiguous in memory.
  */
 export type Trie = {
   /** A node is the offset of three integers: its entry, its first child or 0, and that child's label. */
-  readonly nodes: GrowingInts;
+  readonly nodes: IntList;
   /** A slot of four holds a parent, a label and their child, or 0 if free. At most half are in use. */
   slots: Int32Array;
   used: number;
 };
 
-export const root = 0;
+export const trieRoot = 0;
 
 /** The entry of a new node. */
-export const unset = -1;
+export const unsetEntry = -1;
 
-export function emptyTrie(): Trie {
-  const trie = { nodes: growingInts(), slots: new Int32Array(256), used: 0 };
+export function createTrie(): Trie {
+  const trie = { nodes: createIntList(), slots: new Int32Array(256), used: 0 };
   addNode(trie);
   return trie;
 }
 
 /** Returns the child with this label, and adds it if it is new. */
-export function childOf(trie: Trie, parent: number, label: number): number {
+export function getOrAddChild(trie: Trie, parent: number, label: number): number {
   const { values } = trie.nodes;
   const first = values[parent + 1] ?? 0;
-  if (first !== 0) return values[parent + 2] === label ? first : laterChild(trie, parent, label);
+  if (first !== 0)
+    return values[parent + 2] === label ? first : getOrAddHashedChild(trie, parent, label);
   values[parent + 1] = trie.nodes.size;
   values[parent + 2] = label;
   return addNode(trie);
 }
 
-export function entryAt({ nodes }: Trie, node: number): number {
-  return nodes.values[node] ?? unset;
+export function getEntry({ nodes }: Trie, node: number): number {
+  return nodes.values[node] ?? unsetEntry;
 }
 
 export function setEntry({ nodes }: Trie, node: number, entry: number): void {
@@ -42,41 +43,41 @@ export function setEntry({ nodes }: Trie, node: number, entry: number): void {
 }
 
 function addNode({ nodes }: Trie): number {
-  append(nodes, unset);
-  append(nodes, 0);
-  append(nodes, 0);
+  appendInt(nodes, unsetEntry);
+  appendInt(nodes, 0);
+  appendInt(nodes, 0);
   return nodes.size - 3;
 }
 
-function laterChild(trie: Trie, parent: number, label: number): number {
+function getOrAddHashedChild(trie: Trie, parent: number, label: number): number {
   const { slots } = trie;
-  const at = slotOf(slots, parent, label);
-  const known = slots[at + 2] ?? 0;
-  if (known !== 0) return known;
-  slots[at] = parent;
-  slots[at + 1] = label;
-  slots[at + 2] = trie.nodes.size;
+  const offset = findSlot(slots, parent, label);
+  const existing = slots[offset + 2] ?? 0;
+  if (existing !== 0) return existing;
+  slots[offset] = parent;
+  slots[offset + 1] = label;
+  slots[offset + 2] = trie.nodes.size;
   trie.used += 1;
-  if (trie.used * 8 > slots.length) trie.slots = doubled(slots);
+  if (trie.used * 8 > slots.length) trie.slots = growSlots(slots);
   return addNode(trie);
 }
 
 /** Returns the offset of a child's slot, or of the free slot where it belongs. */
-function slotOf(slots: Int32Array, parent: number, label: number): number {
+function findSlot(slots: Int32Array, parent: number, label: number): number {
   const mask = slots.length - 1;
   const hash = Math.imul(Math.imul(parent, 0x9e3779b1) ^ label, 0x2c1b3c6d);
-  let at = ((hash ^ (hash >>> 15)) << 2) & mask;
-  while (slots[at + 2] !== 0 && (slots[at] !== parent || slots[at + 1] !== label)) {
-    at = (at + 4) & mask;
+  let offset = ((hash ^ (hash >>> 15)) << 2) & mask;
+  while (slots[offset + 2] !== 0 && (slots[offset] !== parent || slots[offset + 1] !== label)) {
+    offset = (offset + 4) & mask;
   }
-  return at;
+  return offset;
 }
 
-function doubled(slots: Int32Array): Int32Array {
+function growSlots(slots: Int32Array): Int32Array {
   const larger = new Int32Array(slots.length * 2);
   for (let from = 0; from < slots.length; from += 4) {
     if (slots[from + 2] === 0) continue;
-    const to = slotOf(larger, slots[from] ?? 0, slots[from + 1] ?? 0);
+    const to = findSlot(larger, slots[from] ?? 0, slots[from + 1] ?? 0);
     for (let part = 0; part < 3; part += 1) larger[to + part] = slots[from + part] ?? 0;
   }
   return larger;

@@ -1,30 +1,33 @@
 import { setImmediate } from "node:timers/promises";
-import { commitBatch, type Outcome, type Target } from "./commit-batch.ts";
+import { type CommitOutcome, type CommitTarget, commitBatch } from "./commit-batch.ts";
 import { AdmissionError } from "./error.ts";
-import type { Entry } from "./model.ts";
-import { worthRetrying } from "./second-chance.ts";
+import type { BatchEntry } from "./model.ts";
+import { findRetryable } from "./retry-deferred.ts";
 import { asAdmissionError } from "./solver-errors.ts";
 import type { Verdict } from "./types.ts";
-import { verdictsOf } from "./verdicts.ts";
+import { createVerdictLookup } from "./verdicts.ts";
 
-type Waiting = {
-  readonly entry: Entry;
+type PendingSubmission = {
+  readonly entry: BatchEntry;
   readonly resolve: (verdict: Verdict) => void;
   readonly reject: (error: unknown) => void;
 };
 
 export type Batcher = {
   /** Throws an `AdmissionError` if the queue is full or closed. */
-  readonly enqueue: (waiting: Waiting) => void;
+  readonly enqueue: (submission: PendingSubmission) => void;
   readonly close: () => Promise<void>;
 };
 
-type Sizes = { readonly batchMax: number; readonly queueMax: number };
+type BatcherLimits = { readonly batchMax: number; readonly queueMax: number };
 
 /** Commits one batch at a time. The operations that arrive meanwhile form the next one. */
-export function batcherOf(target: Target, { batchMax, queueMax }: Sizes): Batcher {
-  const split = splitter(target, batchMax);
-  let queue: Waiting[] = [];
+export function createBatcher(
+  target: CommitTarget,
+  { batchMax, queueMax }: BatcherLimits,
+): Batcher {
+  const split = createBatchSplitter(target, batchMax);
+  let queue: PendingSubmission[] = [];
   let inFlight = 0;
   let draining: Promise<void> | undefined;
   let closing: Promise<void> | undefined;
@@ -35,21 +38,21 @@ export function batcherOf(target: Target, { batchMax, queueMax }: Sizes): Batche
       if (queue.length === 0) break;
       const { batch, rest } = split(queue);
       [queue, inFlight] = [rest, batch.length];
-      const { answers, retried } = await run(target, batch);
-      // The places are freed first, so that a caller can submit again as soon as it has its answer.
+      const { responses, retried } = await commitOrBisect(target, batch);
+      // Free the queue slots first, so that a caller can submit again as soon as it has its verdict.
       [queue, inFlight] = [[...retried, ...queue], 0];
-      for (const answer of answers) answer();
+      for (const respond of responses) respond();
     }
     draining = undefined;
   };
   return {
-    enqueue: (waiting) => {
+    enqueue: (submission) => {
       if (closing !== undefined) throw new AdmissionError("closed", "The admitter is closed.");
       if (queue.length + inFlight >= queueMax) {
         const message = `${queueMax} operations already await a verdict; submit this one later, or raise queueMax.`;
         throw new AdmissionError("queue full", message);
       }
-      queue.push(waiting);
+      queue.push(submission);
       draining ??= drain();
     },
     close: () => {
@@ -63,21 +66,21 @@ export function batcherOf(target: Target, { batchMax, queueMax }: Sizes): Batche
  * Returns a function that takes the next batch from the queue. A repeated id waits for the verdict of its first
  * submission, and a batch has no more operations on the keys of properties than can be searched together.
  */
-function splitter({ model, searchBound }: Target, batchMax: number) {
+function createBatchSplitter({ model, searchBound }: CommitTarget, batchMax: number) {
   const searchedKeys = new Set(model.program.specification.properties.flatMap(({ keys }) => keys));
-  return (queue: readonly Waiting[]) => {
-    const batch: Waiting[] = [];
-    const rest: Waiting[] = [];
+  return (queue: readonly PendingSubmission[]) => {
+    const batch: PendingSubmission[] = [];
+    const rest: PendingSubmission[] = [];
     const ids = new Set<string>();
     let searched = 0;
-    for (const waiting of queue) {
-      const { request, footprint } = waiting.entry;
+    for (const submission of queue) {
+      const { request, footprint } = submission.entry;
       const isFull = batch.length === batchMax || (searched > 0 && searched >= searchBound);
       if (isFull || ids.has(request.id)) {
-        rest.push(waiting);
+        rest.push(submission);
         continue;
       }
-      batch.push(waiting);
+      batch.push(submission);
       ids.add(request.id);
       if (footprint.some((key) => searchedKeys.has(key))) searched += 1;
     }
@@ -85,47 +88,59 @@ function splitter({ model, searchBound }: Target, batchMax: number) {
   };
 }
 
-type Ran = { readonly answers: readonly (() => void)[]; readonly retried: readonly Waiting[] };
+type BatchResponses = {
+  readonly responses: readonly (() => void)[];
+  readonly retried: readonly PendingSubmission[];
+};
 
 /** Commits a batch. If an operation makes it fail, commits each half separately, so that only that one fails. */
-async function run(target: Target, batch: readonly Waiting[]): Promise<Ran> {
+async function commitOrBisect(
+  target: CommitTarget,
+  batch: readonly PendingSubmission[],
+): Promise<BatchResponses> {
   try {
     const entries = batch.map(({ entry }) => entry);
-    return answersTo(batch, await commitBatch(target, entries), target.table.scale);
+    return buildResponses(batch, await commitBatch(target, entries), target.table.scale);
   } catch (thrown) {
     const error = asAdmissionError(thrown, target.model, "operation");
     const isIsolable = error instanceof AdmissionError && error.code === "operation";
     if (!isIsolable || batch.length === 1) {
-      return { answers: batch.map((waiting) => () => waiting.reject(error)), retried: [] };
+      return { responses: batch.map((submission) => () => submission.reject(error)), retried: [] };
     }
-    const first = await run(target, batch.slice(0, batch.length >> 1));
-    const second = await run(target, batch.slice(batch.length >> 1));
+    const first = await commitOrBisect(target, batch.slice(0, batch.length >> 1));
+    const second = await commitOrBisect(target, batch.slice(batch.length >> 1));
     return {
-      answers: [...first.answers, ...second.answers],
+      responses: [...first.responses, ...second.responses],
       retried: [...first.retried, ...second.retried],
     };
   }
 }
 
-function answersTo(batch: readonly Waiting[], outcome: Outcome, scale: number): Ran {
-  const { known, reused, judged, isCommitted } = outcome;
-  const verdictAt = verdictsOf(judged, scale);
+function buildResponses(
+  batch: readonly PendingSubmission[],
+  outcome: CommitOutcome,
+  scale: number,
+): BatchResponses {
+  const { alreadyApplied, reused, batchDecision, isCommitted } = outcome;
+  const getVerdict = createVerdictLookup(batchDecision, scale);
   // Without a write, the next batch would see the same balances.
-  const again = isCommitted ? worthRetrying(judged) : new Set<number>();
-  const answers: (() => void)[] = [];
-  const retried: Waiting[] = [];
-  let at = 0;
-  for (const waiting of batch) {
-    const { id } = waiting.entry.request;
-    const reuse = reused.get(waiting.entry);
-    const answer = (verdict: Verdict) => answers.push(() => waiting.resolve(verdict));
-    if (known.has(waiting.entry)) answer({ id, verdict: "already applied", reasons: [] });
-    else if (reuse !== undefined) answer({ id, verdict: "refused", reasons: [reuse] });
+  const retryIndexes = isCommitted ? findRetryable(batchDecision) : new Set<number>();
+  const responses: (() => void)[] = [];
+  const retried: PendingSubmission[] = [];
+  let index = 0;
+  for (const submission of batch) {
+    const { id } = submission.entry.request;
+    const reuseMessage = reused.get(submission.entry);
+    const respond = (verdict: Verdict) => responses.push(() => submission.resolve(verdict));
+    if (alreadyApplied.has(submission.entry))
+      respond({ id, verdict: "already applied", reasons: [] });
+    else if (reuseMessage !== undefined)
+      respond({ id, verdict: "refused", reasons: [reuseMessage] });
     else {
-      if (again.has(at)) retried.push(waiting);
-      else answer(verdictAt(at));
-      at += 1;
+      if (retryIndexes.has(index)) retried.push(submission);
+      else respond(getVerdict(index));
+      index += 1;
     }
   }
-  return { answers, retried };
+  return { responses, retried };
 }

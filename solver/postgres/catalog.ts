@@ -1,14 +1,14 @@
-import type { Session } from "./session.ts";
+import type { QuerySession } from "./session.ts";
 
-export type Relation = {
+export type CatalogRelation = {
   readonly schema: string;
   readonly name: string;
   /** False for a view, a foreign table or a sequence. */
   readonly isTable: boolean;
-  readonly columns: readonly Column[];
+  readonly columns: readonly CatalogColumn[];
 };
 
-export type Column = {
+export type CatalogColumn = {
   readonly name: string;
   /** The name of the type in `pg_type`. For a domain, this and the next two describe its base type. */
   readonly type: string;
@@ -26,7 +26,7 @@ export type Column = {
 
 export type Privilege = "select" | "update" | "insert";
 
-const describe = `
+const describeRelationSql = `
 select json_build_object(
   'schema', n.nspname, 'name', c.relname, 'isTable', c.relkind in ('r', 'p'),
   'columns', (
@@ -54,22 +54,22 @@ where c.oid = to_regclass($1)`;
 
 /** Looks up a relation by its name, with or without a schema. */
 export async function findRelation(
-  session: Session,
+  session: QuerySession,
   path: readonly string[],
-): Promise<Relation | undefined> {
+): Promise<CatalogRelation | undefined> {
   if (path.includes("")) return undefined;
-  const [rows] = await session({ text: describe, values: [quoted(...path)] });
+  const [rows] = await session({ text: describeRelationSql, values: [quoteIdentifier(...path)] });
   const json = rows?.[0]?.[0];
   return typeof json === "string" ? JSON.parse(json) : undefined;
 }
 
 /** Splits `schema.name` at its first dot. */
-export function pathOf(name: string): readonly string[] {
+export function splitQualifiedName(name: string): readonly string[] {
   const dot = name.indexOf(".");
   return dot === -1 ? [name] : [name.slice(0, dot), name.slice(dot + 1)];
 }
 
 /** Quotes a name, or the parts of a qualified one, as SQL identifiers. */
-export function quoted(...path: readonly string[]): string {
+export function quoteIdentifier(...path: readonly string[]): string {
   return path.map((name) => `"${name.replaceAll('"', '""')}"`).join(".");
 }

@@ -1,20 +1,23 @@
-import { scaledText } from "@receipts/formats/tables/scaled-number.ts";
+import { formatScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
 import { fromBigInt, type Int } from "../bosatsu/evaluate/int.ts";
-import type { Column } from "./catalog.ts";
+import type { CatalogColumn } from "./catalog.ts";
 
 const integerBits: Readonly<Record<string, number>> = { int2: 16, int4: 32, int8: 64 };
 
 /** `varchar`, `char` and `numeric` add the size of their length header to the type modifier. */
-const header = 4;
+const headerSize = 4;
 
 /**
  * Returns a test of whether the column can store a key and return the same bytes, or undefined if its type is
  * not supported. PostgreSQL would take `007` for the integer 7 and `a ` for the `char(2)` value `a`, which would
  * give one row two keys with separate headroom.
  */
-export function keyTest({ type, modifier }: Column): ((key: string) => boolean) | undefined {
+export function createKeyValidator({
+  type,
+  modifier,
+}: CatalogColumn): ((key: string) => boolean) | undefined {
   const fits = (key: string): boolean =>
-    !key.includes("\0") && (modifier < 0 || [...key].length <= modifier - header);
+    !key.includes("\0") && (modifier < 0 || [...key].length <= modifier - headerSize);
   if (type === "text" || type === "varchar" || type === "citext") return fits;
   if (type === "bpchar") return (key) => fits(key) && !key.endsWith(" ");
   if (type === "uuid") return (key) => /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(key);
@@ -25,30 +28,30 @@ export function keyTest({ type, modifier }: Column): ((key: string) => boolean) 
 }
 
 /** Returns whether different keys can compare as equal in the column. */
-export function foldsKeys({ type, isDeterministic }: Column): boolean {
+export function foldsKeys({ type, isDeterministic }: CatalogColumn): boolean {
   return type === "citext" || !isDeterministic;
 }
 
 /** Returns the decimal places that a column stores, `any` for plain `numeric`, or undefined for an inexact type. */
-export function placesOf({ type, modifier }: Column): number | "any" | undefined {
+export function getDecimalPlaces({ type, modifier }: CatalogColumn): number | "any" | undefined {
   if (integerBits[type] !== undefined) return 0;
   if (type !== "numeric") return undefined;
   // The scale is a signed number in the low 11 bits.
-  return modifier < 0 ? "any" : (((modifier - header) & 0x7ff) ^ 1024) - 1024;
+  return modifier < 0 ? "any" : (((modifier - headerSize) & 0x7ff) ^ 1024) - 1024;
 }
 
 /** Converts PostgreSQL's text of a number to units of the scale. Returns undefined unless that is exact. */
-export function unitsOf(text: string, scale: number): Int | undefined {
+export function parseUnits(text: string, scale: number): Int | undefined {
   if (scale === 0 && text.length < 16) {
-    const whole = Number(text);
-    if (Number.isInteger(whole)) return whole;
+    const integerPart = Number(text);
+    if (Number.isInteger(integerPart)) return integerPart;
   }
-  const [, whole, fraction = ""] = /^(-?\d+)(?:\.(\d+))?$/.exec(text) ?? [];
-  if (whole === undefined || /[1-9]/.test(fraction.slice(scale))) return undefined;
-  return fromBigInt(BigInt(whole + fraction.slice(0, scale).padEnd(scale, "0")));
+  const [, integerPart, fraction = ""] = /^(-?\d+)(?:\.(\d+))?$/.exec(text) ?? [];
+  if (integerPart === undefined || /[1-9]/.test(fraction.slice(scale))) return undefined;
+  return fromBigInt(BigInt(integerPart + fraction.slice(0, scale).padEnd(scale, "0")));
 }
 
 /** Converts units of the scale to a PostgreSQL number. */
-export function numberText(units: Int, scale: number): string {
-  return scale === 0 ? String(units) : scaledText(BigInt(units), { scale });
+export function formatUnits(units: Int, scale: number): string {
+  return scale === 0 ? String(units) : formatScaledNumber(BigInt(units), { scale });
 }

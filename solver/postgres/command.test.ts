@@ -2,21 +2,30 @@ import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
 import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
 import { verifyCertificate } from "../index.ts";
-import { filesOf } from "../init/templates.ts";
-import { accounts, databaseAt, rules, testServer, transfer } from "./database.testing.ts";
+import { getTemplateFiles } from "../init/templates.ts";
+import {
+  accounts,
+  openTestDatabase,
+  rules,
+  startTestServer,
+  transfer,
+} from "./database.testing.ts";
 
-const { server, admin, database } = await testServer();
+const { server, admin, database } = await startTestServer();
 
 const csv = (...rows: readonly string[]) => ({
   "batch.csv": ["id,source,target,amount", ...rows, ""].join("\n"),
 });
 const batch = csv("rent,ann,bo,150", "gift,ann,cy,80");
-const opening = { ann: "200", bo: "60", cy: "40" };
-const paid = { ann: "50", bo: "210", cy: "40" };
+const initialBalances = { ann: "200", bo: "60", cy: "40" };
+const balancesAfterRent = { ann: "50", bo: "210", cy: "40" };
 const withNewKeys = { "rules.json": rules({ newKeys: 0 }).text };
-const program = filesOf("transfer").get("transfer.bosatsu") ?? "";
+const program = getTemplateFiles("transfer").get("transfer.bosatsu") ?? "";
 
-function written({ files }: { files: readonly { name: string; text: string }[] }, name: string) {
+function getWrittenFile(
+  { files }: { files: readonly { name: string; text: string }[] },
+  name: string,
+) {
   return files.find((file) => file.name === name)?.text ?? "";
 }
 
@@ -32,10 +41,10 @@ describe("yichus admit --database", () => {
     });
     expect(run.stdout).toContain("gift is deferred by no overdraft");
     expect(run.stdout).toContain(`Committed 1 operation to "${db.role}"."accounts".`);
-    expect(await db.balances()).toEqual(paid);
+    expect(await db.balances()).toEqual(balancesAfterRent);
     expect(await db.sql("select distinct note from accounts")).toEqual([["kept"]]);
     expect(await db.sql(versionOfCy)).toEqual(before);
-    const result = written(run, "result.json");
+    const result = getWrittenFile(run, "result.json");
     expect(decodeAdmission(result).database).toEqual({ committed: true, alreadyApplied: [] });
     expect(await verifyCertificate(result)).toMatchObject({ ok: true });
   });
@@ -52,7 +61,7 @@ describe("yichus admit --database", () => {
     expect(await db.balances()).toEqual({ ann: "150", bo: "110", cy: "40" });
   });
 
-  test("refuses the whole batch if an applied id has other contents", async () => {
+  test("rejects the whole batch if an id was already applied with different contents", async () => {
     const db = await database();
     await db.admit(batch);
     expect(await db.admit(csv("tea,bo,cy,1", "rent,ann,bo,5"))).toMatchObject({
@@ -60,7 +69,7 @@ describe("yichus admit --database", () => {
       stdout: "",
       stderr: expect.stringContaining('The id "rent" was already applied with other contents'),
     });
-    expect(await db.balances()).toEqual(paid);
+    expect(await db.balances()).toEqual(balancesAfterRent);
   });
 
   test("writes no row, table or queue with --dry-run, and does not wait for locks", async () => {
@@ -69,7 +78,7 @@ describe("yichus admit --database", () => {
     const run = await db.admit(batch, { "dry-run": true, carry: "queue.json" });
     expect(run).toMatchObject({ exitCode: 0, stderr: "", files: [] });
     expect(run.stdout).toMatch(/1 admitted, 1 deferred.*Dry run: nothing was written/s);
-    expect(await db.balances()).toEqual(opening);
+    expect(await db.balances()).toEqual(initialBalances);
     expect(await db.sql("select to_regclass('yichus_applied_accounts_balance')")).toEqual([[null]]);
   });
 
@@ -88,16 +97,16 @@ describe("yichus admit --database", () => {
     const db = await database();
     const carry = { carry: "queue.json" };
     await db.admit(batch, carry);
-    const afterCrash = written(await db.admit(batch, carry), "queue.json");
+    const afterCrash = getWrittenFile(await db.admit(batch, carry), "queue.json");
     const retried = await db.admit({ ...batch, "queue.json": afterCrash }, carry);
-    const queue = written(retried, "queue.json");
+    const queue = getWrittenFile(retried, "queue.json");
     expect(JSON.parse(queue).operations).toMatchObject([{ id: "gift", age: 2 }]);
     const clash = await db.admit({ ...csv("gift,ann,cy,1"), "queue.json": queue }, carry);
     expect(clash.stderr).toContain('the id "gift" belongs to another operation in queue.json');
     await db.sql("update accounts set balance = balance + 30 where account = 'ann'");
     for (const _ of ["applied", "already applied"]) {
       const run = await db.admit({ ...csv(), "queue.json": queue }, carry);
-      expect(JSON.parse(written(run, "queue.json")).operations).toEqual([]);
+      expect(JSON.parse(getWrittenFile(run, "queue.json")).operations).toEqual([]);
       expect(await db.balances()).toEqual({ ann: "0", bo: "210", cy: "120" });
     }
   });
@@ -107,7 +116,7 @@ describe("yichus admit --database", () => {
     const drifting = program.replace("with_change(target, amount)", "with_change(target, 1)");
     const run = await db.admit({ ...batch, "spec.bosatsu": drifting });
     expect(run).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("Model drift") });
-    expect(await db.balances()).toEqual(opening);
+    expect(await db.balances()).toEqual(initialBalances);
     expect(await db.sql("table yichus_applied_accounts_balance")).toEqual([]);
   });
 
@@ -118,7 +127,7 @@ describe("yichus admit --database", () => {
     expect((await db.admit({ ...csv("a,ann,bo,150"), ...spec })).exitCode).toBe(0);
     await db.sql("insert into accounts values ('frozen', 1)");
     expect((await db.admit({ ...csv("b,ann,bo,1"), ...spec })).stdout).toContain("Model drift");
-    expect(await db.balances()).toEqual({ ...paid, frozen: "1" });
+    expect(await db.balances()).toEqual({ ...balancesAfterRent, frozen: "1" });
   });
 
   test("quotes names, and keeps keys and ids byte for byte", async () => {
@@ -160,7 +169,7 @@ describe("yichus admit --database", () => {
     const pooler = await startPooler(pgbouncer ?? "", server, { connections: 2 });
     try {
       await admin.query("create role shop login; create schema authorization shop");
-      const db = databaseAt(server.url("shop"));
+      const db = openTestDatabase(server.url("shop"));
       await db.sql(accounts);
       const runs = await Promise.all(
         ["a", "b", "c", "a"].map((id) =>
@@ -172,7 +181,7 @@ describe("yichus admit --database", () => {
       );
       expect(runs.map(({ exitCode }) => exitCode)).toEqual([0, 0, 0, 0]);
       expect(runs.filter(({ stderr }) => stderr.includes("Created the table"))).toHaveLength(1);
-      expect(await db.balances()).toEqual({ ...opening, ann: "170", dee: "30" });
+      expect(await db.balances()).toEqual({ ...initialBalances, ann: "170", dee: "30" });
     } finally {
       await pooler.stop();
     }
@@ -193,7 +202,7 @@ test.for([
       insert into accounts values ('${key}', 10)`);
     const { submit } = await db.open({ sources: [rules({ newKeys: 10 })] });
     const verdicts = await Promise.all(
-      [key, ...others].map((source, at) => submit(transfer(`t${at}`, source, created, 10))),
+      [key, ...others].map((source, index) => submit(transfer(`t${index}`, source, created, 10))),
     );
     expect(verdicts.map(({ verdict }) => verdict)).toEqual([
       "admitted",
@@ -203,16 +212,16 @@ test.for([
   },
 );
 
-test("a case-insensitive key column gives a row only its stored spelling", async () => {
+test("a case-insensitive key column matches a row only by its stored spelling", async () => {
   await admin.query("create extension citext");
   const db = await database(accounts.replace("text primary", "citext primary"));
   const run = await db.admit(csv("a,ann,bo,150", "b,Ann,bo,150"), { explain: true });
   expect(run.stdout).toContain("b is inconclusive: there is no key Ann; the state has ann.");
-  expect(await db.balances()).toEqual(paid);
+  expect(await db.balances()).toEqual(balancesAfterRent);
   expect((await db.admit({ ...batch, ...withNewKeys })).stderr).toContain("cannot create rows");
 });
 
-type Case = {
+type FailureCase = {
   readonly sql?: string;
   readonly flags?: Record<string, string>;
   readonly files?: Record<string, string>;
@@ -222,10 +231,12 @@ const asNumeric = "alter table accounts alter balance type numeric";
 const trigger = (body: string) => `
   create function f() returns trigger language plpgsql as $$ begin ${body}; end $$;
   create trigger f before update on accounts for each row execute function f()`;
-const edited = (from: string, to: string) => ({ "spec.bosatsu": program.replace(from, to) });
+const withEditedSpec = (from: string, to: string) => ({
+  "spec.bosatsu": program.replace(from, to),
+});
 
 // biome-ignore format: one case per line
-const failures: readonly (readonly [problem: string, Case, message: string])[] = [
+const failures: readonly (readonly [problem: string, FailureCase, message: string])[] = [
   ["a missing table", { flags: { table: "Accounts" } }, 'The table "Accounts" does not exist'],
   ["a missing column", { flags: { "key-column": "id" } }, 'has no column "id", only "account"'],
   ["a view", { sql: "create view v as table accounts", flags: { table: "v" } }, "is not a table"],
@@ -248,8 +259,8 @@ const failures: readonly (readonly [problem: string, Case, message: string])[] =
   ["an id with NUL", { files: csv("a\0,ann,bo,1") }, "cannot be stored"],
   ["a limit on a misspelled key", { files: { "rules.json": rules({ limits: { cap: { atMost: 99, key: "Bo" } } }).text } }, 'did you mean "bo"?'],
   ["a sum over a missing key", { files: { "rules.json": rules({ limits: { all: { atMost: 99, sumOf: ["dee"] } } }).text } }, "insert its row"],
-  ["a handler that lists all balances", { files: edited("if is_positive(amount) else", "if is_positive(amount).and(now.items() matches [_, *_]) else") }, "A handler lists all balances"],
-  ["a view that transforms balances", { files: edited("balance -> balance)", "balance -> balance.mul(2))") }, "The view does not show the stored balance"],
+  ["a handler that lists all balances", { files: withEditedSpec("if is_positive(amount) else", "if is_positive(amount).and(now.items() matches [_, *_]) else") }, "A handler lists all balances"],
+  ["a view that transforms balances", { files: withEditedSpec("balance -> balance)", "balance -> balance.mul(2))") }, "The view does not show the stored balance"],
   ["--state", { flags: { state: "batch.csv" } }, "leave out --state"],
   ["a database that is not a URL", { flags: { database: "password=secret" } }, "The database must be a URL such as"],
   ["a server that is not running", { flags: { database: `postgres:///x?host=${server.directory}/none` } }, "The database cannot be used: connect ENOENT"],

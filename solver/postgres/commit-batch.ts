@@ -1,25 +1,25 @@
 import { isDeepStrictEqual } from "node:util";
-import { inMessage } from "@receipts/formats/text/message-text.ts";
-import type { Judged } from "../admission/judge.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { BatchDecision } from "../admission/decide-batch.ts";
 import type { Int } from "../bosatsu/evaluate/int.ts";
-import { unitsOf } from "./column-types.ts";
-import type { Connection } from "./connection.ts";
+import { parseUnits } from "./column-types.ts";
+import type { DatabaseConnection } from "./connection.ts";
+import { type DecisionSettings, decideRows } from "./decide-rows.ts";
 import { AdmissionError } from "./error.ts";
 import type { IdsTable } from "./ids-table.ts";
-import { decideRows, type JudgeSettings } from "./judge-rows.ts";
-import { type Entry, type Model, storedInput } from "./model.ts";
-import { Conflict, transact } from "./retry.ts";
-import { scopeOf } from "./scope.ts";
-import { QueryFailure, type Rows, type Session } from "./session.ts";
+import { type BatchEntry, getStoredInput, type TableModel } from "./model.ts";
+import { TransactionConflict, transact } from "./retry.ts";
+import { computeScope } from "./scope.ts";
+import { QueryFailure, type QueryRows, type QuerySession } from "./session.ts";
 import * as sql from "./statements.ts";
-import type { Table } from "./table.ts";
-import { type WriteSet, writeSetOf } from "./write-set.ts";
+import type { BalanceTable } from "./table.ts";
+import { buildWriteSet, type WriteSet } from "./write-set.ts";
 
 /** Everything that the batches of one table share. */
-export type Target = JudgeSettings & {
-  readonly connection: Connection;
-  readonly model: Model;
-  readonly table: Table;
+export type CommitTarget = DecisionSettings & {
+  readonly connection: DatabaseConnection;
+  readonly model: TableModel;
+  readonly table: BalanceTable;
   /** Undefined only in a dry run before first use. */
   readonly ids: IdsTable | undefined;
   readonly isDryRun: boolean;
@@ -27,14 +27,14 @@ export type Target = JudgeSettings & {
   readonly failsOnReuse: boolean;
 };
 
-export type Outcome = {
+export type CommitOutcome = {
   /** The operations that were applied earlier with the same contents. */
-  readonly known: ReadonlySet<Entry>;
-  /** The operations whose ids were applied earlier with other contents, each with a sentence that says so. */
-  readonly reused: ReadonlyMap<Entry, string>;
-  /** The other operations. Positions in `judged` refer to this list. */
-  readonly fresh: readonly Entry[];
-  readonly judged: Judged;
+  readonly alreadyApplied: ReadonlySet<BatchEntry>;
+  /** The operations whose ids were applied earlier with different contents, each with an error message. */
+  readonly reused: ReadonlyMap<BatchEntry, string>;
+  /** The remaining operations. Indexes in `judged` refer to this list. */
+  readonly fresh: readonly BatchEntry[];
+  readonly batchDecision: BatchDecision;
   readonly isCommitted: boolean;
 };
 
@@ -42,47 +42,51 @@ export type Outcome = {
  * Locks the rows that a batch reads, decides it, adds its deltas and records its ids, all in one transaction.
  * The ids must be distinct. Rejects with an `AdmissionError`, or with the solver's own errors.
  */
-export function commitBatch(target: Target, entries: readonly Entry[]): Promise<Outcome> {
+export function commitBatch(
+  target: CommitTarget,
+  entries: readonly BatchEntry[],
+): Promise<CommitOutcome> {
   const { model, table, ids, isDryRun } = target;
-  const scope = scopeOf(model.program, entries);
+  const scope = computeScope(model.program, entries);
   /** Grows when a handler turns out to read a key outside its footprint. */
   const keys = new Set(scope.keys);
   return transact(target.connection, async (session, commit) => {
-    const { found, records } = await read(session, target, entries, keys);
-    const sorted = byRecord(model, entries, records);
-    const { fresh, reused } = sorted;
-    const [reuse] = reused.values();
-    if (reuse !== undefined && target.failsOnReuse) throw new AdmissionError("operation", reuse);
+    const { rows, records } = await lockAndRead(session, target, entries, keys);
+    const partitioned = partitionByRecord(model, entries, records);
+    const { fresh, reused } = partitioned;
+    const [reuseMessage] = reused.values();
+    if (reuseMessage !== undefined && target.failsOnReuse)
+      throw new AdmissionError("operation", reuseMessage);
     const snapshot = {
-      scope: fresh.length === entries.length ? scope : scopeOf(model.program, fresh),
-      rows: balancesIn(fresh.length === 0 ? [] : found, table),
+      scope: fresh.length === entries.length ? scope : computeScope(model.program, fresh),
+      rows: parseBalances(fresh.length === 0 ? [] : rows, table),
       canStore: table.canStore,
     };
     const decided = decideRows(model, fresh, snapshot, target);
-    const writes = isDryRun ? undefined : writeSetOf(decided, fresh, snapshot, target);
+    const writes = isDryRun ? undefined : buildWriteSet(decided, fresh, snapshot, target);
     // The server writes while the handlers are replayed. Nothing is committed unless both succeed.
-    const writing = writes && ids && write(session, table, ids, writes);
-    const { judged, missed } = await beside(writing, decided.replay);
-    restartToRead(missed, keys);
-    if (writing === undefined || judged.replay.drift !== undefined) {
+    const writing = writes && ids && applyWriteSet(session, table, ids, writes);
+    const { batchDecision, missed } = await runAlongside(writing, decided.replay);
+    restartIfKeysMissed(missed, keys);
+    if (writing === undefined || batchDecision.replay.drift !== undefined) {
       await session({ text: "rollback" });
-      return { ...sorted, judged, isCommitted: false };
+      return { ...partitioned, batchDecision, isCommitted: false };
     }
     await writing;
     await commit();
-    return { ...sorted, judged, isCommitted: true };
+    return { ...partitioned, batchDecision, isCommitted: true };
   });
 }
 
 /** Adds the keys that handlers looked for to those that are read, and restarts the transaction if any is new. */
-function restartToRead(missed: ReadonlySet<string>, keys: Set<string>): void {
+function restartIfKeysMissed(missed: ReadonlySet<string>, keys: Set<string>): void {
   const before = keys.size;
   for (const key of missed) keys.add(key);
-  if (keys.size > before) throw new Conflict("the handlers keep reading further keys");
+  if (keys.size > before) throw new TransactionConflict("the handlers keep reading further keys");
 }
 
 /** Runs `work` now, and settles as it does once `pending` has settled. */
-async function beside<Result>(
+async function runAlongside<Result>(
   pending: Promise<void> | undefined,
   work: () => Result,
 ): Promise<Result> {
@@ -94,56 +98,56 @@ async function beside<Result>(
 }
 
 /** Begins the transaction and locks the rows. The ids are read afterwards, to see those of earlier lock holders. */
-async function read(
-  session: Session,
-  { model, table, ids, isDryRun }: Target,
-  entries: readonly Entry[],
+async function lockAndRead(
+  session: QuerySession,
+  { model, table, ids, isDryRun }: CommitTarget,
+  entries: readonly BatchEntry[],
   keys: ReadonlySet<string>,
-): Promise<{ readonly found: Rows; readonly records: Rows }> {
+): Promise<{ readonly rows: QueryRows; readonly records: QueryRows }> {
   const storable = [...keys].filter(table.canStore);
-  const wanted = entries.map(({ request }) => request.id);
+  const requestedIds = entries.map(({ request }) => request.id);
   const reading = session(
     isDryRun ? sql.beginDryRun : sql.begin(entries.length),
     isDryRun ? sql.readRows(table, storable) : sql.lockRows(table, storable),
-    ...(ids === undefined ? [] : [sql.readIds(ids, wanted)]),
+    ...(ids === undefined ? [] : [sql.readIds(ids, requestedIds)]),
   );
-  // Uses the time that the server needs.
-  for (const entry of entries) storedInput(model, entry);
-  const [, found = [], records = []] = await reading;
-  if (!isDryRun && found.length < storable.length) {
+  // Serialize the inputs while waiting for the server.
+  for (const entry of entries) getStoredInput(model, entry);
+  const [, rows = [], records = []] = await reading;
+  if (!isDryRun && rows.length < storable.length) {
     // The locking statement does not see rows that were inserted while it waited.
-    const seen = new Set(found.map(([key]) => key));
+    const seen = new Set(rows.map(([key]) => key));
     const missing = storable.filter((key) => !seen.has(key));
-    const [late = []] = await session(sql.readRows(table, missing));
-    if (late.some(([key = null]) => !seen.has(key))) {
-      throw new Conflict(`${table.sql} has rows that this role can read but not lock`);
+    const [insertedRows = []] = await session(sql.readRows(table, missing));
+    if (insertedRows.some(([key = null]) => !seen.has(key))) {
+      throw new TransactionConflict(`${table.sql} has rows that this role can read but not lock`);
     }
   }
-  return { found, records };
+  return { rows, records };
 }
 
-function byRecord(
-  model: Model,
-  entries: readonly Entry[],
-  records: Rows,
-): Pick<Outcome, "known" | "reused" | "fresh"> {
-  const known = new Set<Entry>();
-  const reused = new Map<Entry, string>();
-  if (records.length === 0) return { known, reused, fresh: entries };
+function partitionByRecord(
+  model: TableModel,
+  entries: readonly BatchEntry[],
+  records: QueryRows,
+): Pick<CommitOutcome, "alreadyApplied" | "reused" | "fresh"> {
+  const alreadyApplied = new Set<BatchEntry>();
+  const reused = new Map<BatchEntry, string>();
+  if (records.length === 0) return { alreadyApplied, reused, fresh: entries };
   const recorded = new Map(records.map((record) => [record[0], record]));
-  const fresh: Entry[] = [];
+  const fresh: BatchEntry[] = [];
   for (const entry of entries) {
     const { id, handler } = entry.request;
     const [, operation, input] = recorded.get(id) ?? [];
     if (input === undefined) fresh.push(entry);
-    else if (operation === handler && isSameInput(input ?? "null", storedInput(model, entry)))
-      known.add(entry);
+    else if (operation === handler && isSameInput(input ?? "null", getStoredInput(model, entry)))
+      alreadyApplied.add(entry);
     else {
-      const message = `The id ${inMessage(id)} was already applied with other contents (${operation} ${input}); give this operation a new id.`;
+      const message = `The id ${quoteInput(id)} was already applied with other contents (${operation} ${input}); give this operation a new id.`;
       reused.set(entry, message);
     }
   }
-  return { known, reused, fresh };
+  return { alreadyApplied, reused, fresh };
 }
 
 /** Ignores the order of fields, which changes when a struct is rearranged. */
@@ -151,21 +155,24 @@ function isSameInput(left: string, right: string): boolean {
   return left === right || isDeepStrictEqual(JSON.parse(left), JSON.parse(right));
 }
 
-function balancesIn(rows: Rows, { sql: name, scale }: Table): ReadonlyMap<string, Int> {
+function parseBalances(
+  rows: QueryRows,
+  { sql: name, scale }: BalanceTable,
+): ReadonlyMap<string, Int> {
   const balances = new Map<string, Int>();
-  for (const [found, text] of rows) {
-    const key = found ?? "";
-    const balance = typeof text === "string" ? unitsOf(text, scale) : undefined;
+  for (const [storedKey, text] of rows) {
+    const key = storedKey ?? "";
+    const balance = typeof text === "string" ? parseUnits(text, scale) : undefined;
     if (balance === undefined) {
       const fix = /\d/.test(text ?? "")
         ? `, which has more than ${scale} decimal places; raise --scale`
         : "; set it to a number";
-      const message = `The balance of ${inMessage(key)} in ${name} is ${text ?? "NULL"}${fix}.`;
+      const message = `The balance of ${quoteInput(key)} in ${name} is ${text ?? "NULL"}${fix}.`;
       throw new AdmissionError("operation", message);
     }
     // A unique index does not cover the children of an inheritance parent.
     if (balances.has(key)) {
-      const message = `${name} has several rows with the key ${inMessage(key)}; remove all but one.`;
+      const message = `${name} has several rows with the key ${quoteInput(key)}; remove all but one.`;
       throw new AdmissionError("operation", message);
     }
     balances.set(key, balance);
@@ -173,16 +180,16 @@ function balancesIn(rows: Rows, { sql: name, scale }: Table): ReadonlyMap<string
   return balances;
 }
 
-async function write(
-  session: Session,
-  table: Table,
+async function applyWriteSet(
+  session: QuerySession,
+  table: BalanceTable,
   ids: IdsTable,
   { applied, changes, created }: WriteSet,
 ): Promise<void> {
   if (created.keys.length > 0) {
     const [count] = await session(sql.createRows(table, created));
     if (Number(count?.[0]?.[0]) !== created.keys.length) {
-      throw new Conflict(
+      throw new TransactionConflict(
         `new rows of ${table.sql} collide with rows that this role cannot see, or a trigger alters them`,
       );
     }
@@ -190,7 +197,9 @@ async function write(
   const [count] = await session(sql.write(table, ids, changes, applied)).catch((error: unknown) => {
     const isRecorded =
       error instanceof QueryFailure && error.state === "23505" && error.table === ids.name;
-    throw isRecorded ? new Conflict(`${ids.sql} has ids that this role cannot see`) : error;
+    throw isRecorded
+      ? new TransactionConflict(`${ids.sql} has ids that this role cannot see`)
+      : error;
   });
   if (Number(count?.[0]?.[0]) !== changes.keys.length) {
     throw new AdmissionError(

@@ -1,9 +1,9 @@
-import { withOwn } from "../admission/judge.ts";
+import { withUserPackages } from "../admission/decide-batch.ts";
 import { compile } from "../bosatsu/compile.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import { problemsText } from "../program/diagnostics.ts";
+import { formatProblems } from "../program/diagnostics.ts";
 import { AdmissionError } from "./error.ts";
-import { type Model, modelOf } from "./model.ts";
+import { loadTableModel, type TableModel } from "./model.ts";
 import { asAdmissionError } from "./solver-errors.ts";
 
 type Sources = { readonly sources: readonly Source[]; readonly isDeclared?: boolean | undefined };
@@ -13,13 +13,13 @@ export function compileModel(
   { sources, isDeclared = false }: Sources,
   lints: "error" | "warn",
   warn: (message: string) => void,
-): Model {
+): TableModel {
   const compilation = compile(sources, { lints });
-  const problems = problemsText({ ...compilation, ok: true }, "").trimEnd();
+  const problems = formatProblems({ ...compilation, ok: true }, "").trimEnd();
   if (compilation.failed) throw new AdmissionError("setup", problems);
   if (problems !== "") warn(problems);
   try {
-    return modelOf(withOwn(compilation, sources), isDeclared);
+    return loadTableModel(withUserPackages(compilation, sources), isDeclared);
   } catch (error) {
     throw asAdmissionError(error, compilation, "setup");
   }

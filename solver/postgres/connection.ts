@@ -2,26 +2,26 @@ import { type ClientClass, connectAsPsql, isDirect } from "@receipts/postgres/co
 import { ConnectionSettingsError } from "@receipts/postgres/parameters.ts";
 import type pg from "pg";
 import { AdmissionError } from "./error.ts";
-import { QueryFailure, type Session, sessionOn } from "./session.ts";
+import { createSession, QueryFailure, type QuerySession } from "./session.ts";
 
 /** One connection at a time, opened on demand. */
-export type Connection = {
+export type DatabaseConnection = {
   /** Returns the open session, or connects. Rejects with a `QueryFailure`. */
-  readonly session: () => Promise<Session>;
+  readonly session: () => Promise<QuerySession>;
   /** Disconnects, which rolls back an open transaction. The next `session` connects again. */
   readonly drop: () => Promise<void>;
 };
 
-export function connectionTo(url: string): Connection {
+export function createLazyConnection(url: string): DatabaseConnection {
   if (!/^postgres(?:ql)?:\/\//.test(url)) {
     // The text is not repeated, because it may contain a password.
     const example = "postgres:///shop or postgres://user@host/shop";
     throw new AdmissionError("setup", `The database must be a URL such as ${example}.`);
   }
-  let current: Opened | undefined;
+  let current: OpenClient | undefined;
   return {
     session: async () => {
-      current ??= await connectAsPsql(url, open).catch((error: unknown) => {
+      current ??= await connectAsPsql(url, openClient).catch((error: unknown) => {
         if (!(error instanceof ConnectionSettingsError)) throw new QueryFailure(error);
         throw new AdmissionError("setup", `The database cannot be used: ${error.message}.`);
       });
@@ -35,9 +35,9 @@ export function connectionTo(url: string): Connection {
   };
 }
 
-type Opened = { readonly client: pg.Client; readonly session: Session };
+type OpenClient = { readonly client: pg.Client; readonly session: QuerySession };
 
-async function open(Client: ClientClass): Promise<Opened> {
+async function openClient(Client: ClientClass): Promise<OpenClient> {
   const client = new Client({
     fallback_application_name: "yichus",
     keepAlive: true,
@@ -46,7 +46,7 @@ async function open(Client: ClientClass): Promise<Opened> {
   });
   try {
     await client.connect();
-    return { client, session: sessionOn(client, await isDirect(client)) };
+    return { client, session: createSession(client, await isDirect(client)) };
   } catch (error) {
     // A client that failed before it had a socket never reports its end.
     client.end().catch(() => undefined);

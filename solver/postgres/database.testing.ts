@@ -1,15 +1,15 @@
-import { runOverFiles } from "@receipts/command-line/run-over-files.ts";
+import { runInMemory } from "@receipts/command-line/run-in-memory.ts";
 import pg from "pg";
 import { afterAll, onTestFinished } from "vitest";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
-import { yichusInShell } from "../shell-commands.ts";
+import { shellProgram } from "../shell-commands.ts";
 import { type AdmitterOptions, openAdmitter } from "./index.ts";
 
-/** Returns JSON rules for transfers without overdrafts, with `more` merged in. */
-export function rules(more: object = {}): { readonly path: string; readonly text: string } {
+/** Returns JSON rules for transfers without overdrafts, with `overrides` merged in. */
+export function rules(overrides: object = {}): { readonly path: string; readonly text: string } {
   const operations = { transfer: { takes: ["source"], adds: ["target"], amount: "amount" } };
   const limits = { "no overdraft": { atLeast: 0 } };
-  return { path: "rules.json", text: JSON.stringify({ operations, limits, ...more }) };
+  return { path: "rules.json", text: JSON.stringify({ operations, limits, ...overrides }) };
 }
 
 export function transfer(id: string, source: string, target: string, amount: number | string) {
@@ -21,7 +21,7 @@ create table accounts (account text primary key, balance bigint not null, note t
 insert into accounts values ('ann', 200), ('bo', 60), ('cy', 40)`;
 
 /** Starts a server for a test file. Each call of `database` makes a schema and a role that owns it. */
-export async function testServer() {
+export async function startTestServer() {
   const [installation] = await listInstallations();
   if (installation === undefined) throw new Error("These tests need PostgreSQL.");
   const server = await startServer(installation, { settings: { deadlock_timeout: "50ms" } });
@@ -33,15 +33,15 @@ export async function testServer() {
     count += 1;
     const role = `shop${count}`;
     await admin.query(`create role ${role} login; create schema authorization ${role}`);
-    const made = databaseAt(server.url(role));
-    await made.sql(setup);
-    return { ...made, role };
+    const db = openTestDatabase(server.url(role));
+    await db.sql(setup);
+    return { ...db, role };
   };
   return { server, installation, admin, database };
 }
 
-/** Returns the ways in which a test uses a database. Connections close when the test ends. */
-export function databaseAt(url: string) {
+/** Returns test helpers for a database. Connections close when the test ends. */
+export function openTestDatabase(url: string) {
   const connect = async (): Promise<pg.Client> => {
     const client = new pg.Client(url);
     await client.connect();
@@ -51,7 +51,7 @@ export function databaseAt(url: string) {
   const client = connect();
   const sql = async (text: string): Promise<readonly unknown[][]> =>
     (await (await client).query({ text, rowMode: "array" })).rows;
-  const place = {
+  const tableOptions = {
     database: url,
     table: "accounts",
     keyColumn: "account",
@@ -63,25 +63,25 @@ export function databaseAt(url: string) {
     connect,
     balances: async () =>
       Object.fromEntries(await sql("select account::text, balance::text from accounts")),
-    /** Resolves once a session waits for a lock. */
+    /** Returns whether any session is waiting for a lock. */
     isBlocked: async () => (await sql("select from pg_locks where not granted")).length > 0,
     open: async (options: Partial<AdmitterOptions> = {}) => {
-      const usual = { ...place, sources: [rules()], onNotice: () => undefined };
-      const admitter = await openAdmitter({ ...usual, ...options });
+      const defaults = { ...tableOptions, sources: [rules()], onNotice: () => undefined };
+      const admitter = await openAdmitter({ ...defaults, ...options });
       onTestFinished(admitter.close);
       return admitter;
     },
-    /** Runs `yichus admit` on `batch.csv` and `rules.json`. `flags` replace the usual ones. */
+    /** Runs `yichus admit` on `batch.csv` and `rules.json`. `flags` override the defaults. */
     admit: (files: Readonly<Record<string, string>>, flags: Record<string, string | true> = {}) => {
-      const usual = { database: url, table: "accounts", batch: "batch.csv" };
-      const all = { ...usual, "key-column": "account", "balance-column": "balance", ...flags };
-      const words = Object.entries<string | true>(all).flatMap(([name, value]) =>
+      const defaults = { database: url, table: "accounts", batch: "batch.csv" };
+      const all = { ...defaults, "key-column": "account", "balance-column": "balance", ...flags };
+      const args = Object.entries<string | true>(all).flatMap(([name, value]) =>
         value === true ? [`--${name}`] : [`--${name}`, value],
       );
       const spec = "spec.bosatsu" in files ? "spec.bosatsu" : "rules.json";
       const named = Object.entries({ "rules.json": rules().text, ...files });
-      const given = named.map(([name, text]) => ({ name, text }));
-      return runOverFiles(yichusInShell, { args: ["admit", spec, ...words], files: given }, {});
+      const inputFiles = named.map(([name, text]) => ({ name, text }));
+      return runInMemory(shellProgram, { args: ["admit", spec, ...args], files: inputFiles }, {});
     },
   };
 }

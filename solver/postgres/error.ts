@@ -13,7 +13,7 @@ export type AdmissionErrorCode =
   | "database"
   | "unknown outcome";
 
-/** Why there is no verdict. Submitting the same operation again is always safe. */
+/** The error for an operation that received no verdict. Submitting the same operation again is always safe. */
 export class AdmissionError extends Error {
   override readonly name = "AdmissionError";
   readonly code: AdmissionErrorCode;

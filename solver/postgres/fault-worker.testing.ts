@@ -16,9 +16,9 @@ async function submit(operation: Operation): Promise<string> {
   }
 }
 
-async function caller(): Promise<void> {
+async function runCaller(): Promise<void> {
   for (const operation of pending) writeSync(1, `${operation.id}:${await submit(operation)}\n`);
 }
 
-await Promise.all(Array.from({ length: 12 }, caller));
+await Promise.all(Array.from({ length: 12 }, runCaller));
 await admitter.close();

@@ -7,23 +7,23 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
-import { rules, testServer, transfer } from "./database.testing.ts";
+import { rules, startTestServer, transfer } from "./database.testing.ts";
 
-const { server, database } = await testServer();
+const { server, database } = await startTestServer();
 
 let seed = Number(process.env["TEST_SEED"] ?? 1) + 1000;
 
-function below(limit: number): number {
+function randomBelow(limit: number): number {
   seed = (seed * 48_271) % 2_147_483_647;
   return seed % limit;
 }
 
-const [opening, cap, existing] = [100, 250, 8];
+const [initialBalance, cap, existingKeys] = [100, 250, 8];
 
 /** The table has no constraints, so only admission keeps the bounds. A trigger records what breaks them. */
 const schema = `
 create table accounts (account text primary key, balance bigint not null);
-insert into accounts select 'k' || g, ${opening} from generate_series(0, ${existing - 1}) as g;
+insert into accounts select 'k' || g, ${initialBalance} from generate_series(0, ${existingKeys - 1}) as g;
 create table plain_transfers (source text, target text, amount int);
 create table violations (like accounts);
 create function record() returns trigger language plpgsql as $$
@@ -34,13 +34,14 @@ create trigger record after insert or update on accounts
 const limits = { floor: { atLeast: 0 }, cap: { atMost: cap } };
 
 /** Most transfers contend for the existing keys. The others keep creating keys. */
-const operations = Array.from({ length: 360 }, (_, at) => {
-  const key = () => (below(5) > 0 ? `k${below(existing)}` : `new${Math.floor(at / 30)}`);
-  return transfer(`t${at}`, key(), key(), 1 + below(60));
+const operations = Array.from({ length: 360 }, (_, index) => {
+  const key = () =>
+    randomBelow(5) > 0 ? `k${randomBelow(existingKeys)}` : `new${Math.floor(index / 30)}`;
+  return transfer(`t${index}`, key(), key(), 1 + randomBelow(60));
 });
 
 /** Forwards to the server, but cuts connections during batches: before a write, before COMMIT or after it. */
-async function faultyProxy(folder: string) {
+async function startFaultyProxy(directory: string) {
   const cuts = { beforeWrite: 0, beforeCommit: 0, afterCommit: 0 };
   let batches = 0;
   const proxy = createServer((client) => {
@@ -69,13 +70,13 @@ async function faultyProxy(folder: string) {
       return cut();
     });
   });
-  await once(proxy.listen(join(folder, ".s.PGSQL.5432")), "listening");
+  await once(proxy.listen(join(directory, ".s.PGSQL.5432")), "listening");
   onTestFinished(() => void proxy.close());
   return cuts;
 }
 
 /** Runs a worker, and kills it with SIGKILL after `killAfter` verdicts. Returns the verdicts that it printed. */
-async function work(job: string, onVerdict: () => void, killAfter = -1): Promise<string[]> {
+async function runWorker(job: string, onVerdict: () => void, killAfter = -1): Promise<string[]> {
   const script = join(import.meta.dirname, "fault-worker.testing.ts");
   const worker = spawn(process.execPath, [script, job], { stdio: ["ignore", "pipe", "inherit"] });
   onTestFinished(() => void worker.kill("SIGKILL"));
@@ -90,13 +91,17 @@ async function work(job: string, onVerdict: () => void, killAfter = -1): Promise
   return lines;
 }
 
-async function plainTransfers(client: pg.Client): Promise<void> {
-  for (let count = 0; count < 3; count += 1) await plainTransfer(client);
+async function runPlainTransfers(client: pg.Client): Promise<void> {
+  for (let count = 0; count < 3; count += 1) await runPlainTransfer(client);
 }
 
 /** Makes one guarded transfer in plain SQL. It locks its source first, so it can deadlock with a batch. */
-async function plainTransfer(client: pg.Client): Promise<void> {
-  const [source, target, amount] = [`k${below(existing)}`, `k${below(existing)}`, 1 + below(60)];
+async function runPlainTransfer(client: pg.Client): Promise<void> {
+  const [source, target, amount] = [
+    `k${randomBelow(existingKeys)}`,
+    `k${randomBelow(existingKeys)}`,
+    1 + randomBelow(60),
+  ];
   const change = `update accounts set balance = balance + $2 where account = $1 and balance + $2 between 0 and ${cap}`;
   try {
     await client.query("begin");
@@ -110,14 +115,14 @@ async function plainTransfer(client: pg.Client): Promise<void> {
   }
 }
 
-test("processes that are killed and disconnected beside a plain SQL writer apply each id exactly once", async () => {
+test("each id is applied exactly once despite killed workers, dropped connections and a concurrent SQL writer", async () => {
   const db = await database(schema);
-  const folder = mkdtempSync(join(tmpdir(), "yichus-faults-"));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const cuts = await faultyProxy(folder);
+  const directory = mkdtempSync(join(tmpdir(), "yichus-faults-"));
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const cuts = await startFaultyProxy(directory);
   const options = {
     sources: [rules({ limits, newKeys: 0 })],
-    database: `postgres://${db.role}@/postgres?host=${folder}`,
+    database: `postgres://${db.role}@/postgres?host=${directory}`,
     table: "accounts",
     keyColumn: "account",
     balanceColumn: "balance",
@@ -126,29 +131,38 @@ test("processes that are killed and disconnected beside a plain SQL writer apply
   let writing: Promise<void> | undefined;
   // Paced by the verdicts, so that it overlaps with batches and does not spin while workers start.
   const onVerdict = (): void => {
-    writing ??= plainTransfers(plain).then(() => {
+    writing ??= runPlainTransfers(plain).then(() => {
       writing = undefined;
     });
   };
   // Each operation belongs to two of the three workers, and a restarted worker submits everything again.
   const services = [0, 1, 2].map(async (worker) => {
-    const job = join(folder, `${worker}.json`);
-    const own = operations.filter((_, at) => at % 3 !== worker);
-    writeFileSync(job, JSON.stringify({ options, operations: own }));
-    return [...(await work(job, onVerdict, 30 + below(90))), ...(await work(job, onVerdict))];
+    const job = join(directory, `${worker}.json`);
+    const assigned = operations.filter((_, index) => index % 3 !== worker);
+    writeFileSync(job, JSON.stringify({ options, operations: assigned }));
+    return [
+      ...(await runWorker(job, onVerdict, 30 + randomBelow(90))),
+      ...(await runWorker(job, onVerdict)),
+    ];
   });
   const verdicts = (await Promise.all(services)).flat().map((line) => line.split(":"));
   await writing;
 
-  const idsWith = (wanted: string) => verdicts.flatMap(([id, it]) => (it === wanted ? [id] : []));
+  const getIdsWithVerdict = (verdict: string) =>
+    verdicts.flatMap(([id, it]) => (it === verdict ? [id] : []));
   const recorded = new Set((await db.sql("select id from yichus_applied_accounts_balance")).flat());
-  const [admitted, known] = [idsWith("admitted"), idsWith("already applied")];
-  expect([...admitted, ...known].filter((id) => !recorded.has(id))).toEqual([]);
+  const [admitted, alreadyApplied] = [
+    getIdsWithVerdict("admitted"),
+    getIdsWithVerdict("already applied"),
+  ];
+  expect([...admitted, ...alreadyApplied].filter((id) => !recorded.has(id))).toEqual([]);
   expect(new Set(admitted).size).toBe(admitted.length);
-  expect(new Set([...admitted, ...known])).toEqual(recorded);
+  expect(new Set([...admitted, ...alreadyApplied])).toEqual(recorded);
 
   const plainRows = (await plain.query("table plain_transfers")).rows;
-  const expected = new Map(Array.from({ length: existing }, (_, at) => [`k${at}`, opening]));
+  const expected = new Map(
+    Array.from({ length: existingKeys }, (_, index) => [`k${index}`, initialBalance]),
+  );
   const applied = operations.filter(({ id }) => recorded.has(id)).map(({ input }) => input);
   for (const { source, target, amount } of [...applied, ...plainRows]) {
     expected.set(source, (expected.get(source) ?? 0) - amount);
@@ -156,9 +170,15 @@ test("processes that are killed and disconnected beside a plain SQL writer apply
   }
   const rows = await db.sql("select account, balance::int from accounts");
   expect(Object.fromEntries(rows)).toEqual(Object.fromEntries(expected));
-  expect(await db.sql("select sum(balance)::int from accounts")).toEqual([[existing * opening]]);
+  expect(await db.sql("select sum(balance)::int from accounts")).toEqual([
+    [existingKeys * initialBalance],
+  ]);
   expect(await db.sql("table violations")).toEqual([]);
 
-  const happened = { ...cuts, plain: plainRows.length, deferred: idsWith("deferred").length };
-  expect(Object.entries(happened).filter(([, count]) => count === 0)).toEqual([]);
+  const eventCounts = {
+    ...cuts,
+    plain: plainRows.length,
+    deferred: getIdsWithVerdict("deferred").length,
+  };
+  expect(Object.entries(eventCounts).filter(([, count]) => count === 0)).toEqual([]);
 });

@@ -1,8 +1,13 @@
 import { createHash } from "node:crypto";
-import { findRelation, pathOf, quoted, type Relation } from "./catalog.ts";
+import {
+  type CatalogRelation,
+  findRelation,
+  quoteIdentifier,
+  splitQualifiedName,
+} from "./catalog.ts";
 import { AdmissionError } from "./error.ts";
-import { QueryFailure, type Session } from "./session.ts";
-import { requirePrivilege, type Table } from "./table.ts";
+import { QueryFailure, type QuerySession } from "./session.ts";
+import { type BalanceTable, requirePrivilege } from "./table.ts";
 
 /** The table that records each applied operation, in the transaction that applies it. */
 export type IdsTable = { readonly name: string; readonly sql: string };
@@ -17,17 +22,17 @@ const definition = `(id text collate "C" primary key, operation text not null, i
 
 /** Returns the ids table, and creates it on first use. A dry run gets undefined instead of creating it. */
 export async function openIdsTable(
-  session: Session,
-  table: Table,
+  session: QuerySession,
+  table: BalanceTable,
   { idsTable, isDryRun, onNotice }: IdsOptions,
 ): Promise<IdsTable | undefined> {
-  const given = idsTable === undefined ? [defaultName(table)] : pathOf(idsTable);
-  const path = given.length === 1 ? [table.schema, ...given] : given;
-  const sql = quoted(...path);
+  const nameParts = idsTable === undefined ? [getDefaultName(table)] : splitQualifiedName(idsTable);
+  const path = nameParts.length === 1 ? [table.schema, ...nameParts] : nameParts;
+  const sql = quoteIdentifier(...path);
   let relation = await findRelation(session, path);
   if (relation === undefined) {
     if (isDryRun) return undefined;
-    const failure = await create(session, sql);
+    const failure = await tryCreateTable(session, sql);
     // If creation failed, another process may have won the race.
     relation = await findRelation(session, path);
     if (relation === undefined) {
@@ -38,21 +43,21 @@ export async function openIdsTable(
     }
     if (failure === undefined) onNotice(`Created the table ${sql} to record applied ids.`);
   }
-  check(relation, sql, isDryRun);
+  checkIdsTable(relation, sql, isDryRun);
   return { name: relation.name, sql };
 }
 
 /** PostgreSQL truncates longer identifiers, which could give two tables the same ids. */
-const identifierBytes = 63;
+const identifierBytesMax = 63;
 
-function defaultName({ name, balance }: Table): string {
-  const whole = `yichus_applied_${name}_${balance.name}`;
-  if (Buffer.byteLength(whole) <= identifierBytes) return whole;
-  return `yichus_applied_${createHash("sha256").update(whole).digest("hex").slice(0, 16)}`;
+function getDefaultName({ name, balance }: BalanceTable): string {
+  const fullName = `yichus_applied_${name}_${balance.name}`;
+  if (Buffer.byteLength(fullName) <= identifierBytesMax) return fullName;
+  return `yichus_applied_${createHash("sha256").update(fullName).digest("hex").slice(0, 16)}`;
 }
 
 /** Returns the server's message if the table could not be created. */
-async function create(session: Session, sql: string): Promise<string | undefined> {
+async function tryCreateTable(session: QuerySession, sql: string): Promise<string | undefined> {
   try {
     await session({ text: `create table ${sql} ${definition}` });
     return undefined;
@@ -62,9 +67,13 @@ async function create(session: Session, sql: string): Promise<string | undefined
   }
 }
 
-function check({ isTable, columns }: Relation, sql: string, isDryRun: boolean): void {
+function checkIdsTable(
+  { isTable, columns }: CatalogRelation,
+  sql: string,
+  isDryRun: boolean,
+): void {
   const used = ["id", "operation", "input"].flatMap(
-    (wanted) => columns.find(({ name, type }) => name === wanted && type === "text") ?? [],
+    (columnName) => columns.find(({ name, type }) => name === columnName && type === "text") ?? [],
   );
   const [id] = used;
   if (!isTable || used.length < 3 || id?.isUnique !== true || !id.isDeterministic) {

@@ -1,14 +1,15 @@
 import { describe, expect, test } from "vitest";
-import { filesOf } from "../init/templates.ts";
-import { accounts, rules, testServer, transfer } from "./database.testing.ts";
+import { getTemplateFiles } from "../init/templates.ts";
+import { accounts, rules, startTestServer, transfer } from "./database.testing.ts";
 import { AdmissionError, type Operation, type Verdict } from "./index.ts";
 
-const { admin, database } = await testServer();
+const { admin, database } = await startTestServer();
 
 /** Returns each verdict, or the code of the error. */
-function outcomes(submitted: readonly Promise<Verdict>[]): Promise<readonly string[]> {
-  const codeOf = (error: unknown) => (error instanceof AdmissionError ? error.code : String(error));
-  return Promise.all(submitted.map((each) => each.then(({ verdict }) => verdict, codeOf)));
+function collectOutcomes(submitted: readonly Promise<Verdict>[]): Promise<readonly string[]> {
+  const getErrorCode = (error: unknown) =>
+    error instanceof AdmissionError ? error.code : String(error);
+  return Promise.all(submitted.map((each) => each.then(({ verdict }) => verdict, getErrorCode)));
 }
 
 /** Selects the ids that each transaction applied. */
@@ -31,7 +32,7 @@ describe("submit", () => {
     expect(await db.sql(transactions)).toEqual([["a"], ["b c"]]);
   });
 
-  test("retries a deferred operation only while a write could let it fit", async () => {
+  test("retries a deferred operation only while a write could free enough headroom", async () => {
     const db = await database();
     const { submit } = await db.open();
     const order: string[] = [];
@@ -54,7 +55,7 @@ describe("submit", () => {
     const db = await database();
     const { submit } = await db.open();
     const submitted = [5, 5, 6].map((amount) => submit(transfer("a", "ann", "bo", amount)));
-    expect(await outcomes(submitted)).toEqual(["admitted", "already applied", "refused"]);
+    expect(await collectOutcomes(submitted)).toEqual(["admitted", "already applied", "refused"]);
     expect(await db.balances()).toMatchObject({ ann: "195" });
   });
 
@@ -72,7 +73,7 @@ describe("submit", () => {
       transfer("negative", "ann", "bo", -1),
       transfer("b", "ann", "bo", 1),
     ];
-    expect(await outcomes(operations.map(submit))).toEqual([
+    expect(await collectOutcomes(operations.map(submit))).toEqual([
       "admitted",
       ...Array(6).fill("operation"),
       "refused",
@@ -87,7 +88,7 @@ describe("submit", () => {
     const pay = (id: string) => submit(transfer(id, "ann", "bo", 1));
     const submitted = ["a", "b", "c", "d"].map(pay);
     const closed = close();
-    const all = outcomes([...submitted, pay("e")]);
+    const all = collectOutcomes([...submitted, pay("e")]);
     await closed;
     expect(await db.sql(transactions)).toEqual([["a b"], ["c"]]);
     expect(await all).toEqual(["admitted", "admitted", "admitted", "queue full", "closed"]);
@@ -95,7 +96,7 @@ describe("submit", () => {
     await expect.poll(() => db.sql(connected)).toEqual([]);
   });
 
-  test("takes decimal amounts with a scale, and explains in them", async () => {
+  test("accepts decimal amounts with a scale, and uses decimals in reasons", async () => {
     const db = await database(accounts.replace("bigint", "numeric(9, 2)"));
     const { submit } = await db.open({ scale: 2 });
     await Promise.all([0.1, "12.50", 3].map((it) => submit(transfer(`${it}`, "cy", "bo", it))));
@@ -107,7 +108,7 @@ describe("submit", () => {
   test("keeps a batch within the search bound of a property", async () => {
     const db = await database();
     const property = 'KeyProperty("even", ["cy"], _ -> True)';
-    const text = (filesOf("transfer").get("transfer.bosatsu") ?? "")
+    const text = (getTemplateFiles("transfer").get("transfer.bosatsu") ?? "")
       .replace("Spec, Operation", "Spec, KeyProperty, Operation")
       .replace("  bounds: [", `  properties: [${property}],\n  bounds: [`);
     const { submit } = await db.open({ sources: [{ path: "a.bosatsu", text }], searchBound: 2 });
@@ -138,7 +139,7 @@ describe("submit", () => {
       create constraint trigger wait after update on accounts initially deferred
         for each row execute function wait(); select pg_advisory_lock(1)`);
     const { submit } = await db.open();
-    const lost = outcomes([submit(transfer("a", "ann", "bo", 5))]);
+    const lost = collectOutcomes([submit(transfer("a", "ann", "bo", 5))]);
     await expect.poll(db.isBlocked).toBe(true);
     await admin.query(`alter role ${db.role} nologin`);
     await admin.query("select pg_terminate_backend(pid) from pg_locks where not granted");
@@ -168,12 +169,12 @@ describe("submit", () => {
     const other = await db.connect();
     // Both decide that the key is missing before either can insert it.
     await other.query("begin; lock table accounts in share mode");
-    const submitted = admitters.map(({ submit }, at) =>
-      submit(transfer(`t${at}`, at === 0 ? "ann" : "bo", "dee", 10)),
+    const submitted = admitters.map(({ submit }, index) =>
+      submit(transfer(`t${index}`, index === 0 ? "ann" : "bo", "dee", 10)),
     );
     await expect.poll(() => db.sql("select from pg_locks where not granted")).toHaveLength(2);
     await other.query("commit");
-    expect(await outcomes(submitted)).toEqual(["admitted", "admitted"]);
+    expect(await collectOutcomes(submitted)).toEqual(["admitted", "admitted"]);
     expect(await db.balances()).toEqual({ ann: "190", bo: "50", cy: "40", dee: "25" });
   });
 

@@ -1,10 +1,10 @@
-import { programsOf } from "../declared/program-of.ts";
+import { convertRuleSources } from "../declared/convert-rules.ts";
 import { searchBoundDefault, searchBoundMax } from "../limits.ts";
-import { batcherOf } from "./batcher.ts";
+import { createBatcher } from "./batcher.ts";
 import { compileModel } from "./compile-model.ts";
 import { AdmissionError } from "./error.ts";
 import { openTarget } from "./open-target.ts";
-import { operationReader } from "./read-operation.ts";
+import { createOperationReader } from "./read-operation.ts";
 import { asAdmissionError } from "./solver-errors.ts";
 import type { Admitter, AdmitterOptions } from "./types.ts";
 
@@ -34,12 +34,12 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
     lints = "error",
     onNotice = (message) => void process.stderr.write(`yichus: ${message}\n`),
   } = options;
-  const declared = await programsOf(options.sources, options);
+  const declared = await convertRuleSources(options.sources, options);
   if (typeof declared === "string") throw new AdmissionError("setup", declared);
   const model = compileModel(declared, lints, onNotice);
-  let read: ReturnType<typeof operationReader>;
+  let readOperation: ReturnType<typeof createOperationReader>;
   try {
-    read = operationReader(model, options);
+    readOperation = createOperationReader(model, options);
   } catch (error) {
     throw asAdmissionError(error, model, "setup");
   }
@@ -52,12 +52,12 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
     isDryRun: false,
     failsOnReuse: false,
   });
-  const { enqueue, close } = batcherOf(target, { batchMax, queueMax });
+  const { enqueue, close } = createBatcher(target, { batchMax, queueMax });
   return {
     submit: (operation) =>
       new Promise((resolve, reject) => {
         try {
-          enqueue({ entry: read(operation), resolve, reject });
+          enqueue({ entry: readOperation(operation), resolve, reject });
         } catch (error) {
           reject(asAdmissionError(error, model, "operation"));
         }
@@ -66,7 +66,7 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
   };
 }
 
-const ranges = [
+const optionRanges = [
   ["scale", 0, 18],
   ["batchMax", 1, 1_000_000],
   ["queueMax", 1, 10_000_000],
@@ -74,15 +74,16 @@ const ranges = [
 ] as const;
 
 function checkOptions(options: AdmitterOptions): void {
-  const wrong = (name: string, expected: string) =>
+  const createOptionError = (name: string, expected: string) =>
     new AdmissionError("setup", `The option ${name} must be ${expected}.`);
-  if (!Array.isArray(options?.sources)) throw wrong("sources", "an array of { path, text }");
+  if (!Array.isArray(options?.sources))
+    throw createOptionError("sources", "an array of { path, text }");
   for (const name of ["database", "table", "keyColumn", "balanceColumn"] as const) {
-    if (typeof options[name] !== "string") throw wrong(name, "a string");
+    if (typeof options[name] !== "string") throw createOptionError(name, "a string");
   }
-  for (const [name, least, most] of ranges) {
-    const value = options[name] ?? least;
-    if (Number.isInteger(value) && value >= least && value <= most) continue;
-    throw wrong(name, `an integer from ${least} to ${most}`);
+  for (const [name, min, max] of optionRanges) {
+    const value = options[name] ?? min;
+    if (Number.isInteger(value) && value >= min && value <= max) continue;
+    throw createOptionError(name, `an integer from ${min} to ${max}`);
   }
 }

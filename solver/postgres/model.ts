@@ -1,16 +1,20 @@
-import { inMessage } from "@receipts/formats/text/message-text.ts";
-import type { Compiled } from "../admission/judge.ts";
-import { type Request, textOf } from "../admission/program/ask.ts";
-import { loadProgram, type Program } from "../admission/program/program.ts";
-import { type RequestReader, requestReader } from "../admission/program/requests.ts";
-import { shapeOf, type ValueTypes, valueTypes } from "../bosatsu/evaluate/value-types.ts";
-import { sourceFault } from "../program/fault.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { CompiledSources } from "../admission/decide-batch.ts";
+import { asKeyString, type OperationRequest } from "../admission/program/build-problem.ts";
+import { type AdmissionProgram, loadProgram } from "../admission/program/program.ts";
+import { createRequestReader, type RequestReader } from "../admission/program/requests.ts";
+import {
+  createValueTypes,
+  getTypeShape,
+  type ValueTypes,
+} from "../bosatsu/evaluate/value-types.ts";
+import { createSourceError } from "../program/input-error.ts";
 import { AdmissionError } from "./error.ts";
 
 /** A program with everything that is the same for all of its batches. */
-export type Model = {
-  readonly program: Program;
-  readonly texts: Compiled["texts"];
+export type TableModel = {
+  readonly program: AdmissionProgram;
+  readonly texts: CompiledSources["texts"];
   readonly types: ValueTypes;
   readonly reader: RequestReader;
   /** True for JSON rules, whose generated handlers cannot drift. */
@@ -18,55 +22,61 @@ export type Model = {
 };
 
 /** An operation, ready for any number of attempts. */
-export type Entry = {
-  readonly request: Request;
+export type BatchEntry = {
+  readonly request: OperationRequest;
   /** The keys that its declaration names. */
   readonly footprint: readonly string[];
-  /** Caches `storedInput`. */
+  /** Caches the result of `getStoredInput`. */
   input: string | undefined;
 };
 
 /** The longest id, in UTF-8 bytes. An index entry must fit in a third of a page. */
 const idBytesMax = 1000;
 
-/** Loads a compiled program. Throws a `FaultError` if its state cannot be a table's column. */
-export function modelOf(compiled: Compiled, isDeclared: boolean): Model {
-  const program = loadProgram(compiled.packages, compiled.own);
-  const types = valueTypes(program.packages, program.evaluation);
-  const state = shapeOf(program.specification.state, types);
+/** Loads a compiled program. Throws if its state cannot be stored as a table column. */
+export function loadTableModel(compiled: CompiledSources, isDeclared: boolean): TableModel {
+  const program = loadProgram(compiled.packages, compiled.userPackages);
+  const types = createValueTypes(program.packages, program.evaluation);
+  const state = getTypeShape(program.specification.state, types);
   const isTable =
     state.tag === "Dict" &&
-    shapeOf(state.key, types).tag === "String" &&
-    shapeOf(state.value, types).tag === "Int";
+    getTypeShape(state.key, types).tag === "String" &&
+    getTypeShape(state.value, types).tag === "Int";
   if (!isTable) {
-    throw sourceFault(
-      program.specification.place,
+    throw createSourceError(
+      program.specification.location,
       "A database table needs a specification whose state is a Dict[String, Int].",
       "Keep one balance per key, or pass the state as a file with --state.",
     );
   }
-  return { program, texts: compiled.texts, types, reader: requestReader(program), isDeclared };
+  return {
+    program,
+    texts: compiled.texts,
+    types,
+    reader: createRequestReader(program),
+    isDeclared,
+  };
 }
 
 /** Throws an `AdmissionError` if the id cannot be stored unchanged. */
-export function entryOf({ program }: Model, request: Request): Entry {
+export function createBatchEntry({ program }: TableModel, request: OperationRequest): BatchEntry {
   const { id, handler, input } = request;
   if (id.includes("\0") || !id.isWellFormed() || Buffer.byteLength(id) > idBytesMax) {
     throw new AdmissionError(
       "operation",
-      `The id ${inMessage(id)} cannot be stored; use valid Unicode without NUL, of at most ${idBytesMax} bytes.`,
+      `The id ${quoteInput(id)} cannot be stored; use valid Unicode without NUL, of at most ${idBytesMax} bytes.`,
     );
   }
   const rows = program.specification.operations.get(handler)?.rows ?? [];
   return {
     request,
-    footprint: rows.map(({ key }) => textOf(program.evaluation.call(key, input))),
+    footprint: rows.map(({ key }) => asKeyString(program.evaluation.call(key, input))),
     input: undefined,
   };
 }
 
 /** Returns the operation's input in the canonical form that the ids table stores. */
-export function storedInput({ reader }: Model, entry: Entry): string {
-  entry.input ??= JSON.stringify(reader.shown(entry.request));
+export function getStoredInput({ reader }: TableModel, entry: BatchEntry): string {
+  entry.input ??= JSON.stringify(reader.inputToJson(entry.request));
   return entry.input;
 }

@@ -1,19 +1,19 @@
-import { inMessage } from "@receipts/formats/text/message-text.ts";
-import { newBalance } from "../admission/program/ask-touched.ts";
-import type { Program } from "../admission/program/program.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { AdmissionProgram } from "../admission/program/program.ts";
+import { getDefaultBalance } from "../admission/program/sparse-problem.ts";
 import { AdmissionError } from "./error.ts";
-import type { Session } from "./session.ts";
+import type { QuerySession } from "./session.ts";
 import { readRows } from "./statements.ts";
-import type { Table } from "./table.ts";
+import type { BalanceTable } from "./table.ts";
 
 /**
  * Checks the keys that bounds and properties name, and returns a warning for each that has no row. Throws an
  * `AdmissionError` if the invariant could never apply or could not be evaluated.
  */
 export async function checkNamedKeys(
-  session: Session,
-  table: Table,
-  program: Program,
+  session: QuerySession,
+  table: BalanceTable,
+  program: AdmissionProgram,
 ): Promise<readonly string[]> {
   const { bounds, properties } = program.specification;
   const named = [
@@ -22,19 +22,21 @@ export async function checkNamedKeys(
       ({ name, keys }) => keys.map((key) => ({ name, key, isRead: true })),
     ),
   ];
-  const keysOf = async (keys: readonly string[]) => {
+  const findExistingKeys = async (keys: readonly string[]) => {
     const [rows = []] = await session(readRows(table, keys.filter(table.canStore)));
     return rows.map(([key]) => key ?? "");
   };
-  const found = new Set(named.length === 0 ? [] : await keysOf(named.map(({ key }) => key)));
+  const existing = new Set(
+    named.length === 0 ? [] : await findExistingKeys(named.map(({ key }) => key)),
+  );
   const warnings: string[] = [];
-  for (const { name, key, isRead } of named.filter((each) => !found.has(each.key))) {
-    const problem = `${table.sql} has no key ${inMessage(key)}, which the limit ${inMessage(name)} names`;
-    const [twin] = await keysOf([key, key.trim(), key.trim().toLowerCase()]);
-    if (twin !== undefined) {
-      throw new AdmissionError("setup", `${problem}; did you mean ${inMessage(twin)}?`);
+  for (const { name, key, isRead } of named.filter((each) => !existing.has(each.key))) {
+    const problem = `${table.sql} has no key ${quoteInput(key)}, which the limit ${quoteInput(name)} names`;
+    const [similarKey] = await findExistingKeys([key, key.trim(), key.trim().toLowerCase()]);
+    if (similarKey !== undefined) {
+      throw new AdmissionError("setup", `${problem}; did you mean ${quoteInput(similarKey)}?`);
     }
-    if (!table.canStore(key) || (isRead && newBalance(program, key) === undefined)) {
+    if (!table.canStore(key) || (isRead && getDefaultBalance(program, key) === undefined)) {
       throw new AdmissionError("setup", `${problem}; correct the key or insert its row.`);
     }
     warnings.push(`${problem}.`);

@@ -1,22 +1,22 @@
-import type { Target } from "./commit-batch.ts";
-import { connectionTo } from "./connection.ts";
+import type { CommitTarget } from "./commit-batch.ts";
+import { createLazyConnection } from "./connection.ts";
+import type { DecisionSettings } from "./decide-rows.ts";
 import { AdmissionError } from "./error.ts";
 import { type IdsOptions, openIdsTable } from "./ids-table.ts";
-import type { JudgeSettings } from "./judge-rows.ts";
-import type { Model } from "./model.ts";
+import type { TableModel } from "./model.ts";
 import { checkNamedKeys } from "./named-keys.ts";
 import { QueryFailure } from "./session.ts";
 import { inspectTable, type TableOptions } from "./table.ts";
 
 type TargetOptions = TableOptions &
   IdsOptions &
-  JudgeSettings &
-  Pick<Target, "failsOnReuse"> & { readonly database: string };
+  DecisionSettings &
+  Pick<CommitTarget, "failsOnReuse"> & { readonly database: string };
 
 /** Connects and checks the tables. The caller must drop the target's connection. */
-export async function openTarget(model: Model, options: TargetOptions): Promise<Target> {
+export async function openTarget(model: TableModel, options: TargetOptions): Promise<CommitTarget> {
   const { searchBound, mode, replay, isDryRun, failsOnReuse } = options;
-  const connection = connectionTo(options.database);
+  const connection = createLazyConnection(options.database);
   const writes = model.program.specification.newKey === undefined ? "update" : "create";
   try {
     const session = await connection.session();

@@ -1,25 +1,29 @@
 import type pg from "pg";
 import { expect, test } from "vitest";
-import { programsOf } from "../declared/program-of.ts";
+import { convertRuleSources } from "../declared/convert-rules.ts";
 import { expectNoRace } from "../race/library/expect-no-race.ts";
-import { commitBatch, type Target } from "./commit-batch.ts";
+import { type CommitTarget, commitBatch } from "./commit-batch.ts";
 import { compileModel } from "./compile-model.ts";
 import { accounts, rules, transfer } from "./database.testing.ts";
 import { openIdsTable } from "./ids-table.ts";
 import type { Operation } from "./index.ts";
-import { operationReader } from "./read-operation.ts";
-import { type Session, sessionOn } from "./session.ts";
+import { createOperationReader } from "./read-operation.ts";
+import { createSession, type QuerySession } from "./session.ts";
 import { inspectTable } from "./table.ts";
 
 type Batches = Readonly<Record<string, readonly Operation[]>>;
 
-/** Races the batches through `commitBatch`. Every interleaving must end as some serial order does. */
-async function race(batches: Batches, more: object = {}, edit = (sql: string): string => sql) {
-  const declared = await programsOf([rules(more)]);
+/** Races the batches through `commitBatch`. Every interleaving must match the outcome of some serial order. */
+async function raceBatches(
+  batches: Batches,
+  ruleOverrides: object = {},
+  edit = (sql: string): string => sql,
+) {
+  const declared = await convertRuleSources([rules(ruleOverrides)]);
   if (typeof declared === "string") throw new Error(declared);
   const model = compileModel(declared, "error", () => undefined);
-  const read = operationReader(model, {});
-  let tables: Pick<Target, "table" | "ids"> | undefined;
+  const read = createOperationReader(model, {});
+  let tables: Pick<CommitTarget, "table" | "ids"> | undefined;
   const schema = (pool: pg.Pool) =>
     withSession(pool, async (session) => {
       await session({ text: accounts });
@@ -29,32 +33,35 @@ async function race(batches: Batches, more: object = {}, edit = (sql: string): s
         isDryRun: false,
         onNotice: () => undefined,
       });
-      // The time would make every run end differently.
+      // The timestamp would make every run's final state differ.
       await session({ text: `alter table ${ids?.sql} drop applied_at` });
       tables = { table, ids };
     });
   const call = (batch: readonly Operation[]) => (pool: pg.Pool) =>
     withSession(pool, async (session) => {
       if (tables === undefined) throw new Error("the schema has not run");
-      const edited: Session = (...statements) =>
+      const edited: QuerySession = (...statements) =>
         session(...statements.map((each) => ({ ...each, text: edit(each.text) })));
       const connection = { session: async () => edited, drop: async () => undefined };
       const settings = { searchBound: 8, mode: "greedy", replay: "all" } as const;
       const target = { ...tables, ...settings, connection, model };
-      const { known, judged } = await commitBatch(
+      const { alreadyApplied, batchDecision } = await commitBatch(
         { ...target, isDryRun: false, failsOnReuse: false },
         batch.map(read),
       );
-      return { known: known.size, admitted: judged.decision.admitted };
+      return { known: alreadyApplied.size, admitted: batchDecision.decision.admitted };
     });
   const calls = Object.entries(batches).map(([name, batch]) => [name, call(batch)]);
   return expectNoRace({ schema, calls: Object.fromEntries(calls) });
 }
 
-async function withSession<Result>(pool: pg.Pool, work: (session: Session) => Promise<Result>) {
+async function withSession<Result>(
+  pool: pg.Pool,
+  work: (session: QuerySession) => Promise<Result>,
+) {
   const client = await pool.connect();
   try {
-    return await work(sessionOn(client, false));
+    return await work(createSession(client, false));
   } finally {
     client.release();
   }
@@ -66,7 +73,7 @@ const contending = {
 };
 
 test("two batches that contend for a balance and an id have no race", async () => {
-  expect(Number((await race(contending)).orders)).toBeGreaterThan(2);
+  expect(Number((await raceBatches(contending)).orders)).toBeGreaterThan(2);
 });
 
 test("two batches that bound a sum over different keys race once the row locks are removed", async () => {
@@ -76,8 +83,8 @@ test("two batches that bound a sum over different keys race once the row locks a
     { id: source, operation: "spend", input: { source, amount: 60 } },
   ];
   const batches = { ana: spend("ann"), ben: spend("bo") };
-  await race(batches, { limits, operations });
-  const unlocked = race(batches, { limits, operations }, (sql) =>
+  await raceBatches(batches, { limits, operations });
+  const unlocked = raceBatches(batches, { limits, operations }, (sql) =>
     sql.replace(" for no key update", ""),
   );
   await expect(unlocked).rejects.toThrow(/interleavings of ana and ben fail/);
@@ -91,6 +98,6 @@ if (process.env["TEST_ALL"] !== undefined) {
       ana: [transfer("a", "ann", "dee", 40)],
       ben: [transfer("b", "bo", "eve", 40)],
     };
-    expect(Number((await race(batches, { limits, newKeys: 0 })).orders)).toBeGreaterThan(2);
+    expect(Number((await raceBatches(batches, { limits, newKeys: 0 })).orders)).toBeGreaterThan(2);
   });
 }

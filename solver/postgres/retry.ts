@@ -1,46 +1,50 @@
 import { setTimeout } from "node:timers/promises";
-import type { Connection } from "./connection.ts";
+import type { DatabaseConnection } from "./connection.ts";
 import { AdmissionError } from "./error.ts";
-import { QueryFailure, type Session } from "./session.ts";
+import { QueryFailure, type QuerySession } from "./session.ts";
 
-/** The most times that a transaction restarts because of other writers. */
+/** The maximum number of restarts caused by other writers. */
 const conflictsMax = 100;
 
-/** The most times that a transaction reconnects. The delay doubles from 5 ms, to about 5 s in total. */
+/** The maximum number of reconnects. The delay doubles from 5 ms, to about 5 s in total. */
 const reconnectsMax = 10;
 
 /** Makes `transact` roll back and start again. */
-export class Conflict extends Error {}
+export class TransactionConflict extends Error {}
 
 /**
  * Runs `work` until it succeeds. `work` begins the transaction and calls `commit` or rolls back. It runs again
  * after a conflict or a lost connection, even one during COMMIT, so it must be idempotent.
  */
 export async function transact<Result>(
-  connection: Connection,
-  work: (session: Session, commit: () => Promise<void>) => Promise<Result>,
+  connection: DatabaseConnection,
+  work: (session: QuerySession, commit: () => Promise<void>) => Promise<Result>,
 ): Promise<Result> {
   let isInDoubt = false;
-  const commitOn = (session: Session) => async () => {
+  const createCommit = (session: QuerySession) => async () => {
     await session({ text: "commit" }).catch((error: unknown) => {
-      isInDoubt ||= isLost(error);
+      isInDoubt ||= isConnectionLost(error);
       throw error;
     });
   };
   const failures = { conflicts: 0, losses: 0 };
   for (;;) {
-    let session: Session | undefined;
+    let session: QuerySession | undefined;
     try {
       session = await connection.session();
-      return await work(session, commitOn(session));
+      return await work(session, createCommit(session));
     } catch (error) {
       await abandon(connection, isUsableAfter(error) ? session : undefined);
-      if (!(await mayRetry(error, failures))) throw isInDoubt ? inDoubt(error) : reported(error);
+      if (!(await mayRetry(error, failures)))
+        throw isInDoubt ? createUnknownOutcomeError(error) : toReportedError(error);
     }
   }
 }
 
-async function abandon(connection: Connection, session: Session | undefined): Promise<void> {
+async function abandon(
+  connection: DatabaseConnection,
+  session: QuerySession | undefined,
+): Promise<void> {
   if (session === undefined) return connection.drop();
   await session({ text: "rollback" }).catch(connection.drop);
 }
@@ -54,7 +58,7 @@ async function mayRetry(
     failures.conflicts += 1;
     return failures.conflicts <= conflictsMax;
   }
-  if (!isLost(error) || failures.losses === reconnectsMax) return false;
+  if (!isConnectionLost(error) || failures.losses === reconnectsMax) return false;
   await setTimeout(5 * 2 ** failures.losses);
   failures.losses += 1;
   return true;
@@ -66,11 +70,11 @@ function hasState(error: unknown, states: RegExp): boolean {
 
 /** Matches serialization failures and deadlocks. */
 function isConflict(error: unknown): boolean {
-  return error instanceof Conflict || hasState(error, /^(?:40001|40P01)$/);
+  return error instanceof TransactionConflict || hasState(error, /^(?:40001|40P01)$/);
 }
 
 /** Matches no reply at all, connection exceptions, shutdowns, idle timeouts and too many connections. */
-function isLost(error: unknown): boolean {
+function isConnectionLost(error: unknown): boolean {
   return hasState(error, /^(?:|08...|57P0[1235]|25P03|53300)$/);
 }
 
@@ -84,8 +88,8 @@ function isUsableAfter(error: unknown): boolean {
   return isConflict(error) || !isSystemic(error);
 }
 
-function reported(error: unknown): unknown {
-  if (error instanceof Conflict) {
+function toReportedError(error: unknown): unknown {
+  if (error instanceof TransactionConflict) {
     return new AdmissionError(
       "operation",
       `Nothing was written after ${conflictsMax} retries: ${error.message}.`,
@@ -98,7 +102,7 @@ function reported(error: unknown): unknown {
     : new AdmissionError("operation", `PostgreSQL rejected the write: ${message}.`, { cause });
 }
 
-function inDoubt(cause: unknown): AdmissionError {
+function createUnknownOutcomeError(cause: unknown): AdmissionError {
   return new AdmissionError(
     "unknown outcome",
     "The connection was lost during COMMIT, so the batch may or may not be applied. Submit it again: applied ids are skipped.",

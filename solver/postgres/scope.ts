@@ -1,17 +1,20 @@
-import type { Program } from "../admission/program/program.ts";
-import type { Entry } from "./model.ts";
+import type { AdmissionProgram } from "../admission/program/program.ts";
+import type { BatchEntry } from "./model.ts";
 
 /** The part of the table and of the specification that a batch depends on. */
-export type Scope = {
+export type BatchScope = {
   /** The footprints, and every key of each sum and property that they touch. */
   readonly keys: ReadonlySet<string>;
   /** The keys of each of those sums and properties. */
   readonly groups: readonly (readonly string[])[];
   /** The program without the sums and properties that the batch cannot change. */
-  readonly program: Program;
+  readonly program: AdmissionProgram;
 };
 
-export function scopeOf(program: Program, entries: readonly Entry[]): Scope {
+export function computeScope(
+  program: AdmissionProgram,
+  entries: readonly BatchEntry[],
+): BatchScope {
   const keys = new Set<string>();
   for (const { footprint } of entries) for (const key of footprint) keys.add(key);
   const isTouched = (group: readonly string[]): boolean => group.some((key) => keys.has(key));

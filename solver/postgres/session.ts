@@ -1,6 +1,6 @@
 import type pg from "pg";
 
-export type Statement = {
+export type SqlStatement = {
   readonly text: string;
   readonly values?: readonly Parameter[];
   /** Prepares the statement under this name where the connection allows it. */
@@ -10,10 +10,12 @@ export type Statement = {
 type Parameter = string | readonly string[];
 
 /** Statements select only text. */
-export type Rows = readonly (readonly (string | null)[])[];
+export type QueryRows = readonly (readonly (string | null)[])[];
 
 /** Runs statements in order and returns the rows of each. Rejects with a `QueryFailure`. */
-export type Session = (...statements: readonly Statement[]) => Promise<readonly Rows[]>;
+export type QuerySession = (
+  ...statements: readonly SqlStatement[]
+) => Promise<readonly QueryRows[]>;
 
 /** An error from the server or the driver, as opposed to one of ours. */
 export class QueryFailure extends Error {
@@ -34,17 +36,17 @@ export class QueryFailure extends Error {
  * Wraps a client. A direct connection prepares statements and sends them without waiting for earlier replies.
  * A pooler may switch backends, so it gets unnamed statements one at a time.
  */
-export function sessionOn(client: pg.ClientBase, isDirect: boolean): Session {
-  const run = async ({ text, values = [], name }: Statement): Promise<Rows> => {
+export function createSession(client: pg.ClientBase, isDirect: boolean): QuerySession {
+  const run = async ({ text, values = [], name }: SqlStatement): Promise<QueryRows> => {
     const prepared = isDirect && name !== undefined ? { name } : {};
     try {
       const result = await client.query({
         text,
-        values: values.map(encoded),
+        values: values.map(encodeParameter),
         rowMode: "array",
         ...prepared,
       });
-      // A text with several statements has a list of results, which nobody reads.
+      // A text with several statements returns a list of results, which no caller needs.
       return result.rows ?? [];
     } catch (error) {
       throw new QueryFailure(error);
@@ -52,7 +54,7 @@ export function sessionOn(client: pg.ClientBase, isDirect: boolean): Session {
   };
   return async (...statements) => {
     if (isDirect) return Promise.all(statements.map(run));
-    const results: Rows[] = [];
+    const results: QueryRows[] = [];
     for (const statement of statements) results.push(await run(statement));
     return results;
   };
@@ -62,7 +64,7 @@ export function sessionOn(client: pg.ClientBase, isDirect: boolean): Session {
  * Encodes an array several times faster than the driver does. JSON escapes quotes and backslashes as an array
  * literal does; a list with any other escape is left to the driver.
  */
-function encoded(value: Parameter): Parameter {
+function encodeParameter(value: Parameter): Parameter {
   if (typeof value === "string") return value;
   const json = JSON.stringify(value);
   return /\\[^"\\]/.test(json) ? value : `{${json.slice(1, -1)}}`;

@@ -1,25 +1,25 @@
-import { withoutGenerated } from "../admission/admit.ts";
+import { stripGeneratedLocation } from "../admission/admit.ts";
 import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
-import { FaultError } from "../program/fault.ts";
-import { faultText } from "../program/fault-text.ts";
-import { tooLarge } from "../program/findings.ts";
+import { createLimitFinding } from "../program/findings.ts";
+import { formatInputError } from "../program/format-input-error.ts";
+import { InputError } from "../program/input-error.ts";
 import { AdmissionError, type AdmissionErrorCode } from "./error.ts";
 
-/** What locates a fault: the source texts by path, and the path of the batch. */
-type Inputs = { readonly texts?: ReadonlyMap<string, string>; readonly path?: string };
+/** The context for locating an error: the source texts by path, and the path of the batch. */
+type ErrorContext = { readonly texts?: ReadonlyMap<string, string>; readonly path?: string };
 
 /** Converts an error that the user's program or input caused. Returns any other error unchanged. */
 export function asAdmissionError(
   error: unknown,
-  { texts = new Map(), path = "" }: Inputs,
+  { texts = new Map(), path = "" }: ErrorContext,
   code: AdmissionErrorCode,
 ): unknown {
-  if (error instanceof FaultError) {
-    const text = faultText(withoutGenerated(error.fault), path, texts);
+  if (error instanceof InputError) {
+    const text = formatInputError(stripGeneratedLocation(error.info), path, texts);
     return new AdmissionError(code, text.trimEnd());
   }
   if (error instanceof EvaluationLimit) {
-    return new AdmissionError(code, tooLarge(error).problems.trimEnd());
+    return new AdmissionError(code, createLimitFinding(error).problems.trimEnd());
   }
   return error;
 }

@@ -1,7 +1,7 @@
-import { quoted } from "./catalog.ts";
+import { quoteIdentifier } from "./catalog.ts";
 import type { IdsTable } from "./ids-table.ts";
-import type { Statement } from "./session.ts";
-import type { Table } from "./table.ts";
+import type { SqlStatement } from "./session.ts";
+import type { BalanceTable } from "./table.ts";
 
 // All the SQL of a batch. Names are quoted identifiers, and keys, ids and amounts are parameters.
 
@@ -12,24 +12,26 @@ const idleMsMax = 60_000;
  * Begins the transaction. Read committed lets a statement that waited for a lock see what its holder wrote. The
  * settings are local because a pooler forgets session settings.
  */
-export function begin(operations: number): Statement {
+export function begin(operations: number): SqlStatement {
   const timeout = `set local idle_in_transaction_session_timeout = ${idleMsMax + operations}`;
   return { text: `begin isolation level read committed; ${timeout}` };
 }
 
-export const beginDryRun: Statement = { text: "begin isolation level repeatable read read only" };
+export const beginDryRun: SqlStatement = {
+  text: "begin isolation level repeatable read read only",
+};
 
 /** Selects the key and balance of each existing row. */
-export function readRows(table: Table, keys: readonly string[]): Statement {
-  const { key, balance } = columnsOf(table);
+export function readRows(table: BalanceTable, keys: readonly string[]): SqlStatement {
+  const { key, balance } = quoteColumns(table);
   const text = `select a.${key}::text, a.${balance}::text from ${table.sql} as a where a.${key} = any($1::${table.key.cast}[])`;
   return { name: "read", text, values: [keys] };
 }
 
 /** Also locks the rows, in key order. This lock mode does not block foreign keys that refer to them. */
-export function lockRows(table: Table, keys: readonly string[]): Statement {
+export function lockRows(table: BalanceTable, keys: readonly string[]): SqlStatement {
   const read = readRows(table, keys);
-  const text = `${read.text} order by a.${columnsOf(table).key} for no key update`;
+  const text = `${read.text} order by a.${quoteColumns(table).key} for no key update`;
   return { ...read, name: "lock", text };
 }
 
@@ -37,7 +39,7 @@ export function lockRows(table: Table, keys: readonly string[]): Statement {
  * Selects the id, operation and input of each recorded id. It is not prepared, because a plan that was cached while
  * the table was empty would scan it. The lateral join keeps the planner on the index.
  */
-export function readIds({ sql }: IdsTable, ids: readonly string[]): Statement {
+export function readIds({ sql }: IdsTable, ids: readonly string[]): SqlStatement {
   const text = `
 select r.* from unnest($1::text[]) as wanted (id),
 lateral (select id, operation, input from ${sql} where id = wanted.id limit 1) as r`;
@@ -48,8 +50,8 @@ lateral (select id, operation, input from ${sql} where id = wanted.id limit 1) a
 export type NewRows = { readonly keys: string[]; readonly balances: string[] };
 
 /** Inserts rows in key order, and selects how many now have the intended key and balance. */
-export function createRows(table: Table, { keys, balances }: NewRows): Statement {
-  const { key, balance, amounts } = columnsOf(table);
+export function createRows(table: BalanceTable, { keys, balances }: NewRows): SqlStatement {
+  const { key, balance, amounts } = quoteColumns(table);
   const text = `
 with wanted (key, balance) as (select * from unnest($1::${table.key.cast}[], $2::${amounts})),
 created as (
@@ -60,18 +62,23 @@ select count(*)::text from created join wanted using (key, balance)`;
 }
 
 /** Changes to existing rows: parallel lists of keys, deltas and the balances that must result. */
-export type Changes = NewRows & { readonly deltas: string[] };
+export type RowChanges = NewRows & { readonly deltas: string[] };
 
 /** The admitted operations, as parallel lists. */
-export type Applied = {
+export type AppliedOperations = {
   readonly ids: readonly string[];
   readonly operations: readonly string[];
   readonly inputs: readonly string[];
 };
 
 /** Records the ids and adds the deltas. Selects how many rows ended with the intended balance. */
-export function write(table: Table, ids: IdsTable, changes: Changes, applied: Applied): Statement {
-  const { key, balance, amounts } = columnsOf(table);
+export function write(
+  table: BalanceTable,
+  ids: IdsTable,
+  changes: RowChanges,
+  applied: AppliedOperations,
+): SqlStatement {
+  const { key, balance, amounts } = quoteColumns(table);
   const text = `
 with recorded as (
   insert into ${ids.sql} (id, operation, input) select * from unnest($1::text[], $2::text[], $3::text[])),
@@ -85,7 +92,7 @@ select count(*)::text from changed where is_intended`;
   return { name: "write", text, values };
 }
 
-function columnsOf({ key, balance }: Table) {
+function quoteColumns({ key, balance }: BalanceTable) {
   const amounts = balance.type === "numeric" ? "numeric[]" : "bigint[]";
-  return { key: quoted(key.name), balance: quoted(balance.name), amounts };
+  return { key: quoteIdentifier(key.name), balance: quoteIdentifier(balance.name), amounts };
 }

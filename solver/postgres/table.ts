@@ -1,55 +1,59 @@
-import { inMessage } from "@receipts/formats/text/message-text.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import {
-  type Column,
+  type CatalogColumn,
+  type CatalogRelation,
   findRelation,
   type Privilege,
-  pathOf,
-  quoted,
-  type Relation,
+  quoteIdentifier,
+  splitQualifiedName,
 } from "./catalog.ts";
-import { foldsKeys, keyTest, placesOf } from "./column-types.ts";
+import { createKeyValidator, foldsKeys, getDecimalPlaces } from "./column-types.ts";
 import { AdmissionError } from "./error.ts";
-import type { Session } from "./session.ts";
+import type { QuerySession } from "./session.ts";
 import type { AdmitterOptions } from "./types.ts";
 
 export type TableOptions = Pick<AdmitterOptions, "table" | "keyColumn" | "balanceColumn" | "scale">;
 
 /** The user's table of balances, checked against the catalog. */
-export type Table = {
+export type BalanceTable = {
   readonly schema: string;
   readonly name: string;
   /** The qualified name, as SQL. */
   readonly sql: string;
-  readonly key: Column;
-  readonly balance: Column;
+  readonly key: CatalogColumn;
+  readonly balance: CatalogColumn;
   readonly scale: number;
   /** Returns whether the key column can store this key unchanged. */
   readonly canStore: (key: string) => boolean;
 };
 
-/** The most that a run may do to the table. `create` includes `update`. */
-export type Access = "read" | "update" | "create";
+/** The highest level of access that a run needs. `create` includes `update`. */
+export type TableAccess = "read" | "update" | "create";
 
-/** Checks that the table can be used as asked. Throws an `AdmissionError` of one sentence otherwise. */
+/**
+ * Checks that the table supports the requested access. Otherwise throws an `AdmissionError` with a one-sentence
+ * message.
+ */
 export async function inspectTable(
-  session: Session,
+  session: QuerySession,
   options: TableOptions,
-  access: Access,
-): Promise<Table> {
+  access: TableAccess,
+): Promise<BalanceTable> {
   const relation =
     (await findRelation(session, [options.table])) ??
-    (await findRelation(session, pathOf(options.table)));
+    (await findRelation(session, splitQualifiedName(options.table)));
   if (relation === undefined) {
-    throw unusable(
-      `The table ${inMessage(options.table)} does not exist; names are case-sensitive, and a table outside the search path is written schema.table.`,
+    throw createSetupError(
+      `The table ${quoteInput(options.table)} does not exist; names are case-sensitive, and a table outside the search path is written schema.table.`,
     );
   }
   const { schema, name } = relation;
-  const sql = quoted(schema, name);
-  if (!relation.isTable) throw unusable(`${sql} is not a table; name the table that has the rows.`);
-  const key = columnOf(relation, options.keyColumn);
-  const balance = columnOf(relation, options.balanceColumn);
-  if (key === balance) throw unusable("The key column and the balance column must differ.");
+  const sql = quoteIdentifier(schema, name);
+  if (!relation.isTable)
+    throw createSetupError(`${sql} is not a table; name the table that has the rows.`);
+  const key = requireColumn(relation, options.keyColumn);
+  const balance = requireColumn(relation, options.balanceColumn);
+  if (key === balance) throw createSetupError("The key column and the balance column must differ.");
   const canStore = checkKey(key, sql, access);
   const scale = checkScale(balance, sql, options.scale);
   requirePrivilege("select", [key, balance], sql);
@@ -60,62 +64,77 @@ export async function inspectTable(
 
 export function requirePrivilege(
   privilege: Privilege,
-  columns: readonly Column[],
+  columns: readonly CatalogColumn[],
   table: string,
 ): void {
-  const denied = columns.filter(({ may }) => !may[privilege]).map(({ name }) => quoted(name));
+  const denied = columns
+    .filter(({ may }) => !may[privilege])
+    .map(({ name }) => quoteIdentifier(name));
   if (denied.length === 0) return;
-  throw unusable(
+  throw createSetupError(
     `This role lacks a privilege; the owner can run: grant ${privilege} (${denied.join(", ")}) on ${table} to ROLE.`,
   );
 }
 
-function columnOf({ schema, name, columns }: Relation, wanted: string): Column {
-  const column = columns.find((each) => each.name === wanted);
+function requireColumn(
+  { schema, name, columns }: CatalogRelation,
+  columnName: string,
+): CatalogColumn {
+  const column = columns.find((each) => each.name === columnName);
   if (column !== undefined) return column;
-  const names = columns.map((each) => quoted(each.name)).join(", ");
-  throw unusable(`${quoted(schema, name)} has no column ${inMessage(wanted)}, only ${names}.`);
+  const names = columns.map((each) => quoteIdentifier(each.name)).join(", ");
+  throw createSetupError(
+    `${quoteIdentifier(schema, name)} has no column ${quoteInput(columnName)}, only ${names}.`,
+  );
 }
 
-function checkKey(key: Column, table: string, access: Access): Table["canStore"] {
-  const column = `The key column ${quoted(key.name)} of ${table}`;
-  const canStore = keyTest(key);
+function checkKey(
+  key: CatalogColumn,
+  table: string,
+  access: TableAccess,
+): BalanceTable["canStore"] {
+  const column = `The key column ${quoteIdentifier(key.name)} of ${table}`;
+  const canStore = createKeyValidator(key);
   if (canStore === undefined) {
-    throw unusable(
+    throw createSetupError(
       `${column} has the type ${key.cast}; use a text, varchar, char, citext, integer or uuid column.`,
     );
   }
   if (!key.isUnique) {
-    throw unusable(
-      `${column} may contain duplicates; run: create unique index on ${table} (${quoted(key.name)}).`,
+    throw createSetupError(
+      `${column} may contain duplicates; run: create unique index on ${table} (${quoteIdentifier(key.name)}).`,
     );
   }
   if (access === "create" && foldsKeys(key)) {
-    throw unusable(
+    throw createSetupError(
       `${column} treats different spellings as one key, so yichus cannot create rows in it; remove the default for new keys and insert the rows yourself.`,
     );
   }
   return canStore;
 }
 
-function checkScale(balance: Column, table: string, scale: number | undefined): number {
-  const column = `The balance column ${quoted(balance.name)} of ${table}`;
-  const places = placesOf(balance);
-  if (places === undefined) {
-    throw unusable(`${column} has the type ${balance.cast}; use an integer or numeric column.`);
+function checkScale(balance: CatalogColumn, table: string, scale: number | undefined): number {
+  const column = `The balance column ${quoteIdentifier(balance.name)} of ${table}`;
+  const decimalPlaces = getDecimalPlaces(balance);
+  if (decimalPlaces === undefined) {
+    throw createSetupError(
+      `${column} has the type ${balance.cast}; use an integer or numeric column.`,
+    );
   }
-  if (places === "any") return scale ?? 0;
-  if (scale === undefined && places > 0) {
-    throw unusable(`${column} has ${places} decimal places; declare them with --scale ${places}.`);
+  if (decimalPlaces === "any") return scale ?? 0;
+  if (scale === undefined && decimalPlaces > 0) {
+    throw createSetupError(
+      `${column} has ${decimalPlaces} decimal places; declare them with --scale ${decimalPlaces}.`,
+    );
   }
-  if ((scale ?? 0) > places) {
-    throw unusable(
-      `${column} has ${places} decimal places and would round a scale of ${scale ?? 0}; lower --scale, and give amounts in the column's own unit.`,
+  if ((scale ?? 0) > decimalPlaces) {
+    throw createSetupError(
+      `${column} has ${decimalPlaces} decimal places and would round a scale of ${scale ?? 0}; lower --scale, and give amounts in the column's own unit.`,
     );
   }
   return scale ?? 0;
 }
 
-function unusable(message: string): AdmissionError {
+function createSetupError(message: string): AdmissionError {
   return new AdmissionError("setup", message);
 }

@@ -10,21 +10,21 @@ export type AdmitterOptions = {
   /** A column with a unique index. */
   readonly keyColumn: string;
   readonly balanceColumn: string;
-  /** The decimal places of a `numeric` balance column. Amounts are then decimal, such as `"12.50"`. */
+  /** The number of decimal places of a `numeric` balance column. Amounts are then decimal, such as `"12.50"`. */
   readonly scale?: number | undefined;
   /** The fields that `scale` applies to, if an input has several numbers. */
   readonly amountField?: readonly string[] | undefined;
   /** The table of applied ids. Default: `yichus_applied_TABLE_COLUMN`, in the schema of `table`. */
   readonly idsTable?: string | undefined;
-  /** The most operations in one transaction. Default: 1,000. */
+  /** The maximum number of operations in one transaction. Default: 1,000. */
   readonly batchMax?: number | undefined;
-  /** The most operations that may await a verdict. Default: 10,000. */
+  /** The maximum number of operations that may await a verdict. Default: 10,000. */
   readonly queueMax?: number | undefined;
-  /** The most operations that are searched together for a property. Default: 8. */
+  /** The maximum number of operations to search together for a property. Default: 8. */
   readonly searchBound?: number | undefined;
   /** Whether lints are errors (the default) or warnings. */
   readonly lints?: "error" | "warn" | undefined;
-  /** Receives announcements, such as the creation of the ids table. Default: print to standard error. */
+  /** Receives notices, such as the creation of the ids table. Default: print to standard error. */
   readonly onNotice?: ((message: string) => void) | undefined;
 };
 
@@ -35,7 +35,7 @@ export type Verdict = {
    * verdict this submission has changed nothing.
    */
   readonly verdict: "admitted" | "already applied" | "deferred" | "refused" | "inconclusive";
-  /** Why the operation was not applied, in sentences. */
+  /** Messages that explain why the operation was not applied. */
   readonly reasons: readonly string[];
 };
 

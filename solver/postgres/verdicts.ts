@@ -1,30 +1,36 @@
-import { driftSentence, sentencesOf } from "@receipts/formats/solver/admission-sentences.ts";
-import { holdersOf } from "../admission/decide/holders.ts";
-import type { Judged } from "../admission/judge.ts";
-import { operationEntries } from "../admission/result/operations.ts";
-import { replayIn } from "../admission/result/result.ts";
+import { explainOperation, formatDrift } from "@receipts/formats/solver/admission-messages.ts";
+import { indexHolders } from "../admission/decide/holders.ts";
+import type { BatchDecision } from "../admission/decide-batch.ts";
+import { createOperationEntryBuilder } from "../admission/result/operations.ts";
+import { toReplayEntry } from "../admission/result/result.ts";
 import type { Verdict } from "./types.ts";
 
-/** Returns the verdict of each operation by position. Reasons are computed only if one is not admitted. */
-export function verdictsOf(judged: Judged, scale: number): (at: number) => Verdict {
-  const { requests, decision, replay } = judged;
-  let explain: ((at: number) => Verdict) | undefined;
-  return (at) => {
-    if (replay.drift === undefined && decision.admitted[at] === true) {
-      return { id: requests[at]?.id ?? "", verdict: "admitted", reasons: [] };
+/** Returns a lookup of each operation's verdict by index. Reasons are computed only if an operation is not admitted. */
+export function createVerdictLookup(
+  batchDecision: BatchDecision,
+  scale: number,
+): (index: number) => Verdict {
+  const { requests, decision, replay } = batchDecision;
+  let explain: ((index: number) => Verdict) | undefined;
+  return (index) => {
+    if (replay.drift === undefined && decision.admitted[index] === true) {
+      return { id: requests[index]?.id ?? "", verdict: "admitted", reasons: [] };
     }
-    explain ??= explainerOf(judged, scale);
-    return explain(at);
+    explain ??= createExplainer(batchDecision, scale);
+    return explain(index);
   };
 }
 
-function explainerOf(judged: Judged, scale: number): (at: number) => Verdict {
-  const entryAt = operationEntries(judged, holdersOf(judged.question, judged.decision.admitted));
-  const replay = replayIn(judged, false);
-  const drift = replay.drift === null ? [] : [driftSentence(replay.drift)];
-  return (at) => {
-    const entry = entryAt(at);
-    const reasons = [...sentencesOf(entry, { replay, scale }), ...drift];
+function createExplainer(batchDecision: BatchDecision, scale: number): (index: number) => Verdict {
+  const getEntry = createOperationEntryBuilder(
+    batchDecision,
+    indexHolders(batchDecision.problem, batchDecision.decision.admitted),
+  );
+  const replay = toReplayEntry(batchDecision, false);
+  const drift = replay.drift === null ? [] : [formatDrift(replay.drift)];
+  return (index) => {
+    const entry = getEntry(index);
+    const reasons = [...explainOperation(entry, { replay, scale }), ...drift];
     return { id: entry.id, verdict: entry.verdict, reasons };
   };
 }

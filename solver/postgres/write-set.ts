@@ -1,51 +1,51 @@
-import { heldOn } from "../admission/decide/escrow.ts";
+import { getReserved } from "../admission/decide/escrow.ts";
 import { add, subtract } from "../bosatsu/evaluate/int.ts";
-import { numberText } from "./column-types.ts";
-import type { DecidedRows, Snapshot } from "./judge-rows.ts";
-import { type Entry, type Model, storedInput } from "./model.ts";
-import type { Applied, Changes, NewRows } from "./statements.ts";
-import type { Table } from "./table.ts";
+import { formatUnits } from "./column-types.ts";
+import type { DecidedRows, RowSnapshot } from "./decide-rows.ts";
+import { type BatchEntry, getStoredInput, type TableModel } from "./model.ts";
+import type { AppliedOperations, NewRows, RowChanges } from "./statements.ts";
+import type { BalanceTable } from "./table.ts";
 
 export type WriteSet = {
-  readonly applied: Applied;
-  readonly changes: Changes;
+  readonly applied: AppliedOperations;
+  readonly changes: RowChanges;
   readonly created: NewRows;
 };
 
 /** Returns what the admitted operations write, or undefined if there are none. */
-export function writeSetOf(
-  { question, decision }: DecidedRows,
-  entries: readonly Entry[],
-  snapshot: Snapshot,
-  { model, table: { scale } }: { readonly model: Model; readonly table: Table },
+export function buildWriteSet(
+  { problem, decision }: DecidedRows,
+  entries: readonly BatchEntry[],
+  snapshot: RowSnapshot,
+  { model, table: { scale } }: { readonly model: TableModel; readonly table: BalanceTable },
 ): WriteSet | undefined {
-  const admitted = entries.filter((_, at) => decision.admitted[at]);
+  const admitted = entries.filter((_, index) => decision.admitted[index]);
   if (admitted.length === 0) return undefined;
-  const changes: Changes = { keys: [], deltas: [], balances: [] };
+  const changes: RowChanges = { keys: [], deltas: [], balances: [] };
   const created: NewRows = { keys: [], balances: [] };
-  let relied: ReadonlySet<string> | undefined;
-  for (const [at, { key, initial, sumOf }] of question.keys.entries()) {
+  let dependedKeys: ReadonlySet<string> | undefined;
+  for (const [index, { key, initial, sumOf }] of problem.keys.entries()) {
     if (sumOf !== undefined) continue;
     const delta = subtract(
-      heldOn(decision.held, "credits", at),
-      heldOn(decision.held, "debits", at),
+      getReserved(decision.reserved, "credits", index),
+      getReserved(decision.reserved, "debits", index),
     );
-    const balance = numberText(add(initial, delta), scale);
+    const balance = formatUnits(add(initial, delta), scale);
     if (!snapshot.rows.has(key)) {
-      relied ??= keysReliedOn(admitted, snapshot);
-      if (!relied.has(key)) continue;
+      dependedKeys ??= findDependedKeys(admitted, snapshot);
+      if (!dependedKeys.has(key)) continue;
       created.keys.push(key);
       created.balances.push(balance);
     } else if (delta !== 0) {
       changes.keys.push(key);
-      changes.deltas.push(numberText(delta, scale));
+      changes.deltas.push(formatUnits(delta, scale));
       changes.balances.push(balance);
     }
   }
   const applied = {
     ids: admitted.map(({ request }) => request.id),
     operations: admitted.map(({ request }) => request.handler),
-    inputs: admitted.map((entry) => storedInput(model, entry)),
+    inputs: admitted.map((entry) => getStoredInput(model, entry)),
   };
   return { applied, changes, created };
 }
@@ -54,7 +54,10 @@ export function writeSetOf(
  * Returns the keys that the admitted operations touch, with all keys of their sums and properties. A missing row
  * cannot be locked, so each of these is created: two batches that rely on its default then conflict on the index.
  */
-function keysReliedOn(admitted: readonly Entry[], { scope }: Snapshot): ReadonlySet<string> {
+function findDependedKeys(
+  admitted: readonly BatchEntry[],
+  { scope }: RowSnapshot,
+): ReadonlySet<string> {
   const touched = new Set(admitted.flatMap(({ footprint }) => footprint));
   const groups = scope.groups.filter((group) => group.some((key) => touched.has(key)));
   return new Set([...touched, ...groups.flat()]);

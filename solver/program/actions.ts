@@ -4,7 +4,7 @@ import type { External, Externals, Fn, Opaque, Value } from "../bosatsu/tree/val
 /** The Bosatsu package whose externals this module implements. */
 export const ioPackage = "Yichus/IO";
 
-/** A cell of a program. Two cells are the same when they are the same object; names do not count. */
+/** A program's mutable cell. Cells are compared by identity, not by name. */
 export type Cell = Opaque & {
   readonly opaque: "cell";
   readonly name: string;
@@ -12,44 +12,49 @@ export type Cell = Opaque & {
 };
 
 /** An `IO` value. It only describes accesses; the engine that runs it decides what happens between them. */
-export type Action = Opaque & { readonly opaque: "IO" } & (
+export type IoAction = Opaque & { readonly opaque: "IO" } & (
     | { readonly tag: "pure"; readonly value: Value }
-    | { readonly tag: "bind"; readonly first: Action; readonly next: Fn }
+    | { readonly tag: "bind"; readonly first: IoAction; readonly next: Fn }
     | { readonly tag: "read"; readonly cell: Cell }
     | {
         readonly tag: "write";
         readonly cell: Cell;
         readonly value: Value;
-        readonly place: SourceLocation;
+        readonly location: SourceLocation;
       }
-    | { readonly tag: "transaction"; readonly program: Action }
+    | { readonly tag: "transaction"; readonly program: IoAction }
     | { readonly tag: "await"; readonly cell: Cell; readonly ready: Fn }
   );
 
-/** The externals of Yichus/IO. A write records its place in the source, so that a drift can be located. */
+/** The externals of Yichus/IO. A write records its source location, so that a drift can be traced to it. */
 export const ioExternals: Externals = new Map([
   [
     ioPackage,
     new Map<string, External>([
-      ["pure", plain((value) => action({ opaque: "IO", tag: "pure", value: given(value) }))],
+      [
+        "pure",
+        plainExternal((value) =>
+          action({ opaque: "IO", tag: "pure", value: requireArgument(value) }),
+        ),
+      ],
       [
         "bind",
-        plain((first, next) =>
+        plainExternal((first, next) =>
           action({ opaque: "IO", tag: "bind", first: asAction(first), next: asFn(next) }),
         ),
       ],
-      ["cell", plain((name, initial) => newCell(name, initial))],
-      ["read", plain((cell) => action({ opaque: "IO", tag: "read", cell: asCell(cell) }))],
-      ["write", { tag: "located", at: writeAt }],
+      ["cell", plainExternal((name, initial) => createCell(name, initial))],
+      ["read", plainExternal((cell) => action({ opaque: "IO", tag: "read", cell: asCell(cell) }))],
+      ["write", { tag: "located", at: createWriteExternal }],
       [
         "transaction",
-        plain((program) =>
+        plainExternal((program) =>
           action({ opaque: "IO", tag: "transaction", program: asAction(program) }),
         ),
       ],
       [
         "await",
-        plain((cell, ready) =>
+        plainExternal((cell, ready) =>
           action({ opaque: "IO", tag: "await", cell: asCell(cell), ready: asFn(ready) }),
         ),
       ],
@@ -57,30 +62,36 @@ export const ioExternals: Externals = new Map([
   ],
 ]);
 
-function plain(fn: Fn): External {
+function plainExternal(fn: Fn): External {
   return { tag: "plain", value: fn };
 }
 
 /** Type-checks an object literal as an `Action`, where only a `Value` is expected. */
-function action(made: Action): Action {
-  return made;
+function action(literal: IoAction): IoAction {
+  return literal;
 }
 
-function writeAt(place: SourceLocation): Value {
+function createWriteExternal(location: SourceLocation): Value {
   return (cell, value) =>
-    action({ opaque: "IO", tag: "write", cell: asCell(cell), value: given(value), place });
+    action({
+      opaque: "IO",
+      tag: "write",
+      cell: asCell(cell),
+      value: requireArgument(value),
+      location,
+    });
 }
 
-function newCell(name: Value | undefined, initial: Value | undefined): Cell {
+function createCell(name: Value | undefined, initial: Value | undefined): Cell {
   if (typeof name !== "string") throw new TypeError(`a cell's name is ${typeof name}`);
-  return { opaque: "cell", name, initial: given(initial) };
+  return { opaque: "cell", name, initial: requireArgument(initial) };
 }
 
 export function isCell(value: Value): value is Cell {
   return typeof value === "object" && "opaque" in value && value.opaque === "cell";
 }
 
-function isAction(value: Value): value is Action {
+function isAction(value: Value): value is IoAction {
   return typeof value === "object" && "opaque" in value && value.opaque === "IO";
 }
 
@@ -91,7 +102,7 @@ function asCell(value: Value | undefined): Cell {
   return value;
 }
 
-export function asAction(value: Value | undefined): Action {
+export function asAction(value: Value | undefined): IoAction {
   if (value === undefined || !isAction(value)) throw new TypeError("an IO was expected");
   return value;
 }
@@ -101,7 +112,7 @@ export function asFn(value: Value | undefined): Fn {
   return value;
 }
 
-function given(value: Value | undefined): Value {
+function requireArgument(value: Value | undefined): Value {
   if (value === undefined) throw new TypeError("an argument is missing");
   return value;
 }

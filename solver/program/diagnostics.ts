@@ -1,16 +1,16 @@
-import { regionOfPointer } from "@receipts/formats/json/json-place.ts";
-import { withoutMark } from "@receipts/formats/text/byte-order-mark.ts";
-import { render, wordsOf } from "../bosatsu/report/render.ts";
+import { locateJsonPointer } from "@receipts/formats/json/json-location.ts";
+import { stripByteOrderMark } from "@receipts/formats/text/byte-order-mark.ts";
+import { getProblemMessage, renderProblem } from "../bosatsu/report/render.ts";
 import { isLint, type Problem } from "../bosatsu/tree/problem.ts";
-import { positionAt, type Region, type Source } from "../bosatsu/tree/source.ts";
-import type { Fault } from "./fault.ts";
-import { faultText } from "./fault-text.ts";
+import { getLineAndColumn, type Region, type Source } from "../bosatsu/tree/source.ts";
+import { formatInputError } from "./format-input-error.ts";
+import type { InputErrorInfo } from "./input-error.ts";
 
-/** The errors that an engine found in the sources and in the question: a batch or a scenario. */
-export type Found = {
+/** The errors that an engine found in the sources and in its input, which is a batch or a scenario. */
+export type ErrorReport = {
   readonly problems: readonly Problem[];
   readonly texts: ReadonlyMap<string, string>;
-} & ({ readonly ok: true } | { readonly ok: false; readonly fault: Fault | undefined });
+} & ({ readonly ok: true } | { readonly ok: false; readonly error: InputErrorInfo | undefined });
 
 /** An error or a lint as plain data. */
 export type Diagnostic = {
@@ -19,10 +19,10 @@ export type Diagnostic = {
   readonly message: string;
   readonly hint: string | undefined;
   /** `undefined` when it concerns the sources as a whole. */
-  readonly place: TextPlace | undefined;
+  readonly place: TextLocation | undefined;
 };
 
-type TextPlace = {
+type TextLocation = {
   readonly path: string;
   /** Lines and columns count from 1. */
   readonly line: number;
@@ -32,66 +32,72 @@ type TextPlace = {
   readonly end: number;
 };
 
-/** Returns the compiler's problems, followed by the fault if there is one. */
-export function diagnosticsOf(found: Found, asked: Source): readonly Diagnostic[] {
-  const problems = compilerDiagnostics(found);
-  if (found.ok || found.fault === undefined) return problems;
-  const { at, message, hint } = found.fault;
-  const question = { path: asked.path, text: withoutMark(asked.text) };
-  const texts = new Map([...found.texts, [question.path, question.text]]);
-  const place = placeOf(at, question);
-  const code = faultCodes[at.tag];
+/** Returns the compiler's problems, followed by the input error if there is one. */
+export function getDiagnostics(report: ErrorReport, inputSource: Source): readonly Diagnostic[] {
+  const problems = getCompilerDiagnostics(report);
+  if (report.ok || report.error === undefined) return problems;
+  const { at, message, hint } = report.error;
+  const input = { path: inputSource.path, text: stripByteOrderMark(inputSource.text) };
+  const texts = new Map([...report.texts, [input.path, input.text]]);
+  const location = resolveLocation(at, input);
+  const code = errorCodes[at.tag];
   return [
     ...problems,
-    { code, severity: "error", message, hint, place: place && textPlace(place, texts) },
+    { code, severity: "error", message, hint, place: location && toTextLocation(location, texts) },
   ];
 }
 
-const faultCodes: Readonly<Record<Fault["at"]["tag"], string>> = {
+const errorCodes: Readonly<Record<InputErrorInfo["at"]["tag"], string>> = {
   source: "UnfitProgram",
   sources: "UnfitProgram",
   question: "UnfitQuestion",
   "question text": "NoJson",
 };
 
-export function compilerDiagnostics({
+export function getCompilerDiagnostics({
   problems,
   texts,
-}: Pick<Found, "problems" | "texts">): readonly Diagnostic[] {
+}: Pick<ErrorReport, "problems" | "texts">): readonly Diagnostic[] {
   return problems.map((problem) => {
     const { code, path, region } = problem;
-    const { message, hint } = wordsOf(problem, texts.get(path) ?? "");
+    const { message, hint } = getProblemMessage(problem, texts.get(path) ?? "");
     const severity = isLint(problem) ? "lint" : "error";
-    return { code, severity, message, hint, place: textPlace({ path, region }, texts) };
+    return { code, severity, message, hint, place: toTextLocation({ path, region }, texts) };
   });
 }
 
-function textPlace({ path, region }: FileRegion, texts: ReadonlyMap<string, string>): TextPlace {
+function toTextLocation(
+  { path, region }: FileRegion,
+  texts: ReadonlyMap<string, string>,
+): TextLocation {
   const { start, end } = region;
-  return { path, ...positionAt(texts.get(path) ?? "", start), start, end };
+  return { path, ...getLineAndColumn(texts.get(path) ?? "", start), start, end };
 }
 
 type FileRegion = { readonly path: string; readonly region: Region };
 
-/** Renders problems and fault as the command line prints them; empty when there are none. */
-export function problemsText(found: Found, questionPath: string): string {
-  const { problems, texts } = found;
-  const rendered = problems.map((problem) => render(problem, texts.get(problem.path) ?? ""));
-  if (!found.ok && found.fault !== undefined) {
-    rendered.push(faultText(found.fault, questionPath, texts));
+/** Renders the problems and the input error as the command line prints them. Returns an empty string if there are none. */
+export function formatProblems(report: ErrorReport, inputPath: string): string {
+  const { problems, texts } = report;
+  const rendered = problems.map((problem) => renderProblem(problem, texts.get(problem.path) ?? ""));
+  if (!report.ok && report.error !== undefined) {
+    rendered.push(formatInputError(report.error, inputPath, texts));
   }
   return rendered.join("\n");
 }
 
-function placeOf(at: Fault["at"], { path, text }: Source): FileRegion | undefined {
-  switch (at.tag) {
+function resolveLocation(
+  origin: InputErrorInfo["at"],
+  { path, text }: Source,
+): FileRegion | undefined {
+  switch (origin.tag) {
     case "source":
-      return at.place;
+      return origin.place;
     case "question":
-      return { path, region: regionOfPointer(text, at.pointer) };
+      return { path, region: locateJsonPointer(text, origin.pointer) };
     case "question text": {
-      const lines = text.split("\n").slice(0, at.line - 1);
-      const start = lines.reduce((sum, line) => sum + line.length + 1, at.column - 1);
+      const lines = text.split("\n").slice(0, origin.line - 1);
+      const start = lines.reduce((sum, line) => sum + line.length + 1, origin.column - 1);
       return { path, region: { start, end: Math.min(start + 1, text.length) } };
     }
     case "sources":

@@ -3,38 +3,40 @@ import type { SourceLocation } from "../bosatsu/tree/source.ts";
 import { type Type, unapply } from "../bosatsu/tree/type.ts";
 
 /** A value that a package exports. */
-export type Exported = {
+export type ExportedValue = {
   readonly package: CheckedPackage;
   readonly name: string;
   /** The evaluator's name for it, unique in its package. */
   readonly global: string;
   readonly type: Type;
   /** Where it is defined. */
-  readonly place: SourceLocation;
+  readonly location: SourceLocation;
 };
 
 /** Returns all exported values, by package and in the order of the export lines. */
-export function exportedValues(packages: readonly CheckedPackage[]): readonly Exported[] {
+export function getExportedValues(packages: readonly CheckedPackage[]): readonly ExportedValue[] {
   return packages.flatMap((checked) =>
     checked.resolved.exports.flatMap((item) => {
       if (item.tag !== "value") return [];
       const type = checked.valueTypes.get(item.global);
       if (type === undefined) throw new Error(`${item.global} is exported without a type`);
       const { name, global } = item;
-      return [{ package: checked, name, global, type, place: placeOf(checked, global) }];
+      return [
+        { package: checked, name, global, type, location: getDefinitionLocation(checked, global) },
+      ];
     }),
   );
 }
 
 /** Returns where a top-level value is defined. */
-export function placeOf(checked: CheckedPackage, global: string): SourceLocation {
+export function getDefinitionLocation(checked: CheckedPackage, global: string): SourceLocation {
   const { path, headerRegion, values } = checked.resolved;
   const definition = values.find(({ name }) => name === global);
   return { path, region: definition?.region ?? headerRegion };
 }
 
 /** Returns the arguments of `packageName::name[...]`, or `undefined` for any other type. */
-export function argumentsOf(
+export function getTypeArguments(
   type: Type,
   packageName: string,
   name: string,

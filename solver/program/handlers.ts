@@ -3,12 +3,12 @@ import type { CheckedPackage } from "../bosatsu/tree/checked.ts";
 import { asFunction, type Type } from "../bosatsu/tree/type.ts";
 import type { Fn } from "../bosatsu/tree/value.ts";
 import { asFn, ioPackage } from "./actions.ts";
-import { argumentsOf, type Exported, exportedValues, isClosed } from "./exported.ts";
-import { sourceFault } from "./fault.ts";
+import { type ExportedValue, getExportedValues, getTypeArguments, isClosed } from "./exported.ts";
+import { createSourceError } from "./input-error.ts";
 
-/** An exported function from an input to an IO: what an operation runs. */
+/** An exported function from an input to an IO, which implements an operation. */
 export type Handler = {
-  readonly exported: Exported;
+  readonly exported: ExportedValue;
   readonly input: Type;
   readonly run: Fn;
 };
@@ -19,13 +19,13 @@ export function findHandlers(
   evaluation: Evaluation,
 ): ReadonlyMap<string, Handler> {
   const handlers = new Map<string, Handler>();
-  for (const exported of exportedValues(packages)) {
-    const input = handlerInput(exported.type);
+  for (const exported of getExportedValues(packages)) {
+    const input = getHandlerInput(exported.type);
     if (input === undefined) continue;
     const other = handlers.get(exported.name);
     if (other !== undefined) {
-      throw sourceFault(
-        exported.place,
+      throw createSourceError(
+        exported.location,
         `Both ${other.exported.package.resolved.name} and ${exported.package.resolved.name} export a handler \`${exported.name}\`.`,
         "Operations refer to handlers without a package name. Rename one of them.",
       );
@@ -37,10 +37,11 @@ export function findHandlers(
 }
 
 /** Returns the input type of `input -> IO[result]` if it is closed, as reading it from JSON requires. */
-function handlerInput(type: Type): Type | undefined {
-  const parts = asFunction(type);
-  const [input] = parts?.params ?? [];
-  if (parts === undefined || input === undefined || parts.params.length !== 1) return undefined;
-  const isProgram = argumentsOf(parts.result, ioPackage, "IO") !== undefined;
-  return isProgram && isClosed(input) ? input : undefined;
+function getHandlerInput(type: Type): Type | undefined {
+  const signature = asFunction(type);
+  const [input] = signature?.params ?? [];
+  if (signature === undefined || input === undefined || signature.params.length !== 1)
+    return undefined;
+  const returnsIo = getTypeArguments(signature.result, ioPackage, "IO") !== undefined;
+  return returnsIo && isClosed(input) ? input : undefined;
 }

@@ -3,7 +3,7 @@ import type { Data, Fn, Value } from "../bosatsu/tree/value.ts";
 
 /** Accessors for values whose shape Bosatsu's type checker guarantees. A mismatch is an internal error. */
 
-export function dataIn(value: Value | undefined): Data {
+export function expectData(value: Value | undefined): Data {
   if (value === undefined || !isData(value)) throw new TypeError("data was expected");
   return value;
 }
@@ -12,42 +12,42 @@ export function isData(value: Value): value is Data {
   return Array.isArray(value);
 }
 
-export function fieldIn(data: Data, at: number): Value {
-  const field = data[at];
-  if (field === undefined) throw new TypeError(`data without field ${at}`);
+export function getDataField(data: Data, index: number): Value {
+  const field = data[index];
+  if (field === undefined) throw new TypeError(`data without field ${index}`);
   return field;
 }
 
-export function textIn(data: Data, at: number): string {
-  const field = fieldIn(data, at);
-  if (typeof field !== "string") throw new TypeError(`field ${at} is ${typeof field}`);
+export function getStringField(data: Data, index: number): string {
+  const field = getDataField(data, index);
+  if (typeof field !== "string") throw new TypeError(`field ${index} is ${typeof field}`);
   return field;
 }
 
-export function fnIn(data: Data, at: number): Fn {
-  const field = fieldIn(data, at);
-  if (typeof field !== "function") throw new TypeError(`field ${at} is ${typeof field}`);
+export function getFunctionField(data: Data, index: number): Fn {
+  const field = getDataField(data, index);
+  if (typeof field !== "function") throw new TypeError(`field ${index} is ${typeof field}`);
   return field;
 }
 
-export function listIn(data: Data, at: number): readonly Value[] {
-  return listOf(fieldIn(data, at));
+export function getListField(data: Data, index: number): readonly Value[] {
+  return listToArray(getDataField(data, index));
 }
 
-export function listOf(value: Value): readonly Value[] {
+export function listToArray(value: Value): readonly Value[] {
   const items: Value[] = [];
-  for (let list = dataIn(value); list[0] === 1; list = dataIn(fieldIn(list, 2))) {
-    items.push(fieldIn(list, 1));
+  for (let list = expectData(value); list[0] === 1; list = expectData(getDataField(list, 2))) {
+    items.push(getDataField(list, 1));
   }
   return items;
 }
 
-/** A Bosatsu list of the items. */
+/** Converts an array to a Bosatsu list. */
 export function toList(items: readonly Value[]): Value {
   return items.reduceRight<Value>((tail, head) => [1, head, tail], [0]);
 }
 
-export function integerOf(value: Value): Int {
+export function expectInt(value: Value): Int {
   if (typeof value === "number" || typeof value === "bigint") return value;
   throw new TypeError(`an integer was expected, not ${typeof value}`);
 }

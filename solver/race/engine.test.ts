@@ -1,15 +1,15 @@
 import { readFileSync } from "node:fs";
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { passesOf } from "@receipts/formats/solver/race-walk.ts";
+import { getPasses } from "@receipts/formats/solver/race-walk.ts";
 import type pg from "pg";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { parseRaceFile } from "./file/parse-file.ts";
 import { raceCalls } from "./library/race-calls.ts";
 import type { RaceOfCalls } from "./library/types.ts";
-import { type FileOptions, raceFile } from "./race-transactions.ts";
-import { differencesFrom } from "./report/compare.ts";
-import { raceText } from "./report/text.ts";
-import { passes } from "./result/errors.ts";
+import { type RaceFileOptions, raceFile } from "./race-transactions.ts";
+import { compareRaces } from "./report/compare.ts";
+import { renderRaceText } from "./report/text.ts";
+import { isPassingRace } from "./result/errors.ts";
 import { type Server, startServer } from "./server/start-server.ts";
 
 let server: Server;
@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 afterEach(() => void vi.unstubAllEnvs());
 
-function raceCase(name: string, options: Partial<FileOptions> = {}): Promise<Race> {
+function raceCase(name: string, options: Partial<RaceFileOptions> = {}): Promise<Race> {
   const parsed = parseRaceFile(readFileSync(new URL(`cases/${name}.sql`, import.meta.url), "utf8"));
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const source = { path: name, sha256: "0".repeat(64) };
@@ -27,25 +27,25 @@ function raceCase(name: string, options: Partial<FileOptions> = {}): Promise<Rac
   return raceFile(server.directory, parsed.file, { ...defaults, ...options });
 }
 
-const race = (asked: RaceOfCalls) => raceCalls(server.directory, asked);
+const race = (options: RaceOfCalls) => raceCalls(server.directory, options);
 
 /** Returns `broken of all` for each pass, or why it is not decided. */
-const counts = ({ levels }: Race) =>
-  levels.flatMap(passesOf).map((pass) => pass.undecided ?? `${pass.broken} of ${pass.orders}`);
+const getCounts = ({ levels }: Race) =>
+  levels.flatMap(getPasses).map((pass) => pass.undecided ?? `${pass.broken} of ${pass.orders}`);
 
-type Work = (db: pg.PoolClient) => Promise<unknown>;
+type ClientCallback = (db: pg.PoolClient) => Promise<unknown>;
 
-const onConnection = (work: Work) => async (pool: pg.Pool) => {
+const onConnection = (work: ClientCallback) => async (pool: pg.Pool) => {
   const db = await pool.connect();
   await work(db).finally(() => db.release());
 };
 
-const sending = (...texts: readonly string[]) =>
+const sendStatements = (...texts: readonly string[]) =>
   onConnection(async (db) => {
     for (const text of texts) await db.query(text);
   });
 
-const transaction = (work: Work) =>
+const inTransaction = (work: ClientCallback) =>
   onConnection(async (db) => {
     await db.query("begin");
     await work(db);
@@ -63,38 +63,40 @@ test.for([
   ["materialized-view", "read committed", "9 of 11"],
   ["create-table-at-start", "read committed", "2 of 4"],
 ] as const)("%s.sql at %s is broken in %s interleavings", async ([name, level, expected]) => {
-  const found = await raceCase(name, { levels: [level] });
-  expect(counts(found)).toEqual([expected]);
-  expect(found.levels[0]?.notes).toBeUndefined();
+  const result = await raceCase(name, { levels: [level] });
+  expect(getCounts(result)).toEqual([expected]);
+  expect(result.levels[0]?.notes).toBeUndefined();
 });
 
 test("overlapping autocommit writes fail a race in a second pass, and fail --expect of a result without it", async () => {
-  const found = await raceCase("guard-in-one-statement");
-  expect(counts(found)).toEqual(["0 of 2", "4 of 6"]);
-  expect(passes(found)).toBe(false);
-  expect(raceText(found, 100)).toContain("with overlapping autocommit writes: BROKEN in 4 of 6");
-  const stored = { ...found, levels: found.levels.map(({ overlap: _, ...level }) => level) };
-  expect(differencesFrom(found, found)).toEqual([]);
-  expect(differencesFrom(stored, found).join()).toContain("expected none broken, found 4 of 6");
+  const result = await raceCase("guard-in-one-statement");
+  expect(getCounts(result)).toEqual(["0 of 2", "4 of 6"]);
+  expect(isPassingRace(result)).toBe(false);
+  expect(renderRaceText(result, 100)).toContain(
+    "with overlapping autocommit writes: BROKEN in 4 of 6",
+  );
+  const stored = { ...result, levels: result.levels.map(({ overlap: _, ...level }) => level) };
+  expect(compareRaces(result, result)).toEqual([]);
+  expect(compareRaces(stored, result).join()).toContain("expected none broken, found 4 of 6");
 });
 
-test("a wait with lock_timeout set leaves the race undecided, and says what was established", async () => {
-  expect(raceText(await raceCase("lock-timeout"), 100)).toContain(
+test("a lock wait with lock_timeout set leaves the race undecided, and the report states the preemption bound covered", async () => {
+  expect(renderRaceText(await raceCase("lock-timeout"), 100)).toContain(
     "NOT DECIDED: timeouts are not explored, and impatient waits for a lock with lock_timeout set: update counters set n = n + 1; no violation without preemptions",
   );
 });
 
 test("a commit inside a query text is not swapped with a reader, and is named in a note", async () => {
-  const { race: found } = await race({
+  const { race: result } = await race({
     schema: `${counter} create table other (n int); create table seen (n int)`,
     calls: {
-      ana: sending("begin", "table other", "update c set n = 1; commit"),
-      ben: sending("begin", "insert into seen table c", "commit"),
+      ana: sendStatements("begin", "table other", "update c set n = 1; commit"),
+      ben: sendStatements("begin", "insert into seen table c", "commit"),
     },
     rule: async (db) => (await db.query("table seen")).rows[0].n === 1,
   });
-  expect(counts(found)).toEqual(["5 of 6"]);
-  expect(raceText(found, 100)).toContain(
+  expect(getCounts(result)).toEqual(["5 of 6"]);
+  expect(renderRaceText(result, 100)).toContain(
     "Note: ana sends a query text that runs several statements",
   );
 });
@@ -102,13 +104,13 @@ test("a commit inside a query text is not swapped with a reader, and is named in
 test("state shared in JavaScript turns the reduction off, and the result says so", async () => {
   let isSent = false;
   const notify = (table: string) =>
-    transaction(async (db) => {
+    inTransaction(async (db) => {
       await db.query(`table ${table}`);
       if (isSent) return;
       await db.query(`insert into ${table} values (1)`);
       isSent = true;
     });
-  const { race: found } = await race({
+  const { race: result } = await race({
     schema: "create table mails (n int); create table texts (n int)",
     calls: { mail: notify("mails"), text: notify("texts") },
     before: () => {
@@ -117,45 +119,47 @@ test("state shared in JavaScript turns the reduction off, and the result says so
     rule: async (db) => (await db.query("table mails union all table texts")).rowCount === 1,
     first: true,
   });
-  expect(raceText(found, 100)).toMatch(/BROKEN, not counted.*Note: No interleaving was skipped/s);
+  expect(renderRaceText(result, 100)).toMatch(
+    /BROKEN, not counted.*Note: No interleaving was skipped/s,
+  );
 });
 
 test("a value that depends on the interleaving through JavaScript is not masked as random", async () => {
   let next = 0;
-  const take = (table: string) =>
-    transaction(async (db) => {
+  const insertNext = (table: string) =>
+    inTransaction(async (db) => {
       await db.query("select");
       await db.query(`insert into ${table} values ($1)`, [next++]);
     });
-  const { race: found } = await race({
+  const { race: result } = await race({
     schema: "create table a (n int); create table b (n int)",
-    calls: { ana: take("a"), ben: take("b") },
+    calls: { ana: insertNext("a"), ben: insertNext("b") },
     before: () => {
       next = 0;
     },
     rule: () => true,
   });
-  expect(found.levels[0]?.notes?.join()).toContain("behaved differently");
-  expect(JSON.stringify(found)).not.toContain("varies");
+  expect(result.levels[0]?.notes?.join()).toContain("behaved differently");
+  expect(JSON.stringify(result)).not.toContain("varies");
 });
 
 test.for([
   ["", "12 of 14"],
   ["for update", "0 of 6"],
 ])(
-  "a random value in a JSON column hides only itself: %j is broken in %s",
+  "a random value in a JSON column is masked without hiding the rest of the document: with the lock %j, %s interleavings are broken",
   async ([lock, expected]) => {
     const add = (name: string) =>
-      transaction(async (db) => {
+      inTransaction(async (db) => {
         const { rows } = await db.query(`select devices from users ${lock}`);
         const last = { [name]: crypto.randomUUID() };
         await db.query("update users set devices = $1", [{ ...rows[0].devices, ...last, last }]);
       });
-    const { race: found } = await race({
+    const { race: result } = await race({
       schema: "create table users (devices jsonb); insert into users values ('{}')",
       calls: { phone: add("phone"), laptop: add("laptop") },
     });
-    expect(counts(found)).toEqual([expected]);
+    expect(getCounts(result)).toEqual([expected]);
   },
 );
 
@@ -163,9 +167,9 @@ test("a random value in the text of a statement is masked like a parameter", asy
   const add = (pool: pg.Pool) =>
     pool.query(`insert into notes values ('${crypto.randomUUID()}', 'x')`);
   const schema = "create table notes (id uuid, note text)";
-  const { race: found } = await race({ schema, calls: { ana: add, ben: add } });
-  expect(counts(found)).toEqual(["0 of 2", "0 of 6"]);
-  expect(found.statements[0]?.text).toBe("insert into notes values ((varies), 'x')");
+  const { race: result } = await race({ schema, calls: { ana: add, ben: add } });
+  expect(getCounts(result)).toEqual(["0 of 2", "0 of 6"]);
+  expect(result.statements[0]?.text).toBe("insert into notes values ((varies), 'x')");
 });
 
 test("client_min_messages and the PG* variables do not change a race", async () => {
@@ -177,21 +181,21 @@ test("client_min_messages and the PG* variables do not change a race", async () 
     PGOPTIONS: "-c default_transaction_read_only=on",
   };
   for (const [name, value] of Object.entries(variables)) vi.stubEnv(name, value);
-  const add = sending(
+  const add = sendStatements(
     "begin; set local client_min_messages = error",
     "update c set n = n + 1",
     "commit",
   );
-  const { race: found } = await race({
+  const { race: result } = await race({
     schema: (pool) => pool.query(counter),
     calls: { ana: add, ben: add },
   });
-  expect(counts(found)).toEqual(["0 of 4"]);
+  expect(getCounts(result)).toEqual(["0 of 4"]);
 });
 
 test("each run starts without the roles, prepared statements and settings of the run or the race before", async () => {
   const schema = `create role app; ${counter}`;
-  const dirty = onConnection(async (db) => {
+  const polluteSession = onConnection(async (db) => {
     const { rows } = await db.query({
       name: "named",
       text: "select current_setting('app.id', true) as id",
@@ -199,28 +203,31 @@ test("each run starts without the roles, prepared statements and settings of the
     expect(rows).toEqual([{ id: null }]);
     await db.query("prepare q as table c; set app.id = 1; set search_path = ''");
   });
-  const first = await race({ schema, calls: { ana: dirty, ben: sending("table c") } });
+  const first = await race({
+    schema,
+    calls: { ana: polluteSession, ben: sendStatements("table c") },
+  });
   const second = await race({
     schema,
-    calls: { ana: sending("create role own"), ben: sending("table c") },
+    calls: { ana: sendStatements("create role own"), ben: sendStatements("table c") },
   });
-  for (const { race: found } of [first, second]) {
-    expect(found.levels[0]?.outcomes).toMatchObject([{ broken: [], ends: ["ok", "ok"] }]);
+  for (const { race: result } of [first, second]) {
+    expect(result.levels[0]?.outcomes).toMatchObject([{ broken: [], ends: ["ok", "ok"] }]);
   }
 });
 
 const tables = Array.from(
   { length: 10 },
-  (_, at) =>
-    `create table t${at} (id serial primary key, n int default 0); insert into t${at} default values;`,
+  (_, index) =>
+    `create table t${index} (id serial primary key, n int default 0); insert into t${index} default values;`,
 );
 
 /** Returns a race of two calls with ten statements each, which add 1 to a counter. */
-function tenStatements(next: (read: number) => string): RaceOfCalls {
-  const call = transaction(async (db) => {
+function createTenStatementRace(next: (read: number) => string): RaceOfCalls {
+  const call = inTransaction(async (db) => {
     const { rows } = await db.query("select n from t0");
-    for (let at = 1; at <= 8; at += 1) {
-      await db.query(at % 3 === 0 ? `insert into t${at} default values` : `table t${at}`);
+    for (let index = 1; index <= 8; index += 1) {
+      await db.query(index % 3 === 0 ? `insert into t${index} default values` : `table t${index}`);
     }
     await db.query(`update t0 set n = ${next(rows[0].n)}`);
   });
@@ -232,50 +239,60 @@ function tenStatements(next: (read: number) => string): RaceOfCalls {
 }
 
 test("two calls of ten statements are decided in few runs, and in fewer with log tables", async () => {
-  const plain = await race(tenStatements(() => "n + 1"));
-  const logged = await race({ ...tenStatements(() => "n + 1"), logs: ["t3", "t6"] });
-  expect([counts(plain.race), counts(logged.race)]).toEqual([["0 of 520676"], ["0 of 520676"]]);
-  expect(plain.runs).toBeLessThanOrEqual(40);
-  expect(logged.runs).toBeLessThan(plain.runs);
-  expect(logged.race.levels[0]?.notes).toBeUndefined();
+  const withoutLogs = await race(createTenStatementRace(() => "n + 1"));
+  const withLogs = await race({ ...createTenStatementRace(() => "n + 1"), logs: ["t3", "t6"] });
+  expect([getCounts(withoutLogs.race), getCounts(withLogs.race)]).toEqual([
+    ["0 of 520676"],
+    ["0 of 520676"],
+  ]);
+  expect(withoutLogs.runs).toBeLessThanOrEqual(40);
+  expect(withLogs.runs).toBeLessThan(withoutLogs.runs);
+  expect(withLogs.race.levels[0]?.notes).toBeUndefined();
 });
 
-test("first stops at a lost update after a few runs, and the bound reports the preemptions covered", async () => {
-  const lost = await race({ ...tenStatements((read) => `${read + 1}`), first: true });
-  expect(raceText(lost.race, 100)).toContain("BROKEN, not counted: stopped at the first violation");
-  expect(lost.runs).toBeLessThanOrEqual(5);
-  const bounded = await race({ ...tenStatements(() => "n + 1"), runs: 14 });
-  expect(raceText(bounded.race, 100)).toContain("reached; no violation with up to 1 preemption\n");
+test("the first option stops at a lost update after a few runs, and a run limit reports the preemptions covered", async () => {
+  const lostUpdate = await race({
+    ...createTenStatementRace((read) => `${read + 1}`),
+    first: true,
+  });
+  expect(renderRaceText(lostUpdate.race, 100)).toContain(
+    "BROKEN, not counted: stopped at the first violation",
+  );
+  expect(lostUpdate.runs).toBeLessThanOrEqual(5);
+  const bounded = await race({ ...createTenStatementRace(() => "n + 1"), runs: 14 });
+  expect(renderRaceText(bounded.race, 100)).toContain(
+    "reached; no violation with up to 1 preemption\n",
+  );
 });
 
-test("a violation is passed on once while a long race is still running", async () => {
-  const early: Race[] = [];
-  const onViolation = (found: Race) => void early.push(found);
-  const asked = { ...tenStatements((read) => `${read + 1}`), runs: 22, onViolation };
-  await raceCalls(server.directory, asked);
-  expect(early.map((found) => raceText(found, 100))).toEqual([
+test("onViolation is called once while a long race is still running", async () => {
+  const earlyResults: Race[] = [];
+  const onViolation = (result: Race) => void earlyResults.push(result);
+  const options = { ...createTenStatementRace((read) => `${read + 1}`), runs: 22, onViolation };
+  await raceCalls(server.directory, options);
+  expect(earlyResults.map((result) => renderRaceText(result, 100))).toEqual([
     expect.stringMatching(/BROKEN, not counted: still running.*The simplest interleaving/s),
   ]);
 });
 
 test("inserts into different tables that refer to the same row are independent", async () => {
   const insert = (table: string) =>
-    sending("begin", ...Array(3).fill(`insert into ${table} values (1)`), "commit");
-  const { race: found, runs } = await race({
+    sendStatements("begin", ...Array(3).fill(`insert into ${table} values (1)`), "commit");
+  const { race: result, runs } = await race({
     schema: `create table users (id int primary key); insert into users values (1);
       create table a (id int references users); create table b (id int references users)`,
     calls: { ana: insert("a"), ben: insert("b") },
     rule: () => true,
   });
-  expect(counts(found)).toEqual(["0 of 70"]);
+  expect(getCounts(result)).toEqual(["0 of 70"]);
   expect(runs).toBeLessThanOrEqual(16);
 });
 
 test.for([
   ["missing", 'The log table "missing" is not an ordinary table of the setup.'],
   ["keys", '"keys" cannot be a log table: two inserts can conflict on keys_pkey.'],
-])("the log table %s is refused", async ([name = "", message]) => {
-  const calls = { ana: sending("select"), ben: sending("select") };
+])("the invalid log table %s is rejected", async ([name = "", message]) => {
+  const calls = { ana: sendStatements("select"), ben: sendStatements("select") };
   const schema = "create table keys (key text primary key)";
   await expect(race({ schema, calls, logs: [name] })).rejects.toThrow(message);
 });
@@ -293,8 +310,8 @@ select n = 0 from seen;`);
   if (!parsed.ok) throw new Error("the race file is invalid");
   const source = { path: "begin", sha256: "0".repeat(64) };
   const options = { source, levels: ["read committed"], runsMax: 2000 } as const;
-  const found = await raceFile(server.directory, parsed.file, options);
-  expect(counts(found)).toEqual(["3 of 4"]);
-  expect(found.levels[0]?.notes).toBeUndefined();
-  expect(found.contents).toContainEqual([["1"]]);
+  const result = await raceFile(server.directory, parsed.file, options);
+  expect(getCounts(result)).toEqual(["3 of 4"]);
+  expect(result.levels[0]?.notes).toBeUndefined();
+  expect(result.contents).toContainEqual([["1"]]);
 });

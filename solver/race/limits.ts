@@ -1,6 +1,6 @@
 // These limits have their own file so that the command table can show them without loading the engine.
 
-/** The default bound on the orders that are run at each level. */
+/** The default limit on the interleavings that are run at each level. */
 export const runsMaxDefault = 2000;
 
 /** How long a call may run without sending a statement. */
@@ -15,7 +15,7 @@ export const retriesMax = 100;
 /** How long a call must be silent, with no timer or I/O of its own, before it is taken to wait for another call. */
 export const blockedMsMin = 1000;
 
-/** How many skipped orders are run, as a check of the reduction, before a pass is reported. */
+/** How many skipped interleavings are run, as a check of the reduction, before a pass is reported. */
 export const sampleMax = 8;
 
 /** From this run on, a violation is printed at once. A shorter race is about to print its result anyway. */

@@ -1,8 +1,8 @@
 import pg from "pg";
 import type { ScriptStatement } from "./file/race-file.ts";
-import { controlOf } from "./file/statements.ts";
+import { getTransactionControl } from "./file/statements.ts";
 import { RaceProblem } from "./problem.ts";
-import { connect, type DatabaseAddress, isFromServer, lineOf } from "./run/session.ts";
+import { connect, type DatabaseAddress, getLineNumber, isServerError } from "./run/session.ts";
 
 /**
  * Runs a setup script, which may be the output of pg_dump. Throws a `RaceProblem` with the line of the statement
@@ -12,30 +12,35 @@ import { connect, type DatabaseAddress, isFromServer, lineOf } from "./run/sessi
  * as CREATE INDEX CONCURRENTLY, is tried again on its own after a commit.
  */
 export async function loadSetup(
-  place: DatabaseAddress,
+  address: DatabaseAddress,
   statements: readonly ScriptStatement[],
 ): Promise<void> {
   const last = statements.at(-1);
   if (last === undefined) return;
-  const client = await connect(place);
+  const client = await connect(address);
   try {
     await client.query("begin");
     for (const statement of statements) {
-      await run(client, statement).catch((error: unknown) => refuse(error, statement));
+      await runStatement(client, statement).catch((error: unknown) =>
+        throwSetupError(error, statement),
+      );
     }
-    await client.query("commit").catch((error: unknown) => refuse(error, last));
+    await client.query("commit").catch((error: unknown) => throwSetupError(error, last));
   } finally {
     await client.end();
   }
 }
 
-async function run(client: pg.Client, statement: ScriptStatement): Promise<void> {
+async function runStatement(client: pg.Client, statement: ScriptStatement): Promise<void> {
   const [first = "", second] = statement.words;
   // pg_dump 17 sets this parameter, which older servers do not have.
   if (first === "set" && second === "transaction_timeout") return;
-  if (controlOf(statement) === "begin") {
+  if (getTransactionControl(statement) === "begin") {
     await client.query(`commit; ${statement.text}`);
-  } else if (controlOf(statement) !== undefined || /^(savepoint|release|rollback)$/.test(first)) {
+  } else if (
+    getTransactionControl(statement) !== undefined ||
+    /^(savepoint|release|rollback)$/.test(first)
+  ) {
     await client.query(`${statement.text}; begin`);
   } else if (!(await trySending(client, statement))) {
     await client.query("commit");
@@ -49,7 +54,7 @@ async function trySending(client: pg.Client, statement: ScriptStatement): Promis
   try {
     await send(client, statement);
   } catch (error) {
-    if (!isFromServer(error)) throw error;
+    if (!isServerError(error)) throw error;
     await client.query("rollback to yichus_setup");
     return false;
   }
@@ -57,16 +62,19 @@ async function trySending(client: pg.Client, statement: ScriptStatement): Promis
   return true;
 }
 
-/** A dump names its owners and grantees, but does not create them. */
+/**
+ * Sends a statement and creates the roles that it lacks. A dump names its owners and grantees, but does not create
+ * them.
+ */
 async function sendCreatingRoles(client: pg.Client, statement: ScriptStatement): Promise<void> {
-  const mayName = /^(alter|create|grant|revoke|set)$/.test(statement.words[0] ?? "");
+  const mayNameRole = /^(alter|create|grant|revoke|set)$/.test(statement.words[0] ?? "");
   const created = new Set<string>();
   for (;;) {
     try {
       return await send(client, statement);
     } catch (error) {
-      const role = isFromServer(error) && /^role "(.*)" does not exist$/s.exec(error.message)?.[1];
-      if (!role || !mayName || created.has(role)) throw error;
+      const role = isServerError(error) && /^role "(.*)" does not exist$/s.exec(error.message)?.[1];
+      if (!role || !mayNameRole || created.has(role)) throw error;
       created.add(role);
       await client.query(`create role ${pg.escapeIdentifier(role)}`);
     }
@@ -92,10 +100,10 @@ function send(client: pg.Client, { text, data = "" }: ScriptStatement): Promise<
   });
 }
 
-function refuse(error: unknown, { text, line, data }: ScriptStatement): never {
-  if (!isFromServer(error)) throw error;
+function throwSetupError(error: unknown, { text, line, data }: ScriptStatement): never {
+  if (!isServerError(error)) throw error;
   const where = data === undefined ? "" : String(Reflect.get(error, "where"));
   const row = /^COPY .*?, line (\d+)/m.exec(where)?.[1];
   const position = row === undefined ? (error.position ?? "1") : String(text.length + 1);
-  throw new RaceProblem(error.message, line + lineOf(text, position) - 1 + Number(row ?? 0));
+  throw new RaceProblem(error.message, line + getLineNumber(text, position) - 1 + Number(row ?? 0));
 }

@@ -6,17 +6,17 @@ export class RaceProblem extends Error {
 
   constructor(message: string, line?: number) {
     super(message);
-    // Test runners print every property that is there.
+    // Test runners print every own property, even an undefined one.
     if (line !== undefined) this.line = line;
   }
 }
 
 /** Stops an exploration without a verdict. Its message is the reason in the result. */
-export class Undecided extends Error {
+export class UndecidedError extends Error {
   override readonly name = "Undecided";
 }
 
-/** The end of an HTTP request or a command that failed. Its message, such as `HTTP 500`, is compared exactly. */
+/** The failure of an HTTP request or a command. Its message, such as `HTTP 500`, is compared exactly. */
 export class CallFailure extends Error {
   override readonly name = "CallFailure";
 }

@@ -3,9 +3,9 @@ import { dirname } from "node:path";
 import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import {
   type ApplicationFlags,
-  type Settings,
-  settingsFromFile,
-  settingsFromFlags,
+  type ApplicationSettings,
+  parseSettingsFile,
+  parseSettingsFlags,
 } from "./application/settings.ts";
 import { decodeText } from "./file/decode.ts";
 import { parseRaceFile } from "./file/parse-file.ts";
@@ -13,12 +13,12 @@ import type { RaceFile } from "./file/race-file.ts";
 import { RaceProblem } from "./problem.ts";
 
 /** The files and the error stream that reading the input needs. */
-export type InputWorld = {
-  /** `why` continues "cannot be read: ". */
+export type InputContext = {
+  /** Reads a file. `why` completes the message "cannot be read: ". */
   readonly read: (
     path: string,
   ) =>
-    | { readonly ok: true; readonly octets: Uint8Array }
+    | { readonly ok: true; readonly bytes: Uint8Array }
     | { readonly ok: false; readonly why: string };
   readonly error: (text: string) => void;
 };
@@ -30,50 +30,53 @@ export type InputFlags = ApplicationFlags & {
 
 /** The transactions of a SQL file, or an application with the directory of its commands. */
 export type RaceInput = Pick<Race, "source"> &
-  ({ readonly file: RaceFile } | { readonly settings: Settings; readonly directory: string });
+  (
+    | { readonly file: RaceFile }
+    | { readonly settings: ApplicationSettings; readonly directory: string }
+  );
 
 /** Reads a SQL file, a settings file or the flags of an application. Throws a `RaceProblem` with the location. */
 export function readInput(
   path: string | undefined,
   flags: InputFlags,
-  world: InputWorld,
+  context: InputContext,
 ): RaceInput {
-  const given = (["setup", "serve", "call", "header", "rule"] as const).find((name) => {
+  const applicationFlag = (["setup", "serve", "call", "header", "rule"] as const).find((name) => {
     const value = flags[name];
     return typeof value === "string" || (value !== undefined && value.length > 0);
   });
   if (path === undefined) {
-    if (given === undefined) throw new RaceProblem(nothingToRace);
-    const settings = settingsFromFlags(flags);
+    if (applicationFlag === undefined) throw new RaceProblem(missingInputMessage);
+    const settings = parseSettingsFlags(flags);
     const source = {
       path: settings.calls.map(({ name }) => name).join(", "),
-      sha256: digestOf(JSON.stringify(settings)),
+      sha256: hashSha256(JSON.stringify(settings)),
     };
     return { source, settings, directory: "." };
   }
-  if (given !== undefined) {
+  if (applicationFlag !== undefined) {
     throw new RaceProblem(
-      `--${given} cannot be combined with the file ${path}. Put it into the file, or quote its value if the file name is a part of it.`,
+      `--${applicationFlag} cannot be combined with the file ${path}. Put it into the file, or quote its value if the file name is a part of it.`,
     );
   }
-  const { text, sha256 } = readText(path, world);
+  const { text, sha256 } = readText(path, context);
   const source = { path: path.replaceAll("\\", "/"), sha256 };
   if (/\.json$/i.test(path))
-    return { source, settings: settingsFromFile(path, text), directory: dirname(path) };
+    return { source, settings: parseSettingsFile(path, text), directory: dirname(path) };
   if (flags.restart || flags.noSandbox) {
     throw new RaceProblem(
       `${flags.restart ? "--restart" : "--no-sandbox"} applies to an application, and ${path} is a SQL file.`,
     );
   }
-  return { source, file: readSql(path, text, world) };
+  return { source, file: readSql(path, text, context) };
 }
 
-const nothingToRace =
+const missingInputMessage =
   "yichus race: missing argument <file>: give a SQL file, a settings file or two --call options. Run `yichus race --help` for usage.";
 
 /** Reads the result that `--expect` names. */
-export function readEarlierRace(path: string, world: InputWorld): Race {
-  const { text } = readText(path, world);
+export function readEarlierRace(path: string, context: InputContext): Race {
+  const { text } = readText(path, context);
   try {
     return decodeRace(text);
   } catch {
@@ -81,7 +84,7 @@ export function readEarlierRace(path: string, world: InputWorld): Race {
   }
 }
 
-function readSql(path: string, text: string, { error }: InputWorld): RaceFile {
+function readSql(path: string, text: string, { error }: InputContext): RaceFile {
   const parsed = parseRaceFile(text);
   if (!parsed.ok) {
     throw new RaceProblem(
@@ -94,14 +97,14 @@ function readSql(path: string, text: string, { error }: InputWorld): RaceFile {
 
 function readText(
   path: string,
-  { read }: InputWorld,
+  { read }: InputContext,
 ): { readonly text: string; readonly sha256: string } {
-  const found = read(path);
-  const decoded = found.ok ? decodeText(found.octets) : found;
+  const file = read(path);
+  const decoded = file.ok ? decodeText(file.bytes) : file;
   if (!decoded.ok) throw new RaceProblem(`${path}: cannot be read: ${decoded.why}.`);
-  return { text: decoded.text, sha256: digestOf(found.ok ? found.octets : "") };
+  return { text: decoded.text, sha256: hashSha256(file.ok ? file.bytes : "") };
 }
 
-function digestOf(data: string | Uint8Array): string {
+function hashSha256(data: string | Uint8Array): string {
   return createHash("sha256").update(data).digest("hex");
 }

@@ -4,26 +4,26 @@ import {
   isSandboxed,
   noSandboxVariable,
   rerunInSandbox,
-  sandboxTemporary,
+  sandboxTmpDirectory,
 } from "./application/sandbox.ts";
 import { RaceProblem } from "./problem.ts";
 import {
+  type InputContext,
   type InputFlags,
-  type InputWorld,
   type RaceInput,
   readEarlierRace,
   readInput,
 } from "./race-input.ts";
 import { raceFile } from "./race-transactions.ts";
-import { differencesFrom } from "./report/compare.ts";
-import { raceText } from "./report/text.ts";
-import { hasErrors, passes } from "./result/errors.ts";
+import { compareRaces } from "./report/compare.ts";
+import { renderRaceText } from "./report/text.ts";
+import { hasErrors, isPassingRace } from "./result/errors.ts";
 import { canSpawn, useServer } from "./server/use-server.ts";
 
-export type Level = RaceLevel["level"];
+export type IsolationLevel = RaceLevel["level"];
 
-export type RaceOptions = InputFlags & {
-  readonly levels: readonly Level[];
+export type RaceCommandOptions = InputFlags & {
+  readonly levels: readonly IsolationLevel[];
   readonly runs: number;
   readonly first?: boolean | undefined;
   /** The names of log tables, separated by commas. */
@@ -37,7 +37,7 @@ export type RaceOptions = InputFlags & {
 };
 
 /** The files and output streams that the command uses. */
-export type RaceWorld = InputWorld & {
+export type RaceCommandContext = InputContext & {
   /** Writes all of the files that have a path, or none. */
   readonly write: (
     files: readonly { readonly path: string | undefined; readonly text: string }[],
@@ -48,45 +48,47 @@ export type RaceWorld = InputWorld & {
   readonly width: number;
 };
 
-const unsandboxed =
+const noSandboxWarning =
   "warning: --no-sandbox: if the application ignores DATABASE_URL, it migrates and changes its usual database.\n";
 
-/** Decides every order of a file's transactions or an application's calls, and returns the exit status. */
-export async function raceTask(
+/** Decides every interleaving of a file's transactions or an application's calls, and returns the exit status. */
+export async function runRaceCommand(
   path: string | undefined,
-  options: RaceOptions,
-  world: RaceWorld,
+  options: RaceCommandOptions,
+  context: RaceCommandContext,
 ): Promise<number> {
   try {
-    const input = readInput(path, options, world);
+    const input = readInput(path, options, context);
     const earlier =
-      options.expect === undefined ? undefined : readEarlierRace(options.expect, world);
+      options.expect === undefined ? undefined : readEarlierRace(options.expect, context);
     if ("settings" in input && !isSandboxed()) {
       if (!canSpawn())
         throw new RaceProblem("This process is not allowed to start an application.");
-      if (!skipsSandbox(options, world)) return await rerunInSandbox(input.directory);
+      if (!skipsSandbox(options, context)) return await rerunInSandbox(input.directory);
     }
-    return await conclude(await race(input, options, world), earlier, options, world);
+    return await reportResult(await runRace(input, options, context), earlier, options, context);
   } catch (error) {
     if (!(error instanceof RaceProblem)) throw error;
     const { line, message } = error;
-    const place = line === undefined ? "" : `${path}:${line}: `;
+    const location = line === undefined ? "" : `${path}:${line}: `;
     // A message of several lines may end with a program's output.
-    world.error(`${place}${message.includes("\n") ? message : `${message.replace(/\.$/, "")}.`}\n`);
+    context.error(
+      `${location}${message.includes("\n") ? message : `${message.replace(/\.$/, "")}.`}\n`,
+    );
     return 2;
   }
 }
 
 /** Returns whether the caller has turned the sandbox off, and warns if the flag did. */
-function skipsSandbox({ noSandbox }: RaceOptions, world: RaceWorld): boolean {
-  if (noSandbox) world.error(unsandboxed);
+function skipsSandbox({ noSandbox }: RaceCommandOptions, context: RaceCommandContext): boolean {
+  if (noSandbox) context.error(noSandboxWarning);
   return noSandbox || process.env[noSandboxVariable] === "1";
 }
 
-function race(
+function runRace(
   input: RaceInput,
-  options: RaceOptions,
-  { progress, error, width }: RaceWorld,
+  options: RaceCommandOptions,
+  { progress, error, width }: RaceCommandContext,
 ): Promise<Race> {
   const logs = options.logs?.split(",").map((name) => name.trim()) ?? [];
   const common = {
@@ -94,49 +96,56 @@ function race(
     levels: options.levels,
     runsMax: options.runs,
     stopsAtFirst: options.first,
-    onRun: (level: Level, runs: number) => progress(`${level}: ${runs} interleavings run`),
+    onRun: (level: IsolationLevel, runs: number) => progress(`${level}: ${runs} interleavings run`),
   };
   // With --expect, a violation is not a failure.
   const warn = options.expect === undefined ? error : undefined;
   if ("file" in input) {
-    const onViolation = warn && ((sofar: Race) => warn(`${raceText(sofar, width)}\n`));
-    return useServer((folder) => raceFile(folder, input.file, { ...common, logs, onViolation }));
+    const onViolation = warn && ((partial: Race) => warn(`${renderRaceText(partial, width)}\n`));
+    return useServer((socketDirectory) =>
+      raceFile(socketDirectory, input.file, { ...common, logs, onViolation }),
+    );
   }
-  const unsaid = [
+  const pendingWarnings = [
     "An interleaving fails. Counting the others; pass --first to stop at this point.\n",
   ];
-  const onViolation = () => unsaid.splice(0).forEach((text) => void warn?.(text));
+  const onViolation = () => pendingWarnings.splice(0).forEach((text) => void warn?.(text));
   const { settings, directory } = input;
-  const all = {
+  const mergedSettings = {
     ...settings,
     logs: [...settings.logs, ...logs],
     restart: settings.restart || options.restart,
   };
   return useServer(
-    (folder) =>
-      raceApplication(folder, all, { ...common, directory, onStage: progress, onViolation }),
-    isSandboxed() ? sandboxTemporary : undefined,
+    (socketDirectory) =>
+      raceApplication(socketDirectory, mergedSettings, {
+        ...common,
+        directory,
+        onStage: progress,
+        onViolation,
+      }),
+    isSandboxed() ? sandboxTmpDirectory : undefined,
   );
 }
 
 /** Writes and prints the result, and returns the exit status. */
-async function conclude(
-  raced: Race,
+async function reportResult(
+  race: Race,
   earlier: Race | undefined,
-  options: RaceOptions,
-  world: RaceWorld,
+  options: RaceCommandOptions,
+  context: RaceCommandContext,
 ): Promise<number> {
   const { result, report, expect, strict = false } = options;
-  const json = encodeRace(raced);
+  const json = encodeRace(race);
   const page =
-    report === undefined ? "" : (await import("./page/race-page.ts")).racePage(raced, strict);
-  world.write([
+    report === undefined ? "" : (await import("./page/race-page.ts")).renderRacePage(race, strict);
+  context.write([
     { path: result, text: json },
     { path: report, text: page },
   ]);
-  world.out(options.format === "json" ? json : raceText(raced, world.width, strict));
-  if (earlier === undefined) return passes(raced, strict) ? 0 : 1;
-  const differences = differencesFrom(earlier, raced);
-  for (const each of differences) world.error(`${expect}: ${each}.\n`);
-  return differences.length === 0 && !(strict && hasErrors(raced)) ? 0 : 1;
+  context.out(options.format === "json" ? json : renderRaceText(race, context.width, strict));
+  if (earlier === undefined) return isPassingRace(race, strict) ? 0 : 1;
+  const differences = compareRaces(earlier, race);
+  for (const difference of differences) context.error(`${expect}: ${difference}.\n`);
+  return differences.length === 0 && !(strict && hasErrors(race)) ? 0 : 1;
 }

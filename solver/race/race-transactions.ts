@@ -1,48 +1,60 @@
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
-import type { Varying } from "./explore/varying.ts";
-import { refuseIfNothingCommits } from "./file/commits.ts";
-import { callOf, readTypeNames } from "./file/program.ts";
+import type { VaryingValues } from "./explore/varying.ts";
+import { assertSomethingCommits } from "./file/commits.ts";
 import type { RaceFile } from "./file/race-file.ts";
-import { rulesJudge } from "./file/rules.ts";
+import { createFileRuleChecker } from "./file/rules.ts";
+import { createTransactionCall, readTypeNames } from "./file/transaction-call.ts";
 import { loadSetup } from "./load-setup.ts";
 import { raceLevel } from "./race-level.ts";
-import { writeRace } from "./result/write-race.ts";
-import { inDatabase } from "./run/database.ts";
+import { buildRaceResult } from "./result/build-result.ts";
+import { withTemporaryDatabase } from "./run/database.ts";
+import { openDatabaseState } from "./run/database-state.ts";
 import type { DatabaseAddress } from "./run/session.ts";
-import { openWorld } from "./run/world.ts";
-import { serialJudge, withDefaultRules } from "./serial.ts";
+import { createSerialChecker, withDefaultRules } from "./serial.ts";
 
-export type FileOptions = {
+export type RaceFileOptions = {
   readonly source: Race["source"];
   readonly levels: readonly RaceLevel["level"][];
   readonly runsMax: number;
   readonly isEach?: boolean;
-  /** Whether to stop at the first order that is broken. */
+  /** Whether to stop at the first interleaving that is broken. */
   readonly stopsAtFirst?: boolean | undefined;
   /** The tables whose row order does not matter. */
   readonly logs?: readonly string[] | undefined;
-  /** Called once with the result so far, when the first order is broken and the race goes on. */
+  /** Called once with the result so far, when the first interleaving is broken and the race goes on. */
   readonly onViolation?: ((race: Race) => void) | undefined;
-  /** Called after every order. */
+  /** Called after every interleaving. */
   readonly onRun?: ((level: RaceLevel["level"], runs: number) => void) | undefined;
 };
 
 /** Races a file's transactions in a temporary database, and returns the result. */
-export function raceFile(host: string, file: RaceFile, options: FileOptions): Promise<Race> {
-  return inDatabase(host, (place) => raceIn(place, file, options));
+export function raceFile(host: string, file: RaceFile, options: RaceFileOptions): Promise<Race> {
+  return withTemporaryDatabase(host, (address) => raceInDatabase(address, file, options));
 }
 
-async function raceIn(
-  place: DatabaseAddress,
+async function raceInDatabase(
+  address: DatabaseAddress,
   file: RaceFile,
-  { source, levels, runsMax, isEach = false, onRun, stopsAtFirst, logs, onViolation }: FileOptions,
+  {
+    source,
+    levels,
+    runsMax,
+    isEach = false,
+    onRun,
+    stopsAtFirst,
+    logs,
+    onViolation,
+  }: RaceFileOptions,
 ): Promise<Race> {
-  await loadSetup(place, file.setup);
-  const world = await openWorld(place, { sides: file.transactions.length, logs });
-  const varying: Varying = { columns: new Set(), places: new Set() };
+  await loadSetup(address, file.setup);
+  const dbState = await openDatabaseState(address, {
+    participantCount: file.transactions.length,
+    logs,
+  });
+  const varying: VaryingValues = { columns: new Set(), places: new Set() };
   try {
-    const types = await readTypeNames(world.observer);
-    const calls = file.transactions.map((transaction) => callOf(transaction, types));
+    const types = await readTypeNames(dbState.observer);
+    const calls = file.transactions.map((transaction) => createTransactionCall(transaction, types));
     const rules = file.rules.map(({ name, text }) => ({ name, sql: text }));
     const head = {
       source,
@@ -50,37 +62,40 @@ async function raceIn(
       transactions: file.transactions.map(({ name }) => name),
       rules,
     };
-    const write = (found: Parameters<typeof writeRace>[2]) => {
-      const written = writeRace(world, head, found, varying);
-      return rules.length > 0 ? written : withDefaultRules(written);
+    const buildResult = (exploredLevels: Parameters<typeof buildRaceResult>[2]) => {
+      const result = buildRaceResult(dbState, head, exploredLevels, varying);
+      return rules.length > 0 ? result : withDefaultRules(result);
     };
     const explored = [];
     let isReported = false;
     for (const level of levels) {
-      const own = rulesJudge(world.observer, head.transactions, file.rules);
-      const judge = rules.length > 0 ? own.judge : serialJudge(world, calls, { level, varying });
-      const found = await raceLevel(world, calls, {
+      const checker = createFileRuleChecker(dbState.observer, head.transactions, file.rules);
+      const checkRules =
+        rules.length > 0
+          ? checker.checkRules
+          : createSerialChecker(dbState, calls, { level, varying });
+      const levelResult = await raceLevel(dbState, calls, {
         level,
-        judge,
+        checkRules,
         varying,
         isEach,
         runsMax,
         stopsAtFirst,
         onRun: (runs) => onRun?.(level, runs),
-        onViolation: (sofar) => {
-          if (!isReported) onViolation?.(write([{ level, ...sofar }]));
+        onViolation: (partial) => {
+          if (!isReported) onViolation?.(buildResult([{ level, ...partial }]));
           isReported = true;
         },
       });
-      const isPass = !found.isBroken && found.undecided === undefined;
-      const notes = [...(found.notes ?? []), ...(isPass ? own.notes() : [])];
-      explored.push({ level, ...found, notes });
-      if (found.isBroken && stopsAtFirst === true) break;
+      const isPass = !levelResult.isBroken && levelResult.undecided === undefined;
+      const notes = [...(levelResult.notes ?? []), ...(isPass ? checker.notes() : [])];
+      explored.push({ level, ...levelResult, notes });
+      if (levelResult.isBroken && stopsAtFirst === true) break;
     }
-    const race = write(explored);
-    refuseIfNothingCommits(file.transactions, race);
+    const race = buildResult(explored);
+    assertSomethingCommits(file.transactions, race);
     return race;
   } finally {
-    await world.close();
+    await dbState.close();
   }
 }

@@ -5,13 +5,13 @@ import { findInstallations } from "@receipts/postgres/installations.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseRaceFile } from "./file/parse-file.ts";
 import { RaceProblem } from "./problem.ts";
-import { type FileOptions, raceFile } from "./race-transactions.ts";
+import { type RaceFileOptions, raceFile } from "./race-transactions.ts";
 import { type Server, startServer } from "./server/start-server.ts";
 
-/** Real transactions on a real server, which one start serves for all. */
+/** These tests run real transactions on one shared PostgreSQL server. */
 
 const demos = new URL("../../content/demos/race/", import.meta.url);
-const demo = (name: string) => readFileSync(new URL(`${name}.sql`, demos), "utf8");
+const readDemo = (name: string) => readFileSync(new URL(`${name}.sql`, demos), "utf8");
 
 let server: Server;
 beforeAll(async () => {
@@ -19,37 +19,37 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-const all = ["read committed", "repeatable read", "serializable"] as const;
+const allLevels = ["read committed", "repeatable read", "serializable"] as const;
 
 function race(
   text: string,
-  options: Partial<Pick<FileOptions, "levels" | "isEach" | "runsMax">> = {},
+  options: Partial<Pick<RaceFileOptions, "levels" | "isEach" | "runsMax">> = {},
   { directory }: Pick<Server, "directory"> = server,
 ): Promise<Race> {
   const parsed = parseRaceFile(text);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const source = { path: "race.sql", sha256: "0".repeat(64) };
-  return raceFile(directory, parsed.file, { source, levels: all, runsMax: 2000, ...options });
+  return raceFile(directory, parsed.file, { source, levels: allLevels, runsMax: 2000, ...options });
 }
 
-const raced = new Map<string, Promise<Race>>();
+const demoResults = new Map<string, Promise<Race>>();
 
 /** Races a demo at all levels, once for all tests that compare with it. */
 function raceDemo(name: string): Promise<Race> {
-  const found = raced.get(name) ?? race(demo(name));
-  raced.set(name, found);
-  return found;
+  const result = demoResults.get(name) ?? race(readDemo(name));
+  demoResults.set(name, result);
+  return result;
 }
 
 /** `22 broken: ok, ok; 2: ok, ok` */
-function summary({ outcomes, undecided }: RaceLevel): string {
+function summarizeLevel({ outcomes, undecided }: RaceLevel): string {
   const ends = outcomes.map((outcome) => {
     return `${outcome.orders}${isBroken(outcome) ? " broken" : ""}: ${outcome.ends.join(", ")}`;
   });
   return undecided ?? ends.join("; ");
 }
 
-/** What PostgreSQL gave for every order, at the three levels. */
+/** The outcomes of all interleavings on PostgreSQL, at the three isolation levels. */
 const cases = {
   doctors: [
     "18 broken: ok, ok; 2: ok, ok",
@@ -80,25 +80,27 @@ const cases = {
 } as const;
 
 test.for(Object.entries(cases))(
-  "%s, and the same bytes as from running each",
+  "the %s demo has the expected outcomes, and the same result as an exhaustive search",
   async ([name, ends]) => {
-    const found = await raceDemo(name);
-    expect(found.levels.map(summary)).toEqual(ends);
-    expect(encodeRace(found)).toBe(encodeRace(await race(demo(name), { isEach: true })));
+    const result = await raceDemo(name);
+    expect(result.levels.map(summarizeLevel)).toEqual(ends);
+    expect(encodeRace(result)).toBe(encodeRace(await race(readDemo(name), { isEach: true })));
   },
 );
 
-test("an outbox that is read by id: one order in seventy", async () => {
-  const { levels } = await race(demo("outbox"), { levels: ["read committed", "repeatable read"] });
-  expect(levels.map(summary)).toEqual([
+test("the outbox demo, which reads by id, is broken in about one interleaving in seventy", async () => {
+  const { levels } = await race(readDemo("outbox"), {
+    levels: ["read committed", "repeatable read"],
+  });
+  expect(levels.map(summarizeLevel)).toEqual([
     "6 broken: ok, ok, ok; 414: ok, ok, ok",
     "8 broken: ok, ok, ok; 412: ok, ok, ok",
   ]);
 });
 
-/** Turns that look independent and are not. */
-const knots: Readonly<Record<string, string>> = {
-  "a commit lets another go on, which touches what a third one reads": `
+/** Races with steps that look independent but are not. */
+const hiddenDependencies: Readonly<Record<string, string>> = {
+  "a commit unblocks a transaction whose trigger writes what a third one reads": `
 -- setup
 create table a (id int primary key, n int not null);
 create table b (n int not null);
@@ -127,7 +129,7 @@ update a set n = n + 5;
 begin; update a set n = n * 2 where id = 2; commit;
 -- rule: never ten
 select sum(n) <> 10 from a;`,
-  "a table that is locked as a whole keeps readers out": `
+  "a table lock blocks readers": `
 -- setup
 create table a (n int not null);
 -- transaction ana
@@ -136,7 +138,7 @@ begin; lock table a; insert into a values (1); commit;
 begin; select count(*) as n from a; select count(*) as m from a; commit;
 -- rule: both see the same
 select /*ben.n*/0 = /*ben.m*/0;`,
-  "somebody asks whether a lock is free": `
+  "a transaction tries an advisory lock without waiting": `
 -- setup
 create table a (n int not null);
 -- transaction ana
@@ -145,7 +147,7 @@ begin; select pg_advisory_xact_lock(1); insert into a values (1); commit;
 begin; select pg_try_advisory_xact_lock(1) as free; select count(*) as n from a; commit;
 -- rule: who gets it sees nothing half done
 select /*ben.free*/'t' or /*ben.n*/0 = 0;`,
-  "a savepoint is rolled back, and lets another go on": `
+  "a rollback to a savepoint unblocks another transaction": `
 -- setup
 create table a (n int not null);
 insert into a values (0);
@@ -155,7 +157,7 @@ begin; savepoint s; update a set n = 1; rollback to s; select n from a; commit;
 update a set n = n + 10;
 -- rule: ten
 select n = 10 from a;`,
-  "transactions name a level of their own": `
+  "transactions set their own isolation level": `
 -- setup
 create table doctors (name text primary key, on_call boolean not null);
 insert into doctors values ('ana', true), ('ben', true);
@@ -171,7 +173,7 @@ update doctors set on_call = false where name = 'ben' and /*others*/1 > 0;
 commit;
 -- rule: somebody is on call
 select count(*) > 0 from doctors where on_call;`,
-  "a check waits for the commit": `
+  "a deferred constraint is checked at commit": `
 -- setup
 create table a (n int primary key deferrable initially deferred);
 -- transaction ana
@@ -182,75 +184,89 @@ begin; insert into a values (1); commit;
 select count(*) = 1 from a;`,
 };
 
-test.for(Object.entries(knots))("%s: the same bytes as from running each", async ([, text]) => {
-  const found = await race(text, { levels: ["read committed", "repeatable read"] });
-  const each = await race(text, { levels: ["read committed", "repeatable read"], isEach: true });
-  expect(each.levels.map(({ undecided }) => undecided)).toEqual([null, null]);
-  expect(encodeRace(found)).toBe(encodeRace(each));
-});
+test.for(Object.entries(hiddenDependencies))(
+  "the reduction gives the same result as an exhaustive search when %s",
+  async ([, text]) => {
+    const result = await race(text, { levels: ["read committed", "repeatable read"] });
+    const exhaustive = await race(text, {
+      levels: ["read committed", "repeatable read"],
+      isEach: true,
+    });
+    expect(exhaustive.levels.map(({ undecided }) => undecided)).toEqual([null, null]);
+    expect(encodeRace(result)).toBe(encodeRace(exhaustive));
+  },
+);
 
-const alone: Pick<FileOptions, "levels"> = { levels: ["read committed"] };
-const other = "\n-- transaction b\nselect 1;";
+const readCommittedOnly: Pick<RaceFileOptions, "levels"> = { levels: ["read committed"] };
+const secondTransaction = "\n-- transaction b\nselect 1;";
 
 /** Files that can't be raced, with the line and message of the error. */
-const faults: readonly (readonly [string, number | undefined, string])[] = [
+const invalidFiles: readonly (readonly [string, number | undefined, string])[] = [
   [
-    `-- setup\ncreate table t (n int);\nselect m from t;\n-- transaction a\nselect 1;${other}`,
+    `-- setup\ncreate table t (n int);\nselect m from t;\n-- transaction a\nselect 1;${secondTransaction}`,
     3,
     'column "m" does not exist',
   ],
-  [`-- transaction a\nselect 1;\nselekt 2;${other}`, 3, 'syntax error at or near "selekt"'],
   [
-    `-- transaction a\nselect 1 as n;\nselect /*m*/1;${other}`,
+    `-- transaction a\nselect 1;\nselekt 2;${secondTransaction}`,
+    3,
+    'syntax error at or near "selekt"',
+  ],
+  [
+    `-- transaction a\nselect 1 as n;\nselect /*m*/1;${secondTransaction}`,
     3,
     "no earlier statement read a column m (columns read: n)",
   ],
   [
-    `-- transaction a\ncreate table t as select 1 as n;${other}`,
+    `-- transaction a\ncreate table t as select 1 as n;${secondTransaction}`,
     undefined,
     "A transaction creates and fills t, but only the tables of the setup are compared with serial orders. Add a rule, or create the table in the setup.",
   ],
   [
-    `-- transaction a\nselect 1;${other}\n-- rule: r\nselect 5;`,
+    `-- transaction a\nselect 1;${secondTransaction}\n-- rule: r\nselect 5;`,
     6,
     "a rule must return true or false",
   ],
 ];
 
-test.for(faults)("%j can't be raced", async ([text, line, message]) => {
-  const problem = await race(text, alone).catch((error: unknown) => error);
-  if (!(problem instanceof RaceProblem)) throw problem;
-  expect([problem.line, problem.message]).toEqual([line, message]);
-});
+test.for(invalidFiles)(
+  "the invalid race file %j is rejected with its line and message",
+  async ([text, line, message]) => {
+    const problem = await race(text, readCommittedOnly).catch((error: unknown) => error);
+    if (!(problem instanceof RaceProblem)) throw problem;
+    expect([problem.line, problem.message]).toEqual([line, message]);
+  },
+);
 
-// No table tells these two apart: the server gives each its id when it first asks for one.
-test("turns that take transaction ids are not swapped", async () => {
-  const taking = (table: string) => `begin; select pg_current_xact_id() is not null as begun;
+// The two transactions share no table: the server assigns each its id when it first asks for one.
+test("steps that acquire transaction ids are not treated as independent", async () => {
+  const insertTransactionId = (
+    table: string,
+  ) => `begin; select pg_current_xact_id() is not null as begun;
 insert into ${table} values (pg_current_xact_id()); commit;`;
   const text = `-- setup
 create table a (id xid8 not null);
 create table b (id xid8 not null);
 -- transaction ana
-${taking("a")}
+${insertTransactionId("a")}
 -- transaction ben
-${taking("b")}
+${insertTransactionId("b")}
 -- rule: ana is first
 select coalesce((select a.id < b.id from a, b), true);`;
   for (const isEach of [false, true]) {
     const { levels } = await race(text, { levels: ["read committed"], isEach });
-    expect(levels.map(summary)).toEqual(["10 broken: ok, ok; 10: ok, ok"]);
+    expect(levels.map(summarizeLevel)).toEqual(["10 broken: ok, ok; 10: ok, ok"]);
   }
 });
 
-test("nondeterminism and the bound give a reason instead of counts", async () => {
+test("a nondeterministic statement or the run limit leaves the race undecided, with a reason", async () => {
   const undecided = async (text: string, runsMax = 2000) =>
-    (await race(text, { ...alone, runsMax })).levels.map(({ orders, undecided: why }) => [
-      orders,
-      why,
-    ]);
+    (await race(text, { ...readCommittedOnly, runsMax })).levels.map(
+      ({ orders, undecided: reason }) => [orders, reason],
+    );
   expect(
     await undecided(
-      `-- transaction a\nselect from generate_series(1, (txid_current() % 1000)::int);${other}`,
+      `-- transaction a\nselect from generate_series(1, (txid_current() % 1000)::int);${secondTransaction}`,
     ),
   ).toEqual([
     [
@@ -258,47 +274,47 @@ test("nondeterminism and the bound give a reason instead of counts", async () =>
       "a is not deterministic: it got a different answer the next time: select from generate_series(1, (txid_current() % 1000)::int)",
     ],
   ]);
-  expect(await undecided(demo("transfer"), 3)).toEqual([
+  expect(await undecided(readDemo("transfer"), 3)).toEqual([
     [null, "the bound of 3 orders is reached"],
   ]);
 });
 
-test("only the times are marked as varying", async () => {
-  const found = await race(
+test("timestamps are marked as varying, and other values are not", async () => {
+  const result = await race(
     `-- setup
     create table t (n int, at timestamptz default clock_timestamp());
     -- transaction a
     insert into t values (1) returning at, n;
     -- transaction b
     select clock_timestamp() as now, 5 as five;`,
-    alone,
+    readCommittedOnly,
   );
-  expect(found.levels.map(summary)).toEqual(["2: ok, ok"]);
-  expect(found.contents).toEqual([[], [["1", { varies: true }]]]);
-  const rows = found.answers
+  expect(result.levels.map(summarizeLevel)).toEqual(["2: ok, ok"]);
+  expect(result.contents).toEqual([[], [["1", { varies: true }]]]);
+  const rows = result.answers
     .flat()
     .map(([, answer]) => ("rows" in answer ? answer.rows : undefined));
   expect(rows).toContainEqual([[{ varies: true }, "1"]]);
   expect(rows).toContainEqual([[{ varies: true }, "5"]]);
 });
 
-test("without a rule, an order has to be serializable", async () => {
-  const { rules, levels } = await race(demo("doctors").replace(/-- rule[\s\S]*/, ""));
+test("without a rule, every interleaving must be serializable", async () => {
+  const { rules, levels } = await race(readDemo("doctors").replace(/-- rule[\s\S]*/, ""));
   expect(rules).toEqual([{ name: "it ends as if one had gone after the other", sql: null }]);
-  expect(levels.map(summary)).toEqual(cases.doctors);
+  expect(levels.map(summarizeLevel)).toEqual(cases.doctors);
 });
 
 const versions = findInstallations().slice(1);
 
 test.skipIf(versions.length === 0)(
-  "another PostgreSQL of this machine gives the same bytes",
+  "another installed PostgreSQL version gives byte-identical results",
   async () => {
     for (const installation of versions.slice(0, 1)) {
       const older = await startServer(installation);
       try {
         for (const name of ["last-ticket", "transfer", "voucher-key"]) {
-          const there = await race(demo(name), {}, older);
-          expect(encodeRace(there)).toBe(encodeRace(await raceDemo(name)));
+          const olderResult = await race(readDemo(name), {}, older);
+          expect(encodeRace(olderResult)).toBe(encodeRace(await raceDemo(name)));
         }
       } finally {
         await older.stop();

@@ -1,13 +1,13 @@
 import { inspect } from "node:util";
-import type { Race, RaceAnswer, RaceLevel } from "@receipts/formats/solver/race.ts";
-import { compareTurns, type Varying } from "./explore/varying.ts";
+import type { Race, RaceLevel, RaceResponse } from "@receipts/formats/solver/race.ts";
+import { compareSteps, type VaryingValues } from "./explore/varying.ts";
 import { CallFailure } from "./problem.ts";
-import type { Judge } from "./race-level.ts";
-import { answerOf, committedOf, type Reading } from "./result/committed.ts";
-import { type RanOrder, runOrder } from "./run/run-order.ts";
-import type { Call, Ended } from "./run/side.ts";
-import type { Tables, World } from "./run/world.ts";
-import { sqlStateOf } from "./sql-state.ts";
+import type { RuleChecker } from "./race-level.ts";
+import { type MaskingContext, toCommittedState, toRaceAnswer } from "./result/committed.ts";
+import type { RaceDatabaseState, TableSnapshot } from "./run/database-state.ts";
+import type { CallOutcome, RaceCall } from "./run/participant.ts";
+import { type ExecutedInterleaving, runInterleaving } from "./run/run-interleaving.ts";
+import { getSqlState } from "./sql-state.ts";
 
 /** The name of the default rule, serializability. */
 export const serialRule = "it ends as if one had gone after the other";
@@ -15,158 +15,195 @@ export const serialRule = "it ends as if one had gone after the other";
 /** The name of the rule that a result gains when a call fails only under concurrency. */
 export const errorRule = "no error occurs that no serial order produces";
 
-/** An order that is over, with the tables that it left. */
-type Left = { readonly ran: RanOrder; readonly tables: Tables };
+/** A finished interleaving, with its final tables. */
+type FinishedRun = { readonly executed: ExecutedInterleaving; readonly tables: TableSnapshot };
 
 export type SerialOptions = {
   readonly level: RaceLevel["level"];
-  readonly varying: Varying;
+  readonly varying: VaryingValues;
   readonly connectionsMax?: number;
   /** Called before every serial order. */
   readonly before?: (() => unknown) | undefined;
-  /** Whether to compare what the calls return, in place of the answers to their statements. */
+  /** Whether to compare what the calls return, in place of the responses to their statements. */
   readonly comparesResults?: boolean;
 };
 
 /**
- * Returns the default judge. Rule 0 is serializability: an order's tables and answers must match those of some
- * serial order, of all calls or of those that succeeded. Rule 1 is `errorRule`: the calls that fail must fail
- * alike in some serial order. A call with a serialization failure is left out, since it is to be retried. Numbers
- * from sequences are not compared, since sequences are not transactional.
+ * Creates the default rule checker. Rule 0 is serializability: an interleaving's tables and responses must match those
+ * of some serial order, of all calls or of those that succeeded. Rule 1 is `errorRule`: the calls that fail must fail
+ * alike in some serial order. A call with a serialization failure is left out, since it is to be retried. Numbers from
+ * sequences are not compared, since sequences are not transactional.
  */
-export function serialJudge(world: World, calls: readonly Call[], options: SerialOptions): Judge {
-  const { schema } = world;
-  const serialOrders = serialOrdersOf(world, calls, options);
-  return async (ran) => {
-    const left = { ran, tables: await world.readTables() };
-    const failures = ran.ended.map(failureOf);
-    const succeeded = [...calls.keys()].filter((place) => failures[place] === undefined);
-    const counted = [...calls.keys()].filter((place) => failures[place] !== "40001");
-    const matches = (serial: readonly Left[]) => {
-      const varying = withNumbers(options.varying, schema.numbered);
-      const textOf = options.comparesResults === true ? resultText : endText;
-      const text = (one: Left) => textOf(one, succeeded, { tables: schema.tables, varying });
-      const end = text(left);
-      return serial.some((one) => text(one) === end);
+export function createSerialChecker(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
+  options: SerialOptions,
+): RuleChecker {
+  const { schema } = dbState;
+  const runSerialOrders = createSerialRunner(dbState, calls, options);
+  return async (executed) => {
+    const finished = { executed, tables: await dbState.readTables() };
+    const failures = executed.ended.map(toFailureKey);
+    const succeeded = [...calls.keys()].filter((index) => failures[index] === undefined);
+    const counted = [...calls.keys()].filter((index) => failures[index] !== "40001");
+    const matches = (serial: readonly FinishedRun[]) => {
+      const varying = withSerialColumns(options.varying, schema.serialColumns);
+      const toKey = options.comparesResults === true ? toResultsKey : toAnswersKey;
+      const text = (one: FinishedRun) => toKey(one, succeeded, { tables: schema.tables, varying });
+      const expectedKey = text(finished);
+      return serial.some((one) => text(one) === expectedKey);
     };
-    if (counted.length === succeeded.length) return matches(await serialOrders(counted)) ? [] : [0];
-    const alike = (await serialOrders(counted)).filter(({ ran: { ended } }) =>
-      counted.every((at) => failures[at] === undefined || failures[at] === failureOf(ended[at])),
+    if (counted.length === succeeded.length)
+      return matches(await runSerialOrders(counted)) ? [] : [0];
+    const matchingRuns = (await runSerialOrders(counted)).filter(({ executed: { ended } }) =>
+      counted.every(
+        (position) =>
+          failures[position] === undefined || failures[position] === toFailureKey(ended[position]),
+      ),
     );
-    if (alike.length === 0) return [1];
-    return matches(alike) || matches(await serialOrders(succeeded)) ? [] : [0];
+    if (matchingRuns.length === 0) return [1];
+    return matches(matchingRuns) || matches(await runSerialOrders(succeeded)) ? [] : [0];
   };
 }
 
 /** Returns a check for exceptions that are not database errors and that no serial order throws. */
-export function exceptionCheck(
-  world: World,
-  calls: readonly Call[],
+export function createExceptionCheck(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
   options: SerialOptions,
-): (ran: RanOrder) => Promise<boolean> {
-  const serialOrders = serialOrdersOf(world, calls, options);
+): (ran: ExecutedInterleaving) => Promise<boolean> {
+  const runSerialOrders = createSerialRunner(dbState, calls, options);
   return async (ran) => {
     const thrown = [...ran.ended.entries()].filter(
-      ([, end]) => end?.ok === false && sqlStateOf(end.thrown) === undefined,
+      ([, outcome]) => outcome?.ok === false && getSqlState(outcome.thrown) === undefined,
     );
     if (thrown.length === 0) return false;
-    const serial = await serialOrders([...calls.keys()]);
-    return thrown.some(([at, end]) =>
-      serial.every((one) => failureOf(one.ran.ended[at]) !== failureOf(end)),
+    const serial = await runSerialOrders([...calls.keys()]);
+    return thrown.some(([position, outcome]) =>
+      serial.every((one) => toFailureKey(one.executed.ended[position]) !== toFailureKey(outcome)),
     );
   };
 }
 
-/** Returns the rules of a race without explicit ones. `errorRule` is listed only if an order breaks it. */
+/** Returns the rules of a race without explicit ones. `errorRule` is listed only if an interleaving breaks it. */
 export function withDefaultRules(race: Race): Race {
   const isUsed = race.nodes.some((node) => !Array.isArray(node) && node.broken.includes(1));
   const names = isUsed ? [serialRule, errorRule] : [serialRule];
   return { ...race, rules: names.map((name) => ({ name, sql: null })) };
 }
 
-/** Adds `errorRule` after the explicit rules of a race, if an order breaks it. */
+/** Adds `errorRule` after the explicit rules of a race, if an interleaving breaks it. */
 export function withErrorRule(race: Race): Race {
-  const place = race.rules.length;
-  const isUsed = race.nodes.some((node) => !Array.isArray(node) && node.broken.includes(place));
+  const index = race.rules.length;
+  const isUsed = race.nodes.some((node) => !Array.isArray(node) && node.broken.includes(index));
   return isUsed ? { ...race, rules: [...race.rules, { name: errorRule, sql: null }] } : race;
 }
 
 /** Identifies a failure by its SQLSTATE, or by its message without the ids, times and amounts in it. */
-function failureOf(ended: Ended | undefined): string | undefined {
+function toFailureKey(ended: CallOutcome | undefined): string | undefined {
   if (ended?.ok !== false) return undefined;
   const { thrown } = ended;
-  if (thrown instanceof CallFailure) return sqlStateOf(thrown) ?? thrown.message;
+  if (thrown instanceof CallFailure) return getSqlState(thrown) ?? thrown.message;
   const text = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : inspect(thrown);
-  return sqlStateOf(thrown) ?? text.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "#" : word));
+  return getSqlState(thrown) ?? text.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "#" : word));
 }
 
 /** Returns a function that runs some of the calls in each serial order, and remembers the results. */
-function serialOrdersOf(
-  world: World,
-  calls: readonly Call[],
+function createSerialRunner(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
   options: SerialOptions,
-): (places: readonly number[]) => Promise<readonly Left[]> {
-  const { schema } = world;
+): (participantIndexes: readonly number[]) => Promise<readonly FinishedRun[]> {
+  const { schema } = dbState;
   const { varying } = options;
-  const known = new Map<string, readonly Left[]>();
-  const take = async (places: readonly number[]): Promise<Left> => {
-    const alone = calls.map(({ name, run }, at) => {
-      return { name, run: places.includes(at) ? run : async () => undefined };
+  const cache = new Map<string, readonly FinishedRun[]>();
+  const runSerially = async (participantIndexes: readonly number[]): Promise<FinishedRun> => {
+    const selectedCalls = calls.map(({ name, run }, position) => {
+      return { name, run: participantIndexes.includes(position) ? run : async () => undefined };
     });
-    const choose = (_: number, able: readonly number[]) =>
-      places.find((place) => able.includes(place)) ?? -1;
+    const choose = (_: number, enabled: readonly number[]) =>
+      participantIndexes.find((index) => enabled.includes(index)) ?? -1;
     const { level, connectionsMax = Number.POSITIVE_INFINITY } = options;
-    const order = { level, connectionsMax, choose, known: [], before: options.before };
-    const ran = await runOrder(world, alone, order);
-    return { ran, tables: await world.readTables() };
+    const interleavingOptions = {
+      level,
+      connectionsMax,
+      choose,
+      known: [],
+      before: options.before,
+    };
+    const executed = await runInterleaving(dbState, selectedCalls, interleavingOptions);
+    return { executed, tables: await dbState.readTables() };
   };
-  const takeAll = async (places: readonly number[]): Promise<readonly Left[]> => {
-    const all: Left[] = [];
-    for (const order of permutations(places)) all.push(await take(order));
+  const runAllPermutations = async (
+    participantIndexes: readonly number[],
+  ): Promise<readonly FinishedRun[]> => {
+    const all: FinishedRun[] = [];
+    for (const order of permutations(participantIndexes)) all.push(await runSerially(order));
     const [first] = all;
-    // Repeat the first order to see which values vary.
-    const again = first === undefined ? undefined : await take(places);
-    for (const [at, turn] of (first?.ran.turns ?? []).entries()) {
-      const other = again?.ran.turns[at];
-      if (other !== undefined) compareTurns(turn, other, varying, schema.tables);
+    // Repeat the first serial order to see which values vary.
+    const rerun = first === undefined ? undefined : await runSerially(participantIndexes);
+    for (const [position, step] of (first?.executed.steps ?? []).entries()) {
+      const other = rerun?.executed.steps[position];
+      if (other !== undefined) compareSteps(step, other, varying, schema.tables);
     }
     return all;
   };
-  return async (places) => {
-    const serial = known.get(places.join()) ?? (await takeAll(places));
-    known.set(places.join(), serial);
+  return async (participantIndexes) => {
+    const serial =
+      cache.get(participantIndexes.join()) ?? (await runAllPermutations(participantIndexes));
+    cache.set(participantIndexes.join(), serial);
     return serial;
   };
 }
 
-function withNumbers(varying: Varying, numbered: ReadonlySet<string>): Varying {
+function withSerialColumns(varying: VaryingValues, numbered: ReadonlySet<string>): VaryingValues {
   return { ...varying, columns: new Set([...varying.columns, ...numbered]) };
 }
 
-/** Returns the observable outcome of an order: the tables, and the answers of each call's last transaction. */
-function endText({ ran, tables }: Left, places: readonly number[], reading: Reading): string {
-  const told = new Map<number, RaceAnswer[]>();
+/** Returns the observable outcome of an interleaving: the tables, and the responses of each call's last transaction. */
+function toAnswersKey(
+  { executed, tables }: FinishedRun,
+  participantIndexes: readonly number[],
+  masking: MaskingContext,
+): string {
+  const answersByCall = new Map<number, RaceResponse[]>();
   const texts = new Map<number, string>();
-  for (const { who, statement, answers } of ran.turns) {
-    // Discard the answers of an earlier attempt.
-    if (statement.begin !== undefined) told.set(who, []);
-    texts.set(who, statement.text);
-    for (const [whose, answer] of answers) {
-      const list = told.get(whose) ?? [];
-      told.set(whose, [...list, answerOf(texts.get(whose) ?? "", answer, reading)]);
+  for (const { participantIndex, statement, answers } of executed.steps) {
+    // Discard the responses of an earlier attempt.
+    if (statement.begin !== undefined) answersByCall.set(participantIndex, []);
+    texts.set(participantIndex, statement.text);
+    for (const [responderIndex, answer] of answers) {
+      const list = answersByCall.get(responderIndex) ?? [];
+      answersByCall.set(responderIndex, [
+        ...list,
+        toRaceAnswer(texts.get(responderIndex) ?? "", answer, masking),
+      ]);
     }
   }
-  return JSON.stringify([committedOf(tables, reading), places.map((place) => told.get(place))]);
+  return JSON.stringify([
+    toCommittedState(tables, masking),
+    participantIndexes.map((index) => answersByCall.get(index)),
+  ]);
 }
 
-/** Returns the tables that an order left, and the values that its calls returned. */
-function resultText({ ran, tables }: Left, places: readonly number[], reading: Reading): string {
-  return JSON.stringify([committedOf(tables, reading), places.map((place) => ran.ended[place])]);
+/** Returns the tables that an interleaving left, and the values that its calls returned. */
+function toResultsKey(
+  { executed, tables }: FinishedRun,
+  participantIndexes: readonly number[],
+  masking: MaskingContext,
+): string {
+  return JSON.stringify([
+    toCommittedState(tables, masking),
+    participantIndexes.map((index) => executed.ended[index]),
+  ]);
 }
 
-function permutations(places: readonly number[]): readonly (readonly number[])[] {
-  if (places.length < 2) return [places];
-  return places.flatMap((first) =>
-    permutations(places.filter((place) => place !== first)).map((rest) => [first, ...rest]),
+function permutations(participantIndexes: readonly number[]): readonly (readonly number[])[] {
+  if (participantIndexes.length < 2) return [participantIndexes];
+  return participantIndexes.flatMap((first) =>
+    permutations(participantIndexes.filter((index) => index !== first)).map((rest) => [
+      first,
+      ...rest,
+    ]),
   );
 }

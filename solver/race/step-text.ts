@@ -3,11 +3,11 @@
 const prefix = "-- step: ";
 
 /** Returns the statement that represents an explicit step. */
-export function stepText(name: string): string {
+export function toStepStatement(name: string): string {
   return `${prefix}${name.replace(/[\s\0]+/g, " ")}`;
 }
 
 /** Returns whether a statement is an explicit step. Its effects are outside the database, and unknown. */
-export function isStep(text: string): boolean {
+export function isExplicitStep(text: string): boolean {
   return text.startsWith(prefix) && !/[\n\r]/.test(text);
 }

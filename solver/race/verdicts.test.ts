@@ -2,8 +2,8 @@ import type { Race } from "@receipts/formats/solver/race.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseRaceFile } from "./file/parse-file.ts";
 import { raceFile } from "./race-transactions.ts";
-import { raceText } from "./report/text.ts";
-import { passes } from "./result/errors.ts";
+import { renderRaceText } from "./report/text.ts";
+import { isPassingRace } from "./result/errors.ts";
 import { type Server, startServer } from "./server/start-server.ts";
 
 let server: Server;
@@ -12,9 +12,9 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-type File = { setup: string; ana: string; ben?: string; rule?: string };
+type RaceFileParts = { setup: string; ana: string; ben?: string; rule?: string };
 
-function race({ setup, ana, ben = ana, rule }: File): Promise<Race> {
+function race({ setup, ana, ben = ana, rule }: RaceFileParts): Promise<Race> {
   const rules = rule === undefined ? "" : `-- rule: it is right\n${rule}`;
   const text = `-- setup\n${setup}\n-- transaction ana\n${ana}\n-- transaction ben\n${ben}\n${rules}`;
   const parsed = parseRaceFile(text);
@@ -27,7 +27,7 @@ function race({ setup, ana, ben = ana, rule }: File): Promise<Race> {
   });
 }
 
-const textOf = async (file: File) => raceText(await race(file), 110);
+const renderRace = async (file: RaceFileParts) => renderRaceText(await race(file), 110);
 
 const setup = "create table t (id int primary key, n int); insert into t values (1, 0), (2, 0);";
 const read = "select n from t where id = 1;";
@@ -39,25 +39,27 @@ const deadlock = {
 };
 
 test("without a rule, a deadlock fails the race", async () => {
-  const text = await textOf(deadlock);
+  const text = await renderRace(deadlock);
   expect(text).toContain("BROKEN in 8 of 12 interleavings");
   expect(text).toContain("4: ana failed: 40P01, deadlock; no serial order has this error");
 });
 
 test("with a rule, a deadlock is in the headline, and fails only a strict race", async () => {
-  const found = await race({ ...deadlock, rule: "select min(n) = max(n) from t" });
-  expect(raceText(found, 110)).toContain("the rule holds in all 12 interleavings; 8 deadlock\n");
-  expect([passes(found), passes(found, true)]).toEqual([true, false]);
-  expect(raceText(found, 110, true)).toMatch(/FAILED \(--strict\)[\s\S]*→ failed: 40P01/);
+  const result = await race({ ...deadlock, rule: "select min(n) = max(n) from t" });
+  expect(renderRaceText(result, 110)).toContain(
+    "the rule holds in all 12 interleavings; 8 deadlock\n",
+  );
+  expect([isPassingRace(result), isPassingRace(result, true)]).toEqual([true, false]);
+  expect(renderRaceText(result, 110, true)).toMatch(/FAILED \(--strict\)[\s\S]*→ failed: 40P01/);
 });
 
 test("without a rule, a serialization failure is reported as needing a retry", async () => {
   const ana = `begin isolation level repeatable read; ${lock(1)} commit;`;
-  expect(await textOf({ setup, ana })).toContain("in all 4 interleavings; 2 need a retry");
+  expect(await renderRace({ setup, ana })).toContain("in all 4 interleavings; 2 need a retry");
 });
 
-test("without a rule, an error that a serial order has too does not fail the race", async () => {
-  const text = await textOf({ setup, ana: "begin; insert into t values (3, 0); commit;" });
+test("without a rule, an error that also occurs in a serial order does not fail the race", async () => {
+  const text = await renderRace({ setup, ana: "begin; insert into t values (3, 0); commit;" });
   expect(text).toContain(
     "the rule holds in all 4 interleavings; 4 end in 23505 (unique violation)",
   );
@@ -67,16 +69,16 @@ test.for([
   ["a later row", "select id = 1 from t order by id"],
   ["a later column", "select true, false"],
 ])("a rule is broken by false in %s", async ([, rule]) => {
-  expect(await textOf({ setup, ana: read, rule: `${rule}` })).toContain("BROKEN in 2 of 2");
+  expect(await renderRace({ setup, ana: read, rule: `${rule}` })).toContain("BROKEN in 2 of 2");
 });
 
 test("a rule that is null in every interleaving holds, with a note", async () => {
   expect(
-    await textOf({ setup, ana: read, rule: "select max(n) > 0 from t where id = 3" }),
+    await renderRace({ setup, ana: read, rule: "select max(n) > 0 from t where id = 3" }),
   ).toContain('Note: The rule "it is right" is null in every interleaving, so it checks nothing.');
 });
 
-test.for<readonly [string, Omit<File, "setup"> & { setup?: string }, number, string]>([
+test.for<readonly [string, Omit<RaceFileParts, "setup"> & { setup?: string }, number, string]>([
   [
     "an unknown column in a rule",
     { ana: read, rule: "select /*ana.nn*/0 = 0" },
@@ -101,11 +103,11 @@ test.for<readonly [string, Omit<File, "setup"> & { setup?: string }, number, str
     3,
     'duplicate key value violates unique constraint "t_pkey"',
   ],
-])("a file with %s is refused with its line", async ([, file, line, message]) => {
+])("a file with %s is rejected with the line number", async ([, file, line, message]) => {
   await expect(race({ setup, ...file })).rejects.toMatchObject({ line, message });
 });
 
-test("substituted values keep their text and their type", async () => {
+test("values substituted for placeholders keep their text and their type", async () => {
   const values = `'007'::text as a, -5.50 as b, 5::numeric as c, 'ab '::char(3) as d, 0.1::float8 as e,
     date '2024-01-31' as f, '{1,2}'::int[] as g, 2000000000::bigint as h, true as i`;
   const checks = [..."abcdefghi"].map((name) => {
@@ -114,7 +116,7 @@ test("substituted values keep their text and their type", async () => {
     return `concat(${mark}) = concat(${name}) and pg_typeof(${mark}) = pg_typeof(${name})`;
   });
   const rule = `select ${checks.join(" and ")} is true from (select ${values}) v`;
-  expect(await textOf({ setup, ana: `select ${values};`, rule })).toContain("good in all 2");
+  expect(await renderRace({ setup, ana: `select ${values};`, rule })).toContain("good in all 2");
 });
 
 test("a setup runs pg_dump output, deferred constraints and statements that need their own transaction", async () => {
@@ -132,13 +134,13 @@ CREATE INDEX CONCURRENTLY ON public.notes (body);
 BEGIN; DELETE FROM public.notes; ROLLBACK;
 \unrestrict abc123`;
   const rule = String.raw`select count(*) = 1 from notes where body = e'it''s; -- a\ttab' and next is null`;
-  expect(await textOf({ setup: dump, ana: "table notes;", rule })).toContain("good in all 2");
+  expect(await renderRace({ setup: dump, ana: "table notes;", rule })).toContain("good in all 2");
 });
 
 test("a long trace shows the conflicting statements and the changed tables, and folds the rest", async () => {
   const others = [..."abcdefgh"];
   const reads = others.map((name) => `table ${name};`).join(" ");
-  const text = await textOf({
+  const text = await renderRace({
     setup: `${setup} ${others.map((name) => `create table ${name} (m int);`).join(" ")}`,
     ana: `begin; ${read} ${reads} update t set n = /*n*/0 + 1 where id = 1; commit;`,
     rule: "select n = 2 from t where id = 1",
@@ -168,8 +170,12 @@ test("a long trace shows the conflicting statements and the changed tables, and 
   `);
 });
 
-test("LISTEN, a transaction that always fails, and the default rule's comparison are noted", async () => {
-  const text = await textOf({ setup, ana: "listen jobs;", ben: "insert into t values (1, 0);" });
+test("the report has notes for LISTEN, a transaction that always fails, and the default rule's comparison", async () => {
+  const text = await renderRace({
+    setup,
+    ana: "listen jobs;",
+    ben: "insert into t values (1, 0);",
+  });
   expect(text).toContain("Note: ben fails in every interleaving.\nNote: LISTEN is not explored");
-  expect(await textOf({ setup, ana: `${read} ${lock(1)}` })).toContain("write a rule");
+  expect(await renderRace({ setup, ana: `${read} ${lock(1)}` })).toContain("write a rule");
 });

@@ -2,10 +2,10 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
 
-/** Returns the path of the REPL's history, in the user's XDG state folder. */
-export function historyFile(): string {
-  const folder = process.env["XDG_STATE_HOME"] ?? path.join(homedir(), ".local", "state");
-  return path.join(folder, "yichus", "history");
+/** Returns the path of the REPL's history file, in the user's XDG state directory. */
+export function getHistoryPath(): string {
+  const directory = process.env["XDG_STATE_HOME"] ?? path.join(homedir(), ".local", "state");
+  return path.join(directory, "yichus", "history");
 }
 
 export function readHistory(file: string): string[] {
@@ -14,7 +14,7 @@ export function readHistory(file: string): string[] {
       .split("\n")
       .filter((line) => line !== "");
   } catch {
-    // There is none yet, or it may not be read: the session works without it.
+    // The file is missing or unreadable. The session works without it.
     return [];
   }
 }
@@ -24,6 +24,6 @@ export function writeHistory(file: string, history: readonly string[]): void {
     mkdirSync(path.dirname(file), { recursive: true });
     writeFileSync(file, `${history.join("\n")}\n`);
   } catch {
-    // A home that cannot be written keeps no history.
+    // If the home directory is not writable, the history is not saved.
   }
 }

@@ -1,9 +1,9 @@
 import { createInterface, type Interface } from "node:readline";
-import type { World } from "@receipts/command-line/world.ts";
-import { noSource } from "../bosatsu/expression/ask.ts";
-import { answerLine, type Session } from "../bosatsu/expression/session.ts";
+import type { CommandContext } from "@receipts/command-line/context.ts";
+import { emptySource } from "../bosatsu/expression/compile-expression.ts";
+import { handleReplLine, type ReplSession } from "../bosatsu/expression/session.ts";
 import { readSources } from "../tasks/sources.ts";
-import { historyFile, readHistory, writeHistory } from "./history.ts";
+import { getHistoryPath, readHistory, writeHistory } from "./history.ts";
 
 const historyMax = 1000;
 
@@ -12,52 +12,55 @@ const welcome = `Type an expression to evaluate it, or a definition to keep it: 
 `;
 
 /** Runs the REPL. Expressions are evaluated in the scope of the last source given. */
-export async function repl(
+export async function runRepl(
   { paths }: { readonly paths: readonly string[] },
-  world: World,
+  context: CommandContext,
 ): Promise<number> {
-  const reading = readSources(world.files, paths);
-  if (!reading.ok) {
-    for (const fault of reading.faults) world.error(`${fault}\n`);
+  const loaded = readSources(context.files, paths);
+  if (!loaded.ok) {
+    for (const message of loaded.errors) context.error(`${message}\n`);
     return 2;
   }
-  const { sources } = reading;
-  await answerAll({ sources: sources.length === 0 ? [noSource] : sources, begun: "" }, world);
+  const { sources } = loaded;
+  await evaluateLines(
+    { sources: sources.length === 0 ? [emptySource] : sources, pendingInput: "" },
+    context,
+  );
   return 0;
 }
 
-async function answerAll(start: Session, world: World): Promise<void> {
+async function evaluateLines(start: ReplSession, context: CommandContext): Promise<void> {
   const isTerminal = process.stdin.isTTY === true;
-  const lines = isTerminal ? typedLines() : createInterface({ input: process.stdin });
-  const ready = (prompt: string): void => {
+  const lines = isTerminal ? openTerminalInput() : createInterface({ input: process.stdin });
+  const showPrompt = (prompt: string): void => {
     lines.setPrompt(prompt);
     if (isTerminal) lines.prompt();
   };
-  if (isTerminal) world.out(welcome);
-  ready("> ");
+  if (isTerminal) context.out(welcome);
+  showPrompt("> ");
   let session = start;
   for await (const line of lines) {
     if (line.trim() === ":quit") break;
-    const answer = answerLine(session, line, (traced) => world.error(`${traced}\n`));
-    session = answer.session.sources.length === 0 ? start : answer.session;
-    world.error(answer.fault ?? "");
-    world.out(answer.text ?? "");
-    ready(session.begun === "" ? "> " : ". ");
+    const response = handleReplLine(session, line, (traced) => context.error(`${traced}\n`));
+    session = response.session.sources.length === 0 ? start : response.session;
+    context.error(response.fault ?? "");
+    context.out(response.text ?? "");
+    showPrompt(session.pendingInput === "" ? "> " : ". ");
   }
   lines.close();
 }
 
 /** Opens the terminal for input, with the history of earlier sessions. */
-function typedLines(): Interface {
-  const kept = historyFile();
+function openTerminalInput(): Interface {
+  const historyPath = getHistoryPath();
   const lines = createInterface({
     input: process.stdin,
     output: process.stdout,
-    history: readHistory(kept),
+    history: readHistory(historyPath),
     historySize: historyMax,
     removeHistoryDuplicates: true,
     prompt: "> ",
   });
-  lines.on("history", (history: readonly string[]) => writeHistory(kept, history));
+  lines.on("history", (history: readonly string[]) => writeHistory(historyPath, history));
   return lines;
 }

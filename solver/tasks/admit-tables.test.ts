@@ -1,29 +1,32 @@
-import { runOverFiles } from "@receipts/command-line/run-over-files.ts";
+import { runInMemory } from "@receipts/command-line/run-in-memory.ts";
 import { describe, expect, test } from "vitest";
-import { programText } from "../declared/program-text.ts";
-import { yichusInShell } from "../shell-commands.ts";
+import { generateProgram } from "../declared/generate-program.ts";
+import { shellProgram } from "../shell-commands.ts";
 
 type Files = Readonly<Record<string, string>>;
 
 const transfer = { takes: ["source"], adds: ["target"], amount: "amount" };
-const rulesWith = (limits: object = {}, rest: object = { newKeys: 0 }): string =>
+const rulesWith = (limits: object = {}, overrides: object = { newKeys: 0 }): string =>
   JSON.stringify({
     operations: { transfer },
     limits: { floor: { atLeast: 0 }, ...limits },
-    ...rest,
+    ...overrides,
   });
-const batchOf = (...rows: string[]): string => `id,source,target,amount\n${rows.join("\n")}\n`;
+const toBatchCsv = (...rows: string[]): string => `id,source,target,amount\n${rows.join("\n")}\n`;
 
-const usual: Files = {
+const defaultFiles: Files = {
   "rules.json": rulesWith(),
-  batch: batchOf("rent,ann,bo,50"),
+  batch: toBatchCsv("rent,ann,bo,50"),
   state: "account,balance\nann,200\nbo,60\n",
 };
 
-async function yichus(line: string, files: Files) {
-  const named = Object.entries({ ...usual, ...files }).map(([name, text]) => ({ name, text }));
-  const args = line.trim().split(" ");
-  const { files: saved, ...run } = await runOverFiles(yichusInShell, { args, files: named }, {});
+async function yichus(commandLine: string, files: Files) {
+  const named = Object.entries({ ...defaultFiles, ...files }).map(([name, text]) => ({
+    name,
+    text,
+  }));
+  const args = commandLine.trim().split(" ");
+  const { files: saved, ...run } = await runInMemory(shellProgram, { args, files: named }, {});
   const written: Files = Object.fromEntries(saved.map(({ name, text }) => [name, text]));
   return { ...run, written };
 }
@@ -31,41 +34,51 @@ async function yichus(line: string, files: Files) {
 const admit = (files: Files, flags = "") =>
   yichus(`admit rules.json --batch batch --state state --next-state next ${flags}`, files);
 
-async function expectRefusal(running: ReturnType<typeof yichus>, message: string): Promise<void> {
+async function expectFailure(running: ReturnType<typeof yichus>, message: string): Promise<void> {
   const { exitCode, stdout, stderr, written } = await running;
   expect(stderr).toContain(message);
   expect({ exitCode, stdout, written }).toEqual({ exitCode: 2, stdout: "", written: {} });
 }
 
-const points = {
+const filesWithPoints = {
   batch: "id;source;target;amount\nt1;ann;bo;2.000\n",
   state: "account;balance\nann;12.000\nbo;250\n",
 };
 
 test.each<[string, Files, string, string]>([
-  ["a declared decimal mark", points, "--decimal-mark ,", "account;balance\nann;10000\nbo;2250\n"],
+  [
+    "a declared decimal mark",
+    filesWithPoints,
+    "--decimal-mark ,",
+    "account;balance\nann;10000\nbo;2250\n",
+  ],
   [
     "points as the declared decimal mark",
-    points,
+    filesWithPoints,
     "--decimal-mark .",
     "account;balance\nann;10\nbo;252\n",
   ],
-  ["a scale of 0 with semicolons", points, "--scale 0", "account;balance\nann;10000\nbo;2250\n"],
   [
-    "a decimal mark that another row shows",
+    "a scale of 0 with semicolons",
+    filesWithPoints,
+    "--scale 0",
+    "account;balance\nann;10000\nbo;2250\n",
+  ],
+  [
+    "a decimal mark inferred from another row",
     { state: "account,balance\nann,12.000\nbo,1.000.000\n" },
     "",
     "account,balance\nann,11950\nbo,1000050\n",
   ],
   [
     "decimal amounts",
-    { batch: batchOf("rent,ann,bo,12.5"), state: 'account,balance\nann,"$1,200.50"\nbo,60\n' },
+    { batch: toBatchCsv("rent,ann,bo,12.5"), state: 'account,balance\nann,"$1,200.50"\nbo,60\n' },
     "--scale 2",
     "account,balance\nann,1188.00\nbo,72.50\n",
   ],
   [
     "three decimal places",
-    { batch: batchOf("rent,ann,bo,1.250"), state: "account,balance\nann,12.000\n" },
+    { batch: toBatchCsv("rent,ann,bo,1.250"), state: "account,balance\nann,12.000\n" },
     "--scale 3",
     "account,balance\nann,10.750\nbo,1.250\n",
   ],
@@ -92,7 +105,7 @@ test.each<[string, Files, string, string]>([
   ],
   [
     "keys that differ in a space",
-    { batch: batchOf("a,ann,cy ,1"), state: "account,balance\nann,200\ncy,7\ncy ,40\n" },
+    { batch: toBatchCsv("a,ann,cy ,1"), state: "account,balance\nann,200\ncy,7\ncy ,40\n" },
     "",
     'account,balance\nann,199\ncy,7\n"cy ",41\n',
   ],
@@ -125,7 +138,7 @@ test.each<[string, Files, string, string]>([
   ],
   [
     "an id and a key named total",
-    { batch: batchOf("a,ann,total,5", "total,ann,bo,6") },
+    { batch: toBatchCsv("a,ann,total,5", "total,ann,bo,6") },
     "",
     "account,balance\nann,189\nbo,66\ntotal,5\n",
   ],
@@ -135,29 +148,33 @@ test.each<[string, Files, string, string]>([
 
 test.each<[Files, string, string]>([
   [
-    points,
+    filesWithPoints,
     "",
     'state: row 2: column "balance": "12.000" is ambiguous (12 or 12000); pass --decimal-mark',
   ],
-  [{ batch: batchOf("a,ann,bo,12.500") }, "", '"12.500" is ambiguous (12.5 or 12500)'],
-  [{ batch: batchOf("a,ann,bo,12.345") }, "--scale 2", '"12.345" is ambiguous (12.345 or 12345)'],
-  [{ batch: batchOf('a,ann,bo,"1,234"') }, "--scale 3", '"1,234" is ambiguous (1.234 or 1234)'],
-  [{ batch: batchOf("a,ann,bo,12.50") }, "", "for decimal amounts, pass --scale 2"],
-  [{ batch: batchOf("a,ann,bo,0.125") }, "--scale 2", "more decimal places than --scale 2"],
-  [{ batch: batchOf("a,ann,bo,1.23457E+11") }, "", "was rounded by a spreadsheet"],
-  [{ batch: batchOf("a,ann,bo,1,200") }, "", `row 2: "200" is beyond the header's 4 columns`],
+  [{ batch: toBatchCsv("a,ann,bo,12.500") }, "", '"12.500" is ambiguous (12.5 or 12500)'],
+  [
+    { batch: toBatchCsv("a,ann,bo,12.345") },
+    "--scale 2",
+    '"12.345" is ambiguous (12.345 or 12345)',
+  ],
+  [{ batch: toBatchCsv('a,ann,bo,"1,234"') }, "--scale 3", '"1,234" is ambiguous (1.234 or 1234)'],
+  [{ batch: toBatchCsv("a,ann,bo,12.50") }, "", "for decimal amounts, pass --scale 2"],
+  [{ batch: toBatchCsv("a,ann,bo,0.125") }, "--scale 2", "more decimal places than --scale 2"],
+  [{ batch: toBatchCsv("a,ann,bo,1.23457E+11") }, "", "was rounded by a spreadsheet"],
+  [{ batch: toBatchCsv("a,ann,bo,1,200") }, "", `row 2: "200" is beyond the header's 4 columns`],
   [{ state: "k,balance\nann,1,200\n" }, "", `row 2: "200" is beyond the header's 2 columns`],
   [{ state: '{"ann": 0.1234567890123456}' }, "--scale 18", "may have lost digits"],
-  [{ batch: batchOf("rent,ann,,50") }, "", 'batch: row 2: the column "target" is empty'],
+  [{ batch: toBatchCsv("rent,ann,,50") }, "", 'batch: row 2: the column "target" is empty'],
   [
     { batch: '{"id":"a","operation":"transfer","input":{"source":"ann","target":"","amount":1}}' },
     "",
     'The operation "a" has an empty key',
   ],
-  [{ batch: batchOf("a,ann,bo ,1") }, "", 'would create the key "bo ", but state has "bo"'],
+  [{ batch: toBatchCsv("a,ann,bo ,1") }, "", 'would create the key "bo ", but state has "bo"'],
   [{ state: "k,balance\nann,99\nbo ,1\n" }, "", 'would create the key "bo", but state has "bo "'],
   [
-    { batch: batchOf("a,ann,bo,50", "Total,,,50") },
+    { batch: toBatchCsv("a,ann,bo,50", "Total,,,50") },
     "",
     'row 3: "Total" looks like a row of totals',
   ],
@@ -181,8 +198,8 @@ test.each<[Files, string, string]>([
     "",
     'rules.json: The bound "cap" refers to the key "zed"',
   ],
-])("admit refuses %j %s and writes nothing", (files, flags, message) =>
-  expectRefusal(admit(files, flags), message),
+])("admit rejects %j %s and writes nothing", (files, flags, message) =>
+  expectFailure(admit(files, flags), message),
 );
 
 test.each<[Files, string]>([
@@ -202,7 +219,7 @@ test.each<[Files, string]>([
 test("with --scale, limits are decimal amounts, and reports and explain print decimals", async () => {
   const files = {
     "rules.json": rulesWith({ cap: { atMost: 100, key: "bo" } }, { newKeys: "0.5" }),
-    batch: batchOf("a,ann,bo,39.99", "b,ann,bo,0.02", "c,ann,cy,1"),
+    batch: toBatchCsv("a,ann,bo,39.99", "b,ann,bo,0.02", "c,ann,cy,1"),
   };
   const { stdout, written } = await admit(files, "--scale 2 --result r.json");
   expect(stdout).toContain("cap on bo, 0.01 short");
@@ -212,19 +229,25 @@ test("with --scale, limits are decimal amounts, and reports and explain print de
   expect((await yichus("explain r.json b", compact)).stdout).toContain(
     "(bo at most 100.00): it adds 0.02, but the headroom is 0.01 (39.99 of 40.00 is reserved by a)",
   );
-  await expectRefusal(yichus("verify-certificate r.json", compact), "without --compact");
+  await expectFailure(yichus("verify-certificate r.json", compact), "without --compact");
 });
 
 test("with several numbers in an input, --scale applies only to the named fields", async () => {
   const operations = { transfer: { ...transfer, notes: ["invoice"] } };
-  const text = programText({ operations, limits: {} }, { package: "P", about: "Transfers." });
+  const text = generateProgram(
+    { operations, limits: {} },
+    { package: "P", description: "Transfers." },
+  );
   const files = {
     "p.bosatsu": text.replace('invoice: String = ""', "invoice: Int"),
     batch: "source,target,amount,invoice\nann,bo,1.5,17\n",
   };
-  const line = "admit p.bosatsu --batch batch --state state --scale 2 --format json";
-  await expectRefusal(yichus(line, files), "Transfer has several numeric fields: amount, invoice");
-  const { stdout } = await yichus(`${line} --amount-field amount`, files);
+  const commandLine = "admit p.bosatsu --batch batch --state state --scale 2 --format json";
+  await expectFailure(
+    yichus(commandLine, files),
+    "Transfer has several numeric fields: amount, invoice",
+  );
+  const { stdout } = await yichus(`${commandLine} --amount-field amount`, files);
   expect(JSON.parse(stdout).operations).toMatchObject([
     { input: { amount: "150", invoice: "17" } },
   ]);
@@ -232,15 +255,18 @@ test("with several numbers in an input, --scale applies only to the named fields
 
 describe("--carry", () => {
   /** Runs a batch, and returns the files for the next run. */
-  async function after(files: Files, flags = ""): Promise<Files> {
+  async function runAndCarry(files: Files, flags = ""): Promise<Files> {
     const { exitCode, stderr, written } = await admit(files, `--carry queue ${flags}`);
     expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: "" });
     return { queue: written["queue"] ?? "", state: written["next"] ?? "" };
   }
 
-  test("an id that any earlier batch admitted is refused", async () => {
-    const second = await after({ ...(await after({})), batch: batchOf("tea,ann,bo,1") });
-    await expectRefusal(
+  test("rejects an id that any earlier batch admitted", async () => {
+    const second = await runAndCarry({
+      ...(await runAndCarry({})),
+      batch: toBatchCsv("tea,ann,bo,1"),
+    });
+    await expectFailure(
       admit(second, "--carry queue"),
       'batch: row 2: id: "rent" was already admitted, according to queue',
     );
@@ -248,7 +274,7 @@ describe("--carry", () => {
 
   test("rows without ids collide neither with queued nor with admitted rows", async () => {
     const batch = "source,target,amount\nann,bo,500\nann,bo,5\n";
-    const second = await after({ ...(await after({ batch })), batch });
+    const second = await runAndCarry({ ...(await runAndCarry({ batch })), batch });
     expect(JSON.parse(second["queue"] ?? "")).toMatchObject({
       operations: [{ id: "row 2" }, { id: "row 2 of batch 2" }],
       admitted: ["row 3", "row 3 of batch 2"],
@@ -256,17 +282,19 @@ describe("--carry", () => {
     expect(second["state"]).toBe("account,balance\nann,190\nbo,70\n");
   });
 
-  test("a stale state is refused with the way to recover, and --accept-state continues", async () => {
-    const { queue = "" } = await after({ batch: batchOf("rent,ann,bo,50", "car,ann,bo,900") });
-    await expectRefusal(admit({ queue }, "--carry queue"), "Pass the balances after that write");
-    const deposited = { queue, batch: batchOf(), state: "account,balance\nann,1150\nbo,110\n" };
-    await expectRefusal(admit(deposited, "--carry queue"), "pass --accept-state");
-    const { state } = await after(deposited, "--accept-state");
+  test("rejects a stale state with a recovery hint, and accepts it with --accept-state", async () => {
+    const { queue = "" } = await runAndCarry({
+      batch: toBatchCsv("rent,ann,bo,50", "car,ann,bo,900"),
+    });
+    await expectFailure(admit({ queue }, "--carry queue"), "Pass the balances after that write");
+    const deposited = { queue, batch: toBatchCsv(), state: "account,balance\nann,1150\nbo,110\n" };
+    await expectFailure(admit(deposited, "--carry queue"), "pass --accept-state");
+    const { state } = await runAndCarry(deposited, "--accept-state");
     expect(state).toBe("account,balance\nann,250\nbo,1010\n");
   });
 
-  test("queued amounts are not read at another scale", async () => {
-    const files = await after({ batch: batchOf("car,ann,bo,900") }, "--scale 2");
-    await expectRefusal(admit(files, "--carry queue"), "Pass --scale 2 until the queue is empty");
+  test("rejects a queue whose amounts were written at a different scale", async () => {
+    const files = await runAndCarry({ batch: toBatchCsv("car,ann,bo,900") }, "--scale 2");
+    await expectFailure(admit(files, "--carry queue"), "Pass --scale 2 until the queue is empty");
   });
 });

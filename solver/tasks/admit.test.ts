@@ -3,89 +3,90 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { afterAll, beforeEach, expect, test } from "vitest";
-import { certify } from "../certificate/certificate.ts";
+import { verifyCertificate } from "../certificate/certificate.ts";
 import { admit } from "../index.ts";
-import { yichusIn } from "./yichus.testing.ts";
+import { createDirectoryRunner } from "./yichus.testing.ts";
 
-/** The real program, in a folder with the demo's files. */
+/** Runs the real command in a directory with the demo's files. */
 
 const demo = new URL("../../content/demos/admission/", import.meta.url);
 const names = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"];
 const batchName = "batch-sample.json";
-const folder = mkdtempSync(join(tmpdir(), "yichus-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+const directory = mkdtempSync(join(tmpdir(), "yichus-"));
+afterAll(() => rmSync(directory, { recursive: true }));
 
-const original = (name: string): string => readFileSync(new URL(name, demo), "utf8");
+const readOriginal = (name: string): string => readFileSync(new URL(name, demo), "utf8");
 
 beforeEach(() => {
-  for (const name of readdirSync(folder)) rmSync(join(folder, name));
-  for (const name of [...names, batchName]) writeFileSync(join(folder, name), original(name));
+  for (const name of readdirSync(directory)) rmSync(join(directory, name));
+  for (const name of [...names, batchName])
+    writeFileSync(join(directory, name), readOriginal(name));
 });
 
-const yichus = yichusIn(folder);
+const yichus = createDirectoryRunner(directory);
 
 function edit(name: string, from: string, to: string): void {
-  writeFileSync(join(folder, name), original(name).replace(from, to));
+  writeFileSync(join(directory, name), readOriginal(name).replace(from, to));
 }
 
-const line = ["admit", ...names, "--batch", batchName, "--result", "admission.json"];
+const admitArgs = ["admit", ...names, "--batch", batchName, "--result", "admission.json"];
 
-test("a clean batch: exit 0, a table, and the same bytes as a program gets", async () => {
-  const { status, stdout, stderr } = await yichus(...line);
+test("a clean batch exits with 0, prints a table, and writes the same result as the library", async () => {
+  const { status, stdout, stderr } = await yichus(...admitArgs);
   expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
   expect(stdout).toContain("5 admitted, 3 deferred, 0 inconclusive.");
-  const answered = await admit({
-    sources: names.map((path) => ({ path, text: original(path) })),
-    batch: { path: batchName, text: original(batchName) },
+  const libraryResult = await admit({
+    sources: names.map((path) => ({ path, text: readOriginal(path) })),
+    batch: { path: batchName, text: readOriginal(batchName) },
   });
-  const { document } = answered.ok ? answered : {};
-  expect(readFileSync(join(folder, "admission.json"), "utf8")).toBe(document);
-  expect(readdirSync(folder)).toHaveLength(5);
-  expect((await yichus(...line, "--format", "json")).stdout).toBe(document);
+  const { document } = libraryResult.ok ? libraryResult : {};
+  expect(readFileSync(join(directory, "admission.json"), "utf8")).toBe(document);
+  expect(readdirSync(directory)).toHaveLength(5);
+  expect((await yichus(...admitArgs, "--format", "json")).stdout).toBe(document);
 });
 
-test("a handler that credits twice: exit 1, and where it drifts", async () => {
+test("a handler that credits twice exits with 1 and reports where it drifts", async () => {
   edit("ledger_handlers.bosatsu", ".add(amount))", ".add(amount).add(amount))");
-  const { status, stdout } = await yichus(...line);
+  const { status, stdout } = await yichus(...admitArgs);
   expect(status).toBe(1);
   expect(stdout).toContain(
     "t1 (transfer): D should be 180 and is 210. See ledger_handlers.bosatsu:19:10.",
   );
-  expect(existsSync(join(folder, "admission.json"))).toBe(true);
+  expect(existsSync(join(directory, "admission.json"))).toBe(true);
 });
 
-test("a syntax error: exit 2, its place, and no result", async () => {
+test("a syntax error exits with 2, reports its location and writes no result", async () => {
   edit("ledger_handlers.bosatsu", "pure(True)", "pure(True");
-  const { status, stdout, stderr } = await yichus(...line);
+  const { status, stdout, stderr } = await yichus(...admitArgs);
   expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
   expect(stderr).toContain("ledger_handlers.bosatsu:21:3: ParseFailure");
-  expect(existsSync(join(folder, "admission.json"))).toBe(false);
+  expect(existsSync(join(directory, "admission.json"))).toBe(false);
 });
 
-test("a malformed batch: exit 2, its place, and no result", async () => {
+test("a malformed batch exits with 2, reports the location and writes no result", async () => {
   edit(batchName, '"amount": "100"', '"amount": 1.5');
-  const { status, stderr } = await yichus(...line);
+  const { status, stderr } = await yichus(...admitArgs);
   expect(status).toBe(2);
   expect(stderr).toBe(
     "batch-sample.json: at /1/input/amount: expected an integer, as a number or a decimal string, found a non-integer number.\n",
   );
-  expect(existsSync(join(folder, "admission.json"))).toBe(false);
+  expect(existsSync(join(directory, "admission.json"))).toBe(false);
 });
 
-const usage: readonly (readonly [readonly string[], string])[] = [
+const usageErrors: readonly (readonly [readonly string[], string])[] = [
   [["admit", "ledger.bosatsu"], "missing required option --batch <file>"],
   [
     ["admit", ...names, "--batch", "none.json"],
     "none.json: cannot be read: no such file was provided.",
   ],
   [["admit", "none.bosatsu", "--batch", batchName], "none.bosatsu: no such file or directory."],
-  [[...line, "--search-bound", "21"], "a whole number from 0 to 20, not"],
-  [[...line, "--search-bound", "-1"], "a whole number from 0 to 20, not"],
-  [[...line, "--format", "xml"], "--format takes text or json"],
+  [[...admitArgs, "--search-bound", "21"], "a whole number from 0 to 20, not"],
+  [[...admitArgs, "--search-bound", "-1"], "a whole number from 0 to 20, not"],
+  [[...admitArgs, "--format", "xml"], "--format takes text or json"],
   [["admitt"], 'unknown command "admitt"'],
 ];
 
-for (const [args, expected] of usage) {
+for (const [args, expected] of usageErrors) {
   test(`yichus ${args.join(" ")}`, async () => {
     const { status, stdout, stderr } = await yichus(...args);
     expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
@@ -93,8 +94,8 @@ for (const [args, expected] of usage) {
   });
 }
 
-/** How many have to be searched together, what was asked for, and what is said; none: all are decided. */
-const searched: readonly (readonly [number, readonly string[], number | undefined])[] = [
+/** Each case is the group size, the arguments, and the bound that the report names (undefined if all are decided). */
+const searchBoundCases: readonly (readonly [number, readonly string[], number | undefined])[] = [
   [8, [], undefined],
   [9, [], 8],
   [9, ["--search-bound", "9"], undefined],
@@ -103,25 +104,28 @@ const searched: readonly (readonly [number, readonly string[], number | undefine
   [21, ["--search-bound", "20"], 20],
 ];
 
-for (const [size, args, bound] of searched) {
+for (const [size, args, bound] of searchBoundCases) {
   test(`${size} operations on a key of a policy, ${args.join(" ") || "no bound given"}`, async () => {
     const policy = "ledger_parity.spec.bosatsu";
-    writeFileSync(join(folder, policy), original(policy));
+    writeFileSync(join(directory, policy), readOriginal(policy));
     const transfer = (id: string, target: string) => ({
       id,
       operation: "transfer",
       input: { source: "A", target, amount: "2" },
     });
-    const together = Array.from({ length: size }, (_, at) => transfer(`t${at + 1}`, "D"));
-    writeFileSync(join(folder, batchName), JSON.stringify([...together, transfer("apart", "B")]));
+    const together = Array.from({ length: size }, (_, index) => transfer(`t${index + 1}`, "D"));
+    writeFileSync(
+      join(directory, batchName),
+      JSON.stringify([...together, transfer("apart", "B")]),
+    );
     const sources = names.with(1, policy);
     const { status, stdout } = await yichus(
       ...["admit", ...sources, "--batch", batchName, "--result", "admission.json", "--explain"],
       ...args,
     );
-    const result = readFileSync(join(folder, "admission.json"), "utf8");
+    const result = readFileSync(join(directory, "admission.json"), "utf8");
     const { operations, admitted } = decodeAdmission(result);
-    expect(certify(result)).toMatchObject({ ok: true });
+    expect(verifyCertificate(result)).toMatchObject({ ok: true });
     if (bound === undefined) {
       expect(status).toBe(0);
       expect(stdout).toContain(`${size + 1} admitted, 0 deferred, 0 inconclusive.`);
@@ -139,7 +143,7 @@ for (const [size, args, bound] of searched) {
       reason: "search bound exhausted",
       about: { component: 0, size, bound },
     });
-    // What is not decided is not written, and holds nothing that others could have.
+    // An undecided operation is not written, and reserves no headroom.
     expect(admitted).toEqual(["apart"]);
   });
 }
@@ -150,74 +154,79 @@ test("help exits with 0 and shows an example", async () => {
   expect(stdout).toContain("--batch batch-sample.json --result admission.json");
 });
 
-test("a queue is made, carried, written anew, and what is left out again and again is named", async () => {
-  const carry = [...line, "--carry", "deferred.json"];
-  const ages = (): readonly string[] => {
-    const { operations } = JSON.parse(readFileSync(join(folder, "deferred.json"), "utf8"));
+test("--carry creates and rewrites the queue, and reports repeatedly deferred operations", async () => {
+  const carry = [...admitArgs, "--carry", "deferred.json"];
+  const readAges = (): readonly string[] => {
+    const { operations } = JSON.parse(readFileSync(join(directory, "deferred.json"), "utf8"));
     return operations.map(({ id, age }: { id: string; age: number }) => `${id} ${age}`);
   };
   expect(await yichus(...carry)).toMatchObject({ status: 0, stderr: "" });
-  expect(ages()).toEqual(["t4 1", "t6 1", "t7 1"]);
+  expect(readAges()).toEqual(["t4 1", "t6 1", "t7 1"]);
   writeFileSync(
-    join(folder, batchName),
+    join(directory, batchName),
     '[{"id": "u1", "operation": "transfer", "input": {"source": "A", "target": "B", "amount": 150}}]',
   );
-  // Those who wait are asked first, so this time it is the new one that finds no room.
+  // Queued operations are decided first, so this time the new operation lacks headroom.
   expect(await yichus(...carry)).toMatchObject({ status: 0, stderr: "" });
-  expect(ages()).toEqual(["u1 1"]);
+  expect(readAges()).toEqual(["u1 1"]);
   writeFileSync(
-    join(folder, batchName),
+    join(directory, batchName),
     '[{"id": "big", "operation": "transfer", "input": {"source": "A", "target": "B", "amount": 201}}]',
   );
-  writeFileSync(join(folder, "deferred.json"), '{"schema": "yichus.deferred/1", "operations": []}');
+  writeFileSync(
+    join(directory, "deferred.json"),
+    '{"schema": "yichus.deferred/1", "operations": []}',
+  );
   await yichus(...carry);
-  writeFileSync(join(folder, batchName), "[]");
+  writeFileSync(join(directory, batchName), "[]");
   await yichus(...carry);
   const { stdout } = await yichus(...carry);
   expect(stdout).toContain("Repeatedly deferred: big");
-  expect(ages()).toEqual(["big 3"]);
-  const result = readFileSync(join(folder, "admission.json"), "utf8");
+  expect(readAges()).toEqual(["big 3"]);
+  const result = readFileSync(join(directory, "admission.json"), "utf8");
   expect(JSON.parse(result)).toMatchObject({ starving: ["big"], operations: [{ age: 2 }] });
   expect(await yichus("verify-certificate", "admission.json")).toMatchObject({ status: 0 });
 });
 
-test("a queue that is none, or shares an id with the batch, is refused with its place", async () => {
-  const refusal = async (text: string): Promise<string> => {
-    writeFileSync(join(folder, "deferred.json"), text);
-    const { status, stderr } = await yichus(...line, "--carry", "deferred.json");
+test("a queue that is malformed or shares an id with the batch is rejected with the location", async () => {
+  const runWithInvalidQueue = async (text: string): Promise<string> => {
+    writeFileSync(join(directory, "deferred.json"), text);
+    const { status, stderr } = await yichus(...admitArgs, "--carry", "deferred.json");
     expect(status).toBe(2);
-    expect(readFileSync(join(folder, "deferred.json"), "utf8")).toBe(text);
+    expect(readFileSync(join(directory, "deferred.json"), "utf8")).toBe(text);
     return stderr;
   };
   const queue = (input: string): string =>
     `{"schema": "yichus.deferred/1", "operations": [{"id": "t1", "operation": "transfer", "input": ${input}, "age": 1}]}`;
-  expect(await refusal("{")).toContain("deferred.json:1:2: ");
-  expect(await refusal(queue("1"))).toContain("deferred.json: at /operations/0/input: ");
-  expect(await refusal(queue('{"source": "A", "target": "B", "amount": 1}'))).toContain(
+  expect(await runWithInvalidQueue("{")).toContain("deferred.json:1:2: ");
+  expect(await runWithInvalidQueue(queue("1"))).toContain(
+    "deferred.json: at /operations/0/input: ",
+  );
+  expect(await runWithInvalidQueue(queue('{"source": "A", "target": "B", "amount": 1}'))).toContain(
     'batch-sample.json: at /0/id: the id "t1" is already used by a carried operation.',
   );
 });
 
-test("as many as can be, where greed would admit one", async () => {
+test("--mode maximum admits two operations where greedy mode admits one", async () => {
   const transfer = (id: string, amount: number): object => ({
     id,
     operation: "transfer",
     input: { source: "A", target: "B", amount },
   });
   const batch = [transfer("all", 200), transfer("half", 100), transfer("other", 100)];
-  writeFileSync(join(folder, batchName), JSON.stringify(batch));
-  expect((await yichus(...line)).stdout).toContain("1 admitted, 2 deferred, 0 inconclusive.");
-  const { stdout } = await yichus(...line, "--mode", "maximum", "--replay", "witness");
+  writeFileSync(join(directory, batchName), JSON.stringify(batch));
+  expect((await yichus(...admitArgs)).stdout).toContain("1 admitted, 2 deferred, 0 inconclusive.");
+  const { stdout } = await yichus(...admitArgs, "--mode", "maximum", "--replay", "witness");
   expect(stdout).toContain("2 admitted, 1 deferred, 0 inconclusive.");
   expect(stdout).toContain("Replayed through the handlers: 1 orders with 2 steps;");
   expect(await yichus("verify-certificate", "admission.json")).toMatchObject({ status: 0 });
 });
 
-test("a result in which a sum was changed is refuted, and what is no result cannot be", async () => {
-  await yichus(...line);
-  const result = readFileSync(join(folder, "admission.json"), "utf8");
+test("verify-certificate refutes a result with an altered sum, and exits with 2 for other files", async () => {
+  await yichus(...admitArgs);
+  const result = readFileSync(join(directory, "admission.json"), "utf8");
   expect((await yichus("verify-certificate", "admission.json")).stdout).toContain("claims hold.");
-  writeFileSync(join(folder, "admission.json"), result.replace('"low": "70"', '"low": "80"'));
+  writeFileSync(join(directory, "admission.json"), result.replace('"low": "70"', '"low": "80"'));
   expect(await yichus("verify-certificate", "admission.json")).toMatchObject({
     status: 1,
     stdout: 'Refuted at /keys/0/interval/low: found "80", expected "70".\n',

@@ -1,15 +1,18 @@
-import type { Files, World } from "@receipts/command-line/world.ts";
-import { type AdmissionInParts, admissionText } from "@receipts/formats/solver/admission-text.ts";
-import type { Admitted, GivenFile, Submission } from "../admission/admit.ts";
+import type { CommandContext, FileReader } from "@receipts/command-line/context.ts";
+import {
+  type LazyAdmission,
+  streamAdmissionJson,
+} from "@receipts/formats/solver/encode-admission.ts";
+import type { AdmissionSubmission, AdmitOutcome, InputFile } from "../admission/admit.ts";
 import { admit } from "../admission/admit.ts";
-import type { Mode } from "../admission/decide/decide.ts";
-import type { Layout } from "../admission/layout/layout.ts";
-import type { ReplayOption } from "../admission/replay/orders.ts";
+import type { AdmissionMode } from "../admission/decide/decide.ts";
+import type { FileLayout } from "../admission/layout/layout.ts";
+import type { ReplayMode } from "../admission/replay/orders.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import { reportFaults } from "./refusal.ts";
-import { type ReadText, readSources, readText } from "./sources.ts";
+import { reportErrors } from "./failure.ts";
+import { type ReadTextResult, readSources, readText } from "./sources.ts";
 
-export type AdmitFlags = Layout & {
+export type AdmitFlags = FileLayout & {
   readonly paths: readonly string[];
   readonly batch: string;
   readonly result: string | undefined;
@@ -18,22 +21,22 @@ export type AdmitFlags = Layout & {
   readonly nextState?: string | undefined;
   readonly acceptState?: boolean;
   readonly compact?: boolean;
-  readonly tables?: Submission["tables"];
+  readonly tables?: AdmissionSubmission["tables"];
   readonly searchBound: number;
-  readonly mode: Mode;
-  readonly replay: ReplayOption;
+  readonly mode: AdmissionMode;
+  readonly replay: ReplayMode;
   readonly format: "text" | "json";
   readonly explain: boolean;
   readonly warn: boolean;
 };
 
 /** Runs `yichus admit` and returns its exit status. */
-export async function admitBatch(options: AdmitFlags, world: World): Promise<number> {
-  const given = await readGiven(options, world.files);
-  if (Array.isArray(given)) return reportFaults(world, given);
+export async function admitBatch(options: AdmitFlags, context: CommandContext): Promise<number> {
+  const inputs = await readAdmitInputs(options, context.files);
+  if (Array.isArray(inputs)) return reportErrors(context, inputs);
   const { searchBound, mode, replay } = options;
-  const admitted = await admit({
-    ...given,
+  const outcome = await admit({
+    ...inputs,
     nextState: options.nextState,
     acceptState: options.acceptState,
     layout: options,
@@ -43,49 +46,56 @@ export async function admitBatch(options: AdmitFlags, world: World): Promise<num
       searchBound,
       mode,
       replay,
-      onStage: world.progress,
+      onStage: context.progress,
     },
   });
-  if (admitted.problems !== "") world.error(admitted.problems);
-  if (admitted.admission === undefined) return admitted.status;
-  await report(admitted, options, world);
-  return admitted.status;
+  if (outcome.problems !== "") context.error(outcome.problems);
+  if (outcome.admission === undefined) return outcome.status;
+  await reportAdmission(outcome, options, context);
+  return outcome.status;
 }
 
-type Reported = Pick<Extract<Admitted, { status: 0 | 1 }>, "admission" | "deferred" | "nextState">;
+type AdmissionOutputs = Pick<
+  Extract<AdmitOutcome, { status: 0 | 1 }>,
+  "admission" | "deferred" | "nextState"
+>;
 
 /** Writes the output files, then prints the result. */
-export async function report(
-  { admission, deferred, nextState }: Reported,
+export async function reportAdmission(
+  { admission, deferred, nextState }: AdmissionOutputs,
   options: AdmitFlags,
-  world: World,
+  context: CommandContext,
 ): Promise<void> {
   const tables = options.compact === true ? (await options.tables?.())?.tables : undefined;
-  const encode = tables?.compactText ?? admissionText;
-  world.write([
-    { path: options.result, text: inBlocks(encode(admission)) },
+  const encode = tables?.compactText ?? streamAdmissionJson;
+  context.write([
+    { path: options.result, text: joinIntoBlocks(encode(admission)) },
     { path: options.carry, text: deferred ?? "" },
     { path: options.nextState, text: nextState ?? "" },
   ]);
   const printed =
-    options.format === "json" ? encode(admission) : await linesOf(admission, options, world);
-  for (const block of inBlocks(printed)) world.out(block);
+    options.format === "json" ? encode(admission) : await formatReport(admission, options, context);
+  for (const block of joinIntoBlocks(printed)) context.out(block);
 }
 
-/** Returns the report for people; a terminal gets only a summary of a large batch. */
-async function linesOf(
-  admission: AdmissionInParts,
+/** Returns the human-readable report. A terminal gets only a summary of a large batch. */
+async function formatReport(
+  admission: LazyAdmission,
   { explain, result }: AdmitFlags,
-  { watched }: World,
+  { watched }: CommandContext,
 ): Promise<Iterable<string>> {
-  const { admissionLines, summaryLines } = await import("../admission/result/text.ts");
-  return watched ? summaryLines(admission, explain, result) : admissionLines(admission, explain);
+  const { formatAdmissionLines, formatSummaryLines } = await import(
+    "../admission/result/format-report.ts"
+  );
+  return watched
+    ? formatSummaryLines(admission, explain, result)
+    : formatAdmissionLines(admission, explain);
 }
 
 const blockLength = 16_384;
 
 /** Joins short pieces of text, because each write costs a system call. */
-function* inBlocks(pieces: Iterable<string>): Generator<string> {
+function* joinIntoBlocks(pieces: Iterable<string>): Generator<string> {
   let block = "";
   for (const piece of pieces) {
     block += piece;
@@ -96,56 +106,64 @@ function* inBlocks(pieces: Iterable<string>): Generator<string> {
   yield block;
 }
 
-export type Given = Pick<Submission, "sources" | "isDeclared" | "batch" | "carried" | "state">;
+export type AdmitInputs = Pick<
+  AdmissionSubmission,
+  "sources" | "isDeclared" | "batch" | "carried" | "state"
+>;
 
 /** Reads all input files, or returns error messages. */
-export async function readGiven(options: AdmitFlags, files: Files): Promise<Given | string[]> {
-  const reading = readSources(files, options.paths);
-  if (!reading.ok) return [...reading.faults];
+export async function readAdmitInputs(
+  options: AdmitFlags,
+  files: FileReader,
+): Promise<AdmitInputs | string[]> {
+  const loaded = readSources(files, options.paths);
+  if (!loaded.ok) return [...loaded.errors];
   const { tables } = options;
-  const declared = await withDeclared(reading.sources, options);
+  const declared = await compileJsonRules(loaded.sources, options);
   if (typeof declared === "string") return [declared];
-  const batch = await readSaved(files, options.batch, tables);
-  if (!batch.ok) return [batch.fault];
+  const batch = await readWithFallbackEncoding(files, options.batch, tables);
+  if (!batch.ok) return [batch.error];
   const carried = options.carry === undefined ? undefined : await readCarried(files, options.carry);
-  if (carried?.ok === false) return [carried.fault];
+  if (carried?.ok === false) return [carried.error];
   const state =
-    options.state === undefined ? undefined : await readSaved(files, options.state, tables);
-  if (state?.ok === false) return [state.fault];
+    options.state === undefined
+      ? undefined
+      : await readWithFallbackEncoding(files, options.state, tables);
+  if (state?.ok === false) return [state.error];
   return { ...declared, batch: batch.source, carried: carried?.source, state: state?.source };
 }
 
-type ReadSaved = ReadText | { readonly ok: true; readonly source: GivenFile };
+type DecodedFileResult = ReadTextResult | { readonly ok: true; readonly source: InputFile };
 
 /** Reads a file, falling back to the encodings that spreadsheets and shells use. */
-async function readSaved(
-  files: Files,
+async function readWithFallbackEncoding(
+  files: FileReader,
   path: string,
-  load: Submission["tables"],
-): Promise<ReadSaved> {
+  load: AdmissionSubmission["tables"],
+): Promise<DecodedFileResult> {
   const read = readText(files, path);
-  const octets = read.ok || load === undefined ? undefined : files.octets(path);
-  if (octets?.ok !== true || load === undefined) return read;
+  const raw = read.ok || load === undefined ? undefined : files.readBytes(path);
+  if (raw?.ok !== true || load === undefined) return read;
   const { savedText, sha256Hex } = (await load()).tables;
-  const saved = savedText(octets.octets);
-  if (!saved.ok) return { ok: false, fault: `${path}: cannot be read: ${saved.why}.` };
-  const sha256 = await sha256Hex(Uint8Array.from(octets.octets));
-  return { ok: true, source: { path: path.replaceAll("\\", "/"), text: saved.text, sha256 } };
+  const decoded = savedText(raw.bytes);
+  if (!decoded.ok) return { ok: false, error: `${path}: cannot be read: ${decoded.reason}.` };
+  const sha256 = await sha256Hex(Uint8Array.from(raw.bytes));
+  return { ok: true, source: { path: path.replaceAll("\\", "/"), text: decoded.text, sha256 } };
 }
 
-type Declared = Pick<Submission, "sources" | "isDeclared">;
+type ProgramSources = Pick<AdmissionSubmission, "sources" | "isDeclared">;
 
-/** Turns JSON declarations into Bosatsu sources, or returns an error message. */
-async function withDeclared(
+/** Converts JSON rules to Bosatsu sources, or returns an error message. */
+async function compileJsonRules(
   sources: readonly Source[],
   { tables: load, scale }: AdmitFlags,
-): Promise<Declared | string> {
+): Promise<ProgramSources | string> {
   const isDeclared = sources.some(({ path }) => path.toLowerCase().endsWith(".json"));
   if (load === undefined || !isDeclared) return { sources };
   return (await load()).tables.programsOf(sources, { scale });
 }
 
-async function readCarried(files: Files, path: string): Promise<ReadText> {
+async function readCarried(files: FileReader, path: string): Promise<ReadTextResult> {
   if (files.kind(path) !== undefined) return readText(files, path);
   const { encodeDeferred } = await import("@receipts/formats/solver/deferred.ts");
   return { ok: true, source: { path: path.replaceAll("\\", "/"), text: encodeDeferred([]) } };

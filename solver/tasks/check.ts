@@ -1,56 +1,59 @@
-import type { World } from "@receipts/command-line/world.ts";
-import { canonicalText } from "@receipts/formats/json/canonical-json.ts";
+import type { CommandContext } from "@receipts/command-line/context.ts";
+import { toCanonicalJson } from "@receipts/formats/json/canonical-json.ts";
 import { type Compilation, compile } from "../bosatsu/compile.ts";
-import { diagnosticsOf, textOf } from "../bosatsu/inspect/diagnostics.ts";
-import { render } from "../bosatsu/report/render.ts";
-import { counted } from "../bosatsu/report/suggest.ts";
+import { getDiagnostics, getProblemSource } from "../bosatsu/inspect/diagnostics.ts";
+import { renderProblem } from "../bosatsu/report/render.ts";
+import { formatCount } from "../bosatsu/report/suggest.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import { reportFaults } from "./refusal.ts";
+import { reportErrors } from "./failure.ts";
 import { readSources } from "./sources.ts";
 
-type Options = {
+type CheckOptions = {
   readonly paths: readonly string[];
   readonly warn: boolean;
   readonly format: "text" | "json";
 };
 
 /** Prints the errors and lints of packages and returns the exit status. */
-export function check(options: Options, world: World): 0 | 2 {
-  const reading = readSources(world.files, options.paths);
-  if (!reading.ok) return reportFaults(world, reading.faults);
-  const compilation = compile(reading.sources, { lints: options.warn ? "warn" : "error" });
-  if (options.format === "json") world.out(diagnosticsText(compilation));
-  else reportText(compilation, reading.sources, world);
+export function runCheckCommand(options: CheckOptions, context: CommandContext): 0 | 2 {
+  const loaded = readSources(context.files, options.paths);
+  if (!loaded.ok) return reportErrors(context, loaded.errors);
+  const compilation = compile(loaded.sources, { lints: options.warn ? "warn" : "error" });
+  if (options.format === "json") context.out(formatDiagnosticsJson(compilation));
+  else printTextReport(compilation, loaded.sources, context);
   return compilation.failed ? 2 : 0;
 }
 
-function reportText(
+function printTextReport(
   compilation: Compilation,
   sources: readonly Source[],
-  { out, error }: World,
+  { out, error }: CommandContext,
 ): void {
   const { problems } = compilation;
-  for (const problem of problems) error(`${render(problem, textOf(compilation, problem))}\n`);
-  const given = new Set(sources.map(({ path }) => path));
-  const sound = compilation.packages.filter(({ resolved }) => given.has(resolved.path)).length;
+  for (const problem of problems)
+    error(`${renderProblem(problem, getProblemSource(compilation, problem))}\n`);
+  const sourcePaths = new Set(sources.map(({ path }) => path));
+  const validCount = compilation.packages.filter(({ resolved }) =>
+    sourcePaths.has(resolved.path),
+  ).length;
   const lints = problems.filter(isLint).length;
   const counts = [
-    `${sound} of ${counted(sources.length, "package")} without errors`,
-    counted(problems.length - lints, "error"),
-    counted(lints, "lint"),
+    `${validCount} of ${formatCount(sources.length, "package")} without errors`,
+    formatCount(problems.length - lints, "error"),
+    formatCount(lints, "lint"),
   ].join(", ");
   if (problems.length > 0) error(`${counts}\n`);
   else out(`${counts}\n`);
 }
 
 /**
- * Returns one JSON object with every problem. `line` and `column` count from 1, `region` are offsets from
- * the start of the file to the first unit after; all of them count UTF-16 code units. `hint` is null where
- * there is none. Whether a lint counted is for the exit status to say.
+ * Returns one JSON object with every problem. `line` and `column` are 1-based, and `region` holds offsets from the
+ * start of the file, with an exclusive end. All count UTF-16 code units. `hint` is null if there is none. Only the
+ * exit status shows whether a lint counted as an error.
  */
-export function diagnosticsText(compilation: Compilation): string {
-  return canonicalText({
-    diagnostics: diagnosticsOf(compilation).map(({ severity: _, ...said }) => said),
+export function formatDiagnosticsJson(compilation: Compilation): string {
+  return toCanonicalJson({
+    diagnostics: getDiagnostics(compilation).map(({ severity: _, ...diagnostic }) => diagnostic),
   });
 }

@@ -1,43 +1,50 @@
-import type { World } from "@receipts/command-line/world.ts";
+import type { CommandContext } from "@receipts/command-line/context.ts";
 import { encodeReference } from "@receipts/formats/solver/reference.ts";
 import { compile } from "../bosatsu/compile.ts";
 import { libraryNames, librarySource } from "../bosatsu/library-selection.ts";
-import { type Reference, referenceOf, referenceText } from "../bosatsu/reference/reference.ts";
-import { render } from "../bosatsu/report/render.ts";
+import {
+  buildReference,
+  formatReference,
+  type PackageReference,
+} from "../bosatsu/reference/reference.ts";
+import { renderProblem } from "../bosatsu/report/render.ts";
 import { didYouMean } from "../bosatsu/report/suggest.ts";
-import { nearNames } from "../bosatsu/resolve/near-names.ts";
-import { shippedPackage } from "../bosatsu/shipped-library.ts";
+import { findSimilarNames } from "../bosatsu/resolve/near-names.ts";
+import { loadLibraryPackage } from "../bosatsu/shipped-library.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
-import { type Refusal, reportFaults } from "./refusal.ts";
+import { reportErrors, type TaskFailure } from "./failure.ts";
 import { readSources } from "./sources.ts";
 
-type Options = {
-  /** Names of packages of the library, and sources. */
+type DocOptions = {
+  /** Library package names and source paths. */
   readonly what: readonly string[];
   readonly result: string | undefined;
   readonly format: "text" | "json";
 };
 
 /** Writes a reference from the comments of packages, library first, and returns the exit status. */
-export function documentPackages({ what, result, format }: Options, world: World): 0 | 2 {
+export function documentPackages(
+  { what, result, format }: DocOptions,
+  context: CommandContext,
+): 0 | 2 {
   const isName = (it: string) =>
-    /^[A-Z]\w*(\/\w+)*$/.test(it) && world.files.kind(it) === undefined;
+    /^[A-Z]\w*(\/\w+)*$/.test(it) && context.files.kind(it) === undefined;
   const names = [...new Set(what.filter(isName))];
   const paths = what.filter((it) => !isName(it));
-  const described = [
-    ...names.map(ofLibrary),
-    ...(paths.length > 0 ? [ofSources(paths, world)] : []),
+  const results = [
+    ...names.map(documentLibraryPackage),
+    ...(paths.length > 0 ? [documentSources(paths, context)] : []),
   ];
-  const faults = described.flatMap((it) => (it.ok ? [] : it.faults));
-  if (faults.length > 0) return reportFaults(world, faults);
-  const packages = described.flatMap((it) => (it.ok ? it.packages : []));
-  const text = format === "json" ? asJson(packages) : packages.map(referenceText).join("\n");
-  if (result === undefined) world.out(text);
-  else world.write([{ path: result, text }]);
+  const messages = results.flatMap((it) => (it.ok ? [] : it.errors));
+  if (messages.length > 0) return reportErrors(context, messages);
+  const packages = results.flatMap((it) => (it.ok ? it.packages : []));
+  const text = format === "json" ? formatJson(packages) : packages.map(formatReference).join("\n");
+  if (result === undefined) context.out(text);
+  else context.write([{ path: result, text }]);
   return 0;
 }
 
-function asJson(packages: readonly Reference[]): string {
+function formatJson(packages: readonly PackageReference[]): string {
   return encodeReference({
     schema: "yichus.reference/1",
     packages: packages.map(({ types, values, ...rest }) => ({
@@ -48,29 +55,34 @@ function asJson(packages: readonly Reference[]): string {
   });
 }
 
-type Described = { readonly ok: true; readonly packages: readonly Reference[] } | Refusal;
+type ReferenceResult =
+  | { readonly ok: true; readonly packages: readonly PackageReference[] }
+  | TaskFailure;
 
-function ofLibrary(name: string): Described {
+function documentLibraryPackage(name: string): ReferenceResult {
   if (libraryNames().includes(name)) {
-    return { ok: true, packages: [referenceOf(shippedPackage(name), librarySource(name).text)] };
+    return {
+      ok: true,
+      packages: [buildReference(loadLibraryPackage(name), librarySource(name).text)],
+    };
   }
-  const meant = didYouMean(nearNames(name, libraryNames())) ?? "";
-  return { ok: false, faults: [`The library has no package ${name}. ${meant}`.trimEnd()] };
+  const suggestion = didYouMean(findSimilarNames(name, libraryNames())) ?? "";
+  return { ok: false, errors: [`The library has no package ${name}. ${suggestion}`.trimEnd()] };
 }
 
-function ofSources(paths: readonly string[], { files }: World): Described {
-  const reading = readSources(files, paths);
-  if (!reading.ok) return reading;
-  const { problems, packages, texts } = compile(reading.sources, { lints: "warn" });
+function documentSources(paths: readonly string[], { files }: CommandContext): ReferenceResult {
+  const loaded = readSources(files, paths);
+  if (!loaded.ok) return loaded;
+  const { problems, packages, texts } = compile(loaded.sources, { lints: "warn" });
   const errors = problems.filter((problem) => !isLint(problem));
   if (errors.length > 0) {
-    return { ok: false, faults: errors.map((it) => render(it, texts.get(it.path) ?? "")) };
+    return { ok: false, errors: errors.map((it) => renderProblem(it, texts.get(it.path) ?? "")) };
   }
-  const given = new Set(reading.sources.map(({ path }) => path));
+  const sourcePaths = new Set(loaded.sources.map(({ path }) => path));
   return {
     ok: true,
     packages: packages
-      .filter(({ resolved }) => given.has(resolved.path))
-      .map((checked) => referenceOf(checked, texts.get(checked.resolved.path) ?? "")),
+      .filter(({ resolved }) => sourcePaths.has(resolved.path))
+      .map((checked) => buildReference(checked, texts.get(checked.resolved.path) ?? "")),
   };
 }

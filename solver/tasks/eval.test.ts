@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { yichusOver } from "./yichus.testing.ts";
+import { runYichus } from "./yichus.testing.ts";
 
 const shop = `package Shop
 
@@ -25,9 +25,9 @@ last = 1
 last = (last, "one")
 `;
 
-async function run(text: string, ...words: readonly string[]) {
-  const { written: _, ...said } = await yichusOver({ "@/a.bosatsu": text }, "eval", ...words, "@");
-  return said;
+async function run(text: string, ...args: readonly string[]) {
+  const { written: _, ...output } = await runYichus({ "@/a.bosatsu": text }, "eval", ...args, "@");
+  return output;
 }
 
 test.for([
@@ -37,11 +37,11 @@ test.for([
   ["Shop::last", '(1, "one")\n'],
   ["Shop", '(1, "one")\n'],
   ["Bosatsu/Predef::string_Order", "Order(<function>)\n"],
-] as const)("%s -> %s", async ([name, out]) => {
+] as const)("eval %s prints %s", async ([name, out]) => {
   expect(await run(shop, name)).toEqual({ out, error: "", status: 0 });
 });
 
-test("as JSON", async () => {
+test("--format json prints the value as JSON", async () => {
   const out = '{\n  "name": "tea",\n  "cents": "300"\n}\n';
   expect(await run(shop, "Shop::total", "--format", "json")).toEqual({ out, error: "", status: 0 });
 });
@@ -62,33 +62,33 @@ test.for([
     ["Shop::huge"],
     "Shop::huge: a number, string or list became too large: Maximum BigInt size exceeded.",
   ],
-] as const)("%s: %s", async ([words, error]) => {
-  expect(await run(shop, ...words)).toEqual({ out: "", error: `${error}\n`, status: 2 });
+] as const)("eval %s fails with: %s", async ([args, error]) => {
+  expect(await run(shop, ...args)).toEqual({ out: "", error: `${error}\n`, status: 2 });
 });
 
-test("a limit on steps is kept to, and said when it is reached", async () => {
+test("--steps limits evaluation, and reports when the limit is exceeded", async () => {
   const body =
     "def sum(n: Int) -> Int:\n  recur n:\n    case _ if cmp_Int(n, 0) matches GT: add(n, sum(n.sub(1)))\n    case _: 0\n";
-  const counted = `package A\n\n${body}\nmain = sum(100)\n`;
-  expect(await run(counted, "A", "--steps", "101")).toEqual({
+  const source = `package A\n\n${body}\nmain = sum(100)\n`;
+  expect(await run(source, "A", "--steps", "101")).toEqual({
     out: "5050\n",
     error: "",
     status: 0,
   });
-  expect(await run(counted, "A", "--steps", "100")).toEqual({
+  expect(await run(source, "A", "--steps", "100")).toEqual({
     out: "",
     error: "A: the program takes more than 100 steps.\n",
     status: 2,
   });
 });
 
-test("a package that does not compile: its problems, and no value", async () => {
+test("a package that does not compile prints its problems and no value", async () => {
   const { out, error, status } = await run("package A\n\nmain = nope\n", "A");
   expect({ out, status }).toEqual({ out: "", status: 2 });
   expect(error).toContain("@/a.bosatsu:3:8: VarNotInScope");
 });
 
-test("a lint fails unless it is told not to", async () => {
+test("a lint fails the command unless --warn is passed", async () => {
   const linted = "package A\n\nunused = 1\n\nmain = 2\n";
   expect((await run(linted, "A")).status).toBe(2);
   const { out, error, status } = await run(linted, "A", "--warn");
@@ -96,24 +96,24 @@ test("a lint fails unless it is told not to", async () => {
   expect(error).toContain("UnusedLets");
 });
 
-test("an external that no host has", async () => {
-  const hostless = "package A\nexternal def ask(n: Int) -> Int\nx = ask(1)\n";
-  expect(await run(hostless, "A::x")).toEqual({
+test("reports an external that has no host implementation", async () => {
+  const source = "package A\nexternal def ask(n: Int) -> Int\nx = ask(1)\n";
+  expect(await run(source, "A::x")).toEqual({
     out: "",
     error: "No host implementation is available for A::ask.\n",
     status: 2,
   });
 });
 
-test("a package that is known by its last part", async () => {
+test("suggests the full package name when given only its last segment", async () => {
   const deep = "package Deep/Down/Below\nx = 1\n";
   expect((await run(deep, "Below")).error).toBe(
     "Package Below was not found. Did you mean `Deep/Down/Below`?\n",
   );
 });
 
-test("names are not listed by the dozen", async () => {
-  const names = Array.from({ length: 20 }, (_, at) => `value${at}`);
+test("the error for an unknown value omits the list of names when there are many", async () => {
+  const names = Array.from({ length: 20 }, (_, index) => `value${index}`);
   const text = `package A\nexport ${names.join(", ")}\n${names.map((it) => `${it} = 1\n`).join("")}`;
   expect((await run(text, "A::other")).error).toBe("A has no value other.\n");
 });
@@ -122,22 +122,22 @@ test.each([
   ["add(1, 2)", [], "3\n"],
   ["True", [], "True\n"],
   ["secret.add(total)", ["a.bosatsu"], "5\n"],
-])("the expression %s -> %s", async (expression, paths, out) => {
+])("the expression %s with sources %s prints its value", async (expression, paths, out) => {
   const files = { "a.bosatsu": "package A\nexport total\nsecret = 2\ntotal = 3\n" };
-  expect(await yichusOver(files, "eval", expression, ...paths)).toMatchObject({ out, status: 0 });
+  expect(await runYichus(files, "eval", expression, ...paths)).toMatchObject({ out, status: 0 });
 });
 
-test("a value that only the question needs is no problem, and others still are", async () => {
+test("the requested value and its dependencies are not reported as unused, but other values are", async () => {
   const files = { "a.bosatsu": "package D\na = 1\nb = a\nc = 2\nd = 3\n" };
-  const { status, error } = await yichusOver(files, "eval", "D::b", "a.bosatsu");
+  const { status, error } = await runYichus(files, "eval", "D::b", "a.bosatsu");
   expect(status).toBe(2);
   expect(error.match(/^a.*$/gm)).toEqual(["a.bosatsu:4:1: UnusedLets (lint)"]);
   const used = { "a.bosatsu": "package D\na = 1\nb = 2\n" };
-  expect(await yichusOver(used, "eval", "D::a", "a.bosatsu")).toMatchObject({ out: "1\n" });
+  expect(await runYichus(used, "eval", "D::a", "a.bosatsu")).toMatchObject({ out: "1\n" });
 });
 
-test("whole numbers may be numbers in JSON", async () => {
+test("--numbers writes integers as JSON numbers instead of strings", async () => {
   const args = ["eval", "[1, 2]", "--format", "json"];
-  expect((await yichusOver({}, ...args)).out).toBe('[\n  "1",\n  "2"\n]\n');
-  expect((await yichusOver({}, ...args, "--numbers")).out).toBe("[\n  1,\n  2\n]\n");
+  expect((await runYichus({}, ...args)).out).toBe('[\n  "1",\n  "2"\n]\n');
+  expect((await runYichus({}, ...args, "--numbers")).out).toBe("[\n  1,\n  2\n]\n");
 });

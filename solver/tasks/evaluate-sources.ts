@@ -1,12 +1,12 @@
 import { compile } from "../bosatsu/compile.ts";
-import { ask } from "../bosatsu/expression/ask.ts";
-import { render } from "../bosatsu/report/render.ts";
+import { compileExpression } from "../bosatsu/expression/compile-expression.ts";
+import { renderProblem } from "../bosatsu/report/render.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import type { Evaluated } from "../index.ts";
-import { compilerDiagnostics } from "../program/diagnostics.ts";
-import { oneFinding } from "../program/findings.ts";
-import { isName, writingsOf } from "./eval.ts";
-import { findCompiled } from "./find-value.ts";
+import { getCompilerDiagnostics } from "../program/diagnostics.ts";
+import { createErrorFinding } from "../program/findings.ts";
+import { createValuePrinters, isValueName } from "./eval.ts";
+import { findCompiledValue } from "./find-value.ts";
 
 /** Compiles sources and evaluates one value or expression. */
 export function evaluateSources(
@@ -17,21 +17,31 @@ export function evaluateSources(
   const compilation = compile(sources, { lints });
   const { problems, packages, texts, failed } = compilation;
   if (failed) {
-    const printed = problems.map((problem) => render(problem, texts.get(problem.path) ?? ""));
-    return { ok: false, problems: compilerDiagnostics(compilation), printed: printed.join("\n") };
+    const printed = problems.map((problem) =>
+      renderProblem(problem, texts.get(problem.path) ?? ""),
+    );
+    return {
+      ok: false,
+      problems: getCompilerDiagnostics(compilation),
+      printed: printed.join("\n"),
+    };
   }
   const paths = sources.map(({ path }) => path);
-  const found = isName(value, paths) ? findCompiled(value, packages) : ask(sources, value);
-  if (!found.ok) return refused("NoSuchValue", found.faults);
+  const target = isValueName(value, paths)
+    ? findCompiledValue(value, packages)
+    : compileExpression(sources, value);
+  if (!target.ok) return toFailure("NoSuchValue", target.errors);
   const traced: string[] = [];
-  const worked = writingsOf(found, { name: value, steps: stepsMax }, (line) => traced.push(line));
-  const text = worked.text();
-  if (!text.ok) return refused("NoValue", text.faults);
-  const json = worked.json("text");
+  const printers = createValuePrinters(target, { name: value, steps: stepsMax }, (line) =>
+    traced.push(line),
+  );
+  const text = printers.text();
+  if (!text.ok) return toFailure("NoValue", text.errors);
+  const json = printers.json("text");
   return { ok: true, text: text.text, json: json.ok ? json.text : undefined, traced };
 }
 
-function refused(code: string, faults: readonly string[]): Evaluated {
-  const { diagnostics, problems } = oneFinding(code, faults.join("\n"));
+function toFailure(code: string, messages: readonly string[]): Evaluated {
+  const { diagnostics, problems } = createErrorFinding(code, messages.join("\n"));
   return { ok: false, problems: diagnostics, printed: problems };
 }

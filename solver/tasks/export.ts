@@ -1,13 +1,13 @@
-import type { World } from "@receipts/command-line/world.ts";
-import { tigerBeetleList } from "../admission/export/tigerbeetle.ts";
-import { tlaModule } from "../admission/export/tla.ts";
-import { judge } from "../admission/judge.ts";
+import type { CommandContext } from "@receipts/command-line/context.ts";
+import { decideBatch } from "../admission/decide-batch.ts";
+import { exportTigerBeetle } from "../admission/export/tigerbeetle.ts";
+import { exportTlaModule } from "../admission/export/tla.ts";
 import { searchBoundDefault } from "../limits.ts";
-import { reportFaults } from "./refusal.ts";
+import { reportErrors } from "./failure.ts";
 import { readSources, readText } from "./sources.ts";
 import { withCompiled } from "./with-compiled.ts";
 
-type Options = {
+type ExportOptions = {
   readonly paths: readonly string[];
   readonly batch: string;
   readonly to: "tla" | "tigerbeetle";
@@ -15,16 +15,22 @@ type Options = {
 };
 
 /** Exports a decided batch for another tool and returns the exit status. */
-export function exportBatch({ paths, batch: path, to, out }: Options, world: World): number {
-  const reading = readSources(world.files, paths);
-  if (!reading.ok) return reportFaults(world, reading.faults);
-  const batch = readText(world.files, path);
-  if (!batch.ok) return reportFaults(world, [batch.fault]);
-  return withCompiled({ ...reading, batchPath: batch.source.path }, world, (compiled) => {
-    const judged = judge(compiled, batch.source.text, { searchBound: searchBoundDefault });
-    const text = to === "tla" ? tlaModule(judged, "Admission") : tigerBeetleList(judged);
-    world.write([{ path: out, text }]);
-    if (out === undefined) world.out(text);
+export function exportBatch(
+  { paths, batch: path, to, out }: ExportOptions,
+  context: CommandContext,
+): number {
+  const loaded = readSources(context.files, paths);
+  if (!loaded.ok) return reportErrors(context, loaded.errors);
+  const batch = readText(context.files, path);
+  if (!batch.ok) return reportErrors(context, [batch.error]);
+  return withCompiled({ ...loaded, batchPath: batch.source.path }, context, (compiled) => {
+    const batchDecision = decideBatch(compiled, batch.source.text, {
+      searchBound: searchBoundDefault,
+    });
+    const text =
+      to === "tla" ? exportTlaModule(batchDecision, "Admission") : exportTigerBeetle(batchDecision);
+    context.write([{ path: out, text }]);
+    if (out === undefined) context.out(text);
     return 0;
   });
 }

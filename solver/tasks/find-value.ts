@@ -1,18 +1,18 @@
-import type { Files } from "@receipts/command-line/world.ts";
-import { neededInPackage } from "../bosatsu/check/lints/unused-top-level.ts";
+import type { FileReader } from "@receipts/command-line/context.ts";
+import { findNeededValues } from "../bosatsu/check/lints/unused-top-level.ts";
 import { type Compilation, compile } from "../bosatsu/compile.ts";
-import { unfitExternals } from "../bosatsu/host-types.ts";
-import { render } from "../bosatsu/report/render.ts";
-import { didYouMean, listed } from "../bosatsu/report/suggest.ts";
-import { nearNames } from "../bosatsu/resolve/near-names.ts";
+import { findMismatchedExternals } from "../bosatsu/host-types.ts";
+import { renderProblem } from "../bosatsu/report/render.ts";
+import { didYouMean, formatNameList } from "../bosatsu/report/suggest.ts";
+import { findSimilarNames } from "../bosatsu/resolve/near-names.ts";
 import type { CheckedPackage } from "../bosatsu/tree/checked.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
 import type { Type } from "../bosatsu/tree/type.ts";
-import { type Refusal, refuse } from "./refusal.ts";
+import { createFailure, type TaskFailure } from "./failure.ts";
 import { readSources } from "./sources.ts";
 
 /** A top-level value of compiled packages. `name` is unique in its package. */
-export type FoundValue = {
+export type ResolvedValue = {
   readonly ok: true;
   readonly package: CheckedPackage;
   readonly name: string;
@@ -25,83 +25,89 @@ export type FoundValue = {
  * is given, and are errors otherwise.
  */
 export function findValue(
-  files: Files,
+  files: FileReader,
   name: string,
   paths: readonly string[],
   warn: ((lint: string) => void) | undefined,
-): FoundValue | Refusal {
-  const reading = readSources(files, paths);
-  if (!reading.ok) return reading;
-  const compilation = compile(reading.sources, { lints: "warn" });
+): ResolvedValue | TaskFailure {
+  const loaded = readSources(files, paths);
+  if (!loaded.ok) return loaded;
+  const compilation = compile(loaded.sources, { lints: "warn" });
   const { packages } = compilation;
   const hasErrors = compilation.problems.some((problem) => !isLint(problem));
-  const found = hasErrors ? undefined : lookUp(name, packages);
-  const problems = renderAll(compilation, found?.ok === true ? found : undefined);
-  if (hasErrors || (warn === undefined && problems.length > 0)) return refuse(...problems);
+  const match = hasErrors ? undefined : lookUp(name, packages);
+  const problems = renderProblems(compilation, match?.ok === true ? match : undefined);
+  if (hasErrors || (warn === undefined && problems.length > 0)) return createFailure(...problems);
   for (const problem of problems) warn?.(problem);
-  return findCompiled(name, packages);
+  return findCompiledValue(name, packages);
 }
 
 /** Finds a value in packages that are already compiled. */
-export function findCompiled(
+export function findCompiledValue(
   name: string,
   packages: readonly CheckedPackage[],
-): FoundValue | Refusal {
-  const unfit = unfitExternals(packages);
-  return unfit.length > 0 ? refuse(unfitText(unfit)) : lookUp(name, packages);
+): ResolvedValue | TaskFailure {
+  const mismatched = findMismatchedExternals(packages);
+  return mismatched.length > 0
+    ? createFailure(formatExternalMismatch(mismatched))
+    : lookUp(name, packages);
 }
 
-export function unfitText(unfit: readonly string[]): string {
-  return `The host implementation has a different type for ${unfit.join(", ")}.`;
+export function formatExternalMismatch(mismatched: readonly string[]): string {
+  return `The host implementation has a different type for ${mismatched.join(", ")}.`;
 }
 
 /** Renders every problem, except "unused" lints for the requested value and those it needs. */
-function renderAll(
+function renderProblems(
   { problems, texts }: Compilation,
-  asked: FoundValue | undefined,
+  requested: ResolvedValue | undefined,
 ): readonly string[] {
-  const needed = asked && neededInPackage(asked.package, asked.name);
+  const needed = requested && findNeededValues(requested.package, requested.name);
   return problems
     .filter((problem) => {
       if (problem.code !== "UnusedLets" || needed === undefined) return true;
-      return problem.path !== asked?.package.resolved.path || !needed.has(problem.name);
+      return problem.path !== requested?.package.resolved.path || !needed.has(problem.name);
     })
-    .map((problem) => render(problem, texts.get(problem.path) ?? ""));
+    .map((problem) => renderProblem(problem, texts.get(problem.path) ?? ""));
 }
 
 /** Finds the last value with the name, which shadows earlier ones. */
-function lookUp(name: string, packages: readonly CheckedPackage[]): FoundValue | Refusal {
-  const [packageName = "", wanted] = name.split("::");
-  const found = packages.find(({ resolved }) => resolved.name === packageName);
-  if (found === undefined) {
+function lookUp(name: string, packages: readonly CheckedPackage[]): ResolvedValue | TaskFailure {
+  const [packageName = "", requestedName] = name.split("::");
+  const owner = packages.find(({ resolved }) => resolved.name === packageName);
+  if (owner === undefined) {
     const known = packages.map(({ resolved }) => resolved.name);
-    const hint = choice("The packages", packageName, known);
-    return refuse(`Package ${packageName} was not found. ${hint}`.trimEnd());
+    const hint = suggestNames("The packages", packageName, known);
+    return createFailure(`Package ${packageName} was not found. ${hint}`.trimEnd());
   }
-  const values = found.resolved.values.flatMap((value) =>
+  const values = owner.resolved.values.flatMap((value) =>
     value.tag === "value" && value.written !== undefined
       ? [{ unique: value.name, written: value.written }]
       : [],
   );
-  const value = values.findLast(({ written }) => wanted === undefined || written === wanted);
+  const value = values.findLast(
+    ({ written }) => requestedName === undefined || written === requestedName,
+  );
   if (value === undefined) {
-    if (wanted === undefined) return refuse(`${packageName} has no values.`);
+    if (requestedName === undefined) return createFailure(`${packageName} has no values.`);
     const known = [...new Set(values.map(({ written }) => written))];
-    const hint = choice("Its values", wanted, known);
-    return refuse(`${packageName} has no value ${wanted}. ${hint}`.trimEnd());
+    const hint = suggestNames("Its values", requestedName, known);
+    return createFailure(`${packageName} has no value ${requestedName}. ${hint}`.trimEnd());
   }
-  const type = found.valueTypes.get(value.unique);
+  const type = owner.valueTypes.get(value.unique);
   if (type === undefined) throw new Error(`${name} was checked without a type`);
-  return { ok: true, package: found, name: value.unique, type, packages };
+  return { ok: true, package: owner, name: value.unique, type, packages };
 }
 
-/** The most names that a hint lists. */
+/** The maximum number of names in a hint. */
 const listedMax = 12;
 
-/** Suggests names with the same last part, near names, or else all when they are few. */
-function choice(which: string, wanted: string, known: readonly string[]): string {
-  const longer = known.filter((name) => name.endsWith(`/${wanted}`));
-  const meant = didYouMean(longer.length > 0 ? longer : nearNames(wanted, known));
-  if (meant !== undefined) return meant;
-  return known.length > listedMax ? "" : `${which} are ${listed(known)}.`;
+/** Suggests names with the same last segment, or similar names. Otherwise lists all names if there are few. */
+function suggestNames(label: string, requestedName: string, known: readonly string[]): string {
+  const suffixMatches = known.filter((name) => name.endsWith(`/${requestedName}`));
+  const suggestion = didYouMean(
+    suffixMatches.length > 0 ? suffixMatches : findSimilarNames(requestedName, known),
+  );
+  if (suggestion !== undefined) return suggestion;
+  return known.length > listedMax ? "" : `${label} are ${formatNameList(known)}.`;
 }

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import { yichusOver } from "./yichus.testing.ts";
+import { runYichus } from "./yichus.testing.ts";
 
 const files = {
   "a.bosatsu": "package A\nexport   x\nx=1\n",
   "b.bosatsu": "package B\nexport y\ny = 1\n",
 };
 
-test("files are written in style, and the ones that changed are named", async () => {
-  const done = await yichusOver(files, "fmt", "a.bosatsu", "b.bosatsu");
-  expect(done).toEqual({
+test("formats files in place and lists those that changed", async () => {
+  const result = await runYichus(files, "fmt", "a.bosatsu", "b.bosatsu");
+  expect(result).toEqual({
     out: "a.bosatsu\n1 of 2 files formatted\n",
     error: "",
     status: 0,
@@ -17,15 +17,15 @@ test("files are written in style, and the ones that changed are named", async ()
 });
 
 test("--check writes nothing", async () => {
-  const checked = await yichusOver(files, "fmt", "--check", "a.bosatsu", "b.bosatsu");
+  const checked = await runYichus(files, "fmt", "--check", "a.bosatsu", "b.bosatsu");
   expect(checked).toMatchObject({ status: 1, written: {} });
   expect(checked.out).toContain("a.bosatsu\n1 of 2 files");
-  expect(await yichusOver(files, "fmt", "--check", "b.bosatsu")).toMatchObject({ status: 0 });
+  expect(await runYichus(files, "fmt", "--check", "b.bosatsu")).toMatchObject({ status: 0 });
 });
 
-test("where one cannot be parsed, none is written", async () => {
+test("writes no file if any file fails to parse", async () => {
   const broken = { ...files, "c.bosatsu": "package C\nx = (\n" };
-  const done = await yichusOver(broken, "fmt", ...Object.keys(broken));
-  expect(done).toMatchObject({ status: 2, out: "", written: {} });
-  expect(done.error).toContain("c.bosatsu:");
+  const result = await runYichus(broken, "fmt", ...Object.keys(broken));
+  expect(result).toMatchObject({ status: 2, out: "", written: {} });
+  expect(result.error).toContain("c.bosatsu:");
 });

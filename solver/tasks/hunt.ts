@@ -1,12 +1,12 @@
-import type { World } from "@receipts/command-line/world.ts";
-import { driftSentence } from "@receipts/formats/solver/admission-sentences.ts";
-import { type Hunted, hunt } from "../admission/hunt/hunt.ts";
+import type { CommandContext } from "@receipts/command-line/context.ts";
+import { formatDrift } from "@receipts/formats/solver/admission-messages.ts";
+import { type HuntResult, huntForDrift } from "../admission/hunt/hunt.ts";
 import { searchBoundDefault } from "../limits.ts";
-import { reportFaults } from "./refusal.ts";
+import { reportErrors } from "./failure.ts";
 import { readSources } from "./sources.ts";
 import { withCompiled } from "./with-compiled.ts";
 
-type Options = {
+type HuntOptions = {
   readonly paths: readonly string[];
   readonly runs: number;
   readonly seed: number;
@@ -14,23 +14,29 @@ type Options = {
 };
 
 /** Searches for a batch on which handlers drift from the specification, and returns the exit status. */
-export function huntDrift({ paths, runs, seed, batch }: Options, world: World): number {
-  const reading = readSources(world.files, paths);
-  if (!reading.ok) return reportFaults(world, reading.faults);
-  return withCompiled(reading, world, (compiled) => {
-    const hunted = hunt(compiled, { runs, seed, searchBound: searchBoundDefault });
-    for (const line of linesOf(hunted, seed)) world.out(`${line}\n`);
-    if (hunted.found === undefined) return 0;
-    world.write([{ path: batch, text: hunted.found.batch }]);
-    if (batch === undefined) world.out(hunted.found.batch);
+export function huntDrift(
+  { paths, runs, seed, batch }: HuntOptions,
+  context: CommandContext,
+): number {
+  const loaded = readSources(context.files, paths);
+  if (!loaded.ok) return reportErrors(context, loaded.errors);
+  return withCompiled(loaded, context, (compiled) => {
+    const outcome = huntForDrift(compiled, { runs, seed, searchBound: searchBoundDefault });
+    for (const line of formatHuntReport(outcome, seed)) context.out(`${line}\n`);
+    if (outcome.found === undefined) return 0;
+    context.write([{ path: batch, text: outcome.found.batch }]);
+    if (batch === undefined) context.out(outcome.found.batch);
     return 1;
   });
 }
 
-function linesOf({ tried, ran, skipped, found }: Hunted, seed: number): readonly string[] {
-  const left = skipped.length === 0 ? [] : [`Skipped: ${skipped.join(", ")}.`];
-  const counted = `${tried} batches tried with seed ${seed}, ${ran} of which ran a handler`;
+function formatHuntReport(
+  { tried, ran, skipped, found }: HuntResult,
+  seed: number,
+): readonly string[] {
+  const skippedLines = skipped.length === 0 ? [] : [`Skipped: ${skipped.join(", ")}.`];
+  const summary = `${tried} batches tried with seed ${seed}, ${ran} of which ran a handler`;
   if (found === undefined)
-    return [...left, `No drift found in ${counted}. This does not prove there is none.`];
-  return [...left, `${counted}.`, driftSentence(found.drift)];
+    return [...skippedLines, `No drift found in ${summary}. This does not prove there is none.`];
+  return [...skippedLines, `${summary}.`, formatDrift(found.drift)];
 }

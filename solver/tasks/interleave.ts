@@ -1,9 +1,9 @@
-import type { World } from "@receipts/command-line/world.ts";
-import { answerInquiry } from "../interleaving/answer.ts";
-import { reportFaults } from "./refusal.ts";
+import type { CommandContext } from "@receipts/command-line/context.ts";
+import { runInterleavingCheck } from "../interleaving/run-check.ts";
+import { reportErrors } from "./failure.ts";
 import { readSources, readText } from "./sources.ts";
 
-type Options = {
+type InterleaveOptions = {
   readonly paths: readonly string[];
   readonly scenario: string;
   readonly result: string | undefined;
@@ -14,27 +14,30 @@ type Options = {
 };
 
 /** Runs `yichus interleave` and returns its exit status. */
-export async function interleave(options: Options, world: World): Promise<number> {
-  const { files } = world;
-  const reading = readSources(files, options.paths);
-  if (!reading.ok) return reportFaults(world, reading.faults);
+export async function runInterleaveCommand(
+  options: InterleaveOptions,
+  context: CommandContext,
+): Promise<number> {
+  const { files } = context;
+  const loaded = readSources(files, options.paths);
+  if (!loaded.ok) return reportErrors(context, loaded.errors);
   const scenario = readText(files, options.scenario);
-  if (!scenario.ok) return reportFaults(world, [scenario.fault]);
+  if (!scenario.ok) return reportErrors(context, [scenario.error]);
   const replay = options.replay === undefined ? undefined : readText(files, options.replay);
-  if (replay !== undefined && !replay.ok) return reportFaults(world, [replay.fault]);
-  const { problems, result, text, status } = await answerInquiry({
-    sources: reading.sources,
+  if (replay !== undefined && !replay.ok) return reportErrors(context, [replay.error]);
+  const { problems, result, text, status } = await runInterleavingCheck({
+    sources: loaded.sources,
     scenario: scenario.source,
     replay: replay?.source,
     options: {
       lints: options.warn ? "warn" : "error",
       bound: options.bound,
-      onStage: world.progress,
+      onStage: context.progress,
     },
   });
-  if (problems !== "") world.error(problems);
+  if (problems !== "") context.error(problems);
   if (result === undefined) return status;
-  world.write([{ path: options.result, text: result }]);
-  world.out(options.format === "json" ? result : text);
+  context.write([{ path: options.result, text: result }]);
+  context.out(options.format === "json" ? result : text);
   return status;
 }

@@ -2,8 +2,8 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { runOverFiles } from "@receipts/command-line/run-over-files.ts";
-import type { Streams } from "@receipts/command-line/world.ts";
+import type { StandardStreams } from "@receipts/command-line/context.ts";
+import { runInMemory } from "@receipts/command-line/run-in-memory.ts";
 import { afterAll, expect, test } from "vitest";
 import { yichus } from "../command-line.ts";
 
@@ -51,28 +51,28 @@ minus = main(_ -> pure(-1))
 number = 1
 `;
 
-const folder = mkdtempSync(join(tmpdir(), "yichus-run-"));
-afterAll(() => rmSync(folder, { recursive: true }));
-const file = join(folder, "programs.bosatsu");
+const directory = mkdtempSync(join(tmpdir(), "yichus-run-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+const file = join(directory, "programs.bosatsu");
 writeFileSync(file, programs);
 
-/** Runs a program of the file on these octets. */
+/** Runs one of the programs above with `input` as its standard input. */
 async function run(name: string, input: Uint8Array | string = "", ...options: readonly string[]) {
-  const given = typeof input === "string" ? new TextEncoder().encode(input) : input;
-  const seen = { stdout: "", stderr: "" };
+  const inputBytes = typeof input === "string" ? new TextEncoder().encode(input) : input;
+  const output = { stdout: "", stderr: "" };
   const decoder = new TextDecoder();
-  let at = 0;
-  const streams: Streams = {
-    write: (stream, octets) => {
-      seen[stream] += decoder.decode(octets);
+  let offset = 0;
+  const streams: StandardStreams = {
+    write: (stream, bytes) => {
+      output[stream] += decoder.decode(bytes);
     },
     read: (max) => {
-      const from = at;
-      at = Math.min(given.length, from + max);
-      return given.subarray(from, at);
+      const from = offset;
+      offset = Math.min(inputBytes.length, from + max);
+      return inputBytes.subarray(from, offset);
     },
   };
-  const { exitCode, stderr: error } = await runOverFiles(
+  const { exitCode, stderr: error } = await runInMemory(
     yichus,
     {
       args: ["run", `Programs::${name}`, "programs.bosatsu", ...options],
@@ -80,14 +80,14 @@ async function run(name: string, input: Uint8Array | string = "", ...options: re
     },
     { streams },
   );
-  return { ...seen, error, status: exitCode };
+  return { ...output, error, status: exitCode };
 }
 
-test("a program writes, and ends with a status", async () => {
+test("a program writes to standard output and exits with its status", async () => {
   expect(await run("hello")).toMatchObject({ stdout: "héllo\n", stderr: "", status: 0 });
 });
 
-test("it is given words, its own name first", async () => {
+test("a program receives its own name followed by --args", async () => {
   expect(await run("words", "", "--args", "a", "b c")).toMatchObject({
     stdout: "[Programs::words][a][b c]",
     status: 3,
@@ -95,21 +95,21 @@ test("it is given words, its own name first", async () => {
 });
 
 test.each([
-  ["lines of both kinds", "a\nb\r\n\nlast", "0 a\n1 b\n2 \n3 last\n", 4],
-  ["a last line that ends", "a\n", "0 a\n", 1],
-  ["a carriage return inside", "a\rb\n", "0 a\rb\n", 1],
-  ["nothing", "", "", 0],
+  ["LF and CR LF line endings", "a\nb\r\n\nlast", "0 a\n1 b\n2 \n3 last\n", 4],
+  ["a last line with a line ending", "a\n", "0 a\n", 1],
+  ["a carriage return inside a line", "a\rb\n", "0 a\rb\n", 1],
+  ["empty input", "", "", 0],
 ])("read_line: %s", async (_, input, stdout, status) => {
   expect(await run("numbered", input)).toMatchObject({ stdout, status });
 });
 
-test("characters are read whole, however many octets they take", async () => {
+test("reading never splits a multi-byte character", async () => {
   expect(await run("two_by_two", "a€😀bc")).toMatchObject({ stdout: "<a€><😀><bc>" });
   const long = "€😀".repeat(5_000);
   expect((await run("echo", long)).stdout).toBe(long);
 });
 
-test("what is not UTF-8 is an error", async () => {
+test("input that is not UTF-8 is an error", async () => {
   expect(await run("echo", Uint8Array.of(0x61, 0xff))).toMatchObject({
     stdout: "",
     stderr: "invalid utf-8: read_utf8\n",
@@ -122,24 +122,24 @@ test("bytes are copied up to a limit", async () => {
   expect(await run("copied", "012")).toMatchObject({ stdout: "012", status: 3 });
 });
 
-test("what there is no host for is an error that a program can catch", async () => {
+test("an unsupported host function raises an error that the program can catch", async () => {
   expect(await run("fails")).toMatchObject({
     stderr: "first\nunsupported: now_wall\n",
     status: 70,
   });
 });
 
-test("of a status the low eight bits count", async () => {
+test("the exit status is truncated to its low eight bits", async () => {
   expect((await run("minus")).status).toBe(255);
 });
 
-test("what is no program is refused", async () => {
+test("rejects a value that is missing or is not a Main", async () => {
   const error = "Programs::number is not a program: its type must be Main from Bosatsu/Prog.\n";
   expect(await run("number")).toEqual({ stdout: "", stderr: "", error, status: 2 });
   expect((await run("hallo")).error).toBe("Programs has no value hallo. Did you mean `hello`?\n");
 });
 
-test("as a process: the streams are the process's own", async () => {
+test("when run as a process, a program uses the real standard streams", async () => {
   const main = join(import.meta.dirname, "../main.ts");
   const args = [main, "run", "Programs::echo", file];
   const { stdout, status } = spawnSync(process.execPath, args, { input: "ünïcode\n" });

@@ -1,51 +1,53 @@
-import { filesUnder, normalized } from "@receipts/command-line/files.ts";
-import type { Files } from "@receipts/command-line/world.ts";
+import type { FileReader } from "@receipts/command-line/context.ts";
+import { listFilesUnder, normalizePath } from "@receipts/command-line/files.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import type { Refusal } from "./refusal.ts";
+import type { TaskFailure } from "./failure.ts";
 
-/** The sources that a command was given, or why they cannot be read, one sentence each. */
-export type Reading = { readonly ok: true; readonly sources: readonly Source[] } | Refusal;
+/** The sources passed to a command, or one error message for each that cannot be read. */
+export type ReadSourcesResult =
+  | { readonly ok: true; readonly sources: readonly Source[] }
+  | TaskFailure;
 
 /** The extension of source files. */
-const ending = ".bosatsu";
+const extension = ".bosatsu";
 
 /**
- * Reads files, and the `.bosatsu` files of folders at any depth. Paths are as typed, with `/`, and a file
- * that is named twice is read once. A file must be UTF-8.
+ * Reads files, and the `.bosatsu` files in directories at any depth. Paths stay as typed, with `/` as the separator,
+ * and a file that is named twice is read once. Files must be UTF-8.
  */
-export function readSources(files: Files, paths: readonly string[]): Reading {
-  const found = paths.map((typed) => filesAt(files, typed.replaceAll("\\", "/")));
-  const byPlace = new Map<string, string>();
-  for (const path of found.flatMap((it) => (it.ok ? it.paths : []))) {
-    const place = normalized(path);
-    if (!byPlace.has(place)) byPlace.set(place, path);
+export function readSources(files: FileReader, paths: readonly string[]): ReadSourcesResult {
+  const expansions = paths.map((typed) => expandPath(files, typed.replaceAll("\\", "/")));
+  const byNormalizedPath = new Map<string, string>();
+  for (const path of expansions.flatMap((it) => (it.ok ? it.paths : []))) {
+    const normalizedPath = normalizePath(path);
+    if (!byNormalizedPath.has(normalizedPath)) byNormalizedPath.set(normalizedPath, path);
   }
-  const read = [...byPlace.values()].map((path) => readText(files, path));
-  const faults = [...found, ...read].flatMap((it) => (it.ok ? [] : [it.fault]));
-  if (faults.length > 0) return { ok: false, faults };
+  const read = [...byNormalizedPath.values()].map((path) => readText(files, path));
+  const errors = [...expansions, ...read].flatMap((it) => (it.ok ? [] : [it.error]));
+  if (errors.length > 0) return { ok: false, errors };
   return { ok: true, sources: read.flatMap((it) => (it.ok ? [it.source] : [])) };
 }
 
-type Found =
+type PathExpansion =
   | { readonly ok: true; readonly paths: readonly string[] }
-  | { readonly ok: false; readonly fault: string };
+  | { readonly ok: false; readonly error: string };
 
-function filesAt(files: Files, path: string): Found {
+function expandPath(files: FileReader, path: string): PathExpansion {
   const kind = files.kind(path);
-  if (kind === undefined) return { ok: false, fault: `${path}: no such file or directory.` };
+  if (kind === undefined) return { ok: false, error: `${path}: no such file or directory.` };
   if (kind === "file") return { ok: true, paths: [path] };
-  const paths = filesUnder(path, ending, files);
+  const paths = listFilesUnder(path, extension, files);
   if (paths.length > 0) return { ok: true, paths };
-  return { ok: false, fault: `${path}: this directory contains no ${ending} files.` };
+  return { ok: false, error: `${path}: this directory contains no ${extension} files.` };
 }
 
-export type ReadText =
+export type ReadTextResult =
   | { readonly ok: true; readonly source: Source }
-  | { readonly ok: false; readonly fault: string };
+  | { readonly ok: false; readonly error: string };
 
 /** Reads a UTF-8 file. Its path stays as typed, with `/` as the separator. */
-export function readText(files: Files, path: string): ReadText {
+export function readText(files: FileReader, path: string): ReadTextResult {
   const read = files.read(path);
   if (read.ok) return { ok: true, source: { path: path.replaceAll("\\", "/"), text: read.text } };
-  return { ok: false, fault: `${path}: cannot be read: ${read.why}.` };
+  return { ok: false, error: `${path}: cannot be read: ${read.why}.` };
 }

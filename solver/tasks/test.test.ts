@@ -1,17 +1,17 @@
-import { runOverFiles } from "@receipts/command-line/run-over-files.ts";
+import { runInMemory } from "@receipts/command-line/run-in-memory.ts";
 import { expect, test } from "vitest";
 import { yichus } from "../command-line.ts";
-import { yichusOver } from "./yichus.testing.ts";
+import { runYichus } from "./yichus.testing.ts";
 
-async function run(files: Readonly<Record<string, string>>, ...words: readonly string[]) {
+async function run(files: Readonly<Record<string, string>>, ...args: readonly string[]) {
   const named = Object.entries(files).map(([name, text]) => [`@/${name}`, text]);
-  return yichusOver(Object.fromEntries(named), "test", "@", ...words);
+  return runYichus(Object.fromEntries(named), "test", "@", ...args);
 }
 
-/** What it says and how it ends. */
-async function saidBy(files: Readonly<Record<string, string>>, ...words: readonly string[]) {
-  const { written: _, ...said } = await run(files, ...words);
-  return said;
+/** Runs the tests, and returns the output and exit status. */
+async function runForOutput(files: Readonly<Record<string, string>>, ...args: readonly string[]) {
+  const { written: _, ...output } = await run(files, ...args);
+  return output;
 }
 
 const good = `package Good
@@ -28,10 +28,10 @@ tests = TestSuite("sums", [
 ])
 `;
 
-const plain = "package Plain\nexport x\nx = 1\n";
+const withoutTests = "package Plain\nexport x\nx = 1\n";
 
-test("all hold: status 0, and a tree with counts", async () => {
-  expect(await saidBy({ "good.bosatsu": good, "plain.bosatsu": plain })).toEqual({
+test("exits with 0 and prints a tree with counts when all assertions pass", async () => {
+  expect(await runForOutput({ "good.bosatsu": good, "plain.bosatsu": withoutTests })).toEqual({
     out: `Good: 3 passed
   outer: 3 passed
     inner: 2 passed
@@ -42,8 +42,8 @@ test("all hold: status 0, and a tree with counts", async () => {
   });
 });
 
-test("one does not: status 1, and where it stands; nothing stops at it", async () => {
-  expect(await saidBy({ "good.bosatsu": good, "bad.bosatsu": bad })).toEqual({
+test("exits with 1, lists each failed assertion under its suite, and runs the remaining tests", async () => {
+  expect(await runForOutput({ "good.bosatsu": good, "bad.bosatsu": bad })).toEqual({
     out: `Bad: 1 passed, 2 failed
   sums: 1 passed, 2 failed
     failed: one and one
@@ -59,9 +59,9 @@ Good: 3 passed
   });
 });
 
-test("the same as JSON", async () => {
+test("--format json reports the counts and failures of each package", async () => {
   const { out, status } = await run(
-    { "bad.bosatsu": bad, "plain.bosatsu": plain },
+    { "bad.bosatsu": bad, "plain.bosatsu": withoutTests },
     "--format",
     "json",
   );
@@ -81,8 +81,8 @@ test("the same as JSON", async () => {
   });
 });
 
-test("the result as a document: every suite with its counts, and packages without tests", async () => {
-  const files = { "good.bosatsu": good, "bad.bosatsu": bad, "plain.bosatsu": plain };
+test("--result writes every suite with its counts, and the packages without tests", async () => {
+  const files = { "good.bosatsu": good, "bad.bosatsu": bad, "plain.bosatsu": withoutTests };
   const { status, written } = await run(files, "--result", "r.json");
   expect(status).toBe(1);
   expect(JSON.parse(written["r.json"] ?? "")).toEqual({
@@ -118,12 +118,12 @@ test("the result as a document: every suite with its counts, and packages withou
   });
 });
 
-test("no result is written when nothing was found out", async () => {
-  const { status, written } = await run({ "plain.bosatsu": plain }, "--result", "r.json");
+test("writes no result when there are no tests", async () => {
+  const { status, written } = await run({ "plain.bosatsu": withoutTests }, "--result", "r.json");
   expect({ status, written }).toEqual({ status: 2, written: {} });
 });
 
-test("what does not compile is not run: status 2, its problems on standard error", async () => {
+test("runs no tests, prints the problems and exits with 2 when compilation fails", async () => {
   const broken = "package Broken\nx = nope\n";
   const { out, error, status } = await run({ "good.bosatsu": good, "broken.bosatsu": broken });
   expect({ out, status }).toEqual({ out: "", status: 2 });
@@ -138,15 +138,15 @@ test("lints fail the run unless --warn is given", async () => {
   expect(error).toContain("UnusedLet");
 });
 
-test("no tests at all: status 2, since nothing was found out", async () => {
-  const { error, status } = await run({ "plain.bosatsu": plain });
+test("exits with 2 when no package has tests", async () => {
+  const { error, status } = await run({ "plain.bosatsu": withoutTests });
   expect({ error, status }).toEqual({
     error: "No tests found: no package has a value of type Test or ProgTest.\n",
     status: 2,
   });
 });
 
-test("what a program prints and traces goes to standard error", async () => {
+test("a test's output and traces go to standard error", async () => {
   const prog = `package Prints
 from Bosatsu/Prog import ProgTest, await, ignore_err, pure
 from Bosatsu/IO/Bytes import from_List_Int
@@ -162,19 +162,19 @@ test = ProgTest(_ -> ignore_err((
   pure(trace("seen", Assertion(True, "printed")))
 ), Assertion(False, "an error")))
 `;
-  expect(await saidBy({ "prints.bosatsu": prog })).toEqual({
+  expect(await runForOutput({ "prints.bosatsu": prog })).toEqual({
     out: "Prints: 1 passed\n1 package, 1 passed\n",
     error: 'héllo, world\nseen: #0(true, "printed")\n',
     status: 0,
   });
 });
 
-test("tests that cannot be run to their end: status 2, but the others are run", async () => {
+test("exits with 2 when a package's tests cannot finish, but still runs the other packages", async () => {
   const hostless = `package Hostless
 external def ask(n: Int) -> Bool
 test = Assertion(ask(1), "asked")
 `;
-  expect(await saidBy({ "good.bosatsu": good, "hostless.bosatsu": hostless })).toEqual({
+  expect(await runForOutput({ "good.bosatsu": good, "hostless.bosatsu": hostless })).toEqual({
     out: `Good: 3 passed
   outer: 3 passed
     inner: 2 passed
@@ -185,7 +185,7 @@ test = Assertion(ask(1), "asked")
   });
 });
 
-test("a package in place of one of the library, with another type for what its host does", async () => {
+test("rejects a replacement library package whose external differs in type from the host implementation", async () => {
   const int64 = `package Bosatsu/Num/Int64
 external struct Int64
 external def int64_to_Int(value: Int64) -> String
@@ -198,35 +198,41 @@ test = Assertion(True, "fine")
   });
 });
 
-test("files that cannot be read: status 2", async () => {
+test("exits with 2 when a file cannot be read", async () => {
   const { error, status } = await run({}, "nowhere.bosatsu");
   expect(status).toBe(2);
   expect(error).toContain("nowhere.bosatsu: no such file or directory.");
 });
 
-const two = {
+const twoPackages = {
   "one.bosatsu": 'package Shop/One\ntest = Assertion(True, "one")\n',
   "two.bosatsu": 'package Shop/Two\ntest = Assertion(False, "two")\n',
 };
 
-test("--filter runs the packages whose name has the text in it", async () => {
-  const { out, status } = await yichusOver(two, "test", "--filter", "One", ...Object.keys(two));
+test("--filter runs only the packages whose name contains the text", async () => {
+  const { out, status } = await runYichus(
+    twoPackages,
+    "test",
+    "--filter",
+    "One",
+    ...Object.keys(twoPackages),
+  );
   expect({ out, status }).toEqual({
     out: "Shop/One: 1 passed\n1 package, 1 passed\n",
     status: 0,
   });
 });
 
-test("problems of sources are data too where data is asked for", async () => {
+test("--format json also reports compile errors as JSON", async () => {
   const files = { "a.bosatsu": "package A\ntest = nope\n" };
-  const { out, status } = await yichusOver(files, "test", "--format", "json", "a.bosatsu");
+  const { out, status } = await runYichus(files, "test", "--format", "json", "a.bosatsu");
   expect(status).toBe(2);
   expect(JSON.parse(out).diagnostics).toMatchObject([
     { code: "VarNotInScope", line: 2, column: 8 },
   ]);
 });
 
-test("who watches sees each package as it comes, with times and the lines of what failed", async () => {
+test("a terminal shows each package as it finishes, with durations and the line of each failure", async () => {
   const often = `package Often
 # Says "once" too.
 def same(a: Int, b: Int) -> Test:
@@ -255,7 +261,7 @@ test = TestSuite("all", [
     return clock;
   };
   const args = ["test", "good.bosatsu", "often.bosatsu"];
-  const { stdout, exitCode } = await runOverFiles(yichus, { args, files }, { watched });
+  const { stdout, exitCode } = await runInMemory(yichus, { args, files }, { watched });
   expect({ stdout, exitCode }).toEqual({
     stdout: `Good: 3 passed, 600 ms
   outer: 3 passed

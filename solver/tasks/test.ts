@@ -1,99 +1,111 @@
-import type { World } from "@receipts/command-line/world.ts";
-import { canonicalText } from "@receipts/formats/json/canonical-json.ts";
+import type { CommandContext } from "@receipts/command-line/context.ts";
+import { toCanonicalJson } from "@receipts/formats/json/canonical-json.ts";
 import { encodeTests } from "@receipts/formats/solver/tests.ts";
 import { type Compilation, compile } from "../bosatsu/compile.ts";
+import {
+  type AssertionTracker,
+  createAssertionTracker,
+} from "../bosatsu/evaluate/assertion-locations.ts";
 import { libraryExternals } from "../bosatsu/evaluate/externals.ts";
 import {
   type TestedPackage,
   type TestHost,
   testPackage,
 } from "../bosatsu/evaluate/package-tests.ts";
-import { failuresIn } from "../bosatsu/evaluate/test-lines.ts";
-import { type TestPlaces, testPlaces } from "../bosatsu/evaluate/test-places.ts";
-import { unfitExternals } from "../bosatsu/host-types.ts";
-import { render } from "../bosatsu/report/render.ts";
+import { collectFailures } from "../bosatsu/evaluate/test-lines.ts";
+import { findMismatchedExternals } from "../bosatsu/host-types.ts";
+import { renderProblem } from "../bosatsu/report/render.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { ioExternals } from "../program/actions.ts";
-import { diagnosticsText } from "./check.ts";
-import { unfitText } from "./find-value.ts";
-import { reportFaults } from "./refusal.ts";
+import { formatDiagnosticsJson } from "./check.ts";
+import { reportErrors } from "./failure.ts";
+import { formatExternalMismatch } from "./find-value.ts";
 import { readSources } from "./sources.ts";
-import { asText, runWithProgress, testedOf, type Waiting } from "./test-report.ts";
+import {
+  countTestResults,
+  formatTestReport,
+  type PendingTestRun,
+  runWithProgress,
+} from "./test-report.ts";
 
-type Options = {
+type TestOptions = {
   readonly paths: readonly string[];
   readonly warn: boolean;
   readonly format: "text" | "json";
   readonly result: string | undefined;
-  /** Runs only packages whose name has this in it. */
+  /** Runs only packages whose name contains this text. */
   readonly filter: string | undefined;
 };
 
 /** Runs the tests of packages and returns the exit status. */
 export function runTests(
-  { paths, warn, format, result, filter = "" }: Options,
-  world: World,
+  { paths, warn, format, result, filter = "" }: TestOptions,
+  context: CommandContext,
 ): number {
-  const { files, out, error, write, progress, watched } = world;
-  const reading = readSources(files, paths);
-  if (!reading.ok) return reportFaults(world, reading.faults);
+  const { files, out, error, write, progress, watched } = context;
+  const loaded = readSources(files, paths);
+  if (!loaded.ok) return reportErrors(context, loaded.errors);
   progress("compile");
-  const compilation = compile(reading.sources, { lints: warn ? "warn" : "error" });
+  const compilation = compile(loaded.sources, { lints: warn ? "warn" : "error" });
   for (const problem of compilation.problems) {
-    error(`${render(problem, compilation.texts.get(problem.path) ?? "")}\n`);
+    error(`${renderProblem(problem, compilation.texts.get(problem.path) ?? "")}\n`);
   }
   if (compilation.failed) {
-    if (format === "json") out(diagnosticsText(compilation));
+    if (format === "json") out(formatDiagnosticsJson(compilation));
     return 2;
   }
-  const unfit = unfitExternals(compilation.packages);
-  if (unfit.length > 0) return reportFaults(world, [unfitText(unfit)]);
+  const mismatched = findMismatchedExternals(compilation.packages);
+  if (mismatched.length > 0) return reportErrors(context, [formatExternalMismatch(mismatched)]);
   progress("test");
-  const isWatched = watched !== undefined && format === "text";
-  const places = isWatched ? testPlaces() : undefined;
-  const each = testEach(compilation, { sources: reading.sources, filter, places }, error);
+  const isInteractive = watched !== undefined && format === "text";
+  const locations = isInteractive ? createAssertionTracker() : undefined;
+  const pending = prepareTestRuns(
+    compilation,
+    { sources: loaded.sources, filter, locations },
+    error,
+  );
   const finish = (outcomes: readonly TestedPackage[]): 0 | 1 | 2 => {
-    const status = statusOf(outcomes, error);
-    if (status !== 2) write([{ path: result, text: asResult(outcomes) }]);
+    const status = reportExitStatus(outcomes, error);
+    if (status !== 2) write([{ path: result, text: encodeResultFile(outcomes) }]);
     return status;
   };
-  if (isWatched) {
+  if (isInteractive) {
     const { texts } = compilation;
-    return finish(runWithProgress(each, { texts, out, progress, now: watched }));
+    return finish(runWithProgress(pending, { texts, out, progress, now: watched }));
   }
-  const outcomes = each.map(({ run }) => run());
+  const outcomes = pending.map(({ run }) => run());
   const status = finish(outcomes);
-  out(format === "json" ? asJson(outcomes) : asText(outcomes));
+  out(format === "json" ? formatJson(outcomes) : formatTestReport(outcomes));
   return status;
 }
 
 /** Returns a pending test run for each package, sorted by name. */
-function testEach(
+function prepareTestRuns(
   { packages }: Compilation,
   {
     sources,
     filter,
-    places,
+    locations,
   }: {
     readonly sources: readonly Source[];
     readonly filter: string;
-    readonly places: TestPlaces | undefined;
+    readonly locations: AssertionTracker | undefined;
   },
-  error: World["error"],
-): readonly Waiting[] {
-  const given = new Set(sources.map(({ path }) => path));
+  error: CommandContext["error"],
+): readonly PendingTestRun[] {
+  const sourcePaths = new Set(sources.map(({ path }) => path));
   const decoders = { stdout: new TextDecoder(), stderr: new TextDecoder() };
   const host: TestHost = {
-    places,
+    places: locations,
     // A tested package may contain handlers, although tests cannot run their IO.
     externals: new Map([...libraryExternals((line) => error(`${line}\n`)), ...ioExternals]),
     prog: {
-      write: (stream, octets) => error(decoders[stream].decode(octets, { stream: true })),
+      write: (stream, bytes) => error(decoders[stream].decode(bytes, { stream: true })),
       read: () => new Uint8Array(0),
     },
   };
   return packages
-    .filter(({ resolved }) => given.has(resolved.path) && resolved.name.includes(filter))
+    .filter(({ resolved }) => sourcePaths.has(resolved.path) && resolved.name.includes(filter))
     .sort((left, right) => (left.resolved.name < right.resolved.name ? -1 : 1))
     .map((each) => ({
       name: each.resolved.name,
@@ -101,18 +113,21 @@ function testEach(
     }));
 }
 
-function statusOf(outcomes: readonly TestedPackage[], error: World["error"]): 0 | 1 | 2 {
-  const faults = outcomes.flatMap((each) => (each.tag === "fault" ? [each] : []));
-  for (const fault of faults) error(`${fault.package}: ${fault.message}.\n`);
-  const tested = testedOf(outcomes);
-  if (faults.length > 0) return 2;
+function reportExitStatus(
+  outcomes: readonly TestedPackage[],
+  error: CommandContext["error"],
+): 0 | 1 | 2 {
+  const failures = outcomes.flatMap((each) => (each.tag === "fault" ? [each] : []));
+  for (const failure of failures) error(`${failure.package}: ${failure.message}.\n`);
+  const tested = countTestResults(outcomes);
+  if (failures.length > 0) return 2;
   if (tested.length > 0) return tested.some(({ failed }) => failed > 0) ? 1 : 0;
   error("No tests found: no package has a value of type Test or ProgTest.\n");
   return 2;
 }
 
-function asResult(outcomes: readonly TestedPackage[]): string {
-  const tested = testedOf(outcomes);
+function encodeResultFile(outcomes: readonly TestedPackage[]): string {
+  const tested = countTestResults(outcomes);
   return encodeTests({
     schema: "yichus.tests/1",
     passed: tested.reduce((sum, each) => sum + each.passed, 0),
@@ -126,16 +141,19 @@ function asResult(outcomes: readonly TestedPackage[]): string {
           ? [{ depth: line.depth, name: line.name, passed: line.passed, failed: line.failed }]
           : [],
       ),
-      failures: failuresIn(lines).map(({ suites, message }) => ({ suites: [...suites], message })),
+      failures: collectFailures(lines).map(({ suites, message }) => ({
+        suites: [...suites],
+        message,
+      })),
     })),
     untested: outcomes.flatMap((each) => (each.tag === "untested" ? [each.package] : [])),
   });
 }
 
-function asJson(outcomes: readonly TestedPackage[]): string {
-  return canonicalText({
-    packages: testedOf(outcomes).map(({ package: name, lines, passed, failed }) => {
-      return { package: name, passed, failed, failures: failuresIn(lines) };
+function formatJson(outcomes: readonly TestedPackage[]): string {
+  return toCanonicalJson({
+    packages: countTestResults(outcomes).map(({ package: name, lines, passed, failed }) => {
+      return { package: name, passed, failed, failures: collectFailures(lines) };
     }),
   });
 }

@@ -1,18 +1,18 @@
-import type { World } from "@receipts/command-line/world.ts";
-import { certifiedIn } from "../certificate/read.ts";
-import { certifiedText } from "../certificate/text.ts";
-import { reportFaults } from "./refusal.ts";
+import type { CommandContext } from "@receipts/command-line/context.ts";
+import { formatCertificateResult } from "../certificate/format-result.ts";
+import { tryVerifyCertificate } from "../certificate/try-verify.ts";
+import { reportErrors } from "./failure.ts";
 import { readText } from "./sources.ts";
 
-/** Checks a result without trusting what made it, and returns the exit status. */
-export function verifyCertificate(
+/** Verifies a result without trusting the solver that produced it, and returns the exit status. */
+export function runVerifyCommand(
   { file }: { readonly file: string },
-  world: Pick<World, "files" | "out" | "error">,
+  context: Pick<CommandContext, "files" | "out" | "error">,
 ): 0 | 1 | 2 {
-  const read = readText(world.files, file);
-  if (!read.ok) return reportFaults(world, [read.fault]);
-  const certified = certifiedIn(read.source.text);
-  if (typeof certified === "string") return reportFaults(world, [`${file}: ${certified}`]);
-  world.out(certifiedText(certified));
-  return certified.ok ? 0 : 1;
+  const read = readText(context.files, file);
+  if (!read.ok) return reportErrors(context, [read.error]);
+  const verification = tryVerifyCertificate(read.source.text);
+  if (typeof verification === "string") return reportErrors(context, [`${file}: ${verification}`]);
+  context.out(formatCertificateResult(verification));
+  return verification.ok ? 0 : 1;
 }

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runOverFiles } from "@receipts/command-line/run-over-files.ts";
+import { runInMemory } from "@receipts/command-line/run-in-memory.ts";
 import { yichus } from "../command-line.ts";
 
-/** Runs a command over these files, as a shell would in their folder. */
-export async function yichusOver(
+/** Runs a command on in-memory files, as a shell would in their directory. */
+export async function runYichus(
   files: Readonly<Record<string, string>>,
   ...args: readonly string[]
 ): Promise<{
@@ -14,7 +14,7 @@ export async function yichusOver(
   written: Readonly<Record<string, string>>;
 }> {
   const named = Object.entries(files).map(([name, text]) => ({ name, text }));
-  const finished = await runOverFiles(yichus, { args, files: named }, {});
+  const finished = await runInMemory(yichus, { args, files: named }, {});
   return {
     out: finished.stdout,
     error: finished.stderr,
@@ -23,13 +23,13 @@ export async function yichusOver(
   };
 }
 
-/** Returns a runner that reads its files from a folder and writes its outputs there. */
-export function yichusIn(folder: string) {
+/** Returns a runner that reads its files from a directory and writes its outputs there. */
+export function createDirectoryRunner(directory: string) {
   return async (...args: readonly string[]) => {
-    const names = readdirSync(folder);
-    const files = names.map((name) => [name, readFileSync(join(folder, name), "utf8")]);
-    const { out, error, status, written } = await yichusOver(Object.fromEntries(files), ...args);
-    for (const [name, text] of Object.entries(written)) writeFileSync(join(folder, name), text);
+    const names = readdirSync(directory);
+    const files = names.map((name) => [name, readFileSync(join(directory, name), "utf8")]);
+    const { out, error, status, written } = await runYichus(Object.fromEntries(files), ...args);
+    for (const [name, text] of Object.entries(written)) writeFileSync(join(directory, name), text);
     return { status, stdout: out, stderr: error };
   };
 }

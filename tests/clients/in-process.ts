@@ -19,23 +19,23 @@ let instances = 0;
 /** Defines the tests that race a module's function `buy` with `expectNoRace`. */
 export function testExpectNoRace(client: string, file: string): void {
   describe(`expectNoRace with ${client}`, () => {
-    test("a shared client runs every interleaving without a lock, and passes the next race with one", async () => {
+    test("with a shared client, the race runs every interleaving and fails without a row lock, then passes with one", async () => {
       const database = await raceDatabase();
-      const shop = await load(file, database.url);
+      const shop = await loadShop(file, database.url);
       expect(await raceBothVersions(database, shop, shop)).toBeGreaterThanOrEqual(24);
     });
 
     test("a client for each call gives the same counts from fewer runs", async () => {
       const database = await raceDatabase();
-      const ana = await load(file, await database.urlFor("ana"));
-      const ben = await load(file, await database.urlFor("ben"));
+      const ana = await loadShop(file, await database.urlFor("ana"));
+      const ben = await loadShop(file, await database.urlFor("ben"));
       expect(await raceBothVersions(database, ana, ben)).toBeLessThan(24);
     });
   });
 }
 
 /** Imports a new instance of the module, and closes its client after the test. */
-async function load(file: string, url: string): Promise<Shop> {
+async function loadShop(file: string, url: string): Promise<Shop> {
   instances += 1;
   vi.stubEnv("DATABASE_URL", url);
   try {
@@ -47,21 +47,21 @@ async function load(file: string, url: string): Promise<Shop> {
   }
 }
 
-/** Checks the counts without and with the row lock. Returns the number of runs that the first race judged. */
+/** Checks the counts without and with the row lock. Returns the number of runs that the first race checked. */
 async function raceBothVersions(database: RaceDatabase, ana: Shop, ben: Shop): Promise<number> {
-  let judged = 0;
+  let runCount = 0;
   const race = (lock: boolean) =>
     expectNoRace({
       database,
       schema: readFileSync(path.join(applications, "schema.sql"), "utf8"),
       calls: { ana: () => ana.buy("ana", lock), ben: () => ben.buy("ben", lock) },
-      rule: async (db, told) => {
-        if (!lock) judged += 1;
+      rule: async (db, results) => {
+        if (!lock) runCount += 1;
         const { rowCount } = await db.query("select from orders");
-        return rowCount === 1 && told["ana"] !== told["ben"];
+        return rowCount === 1 && results["ana"] !== results["ben"];
       },
     });
   await expect(race(false)).rejects.toThrow("22 of 24 interleavings of ana and ben fail");
   expect(await race(true)).toMatchObject({ orders: "8" });
-  return judged;
+  return runCount;
 }

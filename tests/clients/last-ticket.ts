@@ -5,7 +5,7 @@ import { describe, test } from "vitest";
 import { inRoot } from "../../scripts/paths.ts";
 import type { TestProgram } from "../../scripts/test-programs.ts";
 import { raceApplication } from "../../solver/race/application/race-application.ts";
-import { settingsFromFlags } from "../../solver/race/application/settings.ts";
+import { parseSettingsFlags } from "../../solver/race/application/settings.ts";
 import { useServer } from "../../solver/race/server/use-server.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
 
@@ -29,21 +29,21 @@ export function serveModule(file: string): string {
 /** Defines the tests that race two buyers of the last ticket in each application. */
 export function testLastTicket(applications: readonly Application[]): void {
   for (const application of applications) {
-    const isMissing = application.needs?.here() === false;
+    const isMissing = application.needs?.isInstalled() === false;
     describe.skipIf(isMissing).concurrent(`the last ticket with ${application.client}`, () => {
-      test("the command finds 22 of 24 broken, as does running every interleaving", async ({
+      test("yichus race finds 22 of 24 interleavings broken, the same as without the reduction", async ({
         expect,
       }) => {
         const { status, stdout, stderr } = await raceByCommand(application);
         expect(status, `${stderr}${stdout}`).toBe(1);
-        const reduced = countsOf(decodeRace(stdout));
+        const reduced = extractCounts(decodeRace(stdout));
         expect(reduced).toMatchObject([{ broken: "22", orders: "24", undecided: null }]);
-        const each = await raceInProcess(application, false, true);
-        expect(each.runs).toBeGreaterThanOrEqual(24);
-        expect(each.counts).toEqual(reduced);
+        const exhaustive = await raceInProcess(application, false, true);
+        expect(exhaustive.runs).toBeGreaterThanOrEqual(24);
+        expect(exhaustive.counts).toEqual(reduced);
       });
 
-      test("a row lock leaves 0 of 8 broken, with and without the reduction", async ({
+      test("with a row lock, 0 of 8 interleavings are broken, with and without the reduction", async ({
         expect,
       }) => {
         const { counts } = await raceInProcess(application, true, false);
@@ -55,12 +55,12 @@ export function testLastTicket(applications: readonly Application[]): void {
 }
 
 function raceByCommand(application: Application) {
-  const flags = Object.entries(flagsOf(application, false)).flatMap(([name, values = []]) =>
+  const flags = Object.entries(createFlags(application, false)).flatMap(([name, values = []]) =>
     [values].flat().flatMap((value) => [`--${name}`, value]),
   );
   const args = [inRoot("solver/yichus.mjs"), "race", ...flags, "--format", "json"];
   if (!canSandbox()) args.push("--no-sandbox");
-  const options = { cwd: directoryOf(application) };
+  const options = { cwd: getApplicationDirectory(application) };
   return new Promise<{ status: number | null; stdout: string; stderr: string }>((resolve) => {
     const child = execFile(process.execPath, args, options, (_, stdout, stderr) =>
       resolve({ status: child.exitCode, stdout, stderr }),
@@ -71,10 +71,10 @@ function raceByCommand(application: Application) {
 /** `isEach` turns the reduction off. Each race has its own server, since races on one server do not overlap. */
 async function raceInProcess(application: Application, lock: boolean, isEach: boolean) {
   let runs = 0;
-  const race = await useServer((folder) =>
-    raceApplication(folder, settingsFromFlags(flagsOf(application, lock)), {
+  const race = await useServer((socketDirectory) =>
+    raceApplication(socketDirectory, parseSettingsFlags(createFlags(application, lock)), {
       source: { path: application.directory, sha256: "0".repeat(64) },
-      directory: directoryOf(application),
+      directory: getApplicationDirectory(application),
       levels: ["read committed"],
       runsMax: 100,
       isEach,
@@ -83,10 +83,10 @@ async function raceInProcess(application: Application, lock: boolean, isEach: bo
       },
     }),
   );
-  return { counts: countsOf(race), runs };
+  return { counts: extractCounts(race), runs };
 }
 
-function flagsOf({ setup, serve, call }: Application, lock: boolean) {
+function createFlags({ setup, serve, call }: Application, lock: boolean) {
   return {
     setup: setup ?? "psql -X -v ON_ERROR_STOP=1 -f ../schema.sql",
     serve,
@@ -98,12 +98,12 @@ function flagsOf({ setup, serve, call }: Application, lock: boolean) {
   };
 }
 
-function directoryOf({ directory }: Application): string {
+function getApplicationDirectory({ directory }: Application): string {
   return path.join(import.meta.dirname, "applications", directory);
 }
 
-/** Leaves out the indexes of nodes, which depend on the search. */
-function countsOf({ levels }: Race) {
+/** Returns the counts of each level without the node indexes, which depend on the search. */
+function extractCounts({ levels }: Race) {
   return levels.map(({ orders, broken, undecided, outcomes, notes }) => ({
     orders,
     broken,

@@ -1,12 +1,12 @@
 import { execFileSync } from "node:child_process";
 import path from "node:path";
 import { beforeAll } from "vitest";
-import { installWhereUsed } from "../../scripts/dependencies/install-where-used.ts";
+import { installOnDemand } from "../../scripts/dependencies/install-on-demand.ts";
 import { testExpectNoRace } from "./in-process.ts";
 import { serveModule, testLastTicket } from "./last-ticket.ts";
 
 beforeAll(() => {
-  const packages = installWhereUsed("tests/clients/applications/orms", "the ORMs");
+  const packages = installOnDemand("tests/clients/applications/orms", "the ORMs");
   execFileSync(
     process.execPath,
     [path.join(packages, "prisma/build/index.js"), "generate", "--no-hints"],

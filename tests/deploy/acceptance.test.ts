@@ -2,98 +2,98 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
 
-// What has to be seen before a deploy is believed: twelve checks, and the tests that make each. Here it
-// is held only that these tests are still there; each of them says by itself whether it holds.
+// The twelve checks that a deploy must pass, and the tests that implement each. This file only verifies that those
+// tests still exist.
 
 const checks: readonly (readonly [string, Readonly<Record<string, readonly string[]>>])[] = [
   [
-    "D1: a changed input, program, lock file or accepted file is run again and told, with its place",
+    "D1: a changed input, program, lock file or accepted file is rerun, and the difference is located",
     {
       "tests/deploy/rerun.test.ts": [
-        "fails the build, which names run, JSON pointer, old and new, and renders nothing",
-        "a program that gives another result is bad, with the place in the result",
-        "a program that gives the same is good, and so is another lock file",
-        "the accepted file is not what is pinned, and the run is bad with the file's name",
+        "fails the build, which reports the run, the JSON pointer and both values, and renders nothing",
+        "a program change that alters the result makes the run bad and reports the JSON pointer",
+        "a program or lock file change that keeps the result leaves the run good",
+        "an accepted file that differs from its digest makes the run bad and is named",
       ],
     },
   ],
   [
-    "D2: what an earlier build or a poisoned cache has left is not used",
+    "D2: leftovers from an earlier build or a poisoned cache are not used",
     {
-      "tests/deploy/author.test.ts": ["takes nothing that lies there"],
-      "tests/site/files.test.ts": ["what a page leads to is there, under the base"],
+      "tests/deploy/author.test.ts": ["ignores stale artifacts and caches"],
+      "tests/site/files.test.ts": ["every link resolves under the base path"],
     },
   ],
   [
-    "D3: another folder, zone, locale and order of listings give the same bytes",
+    "D3: another directory, time zone, locale and directory order give the same bytes",
     {
-      "tests/deploy/author.test.ts": ["stands beside every other artifact, which is as here"],
+      "tests/deploy/author.test.ts": ["leaves every other artifact identical"],
       "engine/audit/audit.test.ts": ["clocks in one file alone"],
     },
   ],
   [
-    "D4: Node and Chromium give the same files, and nothing asks the machine",
+    "D4: Node and Chromium produce the same files, and no program depends on the machine",
     {
       "tests/site/rerun.test.ts": ["$id gives the published bytes"],
-      "tests/repository/machine-independence.test.ts": ["only what is listed asks for %s"],
+      "tests/repository/machine-independence.test.ts": ["only the listed files use %s"],
     },
   ],
   [
-    "D5: a repeated run is good, bad, edited or unknown, each for its reason",
+    "D5: a rerun in the browser is good, bad, edited or unknown, each for the right reason",
     {
       "tests/site/rerun.test.ts": [
-        "with another artifact on the host, the bytes differ, and the host is named",
-        "because the worker's script is missing",
+        "reports bad and blames the host when it serves a changed artifact",
+        "when the worker's script is missing",
       ],
       "tests/site/audit-page.test.ts": [
-        "an input that the reader changes makes its runs edited, never bad",
+        "editing an input marks the runs that read it as edited, not bad",
       ],
     },
   ],
   [
-    "D6: under a base path and its policy every page loads, and the policy allows nothing loose",
+    "D6: every page loads under a base path and a strict content security policy",
     {
-      "tests/site/pages.test.ts": ["loads without an error, a refusal by its policy"],
+      "tests/site/pages.test.ts": ["loads without an error, a policy violation"],
       "site/build/content-security-policy.test.ts": ["nothing is allowed that would undo the rest"],
     },
   ],
   [
-    "D7: after a deploy each file is asked for past every cache, and older pages find their scripts",
+    "D7: after a deploy every file is fetched past all caches, and older pages still find their scripts",
     {
       "engine/audit/live.test.ts": ["each audit asks for every file anew"],
-      "scripts/pages/kept-files.test.ts": ["are kept, pages and icons not"],
-      "tests/site/pages.test.ts": ["reads whole without JavaScript"],
+      "scripts/pages/retained-assets.test.ts": ["are retained, unlike pages and icons"],
+      "tests/site/pages.test.ts": ["shows its results and no buttons without JavaScript"],
     },
   ],
   [
-    "D8: no date or number changes in the reader's zone",
-    { "tests/site/reading.test.ts": ["whatever zone it is read in"] },
+    "D8: no date or number changes with the reader's time zone",
+    { "tests/site/reading.test.ts": ["in any time zone and locale"] },
   ],
   [
-    "D9: search leads where it should, and Japanese is set as Japanese",
+    "D9: search finds the right pages, and Japanese text is typeset correctly",
     {
       "tests/site/search.test.ts": ["searches as the reader types"],
-      "tests/site/files.test.ts": ["hold no space between two Japanese characters"],
+      "tests/site/files.test.ts": ["have no line break between two Japanese characters"],
     },
   ],
   [
-    "D10: the feeds are XML, whole, of one language, and lead somewhere",
-    { "tests/site/feeds.test.ts": ["is XML, and has each post of its language"] },
+    "D10: the feeds are well-formed, complete, in one language, and have working links",
+    { "tests/site/feeds.test.ts": ["is well-formed XML and lists each post of its language"] },
   ],
   [
-    "D11: a copy is audited alone, and each kind of change is told by name",
+    "D11: a published copy can be audited on its own, and each kind of change is reported by file name",
     {
       "engine/audit/audit.test.ts": ["each file removed", "it audits the folder that it lies in"],
       "engine/attest/attest.test.ts": ["of another repository is refused"],
     },
   ],
   [
-    "D12: on paper, without scripts, by axe, on a phone, and within its weight",
+    "D12: pages work in print, without JavaScript and on a phone, pass axe, and meet their size budget",
     {
       "tests/site/reading.test.ts": ["a post is printed on white"],
-      "tests/site/pages.test.ts": ["objects to nothing on", "fits %i pixels"],
-      "tests/site/files.test.ts": ["stay within their weight"],
-      "tests/site/ledger-live.test.ts": ["loads nothing before the button"],
+      "tests/site/pages.test.ts": ["finds no violation on", "fits %i pixels"],
+      "tests/site/files.test.ts": ["stay within their size budget"],
+      "tests/site/ledger-live.test.ts": ["loads nothing until the button is pressed"],
     },
   ],
 ];
@@ -101,12 +101,12 @@ const checks: readonly (readonly [string, Readonly<Record<string, readonly strin
 test.for(checks)("%s", ([, tests]) => {
   for (const [file, titles] of Object.entries(tests)) {
     const text = readFileSync(path.resolve(import.meta.dirname, "../..", file), "utf8");
-    for (const title of titles) expect(text, file).toMatch(titled(title));
+    for (const title of titles) expect(text, file).toMatch(createTitlePattern(title));
   }
 });
 
-/** A test, or a table of tests, whose title has this in it. */
-function titled(title: string): RegExp {
+/** Returns a pattern that matches a test, or a table of tests, whose title contains this text. */
+function createTitlePattern(title: string): RegExp {
   const escaped = title.replaceAll(/[$().%]/g, "\\$&");
   return new RegExp(`test(\\.\\w+)?\\([^;]*?"[^"]*${escaped}`);
 }

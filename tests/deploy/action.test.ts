@@ -19,8 +19,7 @@ import { findActionlint, lintWorkflows } from "../../scripts/actionlint.ts";
 import { runAction } from "../../scripts/workflow/steps.ts";
 import { readAction } from "../../scripts/workflow/workflow-file.ts";
 
-// The steps of the action as they are committed, in the repository of somebody else, against an API that
-// listens on this machine.
+// Runs the committed steps of the action in a separate project's repository, against a local mock of the GitHub API.
 
 const root = path.resolve(import.meta.dirname, "../..");
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-action-"));
@@ -38,7 +37,7 @@ beforeAll(async () => {
   api = await new Promise((resolve) => {
     github.stdout.once("data", (line) => resolve(String(line).trim()));
   });
-  makeProject();
+  createProject();
 });
 beforeEach(async () => {
   const state: State = { comments: [], failures: [], asked: [] };
@@ -49,7 +48,7 @@ afterAll(() => {
   rmSync(scratch, { recursive: true, force: true });
 });
 
-async function state(): Promise<State> {
+async function fetchMockState(): Promise<State> {
   return (await fetch(`${api}/mock/state`)).json();
 }
 
@@ -61,11 +60,11 @@ function write(name: string, text: string): void {
   writeFileSync(path.join(project, name), text);
 }
 
-function engineFile(name: string): string {
+function quoteEngineUrl(name: string): string {
   return JSON.stringify(pathToFileURL(path.join(root, "engine", name)));
 }
 
-const row: Run = {
+const salesRun: Run = {
   id: "sales/sum",
   title: { en: "Sum of @somebody's sales, see #1" },
   directory: "data",
@@ -83,8 +82,8 @@ while IFS=, read -r name amount; do sum=$((sum + amount)); done < sales.csv
 printf '{\\n  "sum": %s\\n}\\n' "$sum" > sum.json
 `;
 
-/** A project with one run, what npm would install of ours, and pull requests against `trunk`. */
-function makeProject(): void {
+/** Creates a project with one run, a stand-in for the installed `receipts` package, and pull requests against `trunk`. */
+function createProject(): void {
   const bin = path.join(project, "node_modules/.bin/receipts");
   const program = path.join(root, "engine/receipts.mjs");
   mkdirSync(path.dirname(bin), { recursive: true });
@@ -93,7 +92,7 @@ function makeProject(): void {
     `#!/bin/sh\n"${process.execPath}" "${program}" "$@" > "$RUNNER_TEMP/log.txt"\n`,
   );
   chmodSync(bin, 0o755);
-  const accepted = (sales: string) => {
+  const acceptSales = (sales: string) => {
     write("data/sales.csv", sales);
     const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
     execFileSync(bin, ["accept"], {
@@ -107,12 +106,15 @@ function makeProject(): void {
   write(".gitignore", "node_modules\nartifacts\nbuild\n");
   write("package.json", "{}\n");
   write("data/sum.sh", script);
-  write("deploy-manifest.json", encodeManifest({ schema: "receipts.manifest/1", runs: [row] }));
-  accepted("tea,3\nrice,1\n");
+  write(
+    "deploy-manifest.json",
+    encodeManifest({ schema: "receipts.manifest/1", runs: [salesRun] }),
+  );
+  acceptSales("tea,3\nrice,1\n");
   commit("Sales");
-  propose("more-tea", () => accepted("tea,5\nrice,1\n"));
-  propose("not-accepted", () => write("data/sales.csv", "tea,6\nrice,1\n"));
-  propose("missing-tool", () => {
+  openPullRequest("more-tea", () => acceptSales("tea,5\nrice,1\n"));
+  openPullRequest("not-accepted", () => write("data/sales.csv", "tea,6\nrice,1\n"));
+  openPullRequest("missing-tool", () => {
     const manifest = decodeManifest(
       readFileSync(path.join(project, "deploy-manifest.json"), "utf8"),
     );
@@ -122,13 +124,13 @@ function makeProject(): void {
     }));
     write("deploy-manifest.json", encodeManifest({ ...manifest, runs }));
   });
-  propose("subdirectory", () => {
+  openPullRequest("subdirectory", () => {
     for (const name of ["deploy-manifest.json", "accepted", "data"]) {
       cpSync(path.join(project, name), path.join(project, "one", name), { recursive: true });
     }
     write("one/data/sales.csv", "tea,6\nrice,1\n");
   });
-  propose("words", () => write("README.md", "Nothing else\n"));
+  openPullRequest("words", () => write("README.md", "Nothing else\n"));
 }
 
 function commit(message: string): void {
@@ -136,8 +138,8 @@ function commit(message: string): void {
   git("commit", "--quiet", "--message", message);
 }
 
-/** Makes a branch, and its merge into what others have changed since, as GitHub does. */
-function propose(name: string, change: () => void): void {
+/** Creates a branch and, as GitHub does, a merge commit with the base branch, which has moved on since. */
+function openPullRequest(name: string, change: () => void): void {
   git("checkout", "--quiet", "-b", name, "trunk");
   change();
   commit(name);
@@ -149,17 +151,17 @@ function propose(name: string, change: () => void): void {
   git("checkout", "--quiet", "trunk");
 }
 
-type Given = {
+type ActionOptions = {
   readonly token?: string;
   readonly repository?: string;
   readonly event?: string;
   readonly inputs?: Readonly<Record<string, string>>;
 };
 
-/** Runs the action for one of the pull requests; gives what the step wrote. */
-function run(
+/** Runs the action for one of the pull requests, and returns its outputs, summary and log. */
+function runOnPullRequest(
   name: string,
-  { token = "writes", repository, event = "pull_request", inputs }: Given = {},
+  { token = "writes", repository, event = "pull_request", inputs }: ActionOptions = {},
 ) {
   git("checkout", "--quiet", "--force", `merge-${name}`);
   const files = mkdtempSync(path.join(scratch, "files-"));
@@ -171,7 +173,7 @@ function run(
     readAction(root),
     { token, ...inputs },
     {
-      folder: project,
+      directory: project,
       scratch: files,
       artifacts: files,
       live: "",
@@ -189,7 +191,7 @@ function run(
         GITHUB_SERVER_URL: "https://github.invalid",
         RUNNER_TEMP: files,
       },
-      tell: () => undefined,
+      log: () => undefined,
     },
   );
   const [summary = "", log = ""] = ["summary.md", "log.txt"].map((file) =>
@@ -198,118 +200,134 @@ function run(
   return { ok, outputs, summary, log };
 }
 
-const change = "| `/sum` | `4` | `6` |";
+const changedRow = "| `/sum` | `4` | `6` |";
 
-test("a changed result is shown before and after in one comment, which later pushes bring up to date", async () => {
-  const { ok, outputs, summary } = run("more-tea");
+test("a changed result is shown with its old and new values in one comment, which later pushes update", async () => {
+  const { ok, outputs, summary } = runOnPullRequest("more-tea");
   expect(ok).toBe(true);
   expect(outputs).toMatchObject({ tally: "1 run, 1 good", needed: "true" });
-  const [comment, ...more] = (await state()).comments;
+  const [comment, ...more] = (await fetchMockState()).comments;
   expect(more).toEqual([]);
   for (const text of [comment?.body, summary]) {
-    expect(text).toContain(change);
+    expect(text).toContain(changedRow);
     expect(text).toMatch(/^Sandbox: .+ \(1 run\)\.$/m);
     expect(text).toContain("-tea,3\n+tea,5\n rice,1");
-    // Nobody is called, and no issue is linked.
+    // The comment must not mention a user or link an issue.
     expect(text).not.toMatch(/@somebody|#1/);
   }
-  expect(run("words")).toMatchObject({ ok: true, outputs: { needed: "false" } });
-  const { comments } = await state();
+  expect(runOnPullRequest("words")).toMatchObject({ ok: true, outputs: { needed: "false" } });
+  const { comments } = await fetchMockState();
   expect(comments.length).toBe(1);
   expect(comments[0]?.body).toContain("No accepted results changed.");
 });
 
-test("a result that is not the accepted one fails the job, and log and comment name it", async () => {
-  const { ok, log } = run("not-accepted");
+test("a result that differs from the accepted one fails the job, and the log and comment name the run", async () => {
+  const { ok, log } = runOnPullRequest("not-accepted");
   expect(ok).toBe(false);
   expect(log).toContain("::error title=sales/sum%3A output sum.json");
-  expect((await state()).comments[0]?.body).toMatch(/0 of 1 .*\n\n- \*\*bad\*\* `sales\/sum`: /);
+  expect((await fetchMockState()).comments[0]?.body).toMatch(
+    /0 of 1 .*\n\n- \*\*bad\*\* `sales\/sum`: /,
+  );
 });
 
 test("a run that the runner cannot execute fails the job, unless allow-unavailable is set", () => {
-  const { ok, log } = run("missing-tool");
+  const { ok, log } = runOnPullRequest("missing-tool");
   expect([ok, log]).toEqual([false, expect.stringContaining("sales/sum could not be executed")]);
-  const allowed = run("missing-tool", { inputs: { "allow-unavailable": "true" } });
+  const allowed = runOnPullRequest("missing-tool", { inputs: { "allow-unavailable": "true" } });
   expect(allowed).toMatchObject({ ok: true, outputs: { tally: "1 run, 1 unavailable" } });
 });
 
 test("a project in a subdirectory gets annotation paths from the repository root, and a comment that names it", async () => {
-  const { log } = run("subdirectory", { inputs: { folder: "one" } });
+  const { log } = runOnPullRequest("subdirectory", { inputs: { folder: "one" } });
   expect(log).toContain("file=one/accepted/sales/sum/sum.json,line=2");
-  const [comment] = (await state()).comments;
+  const [comment] = (await fetchMockState()).comments;
   expect(comment?.body).toMatch(/^<!-- receipts: results of one in .*\n## Results in `one`\n/);
 });
 
-test("a fork, whose token may only read, has all in the summary, and the log says why", async () => {
-  const { ok, summary, log } = run("more-tea", { token: "reads", repository: "else/site" });
+test("with a fork's read-only token, the report goes to the job summary and the log explains why", async () => {
+  const { ok, summary, log } = runOnPullRequest("more-tea", {
+    token: "reads",
+    repository: "else/site",
+  });
   expect(ok).toBe(true);
-  expect(summary).toContain(change);
+  expect(summary).toContain(changedRow);
   expect(log).toMatch(/::warning::The results are in the summary only\..* forks a read-only token/);
-  expect((await state()).comments).toEqual([]);
+  expect((await fetchMockState()).comments).toEqual([]);
 });
 
-test("without a token, the text is left for a job that runs nothing of the pull request", async () => {
-  const { outputs } = run("more-tea", { token: "" });
-  expect(readFileSync(outputs["comment"] ?? "", "utf8")).toContain(change);
-  expect((await state()).asked).toEqual([]);
+test("without a token, the comment is written to a file and the API is not called", async () => {
+  const { outputs } = runOnPullRequest("more-tea", { token: "" });
+  expect(readFileSync(outputs["comment"] ?? "", "utf8")).toContain(changedRow);
+  expect((await fetchMockState()).asked).toEqual([]);
 });
 
-test("only a pull request is commented on, and a stranger's programs never run beside a token that may write", async () => {
-  expect(run("more-tea", { event: "push" })).toMatchObject({ ok: true });
-  const { ok, summary } = run("more-tea", { event: "pull_request_target" });
+test("a push gets no comment, and pull_request_target is rejected because its token can write", async () => {
+  expect(runOnPullRequest("more-tea", { event: "push" })).toMatchObject({ ok: true });
+  const { ok, summary } = runOnPullRequest("more-tea", { event: "pull_request_target" });
   expect([ok, summary]).toEqual([false, ""]);
-  expect((await state()).asked).toEqual([]);
+  expect((await fetchMockState()).asked).toEqual([]);
 });
 
-function documentedWorkflow(): string {
+function readDocumentedWorkflow(): string {
   const manual = readFileSync(path.join(root, "docs/receipts/pull-requests.md"), "utf8");
   return /```yaml\n(.*?)```/s.exec(manual)?.[1] ?? "";
 }
 
 test.skipIf(findActionlint() === undefined)("actionlint accepts the documented workflow", () => {
   const file = path.join(scratch, "manual.yml");
-  writeFileSync(file, documentedWorkflow());
+  writeFileSync(file, readDocumentedWorkflow());
   expect(lintWorkflows([file])).toEqual({ status: 0, output: "" });
 });
 
 test("the documented workflow has the permissions, history, tools and sandbox that the action needs", () => {
-  const { permissions, jobs } = parse(documentedWorkflow());
+  const { permissions, jobs } = parse(readDocumentedWorkflow());
   expect(permissions).toEqual({ contents: "read", "pull-requests": "write" });
   expect(jobs.receipts.steps[0].with).toEqual({ "fetch-depth": 2 });
-  expect(documentedWorkflow()).toMatch(
+  expect(readDocumentedWorkflow()).toMatch(
     /setup-python[\s\S]*install .*bubblewrap[\s\S]*OWNER\/receipts/,
   );
 });
 
-describe("the commit to compare with", () => {
-  /** What is found in a clone made with these options. */
-  const foundIn = (
+describe("the base commit of a pull request", () => {
+  /** Looks up the base commit in a clone made with these options. */
+  const findBaseCommit = (
     options: readonly string[],
-    prepare: (folder: string) => void = () => undefined,
+    prepare: (directory: string) => void = () => undefined,
   ) => {
-    const folder = mkdtempSync(path.join(scratch, "checkout-"));
-    git("clone", "--quiet", ...options, pathToFileURL(project).href, folder);
-    prepare(folder);
-    const asked = { headCommit: git("rev-parse", "more-tea"), baseBranch: "trunk" };
-    const text = `const { baseCommitOf } = await import(${engineFile("workflow/base-commit.ts")});
-      process.stdout.write(baseCommitOf(${JSON.stringify(asked)}));`;
+    const directory = mkdtempSync(path.join(scratch, "checkout-"));
+    git("clone", "--quiet", ...options, pathToFileURL(project).href, directory);
+    prepare(directory);
+    const request = { headCommit: git("rev-parse", "more-tea"), baseBranch: "trunk" };
+    const text = `const { baseCommitOf } = await import(${quoteEngineUrl("workflow/base-commit.ts")});
+      process.stdout.write(baseCommitOf(${JSON.stringify(request)}));`;
     const args = ["--input-type=module", "--eval", text];
-    return spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
+    return spawnSync(process.execPath, args, { cwd: directory, encoding: "utf8" });
   };
 
   test.for<[checkout: string, options: readonly string[], found: string]>([
-    ["the merge alone", ["--depth=1", "--branch=merge-more-tea"], "merge-more-tea^1"],
-    ["the merge and its parents", ["--depth=2", "--branch=merge-more-tea"], "merge-more-tea^1"],
-    ["the branch alone", ["--depth=1", "--branch=more-tea"], "more-tea^"],
-    ["the branch with all history", ["--branch=more-tea"], "more-tea^"],
-  ])("is found from %s", ([, options, found]) => {
-    expect(foundIn(options).stdout).toBe(git("rev-parse", found));
+    [
+      "a shallow clone of the merge commit",
+      ["--depth=1", "--branch=merge-more-tea"],
+      "merge-more-tea^1",
+    ],
+    [
+      "a clone of the merge commit and its parents",
+      ["--depth=2", "--branch=merge-more-tea"],
+      "merge-more-tea^1",
+    ],
+    ["a shallow clone of the branch", ["--depth=1", "--branch=more-tea"], "more-tea^"],
+    ["a full clone of the branch", ["--branch=more-tea"], "more-tea^"],
+  ])("is found from %s", ([, options, expectedCommit]) => {
+    expect(findBaseCommit(options).stdout).toBe(git("rev-parse", expectedCommit));
   });
 
-  test("is missed in git's own words where it cannot be reached", () => {
-    const { status, stderr } = foundIn(["--depth=1", "--branch=merge-more-tea"], (folder) => {
-      execFileSync("git", ["remote", "remove", "origin"], { cwd: folder });
-    });
+  test("fails with git's error message when it cannot be fetched", () => {
+    const { status, stderr } = findBaseCommit(
+      ["--depth=1", "--branch=merge-more-tea"],
+      (directory) => {
+        execFileSync("git", ["remote", "remove", "origin"], { cwd: directory });
+      },
+    );
     expect(status).toBe(1);
     expect(stderr).toContain("'origin' does not appear to be a git repository");
   });

@@ -3,18 +3,18 @@ import { once } from "node:events";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { freePort } from "../../scripts/free-port.ts";
-import { copyOfRepository, passedOn } from "../support/copy-of-repository.ts";
+import { findFreePort } from "../../scripts/free-port.ts";
+import { copyRepository, getInheritedEnv } from "../support/repository-copy.ts";
 
 test("a first npm run dev serves accepted results as not run, and executes an edited run before the rest", async () => {
-  const copy = copyOfRepository("first-dev");
-  const inCopy = (name: string) => path.join(copy.folder, name);
+  const copy = copyRepository("first-dev");
+  const inCopy = (name: string) => path.join(copy.directory, name);
   // These are links to the caches of this checkout.
   for (const name of [".astro", ".vite"]) rmSync(inCopy(`node_modules/${name}`), { force: true });
-  const port = await freePort();
+  const port = await findFreePort();
   const server = spawn(process.execPath, ["scripts/dev.ts", "--port", String(port)], {
-    cwd: copy.folder,
-    env: passedOn(),
+    cwd: copy.directory,
+    env: getInheritedEnv(),
   });
   const closed = once(server, "close");
   onTestFinished(async () => {

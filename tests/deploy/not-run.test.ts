@@ -3,19 +3,19 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { encodeRerunReport, rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { freePort } from "../../scripts/free-port.ts";
-import { copyOfRepository, passedOn, root } from "../support/copy-of-repository.ts";
+import { findFreePort } from "../../scripts/free-port.ts";
+import { copyRepository, getInheritedEnv, root } from "../support/repository-copy.ts";
 
 // The pages of a build in which the runs behind the home page and a post's opening figure were not executed.
 
 const notRun = ["race/last-ticket", "race/relay-by-number", "race/shop/last-ticket"];
-const copy = copyOfRepository("not-run");
+const copy = copyRepository("not-run");
 let server: ChildProcess | undefined;
 let origin = "";
 let reproduced = 0;
 
 beforeAll(async () => {
-  const artifacts = path.join(copy.folder, "artifacts");
+  const artifacts = path.join(copy.directory, "artifacts");
   cpSync(path.join(root, "artifacts"), artifacts, { recursive: true });
   const file = path.join(artifacts, "rerun.json");
   const report = rerunReportSchema.parse(JSON.parse(readFileSync(file, "utf8")));
@@ -26,13 +26,13 @@ beforeAll(async () => {
   writeFileSync(file, encodeRerunReport({ ...report, runs }));
   reproduced = runs.length - notRun.length;
 
-  const port = await freePort();
+  const port = await findFreePort();
   origin = `http://127.0.0.1:${port}`;
   const options = { logLevel: "error", server: { port, host: "127.0.0.1" } };
   const script = `await (await import("astro")).dev(${JSON.stringify(options)}); process.send("ready");`;
   const child = spawn(process.execPath, ["--input-type=module", "--eval", script], {
-    cwd: copy.folder,
-    env: { ...passedOn(), ASTRO_TELEMETRY_DISABLED: "1" },
+    cwd: copy.directory,
+    env: { ...getInheritedEnv(), ASTRO_TELEMETRY_DISABLED: "1" },
     stdio: ["ignore", "ignore", "inherit", "ipc"],
   });
   server = child;

@@ -3,36 +3,36 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest, encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, describe, expect, test } from "vitest";
-import { copyOfRepository, filesBelow, root } from "../support/copy-of-repository.ts";
+import { copyRepository, readFileTree, root } from "../support/repository-copy.ts";
 
 const batchPath = "content/demos/admission/batch-sample.json";
 
-/** A first commit of all that lies there, so that what changes after it can be told. */
-function commitAll(folder: string): void {
+/** Commits everything in the directory, so that later changes can be shown as a diff. */
+function commitAll(directory: string): void {
   const git = (...args: readonly string[]) =>
     execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@b.example", ...args], {
-      cwd: folder,
+      cwd: directory,
     });
   git("init", "--quiet");
   git("add", "--all");
   git("commit", "--quiet", "--message", "All of it");
 }
 
-/** Leaves only some rows in a manifest, so that a pass over all of it is over soon. */
-function keepRows(folder: string, ...ids: readonly string[]): void {
-  const file = path.join(folder, "deploy-manifest.json");
+/** Removes all other runs from a manifest, so that a full rerun is quick. */
+function keepOnlyRuns(directory: string, ...ids: readonly string[]): void {
+  const file = path.join(directory, "deploy-manifest.json");
   const { runs, ...rest } = decodeManifest(readFileSync(file, "utf8"));
-  const kept = runs.filter(({ id }) => ids.includes(id));
-  writeFileSync(file, encodeManifest({ ...rest, runs: kept }));
+  const keptRuns = runs.filter(({ id }) => ids.includes(id));
+  writeFileSync(file, encodeManifest({ ...rest, runs: keptRuns }));
 }
 
-describe("one run, when something else than its inputs is changed", () => {
-  const copy = copyOfRepository("edited");
+describe("rerunning after a change to something other than the inputs", () => {
+  const copy = copyRepository("edited");
   afterAll(() => copy.remove());
 
-  /** What a pass over the run says while a file of the copy reads otherwise. */
+  /** Reruns the run while one file of the copy is changed, and returns the result. */
   function rerunWith(name: string, change: (text: string) => string) {
-    const file = path.join(copy.folder, name);
+    const file = path.join(copy.directory, name);
     const before = readFileSync(file, "utf8");
     const after = change(before);
     if (after === before) throw new Error(`the change does not apply to ${name}`);
@@ -44,7 +44,7 @@ describe("one run, when something else than its inputs is changed", () => {
     }
   }
 
-  test("the accepted file is not what is pinned, and the run is bad with the file's name", () => {
+  test("an accepted file that differs from its digest makes the run bad and is named", () => {
     const name = "accepted/admission/escrow/admission.json";
     const { status, output } = rerunWith(name, (text) => text.replace('"admitted"', '"deferred"'));
     expect(output).toContain("1 run, 1 bad");
@@ -52,7 +52,7 @@ describe("one run, when something else than its inputs is changed", () => {
     expect(status).toBe(1);
   });
 
-  test("a program that gives another result is bad, with the place in the result", () => {
+  test("a program change that alters the result makes the run bad and reports the JSON pointer", () => {
     const { status, output } = rerunWith("solver/admission/result/result.ts", (text) =>
       text.replaceAll("yichus.admission/1", "yichus.admission/9"),
     );
@@ -61,53 +61,53 @@ describe("one run, when something else than its inputs is changed", () => {
     expect(status).toBe(1);
   });
 
-  test("a program that gives the same is good, and so is another lock file", () => {
-    const lock = path.join(copy.folder, "package-lock.json");
+  test("a program or lock file change that keeps the result leaves the run good", () => {
+    const lock = path.join(copy.directory, "package-lock.json");
     writeFileSync(lock, `${readFileSync(lock, "utf8")}\n`);
-    const said = rerunWith("solver/main.ts", (text) => `${text}\n// Said otherwise.\n`);
-    expect(said.output).toContain("1 run, 1 good");
-    expect(said.status).toBe(0);
+    const result = rerunWith("solver/main.ts", (text) => `${text}\n// Said otherwise.\n`);
+    expect(result.output).toContain("1 run, 1 good");
+    expect(result.status).toBe(0);
   });
 });
 
-describe("a manifest that cannot be read", () => {
-  const copy = copyOfRepository("unreadable");
+describe("rerun with an invalid manifest", () => {
+  const copy = copyRepository("unreadable");
   afterAll(() => copy.remove());
   const text = readFileSync(path.join(root, "deploy-manifest.json"), "utf8");
 
   test.each([
-    ["no JSON", text.slice(0, -3), /^rerun: deploy-manifest\.json: \d+:\d+: expected /],
+    ["invalid JSON", text.slice(0, -3), /^rerun: deploy-manifest\.json: \d+:\d+: expected /],
     [
-      "a key twice",
+      "a duplicate key",
       text.replace("{", '{"runs": [],'),
       /^rerun: deploy-manifest\.json: \d+:\d+: the key "runs" appears twice$/m,
     ],
     [
-      "a path that leaves its folder",
+      "a path that escapes the project",
       text.replace(/"name": "content\//, '"name": "a\\n/../../'),
       /^rerun: deploy-manifest\.json: \/runs\/0\/materials\/0\/name: a relative path/,
     ],
-  ])("%s: one sentence with the place, status 2, nothing run", (_, broken, sentence) => {
-    writeFileSync(path.join(copy.folder, "deploy-manifest.json"), broken);
+  ])("%s: prints the location, exits with code 2 and runs nothing", (_, broken, expectedError) => {
+    writeFileSync(path.join(copy.directory, "deploy-manifest.json"), broken);
     const { status, output } = copy.run("rerun.ts", "--only", "admission/escrow");
-    expect(output).toMatch(sentence);
+    expect(output).toMatch(expectedError);
     expect(status).toBe(2);
-    expect(existsSync(path.join(copy.folder, "artifacts"))).toBe(false);
+    expect(existsSync(path.join(copy.directory, "artifacts"))).toBe(false);
   });
 });
 
 describe("a changed amount in the sample batch", () => {
-  const copy = copyOfRepository("changed");
+  const copy = copyRepository("changed");
   afterAll(() => copy.remove());
-  keepRows(copy.folder, "admission/escrow", "admission/parity");
-  const batch = path.join(copy.folder, batchPath);
-  commitAll(copy.folder);
+  keepOnlyRuns(copy.directory, "admission/escrow", "admission/parity");
+  const batch = path.join(copy.directory, batchPath);
+  commitAll(copy.directory);
   const original = readFileSync(batch, "utf8");
   const before = /"amount": "?(\d+)"?/.exec(original)?.[1] ?? "";
   const after = String(Number(before) + 1);
   writeFileSync(batch, original.replace(/("amount": "?)\d+/, `$1${after}`));
 
-  test("fails the build, which names run, JSON pointer, old and new, and renders nothing", () => {
+  test("fails the build, which reports the run, the JSON pointer and both values, and renders nothing", () => {
     const { status, output } = copy.run("build.ts");
     expect(status).toBe(1);
     expect(output).toContain("bad: admission/escrow");
@@ -117,45 +117,50 @@ describe("a changed amount in the sample batch", () => {
     expect(output).toMatch(
       /accepted\/admission\/escrow\/admission\.json:\d+: output admission\.json changed/,
     );
-    expect(existsSync(path.join(copy.folder, "dist"))).toBe(false);
+    expect(existsSync(path.join(copy.directory, "dist"))).toBe(false);
   });
 
-  test("is refused by accept in a workflow", () => {
+  test("cannot be accepted in CI", () => {
     const untouched = readFileSync(path.join(root, "deploy-manifest.json"), "utf8");
-    const inWorkflow = copyOfRepository("workflow", { CI: "true" });
+    const inWorkflow = copyRepository("workflow", { CI: "true" });
     const { status, output } = inWorkflow.run("accept.ts");
     expect(status).toBe(2);
     expect(output).toContain("cannot be accepted in CI");
-    expect(readFileSync(path.join(inWorkflow.folder, "deploy-manifest.json"), "utf8")).toBe(
+    expect(readFileSync(path.join(inWorkflow.directory, "deploy-manifest.json"), "utf8")).toBe(
       untouched,
     );
     inWorkflow.remove();
   });
 
-  test("becomes a diff by accept, and is good from then on", () => {
-    const taken = copy.run("accept.ts", "admission/escrow", "admission/parity");
-    expect(taken.status).toBe(0);
+  test("is accepted with a report of the differences in HTML and Markdown", () => {
+    const acceptResult = copy.run("accept.ts", "admission/escrow", "admission/parity");
+    expect(acceptResult.status).toBe(0);
     const name = "accepted/admission/escrow/admission.json";
-    const accepted = [root, copy.folder].map((at) => readFileSync(path.join(at, name), "utf8"));
+    const accepted = [root, copy.directory].map((checkout) =>
+      readFileSync(path.join(checkout, name), "utf8"),
+    );
     expect(accepted[0]).not.toContain(`"amount": "${after}"`);
     expect(accepted[1]).toContain(`"amount": "${after}"`);
     const [html = "", markdown = ""] = ["html", "md"].map((kind) =>
-      readFileSync(path.join(copy.folder, `build/accepted.${kind}`), "utf8"),
+      readFileSync(path.join(copy.directory, `build/accepted.${kind}`), "utf8"),
     );
-    // The source as committed and as it is, the result by pointer, old and new, and its line.
+    // The report shows the source diff, and the changed result with its pointer, both values and line numbers.
     expect(html).toMatch(new RegExp(`<del> +\\d+ - .*${before}`));
     expect(html).toMatch(new RegExp(`<ins> +\\d+ \\+ .*${after}`));
     const [, oldLine, newLine] =
       /\/operations\/0\/input\/amount<\/code><br><code>[^<]*<\/code>:(\d+) → (\d+)/.exec(html) ??
       [];
     // The first amount after the list of operations begins.
-    const lineIn = (text = "", amount = "") =>
+    const findAmountLine = (text = "", amount = "") =>
       String(
         text
           .slice(0, text.indexOf(`"amount": "${amount}"`, text.indexOf('\n  "operations"')))
           .split("\n").length,
       );
-    expect([oldLine, newLine]).toEqual([lineIn(accepted[0], before), lineIn(accepted[1], after)]);
+    expect([oldLine, newLine]).toEqual([
+      findAmountLine(accepted[0], before),
+      findAmountLine(accepted[1], after),
+    ]);
     expect(html).not.toMatch(/<(script|link|img)/);
     expect(markdown).toContain(`2 runs: 2 changed, 0 new;`);
     expect(markdown).toMatch(/\*\*Changed escrow intervals\*\*\n\n- keys › A/);
@@ -164,50 +169,50 @@ describe("a changed amount in the sample batch", () => {
     );
   });
 
-  test("is run by the program as it is, and nothing is taken that lies there", () => {
-    // What an earlier build or a poisoned cache would leave: a program and results. The file of an unknown
-    // run is not in the record, so it stays.
+  test("is good on the next rerun, which ignores a stale program and stale artifacts", () => {
+    // Leftovers from an earlier build or a poisoned cache: a program and results. The file of an unknown run is not in
+    // the record, so it stays.
     const planted = {
       "build/programs/yichus.mjs": "process.exit(7);",
       "artifacts/admission/escrow/admission.json": "{}",
       "artifacts/admission/yesterday/admission.json": "{}",
     };
     for (const [name, text] of Object.entries(planted)) {
-      mkdirSync(path.join(copy.folder, path.dirname(name)), { recursive: true });
-      writeFileSync(path.join(copy.folder, name), text);
+      mkdirSync(path.join(copy.directory, path.dirname(name)), { recursive: true });
+      writeFileSync(path.join(copy.directory, name), text);
     }
     const { status, output } = copy.run("rerun.ts");
     expect(output).toContain("2 runs, 2 good");
     expect(status).toBe(0);
-    const [made, accepted] = ["artifacts", "accepted"].map((folder) =>
-      filesBelow(path.join(copy.folder, folder, "admission")),
+    const [artifacts, accepted] = ["artifacts", "accepted"].map((directory) =>
+      readFileTree(path.join(copy.directory, directory, "admission")),
     );
-    expect([...(made?.keys() ?? [])].filter((name) => name.startsWith("yesterday"))).toEqual([
+    expect([...(artifacts?.keys() ?? [])].filter((name) => name.startsWith("yesterday"))).toEqual([
       "yesterday/admission.json",
     ]);
-    expect(made?.get("escrow/admission.json")).toBe(accepted?.get("escrow/admission.json"));
+    expect(artifacts?.get("escrow/admission.json")).toBe(accepted?.get("escrow/admission.json"));
   });
 });
 
 describe("a machine without PostgreSQL", () => {
-  const copy = copyOfRepository("bare", { POSTGRES_BINDIR: "/nowhere" });
+  const copy = copyRepository("bare", { POSTGRES_BINDIR: "/nowhere" });
   afterAll(() => copy.remove());
   const only = ["--only", "interleaving/executed/"];
 
-  test("says so of each run that needs one, and leaves what was accepted to be shown", () => {
+  test("reports each run that needs PostgreSQL as unavailable, and uses its accepted outputs", () => {
     const { status, output } = copy.run("rerun.ts", ...only);
     expect(output).toMatch(/(\d+) runs, \1 unavailable/);
     expect(output).toContain("POSTGRES_BINDIR=/nowhere does not contain initdb");
     expect(status).toBe(0);
-    const [made, checkedIn] = ["artifacts", "accepted"].map((folder) =>
-      filesBelow(path.join(copy.folder, folder, "interleaving/executed")),
+    const [artifacts, checkedIn] = ["artifacts", "accepted"].map((directory) =>
+      readFileTree(path.join(copy.directory, directory, "interleaving/executed")),
     );
-    const written = [...(made ?? [])].filter(([, content]) => content !== "");
-    expect(new Map(written)).toEqual(checkedIn);
+    const nonEmpty = [...(artifacts ?? [])].filter(([, content]) => content !== "");
+    expect(new Map(nonEmpty)).toEqual(checkedIn);
   });
 
-  test("does not take that for good when it reads other files by now", () => {
-    const scenario = path.join(copy.folder, "content/demos/interleaving/outbox/by-id.json");
+  test("reports such a run as bad when its inputs have changed", () => {
+    const scenario = path.join(copy.directory, "content/demos/interleaving/outbox/by-id.json");
     writeFileSync(scenario, `${readFileSync(scenario, "utf8")} `);
     const { status, output } = copy.run("rerun.ts", ...only);
     expect(output).toContain("1 bad");

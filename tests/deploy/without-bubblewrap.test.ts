@@ -9,7 +9,7 @@ import { publishCopy } from "../../engine/publishing/copy.testing.ts";
 import { rerunOne } from "../../engine/runs/rerun-all.ts";
 import { programsOf } from "../../engine/runs/starting/provided.ts";
 import { provided } from "../../scripts/programs/provided.ts";
-import { acceptedExecution } from "../support/accepted-execution.ts";
+import { loadAcceptedExecution } from "../support/accepted-execution.ts";
 import { namespaceError, pathWithBlockedBubblewrap } from "../support/blocked-bubblewrap.ts";
 
 afterEach(() => vi.unstubAllEnvs());
@@ -44,7 +44,9 @@ test("an audit does not drop the sandbox for a published run that has a trusted 
   const marker = path.join(directory, "executed");
   const command = ["node", "-e", `fs.writeFileSync(${JSON.stringify(marker)}, "")`] as const;
   const site = path.join(directory, "site");
-  await publishCopy(site, [[{ ...shop, command: [...command] }, await acceptedExecution(shop)]]);
+  await publishCopy(site, [
+    [{ ...shop, command: [...command] }, await loadAcceptedExecution(shop)],
+  ]);
   vi.stubEnv("PATH", pathWithBlockedBubblewrap());
   const report = await auditFurther(await folderPlace(site), {
     provided,

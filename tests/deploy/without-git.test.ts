@@ -5,7 +5,7 @@ import path from "node:path";
 import { readManifest } from "receipts/runs/index.ts";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { cloneProblem, withheldInputsProblem } from "../../scripts/require-git.ts";
-import { copyOfRepository, root } from "../support/copy-of-repository.ts";
+import { copyRepository, root } from "../support/repository-copy.ts";
 
 // A copy of the repository has no .git, like a ZIP download.
 
@@ -16,7 +16,7 @@ writeFileSync(globalConfig, `[core]\nexcludesFile = ${path.join(scratch, "ignore
 
 /** The variables of the scripts that the copy runs. */
 const environment: Record<string, string> = { GIT_CONFIG_GLOBAL: globalConfig };
-const copy = copyOfRepository("download", environment);
+const copy = copyRepository("download", environment);
 afterEach(() => {
   vi.unstubAllEnvs();
   delete environment["PATH"];
@@ -28,7 +28,7 @@ afterAll(() => {
 
 function expectRefusal(script: string, message: RegExp): void {
   expect(copy.run(script)).toEqual({ status: 2, output: expect.stringMatching(message) });
-  expect(existsSync(path.join(copy.folder, "artifacts"))).toBe(false);
+  expect(existsSync(path.join(copy.directory, "artifacts"))).toBe(false);
 }
 
 test("without git, the build stops before its first run and asks for git", () => {
@@ -45,7 +45,7 @@ test("if a global rule ignores inputs, the build stops before its first run and 
   const fix = "git init && git config core.excludesFile /dev/null";
   expectRefusal("build.ts", new RegExp(`^build: .*\\.sql and \\d+ more: withheld.*${fix}\n$`));
   vi.stubEnv("GIT_CONFIG_GLOBAL", globalConfig);
-  execFileSync("sh", ["-c", fix], { cwd: copy.folder, stdio: "ignore" });
+  execFileSync("sh", ["-c", fix], { cwd: copy.directory, stdio: "ignore" });
   const { manifest } = await readManifest();
-  expect(withheldInputsProblem(manifest.runs, copy.folder)).toBeUndefined();
+  expect(withheldInputsProblem(manifest.runs, copy.directory)).toBeUndefined();
 });

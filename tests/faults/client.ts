@@ -1,32 +1,34 @@
 import { seededBits } from "../../ledger/journal/uuidv7.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
-import { retrying } from "../../ledger/store/retry.ts";
-import { struckBetween } from "../../ledger/testing/fault.ts";
+import { withRetries } from "../../ledger/store/retry.ts";
+import { withInjectedFailures } from "../../ledger/testing/fault.ts";
 import { inSchema } from "../../ledger/testing/fresh-ledger.ts";
-import { peopleAtWork } from "../../ledger/testing/people.ts";
-import { madeUp } from "../../ledger/testing/simulation.ts";
+import { generateHistory } from "../../ledger/testing/random-history.ts";
+import { runSimulatedClients } from "../../ledger/testing/simulated-clients.ts";
 
-// The people of one made-up group as a process of their own, which kills itself when its time has come:
+// Runs the clients of one generated group in a separate process, which kills itself at a random point:
 //
 //   node client.ts URL SCHEMA SEED ROUND dies|lives
 //
-// When it lives, it writes what they met with to standard output, as JSON.
+// If it survives, it writes its report to stdout as JSON.
 
-const [url = "", schema = "", seed = "", round = "", fate = ""] = process.argv.slice(2);
-const engine = retrying(await openPostgres(url));
-const die = async () => {
+const [url = "", schema = "", seed = "", round = "", mode = ""] = process.argv.slice(2);
+const engine = withRetries(await openPostgres(url));
+const killSelf = async () => {
   process.kill(process.pid, "SIGKILL");
 };
-const { facts } = madeUp(seededBits(seed));
-const experience = await peopleAtWork(inSchema(engine, schema), {
+const { facts } = generateHistory(seededBits(seed));
+const report = await runSimulatedClients(inSchema(engine, schema), {
   facts,
   random: seededBits(`${seed}, client ${round}`),
   clock: { at: Date.parse("2026-10-03T10:00:00.000Z") },
   fault: {
-    befall: (ledger, random) =>
-      fate === "dies" ? struckBetween(ledger, random, { within: die, after: die }) : ledger,
+    inject: (ledger, random) =>
+      mode === "dies"
+        ? withInjectedFailures(ledger, random, { within: killSelf, after: killSelf })
+        : ledger,
     lift: async () => undefined,
   },
 });
 await engine.close();
-process.stdout.write(JSON.stringify(experience));
+process.stdout.write(JSON.stringify(report));

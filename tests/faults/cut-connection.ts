@@ -3,13 +3,13 @@ import type { Socket } from "node:net";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { temporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
+import { createTemporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Installation } from "@receipts/postgres/installations.ts";
 import type { RandomBits } from "../../ledger/journal/uuidv7.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
-import { retrying } from "../../ledger/store/retry.ts";
+import { withRetries } from "../../ledger/store/retry.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
-import type { Stage } from "./stage.ts";
+import type { FaultEnvironment } from "./fault-environment.ts";
 
 const SOCKET = ".s.PGSQL.5432";
 
@@ -17,47 +17,49 @@ const SOCKET = ".s.PGSQL.5432";
  * Cuts connections to a server, before a statement arrives or after it, so that the client cannot know its
  * outcome. COMMIT is cut like any other statement.
  */
-export async function cutConnection(installation: Installation): Promise<Stage> {
+export async function openConnectionFault(installation: Installation): Promise<FaultEnvironment> {
   const server = await startServer(installation);
-  const folder = temporaryDirectory(join(tmpdir(), "evenly-line-"));
+  const socketDirectory = createTemporaryDirectory(join(tmpdir(), "evenly-line-"));
   let random: RandomBits | undefined;
-  let struck = 0;
-  const line = createServer((client) => {
+  let injected = 0;
+  const proxy = createServer((client) => {
     const upstream = connect(join(server.directory, SOCKET));
     const cut = () => {
       client.destroy();
       upstream.destroy();
     };
-    let deaf = false;
-    client.on("data", (said) => {
-      // Of 32 messages one does not arrive, and the answer to one does not.
-      const fate = random === undefined ? -1 : Number(random(5));
-      if (fate <= 1 && fate >= 0) struck += 1;
-      if (fate === 0) return cut();
-      deaf = fate === 1;
-      upstream.write(said);
+    let dropsResponse = false;
+    client.on("data", (request) => {
+      // On average, one message in 32 is dropped, and so is the response to another.
+      const roll = random === undefined ? -1 : Number(random(5));
+      if (roll <= 1 && roll >= 0) injected += 1;
+      if (roll === 0) return cut();
+      dropsResponse = roll === 1;
+      upstream.write(request);
     });
-    upstream.on("data", (answer) => {
-      if (deaf) cut();
-      else client.write(answer);
+    upstream.on("data", (response) => {
+      if (dropsResponse) cut();
+      else client.write(response);
     });
-    for (const end of [client, upstream] satisfies Socket[]) {
-      end.on("error", cut);
-      end.on("close", cut);
+    for (const socket of [client, upstream] satisfies Socket[]) {
+      socket.on("error", cut);
+      socket.on("close", cut);
     }
   });
-  await new Promise<void>((resolve) => line.listen(join(folder, SOCKET), resolve));
-  const engine = retrying(await openPostgres(`postgresql://postgres@/postgres?host=${folder}`));
+  await new Promise<void>((resolve) => proxy.listen(join(socketDirectory, SOCKET), resolve));
+  const engine = withRetries(
+    await openPostgres(`postgresql://postgres@/postgres?host=${socketDirectory}`),
+  );
   return {
     engine,
-    fault: () => {
-      struck = 0;
+    createFault: () => {
+      injected = 0;
       return {
-        befall: (ledger, bits) => {
+        inject: (ledger, bits) => {
           random = bits;
           return ledger;
         },
-        struck: () => struck,
+        injectedCount: () => injected,
         lift: async () => {
           random = undefined;
         },
@@ -65,8 +67,8 @@ export async function cutConnection(installation: Installation): Promise<Stage> 
     },
     close: async () => {
       await engine.close();
-      line.close();
-      rmSync(folder, { recursive: true });
+      proxy.close();
+      rmSync(socketDirectory, { recursive: true });
       await server.stop();
     },
   };

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { listInstallations } from "../../scripts/servers/postgres.ts";
-import type { FaultName } from "./all.ts";
+import type { FaultName } from "./fault-catalog.ts";
+import { UnsupportedFaultError } from "./fault-environment.ts";
 import { runFault } from "./run.ts";
-import { NotHere } from "./stage.ts";
 
 const [installation] = await listInstallations();
 
-/** The same with more groups: `npm run simulate -- --faults all --seeds 100`. */
+/** To run this with more groups: `npm run simulate -- --faults all --seeds 100`. */
 test.for<[FaultName, number]>([
   ["line", 3],
   ["client", 1],
@@ -24,7 +24,7 @@ test.for<[FaultName, number]>([
       expect(wrong, `npm run simulate -- --faults ${name}`).toEqual([]);
       expect(struck).toBeGreaterThan(0);
     } catch (error) {
-      if (!(error instanceof NotHere)) throw error;
+      if (!(error instanceof UnsupportedFaultError)) throw error;
       skip(error.message);
     }
   },

@@ -2,126 +2,133 @@ import { spawnSync } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import { removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Installation } from "@receipts/postgres/installations.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
-import { retrying } from "../../ledger/store/retry.ts";
-import { struckBetween } from "../../ledger/testing/fault.ts";
+import { withRetries } from "../../ledger/store/retry.ts";
+import { withInjectedFailures } from "../../ledger/testing/fault.ts";
 import type { Server } from "../../scripts/servers/postgres.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
-import type { Stage } from "./stage.ts";
-import { NotHere } from "./stage.ts";
+import type { FaultEnvironment } from "./fault-environment.ts";
+import { UnsupportedFaultError } from "./fault-environment.ts";
 
 const MEBIBYTE = 2 ** 20;
-const DISK = 96 * MEBIBYTE;
-/** How many transactions meet the full disk before somebody makes room. */
-const PATIENCE = 6;
+const DISK_BYTES = 96 * MEBIBYTE;
+/** The number of transactions that hit the full disk before space is freed. */
+const FULL_DISK_TRANSACTIONS = 6;
 
 /**
  * Runs a server on a small disk that fills up between two statements, so that a statement or the server fails.
  * It frees the disk after a while and restarts the server if needed. Mounting needs root on Linux.
  */
-export async function fullDisk(installation: Installation): Promise<Stage> {
+export async function openFullDiskFault(installation: Installation): Promise<FaultEnvironment> {
   const disk = mkdtempSync(join(tmpdir(), "evenly-disk-"));
-  removeAfterUs(disk);
+  removeOnExit(disk);
   const owner = `uid=${process.getuid?.() ?? 0}`;
-  if (!asRoot("mount", "-t", "tmpfs", "-o", `size=${DISK},mode=755,${owner}`, "tmpfs", disk)) {
+  if (
+    !runAsRoot("mount", "-t", "tmpfs", "-o", `size=${DISK_BYTES},mode=755,${owner}`, "tmpfs", disk)
+  ) {
     rmSync(disk, { recursive: true });
-    throw new NotHere("a full disk takes a small one, and mounting it takes root on Linux");
+    throw new UnsupportedFaultError(
+      "a full disk takes a small one, and mounting it takes root on Linux",
+    );
   }
   const server = await startServer(installation, {
     parent: disk,
     settings: { fsync: "on", full_page_writes: "on", min_wal_size: "2MB", max_wal_size: "8MB" },
   });
-  const engine = retrying(await openPostgres(server.url()));
+  const engine = withRetries(await openPostgres(server.url()));
   const ballast = join(disk, "ballast");
   return {
     engine,
-    fault: () => {
-      let struck = 0;
-      let left = 0;
-      let room = Promise.resolve();
-      const strike = async () => {
-        if (left > 0) return;
-        struck += 1;
-        left = PATIENCE;
+    createFault: () => {
+      let injected = 0;
+      let remaining = 0;
+      let spaceFreed = Promise.resolve();
+      const fillDisk = async () => {
+        if (remaining > 0) return;
+        injected += 1;
+        remaining = FULL_DISK_TRANSACTIONS;
         fill(ballast);
       };
-      const makeRoom = async () => {
-        left = 0;
+      const freeSpace = async () => {
+        remaining = 0;
         rmSync(ballast, { force: true });
-        await answering(server);
+        await waitForServer(server);
       };
       return {
-        befall: (ledger, random) => {
-          const befallen = struckBetween(ledger, random, { within: strike, after: strike });
+        inject: (ledger, random) => {
+          const faultyLedger = withInjectedFailures(ledger, random, {
+            within: fillDisk,
+            after: fillDisk,
+          });
           return {
-            ...befallen,
+            ...faultyLedger,
             transaction: async (mode, work) => {
-              await room;
+              await spaceFreed;
               try {
-                return await befallen.transaction(mode, work);
+                return await faultyLedger.transaction(mode, work);
               } finally {
-                if (left > 0) {
-                  left -= 1;
-                  if (left === 0) room = makeRoom();
+                if (remaining > 0) {
+                  remaining -= 1;
+                  if (remaining === 0) spaceFreed = freeSpace();
                 }
               }
             },
           };
         },
-        struck: () => struck,
+        injectedCount: () => injected,
         lift: async () => {
-          await room;
-          await makeRoom();
+          await spaceFreed;
+          await freeSpace();
         },
       };
     },
     close: async () => {
       await engine.close();
       await server.stop();
-      asRoot("umount", disk);
+      runAsRoot("umount", disk);
       rmSync(disk, { recursive: true });
     },
   };
 }
 
 /** Runs a program as root, through a passwordless `sudo` if needed, and tells whether it succeeded. */
-function asRoot(...command: readonly string[]): boolean {
+function runAsRoot(...command: readonly string[]): boolean {
   const sudo = process.getuid?.() === 0 ? [] : ["sudo", "--non-interactive"];
   const [program = "", ...args] = [...sudo, ...command];
   return spawnSync(program, args).status === 0;
 }
 
-/** Writes until the disk takes no more: whole pieces first, then what is left of one. */
+/** Writes until the disk is full, in successively smaller chunks. */
 function fill(file: string): void {
   const descriptor = openSync(file, "w");
   for (let size = MEBIBYTE; size >= 1; size = Math.floor(size / 16)) {
-    const piece = Buffer.alloc(size);
-    while (wrote(descriptor, piece));
+    const chunk = Buffer.alloc(size);
+    while (tryWrite(descriptor, chunk));
   }
   closeSync(descriptor);
 }
 
-function wrote(descriptor: number, piece: Buffer): boolean {
+function tryWrite(descriptor: number, chunk: Buffer): boolean {
   try {
-    return writeSync(descriptor, piece) > 0;
+    return writeSync(descriptor, chunk) > 0;
   } catch {
     return false;
   }
 }
 
-const LOOKS_MAX = 600;
+const ATTEMPTS_MAX = 600;
 
-/** Waits until the server has recovered by itself, or starts it when it gave up. */
-async function answering(server: Server): Promise<void> {
-  for (let looks = 1; ; looks += 1) {
+/** Waits until the server has recovered, and restarts it if it has exited. */
+async function waitForServer(server: Server): Promise<void> {
+  for (let attempts = 1; ; attempts += 1) {
     await server.restart();
     try {
       await (await openPostgres(server.url())).close();
       return;
     } catch (error) {
-      if (looks === LOOKS_MAX) throw error;
+      if (attempts === ATTEMPTS_MAX) throw error;
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
   }

@@ -1,43 +1,43 @@
 import { spawn } from "node:child_process";
 import type { Installation } from "@receipts/postgres/installations.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
-import { retrying } from "../../ledger/store/retry.ts";
-import { textOf } from "../../ledger/store/row.ts";
-import type { Experience } from "../../ledger/testing/people.ts";
+import { withRetries } from "../../ledger/store/retry.ts";
+import { getText } from "../../ledger/store/row.ts";
+import type { ClientFailureCounts } from "../../ledger/testing/simulated-clients.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
-import type { Stage } from "./stage.ts";
+import type { FaultEnvironment } from "./fault-environment.ts";
 
-/** After so many the next client lives: each that dies gets a little further. */
+/** After this many kills the next client survives. Each killed client makes a little progress. */
 const KILLS_MAX = 5;
 
 /**
- * Clients in processes of their own, each killed (SIGKILL) between any two statements or right after a
- * COMMIT, before it could write down what it had done. The next one starts over.
+ * Runs clients in their own processes and kills each (SIGKILL) between two statements, or right after a COMMIT, before
+ * it can record what it did. The next client starts over.
  */
-export async function killedClient(installation: Installation): Promise<Stage> {
+export async function openKilledClientFault(installation: Installation): Promise<FaultEnvironment> {
   const server = await startServer(installation);
-  const engine = retrying(await openPostgres(server.url()));
-  let struck = 0;
+  const engine = withRetries(await openPostgres(server.url()));
+  let injected = 0;
   return {
     engine,
-    fault: () => {
-      struck = 0;
+    createFault: () => {
+      injected = 0;
       return {
-        befall: (ledger) => ledger,
-        struck: () => struck,
+        inject: (ledger) => ledger,
+        injectedCount: () => injected,
         lift: async () => undefined,
       };
     },
-    workOf: (seed) => async (ledger) => {
+    createWorkload: (seed) => async (ledger) => {
       const schema = await ledger.transaction("owner", async (session) => {
         const [row] = await session.query("select current_schema()::text as schema");
-        return row === undefined ? "" : textOf(row, "schema");
+        return row === undefined ? "" : getText(row, "schema");
       });
       for (let round = 0; ; round += 1) {
-        const lives = round === KILLS_MAX ? "lives" : "dies";
-        const experience = await client(server.url(), schema, seed, `${round}`, lives);
-        if (experience !== undefined) return { ...experience, failed: experience.failed + struck };
-        struck += 1;
+        const mode = round === KILLS_MAX ? "lives" : "dies";
+        const report = await runClient(server.url(), schema, seed, `${round}`, mode);
+        if (report !== undefined) return { ...report, failed: report.failed + injected };
+        injected += 1;
       }
     },
     close: async () => {
@@ -48,20 +48,20 @@ export async function killedClient(installation: Installation): Promise<Stage> {
 }
 
 /** Runs a client and returns its report, or undefined when it was killed. */
-function client(...args: readonly string[]): Promise<Experience | undefined> {
+function runClient(...args: readonly string[]): Promise<ClientFailureCounts | undefined> {
   const program = new URL("client.ts", import.meta.url).pathname;
   const child = spawn(process.execPath, [program, ...args], {
     stdio: ["ignore", "pipe", "inherit"],
   });
-  let said = "";
+  let stdout = "";
   child.stdout.on("data", (bytes: Buffer) => {
-    said += bytes.toString("utf8");
+    stdout += bytes.toString("utf8");
   });
   return new Promise((resolve, reject) => {
     child.on("error", reject);
     child.on("close", (status, signal) => {
       if (signal === "SIGKILL") resolve(undefined);
-      else if (status === 0) resolve(JSON.parse(said));
+      else if (status === 0) resolve(JSON.parse(stdout));
       else reject(new Error(`the client ended with ${status ?? signal}`));
     });
   });

@@ -1,47 +1,50 @@
 import type { Installation } from "@receipts/postgres/installations.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
-import { retrying } from "../../ledger/store/retry.ts";
-import { struckBetween } from "../../ledger/testing/fault.ts";
+import { withRetries } from "../../ledger/store/retry.ts";
+import { withInjectedFailures } from "../../ledger/testing/fault.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
-import type { Stage } from "./stage.ts";
+import type { FaultEnvironment } from "./fault-environment.ts";
 
-/** How often a server is killed for one group at most: each time it has to recover. */
+/** The maximum number of kills per group. The server must recover after each one. */
 const KILLS_MAX = 3;
 
 /**
  * Kills a server (SIGKILL) between two statements of one client while others are busy, and right after an
  * acknowledged COMMIT. Commits are durable, so each acknowledged one must survive recovery.
  */
-export async function killedServer(installation: Installation): Promise<Stage> {
+export async function openKilledServerFault(installation: Installation): Promise<FaultEnvironment> {
   const server = await startServer(installation, {
     settings: { fsync: "on", full_page_writes: "on" },
   });
-  const engine = retrying(await openPostgres(server.url()));
+  const engine = withRetries(await openPostgres(server.url()));
   return {
     engine,
-    fault: () => {
-      let struck = 0;
-      let back = Promise.resolve();
-      const strike = async () => {
-        if (struck === KILLS_MAX) return;
-        struck += 1;
-        // One after the other: two that start at the same time on one cluster are in each other's way.
-        back = back.then(server.kill).then(server.restart);
-        await back;
+    createFault: () => {
+      let injected = 0;
+      let restarted = Promise.resolve();
+      const killAndRestart = async () => {
+        if (injected === KILLS_MAX) return;
+        injected += 1;
+        // Restart serially, because two servers that start at once on one cluster conflict.
+        restarted = restarted.then(server.kill).then(server.restart);
+        await restarted;
       };
       return {
-        befall: (ledger, random) => {
-          const befallen = struckBetween(ledger, random, { within: strike, after: strike });
+        inject: (ledger, random) => {
+          const faultyLedger = withInjectedFailures(ledger, random, {
+            within: killAndRestart,
+            after: killAndRestart,
+          });
           return {
-            ...befallen,
+            ...faultyLedger,
             transaction: async (mode, work) => {
-              await back;
-              return befallen.transaction(mode, work);
+              await restarted;
+              return faultyLedger.transaction(mode, work);
             },
           };
         },
-        struck: () => struck,
-        lift: () => back,
+        injectedCount: () => injected,
+        lift: () => restarted,
       };
     },
     close: async () => {

@@ -1,11 +1,11 @@
-import { writeWhole } from "@receipts/disk/write.ts";
-import { encodeFaults } from "@receipts/formats/site/hard-use.ts";
+import { writeFileAtomic } from "@receipts/disk/write.ts";
+import { encodeFaults } from "@receipts/formats/site/stress-tests.ts";
 import { readArguments } from "../../scripts/arguments.ts";
 import { listInstallations } from "../../scripts/servers/postgres.ts";
-import { FAULTS } from "./all.ts";
-import { type Outcome, runFault } from "./run.ts";
-import { NotHere } from "./stage.ts";
-import { countsOf, tableOf } from "./table.ts";
+import { FAULTS } from "./fault-catalog.ts";
+import { UnsupportedFaultError } from "./fault-environment.ts";
+import { type FaultOutcome, runFault } from "./run.ts";
+import { countFailures, formatOutcomeTable } from "./table.ts";
 
 const usage = `npm run simulate -- [--seeds N] [--seed S] [--faults all|${Object.keys(FAULTS).join("|")}] [--out FILE]
 
@@ -30,46 +30,50 @@ const { values } = readArguments("simulate", {
     help: { type: "boolean", short: "h", default: false },
   },
 });
-process.exitCode = values.help ? say(usage, 0) : await simulateAll();
+process.exitCode = values.help ? printLine(usage, 0) : await simulateAll();
 
 async function simulateAll(): Promise<number> {
   const [installation] = await listInstallations();
   if (installation === undefined)
-    return complain("PostgreSQL was not found. Install it and try again.");
-  const asked = values.faults === "all" ? Object.keys(FAULTS) : values.faults.split(",");
-  const known = asked.filter(isFault);
-  const unknown = asked.find((name) => !isFault(name));
-  if (unknown !== undefined) return complain(`unknown fault "${unknown}".\n${usage}`);
+    return printError("PostgreSQL was not found. Install it and try again.");
+  const requested = values.faults === "all" ? Object.keys(FAULTS) : values.faults.split(",");
+  const faultNames = requested.filter(isFault);
+  const unknown = requested.find((name) => !isFault(name));
+  if (unknown !== undefined) return printError(`unknown fault "${unknown}".\n${usage}`);
   const seeds =
     values.seed === undefined
       ? Array.from({ length: Number(values.seeds) }, (_, index) => `seed ${index + 1}`)
       : [`seed ${values.seed}`];
-  const outcomes: Outcome[] = [];
-  for (const name of known) {
+  const outcomes: FaultOutcome[] = [];
+  for (const name of faultNames) {
     try {
       outcomes.push(await runFault(installation, name, seeds));
     } catch (error) {
-      if (!(error instanceof NotHere)) throw error;
-      say(`${name} skipped: ${error.message}`, 0);
+      if (!(error instanceof UnsupportedFaultError)) throw error;
+      printLine(`${name} skipped: ${error.message}`, 0);
     }
   }
   return outcomes.length === 0
-    ? complain("none of these faults can be injected on this machine")
-    : tell(installation.name, outcomes);
+    ? printError("none of these faults can be injected on this machine")
+    : reportOutcomes(installation.name, outcomes);
 }
 
-/** Says what went wrong, shows the table, and writes the file that was asked for. */
-function tell(server: string, outcomes: readonly Outcome[]): number {
+/** Prints the failures and the table, and writes the counts to the `--out` file, if any. */
+function reportOutcomes(server: string, outcomes: readonly FaultOutcome[]): number {
   for (const { fault, wrong } of outcomes) {
-    for (const { seed, how, what } of wrong) {
-      say(`${how}: ${what} (again: --faults ${fault} --seed ${seed.slice("seed ".length)})`, 1);
+    for (const { seed, kind, detail } of wrong) {
+      printLine(
+        `${kind}: ${detail} (again: --faults ${fault} --seed ${seed.slice("seed ".length)})`,
+        1,
+      );
     }
   }
-  say(`${server}\n\n${tableOf(outcomes)}`, 0);
+  printLine(`${server}\n\n${formatOutcomeTable(outcomes)}`, 0);
   if (values.out !== undefined) {
-    const counts = { server, faults: outcomes.map(countsOf) };
-    const why = writeWhole(values.out, [encodeFaults(counts)]);
-    if (why !== undefined) return complain(`${values.out} cannot be written: ${why}`);
+    const counts = { server, faults: outcomes.map(countFailures) };
+    const writeError = writeFileAtomic(values.out, [encodeFaults(counts)]);
+    if (writeError !== undefined)
+      return printError(`${values.out} cannot be written: ${writeError}`);
   }
   return outcomes.every(({ wrong }) => wrong.length === 0) ? 0 : 1;
 }
@@ -78,12 +82,12 @@ function isFault(name: string): name is keyof typeof FAULTS {
   return Object.hasOwn(FAULTS, name);
 }
 
-function say(text: string, status: number): number {
+function printLine(text: string, status: number): number {
   process.stdout.write(`${text}\n`);
   return status;
 }
 
-function complain(text: string): number {
+function printError(text: string): number {
   process.stderr.write(`simulate: ${text}\n`);
   return 2;
 }

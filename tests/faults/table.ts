@@ -1,9 +1,9 @@
-import type { FaultCounts } from "@receipts/formats/site/hard-use.ts";
-import type { Wrong } from "../../ledger/testing/judge.ts";
-import { FAULTS } from "./all.ts";
-import type { Outcome } from "./run.ts";
+import type { FaultCounts } from "@receipts/formats/site/stress-tests.ts";
+import type { SimulationViolation } from "../../ledger/testing/final-checks.ts";
+import { FAULTS } from "./fault-catalog.ts";
+import type { FaultOutcome } from "./run.ts";
 
-const HEAD = [
+const HEADER = [
   "fault",
   "",
   "groups",
@@ -20,9 +20,14 @@ const HEAD = [
 ];
 
 /** Counts each kind of failure, in the order of the table's columns. */
-export function countsOf({ fault, seeds, wrong, ...sum }: Outcome): FaultCounts["faults"][number] {
-  const count = (...hows: readonly Wrong["how"][]) =>
-    wrong.filter(({ how }) => hows.includes(how)).length;
+export function countFailures({
+  fault,
+  seeds,
+  wrong,
+  ...sum
+}: FaultOutcome): FaultCounts["faults"][number] {
+  const count = (...kinds: readonly SimulationViolation["kind"][]) =>
+    wrong.filter(({ kind }) => kinds.includes(kind)).length;
   const { events, struck, failed, unheard, untimely } = sum;
   return {
     fault,
@@ -36,16 +41,16 @@ export function countsOf({ fault, seeds, wrong, ...sum }: Outcome): FaultCounts[
   };
 }
 
-/** Faults beside what came of them, for people. */
-export function tableOf(outcomes: readonly Outcome[]): string {
+/** Formats the outcome of each fault as a text table. */
+export function formatOutcomeTable(outcomes: readonly FaultOutcome[]): string {
   const rows = outcomes.map((outcome) => {
-    const { fault, ...counts } = countsOf(outcome);
-    return [fault, FAULTS[outcome.fault].words, ...Object.values(counts)].map(String);
+    const { fault, ...counts } = countFailures(outcome);
+    return [fault, FAULTS[outcome.fault].description, ...Object.values(counts)].map(String);
   });
-  const widths = HEAD.map((title, column) =>
+  const widths = HEADER.map((title, column) =>
     Math.max(title.length, ...rows.map((row) => row[column]?.length ?? 0)),
   );
-  return [HEAD, ...rows]
+  return [HEADER, ...rows]
     .map((row) =>
       row
         .map((cell, column) => {

@@ -1,12 +1,12 @@
-import { runOverFiles } from "@receipts/command-line/run-over-files.ts";
-import { certify } from "../../solver/certificate/certificate.ts";
-import { yichusInShell } from "../../solver/shell-commands.ts";
-import { nearly } from "./mutate.ts";
-import { must, type Subject, type Verdict } from "./subject.ts";
+import { runInMemory } from "@receipts/command-line/run-in-memory.ts";
+import { verifyCertificate } from "../../solver/certificate/certificate.ts";
+import { shellProgram } from "../../solver/shell-commands.ts";
+import { mutatedTexts } from "./mutate.ts";
+import { assertThat, type FuzzSubject, type FuzzVerdict } from "./subject.ts";
 
 type Files = Readonly<Record<"rules.json" | "batch.csv" | "state.csv", string>>;
 
-const usual: Files = {
+const validFiles: Files = {
   "rules.json": `{
   "operations": {
     "move": { "takes": ["source"], "adds": ["target"], "amount": "amount", "notes": ["memo"] },
@@ -21,45 +21,59 @@ const usual: Files = {
 };
 
 /** Runs the command. A result must certify, and its next state must be read back unchanged. */
-async function judge(files: Files): Promise<Verdict> {
+async function checkAdmission(files: Files): Promise<FuzzVerdict> {
   const first = await admit(files);
   if (first.exitCode === 2) {
-    must(first.files.length === 0 && first.stdout === "", "a refusal with output");
-    must(/^(?:rules\.json|batch\.csv|state\.csv|The operation )/.test(first.stderr), first.stderr);
-    must(!/^rules\.json:\d+:\d+(?:\n|: [A-Z])/.test(first.stderr), `generated: ${first.stderr}`);
+    assertThat(first.files.length === 0 && first.stdout === "", "a refusal with output");
+    assertThat(
+      /^(?:rules\.json|batch\.csv|state\.csv|The operation )/.test(first.stderr),
+      first.stderr,
+    );
+    assertThat(
+      !/^rules\.json:\d+:\d+(?:\n|: [A-Z])/.test(first.stderr),
+      `generated: ${first.stderr}`,
+    );
     return "refused";
   }
-  must(first.exitCode <= 1 && certify(first.stdout).ok, `exit ${first.exitCode}: ${first.stderr}`);
+  assertThat(
+    first.exitCode <= 1 && verifyCertificate(first.stdout).ok,
+    `exit ${first.exitCode}: ${first.stderr}`,
+  );
   const next = first.files[0]?.text ?? "";
-  const again = await admit({ ...files, "batch.csv": "[]", "state.csv": next });
+  const second = await admit({ ...files, "batch.csv": "[]", "state.csv": next });
   // A limit may name a key that only the batch had.
-  if (again.stderr.includes("which the limit")) return "taken";
-  must(again.files[0]?.text === next, `not read back: ${next}${again.stderr}`);
+  if (second.stderr.includes("which the limit")) return "taken";
+  assertThat(second.files[0]?.text === next, `not read back: ${next}${second.stderr}`);
   return "taken";
 }
 
 function admit(files: Files) {
   const args =
     "admit rules.json --batch batch.csv --state state.csv --next-state next --scale 2 --key-column account --format json";
-  const named = Object.entries(files).map(([name, text]) => ({ name, text }));
-  return runOverFiles(yichusInShell, { args: args.split(" "), files: named }, {});
+  const inputFiles = Object.entries(files).map(([name, text]) => ({ name, text }));
+  return runInMemory(shellProgram, { args: args.split(" "), files: inputFiles }, {});
 }
 
-function subject(name: string, file: keyof Files, ...others: readonly string[]): Subject {
-  const inputs = nearly([usual[file], ...others]);
-  return { name, inputs, fewRuns: 40, judge: (text) => judge({ ...usual, [file]: text }) };
+function createSubject(name: string, file: keyof Files, ...others: readonly string[]): FuzzSubject {
+  const inputs = mutatedTexts([validFiles[file], ...others]);
+  return {
+    name,
+    inputs,
+    quickRuns: 40,
+    check: (text) => checkAdmission({ ...validFiles, [file]: text }),
+  };
 }
 
-export const tableSubjects: readonly Subject[] = [
-  subject(
+export const tableSubjects: readonly FuzzSubject[] = [
+  createSubject(
     "CSV batch",
     "batch.csv",
     "Transfers\r\n\r\nOperation;Source;Target;Amount\r\nmove;ann;bo;1.000,5\r\nmove;bo;dee;3\r\n",
   ),
-  subject(
+  createSubject(
     "CSV state",
     "state.csv",
     "balance;account\n1.200,50;ann\n(3);bo\n7;cy \n1.204,50;Total\n",
   ),
-  subject("JSON rules", "rules.json"),
+  createSubject("JSON rules", "rules.json"),
 ];

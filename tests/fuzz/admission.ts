@@ -1,87 +1,92 @@
-import { memoryFiles } from "@receipts/command-line/memory-files.ts";
+import { createMemoryFiles } from "@receipts/command-line/memory-files.ts";
 import { decodeBatch } from "@receipts/formats/solver/batch.ts";
 import { decodeDeferred } from "@receipts/formats/solver/deferred.ts";
-import { certify } from "../../solver/certificate/certificate.ts";
+import { verifyCertificate } from "../../solver/certificate/certificate.ts";
 import { admit } from "../../solver/index.ts";
-import { verifyCertificate } from "../../solver/tasks/verify-certificate.ts";
-import { nearly } from "./mutate.ts";
-import { must, type Subject } from "./subject.ts";
-import { textOf, textsUnder } from "./texts.ts";
+import { runVerifyCommand } from "../../solver/tasks/verify-certificate.ts";
+import { readRepositoryFile, readRepositoryFiles } from "./corpus.ts";
+import { mutatedTexts } from "./mutate.ts";
+import { assertThat, type FuzzSubject } from "./subject.ts";
 
-const folder = "content/demos/admission";
-const batches = [`${folder}/batch-sample.json`, `${folder}/batch-24.json`].map(textOf);
+const directory = "content/demos/admission";
+const batches = [`${directory}/batch-sample.json`, `${directory}/batch-24.json`].map(
+  readRepositoryFile,
+);
 const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map(
   (name) => ({
     path: name,
-    text: textOf(`${folder}/${name}`),
+    text: readRepositoryFile(`${directory}/${name}`),
   }),
 );
 
-const batch: Subject = {
+const batch: FuzzSubject = {
   name: "batch decoder",
-  inputs: nearly(batches),
-  fewRuns: 2000,
-  judge: (text) => {
+  inputs: mutatedTexts(batches),
+  quickRuns: 2000,
+  check: (text) => {
     const decoded = decodeBatch(text);
     if (decoded.ok) return "taken";
     const { code, pointer, position, message } = decoded.problem;
-    must(message !== "", "a problem without words");
-    must(code === "json" ? position !== undefined : /^(\/|$)/.test(pointer), "no place");
+    assertThat(message !== "", "a problem without words");
+    assertThat(code === "json" ? position !== undefined : /^(\/|$)/.test(pointer), "no place");
     return "refused";
   },
 };
 
-/** Whatever is admitted adds up; whatever is not has one error that names the batch, and no result. */
-const admission: Subject = {
+/**
+ * An admitted batch must have a valid certificate. A rejected one must give one error that names the batch, and no
+ * result.
+ */
+const admission: FuzzSubject = {
   name: "admission of a batch",
-  inputs: nearly(batches),
-  fewRuns: 60,
-  judge: async (text) => {
-    const answer = await admit({ sources, batch: { path: "b.json", text } });
-    if (!answer.ok) {
-      must(/^b\.json(:\d+:\d+: |: at \/|: )/.test(answer.printed), answer.printed);
+  inputs: mutatedTexts(batches),
+  quickRuns: 60,
+  check: async (text) => {
+    const result = await admit({ sources, batch: { path: "b.json", text } });
+    if (!result.ok) {
+      assertThat(/^b\.json(:\d+:\d+: |: at \/|: )/.test(result.printed), result.printed);
       return "refused";
     }
-    const certified = certify(answer.document);
-    must(certified.ok, `does not add up: ${JSON.stringify(certified)}`);
+    const certified = verifyCertificate(result.document);
+    assertThat(certified.ok, `does not add up: ${JSON.stringify(certified)}`);
     return "taken";
   },
 };
 
-const results = textsUnder("accepted/admission", "admission.json");
+const results = readRepositoryFiles("accepted/admission", "admission.json");
 
-const certificate: Subject = {
+const certificate: FuzzSubject = {
   name: "certificate checker",
-  inputs: nearly(results),
-  fewRuns: 150,
-  judge: (text) => {
-    const said = { out: "", error: "" };
-    const status = verifyCertificate(
+  inputs: mutatedTexts(results),
+  quickRuns: 150,
+  check: (text) => {
+    const output = { out: "", error: "" };
+    const status = runVerifyCommand(
       { file: "r.json" },
       {
-        files: memoryFiles([{ name: "r.json", text }]),
-        out: (words) => {
-          said.out += words;
+        files: createMemoryFiles([{ name: "r.json", text }]),
+        out: (chunk) => {
+          output.out += chunk;
         },
-        error: (words) => {
-          said.error += words;
+        error: (chunk) => {
+          output.error += chunk;
         },
       },
     );
     if (status === 0) return "taken";
-    must(
+    assertThat(
       status === 1
-        ? said.out !== ""
-        : /^r\.json: (invalid JSON|(this is )?not an? )/.test(said.error),
-      said.error,
+        ? output.out !== ""
+        : /^r\.json: (invalid JSON|(this is )?not an? )/.test(output.error),
+      output.error,
     );
     return "refused";
   },
 };
 
-const deferred: Subject = {
+const deferred: FuzzSubject = {
   name: "deferred operations",
-  inputs: nearly([
+  inputs: mutatedTexts([
     JSON.stringify({
       schema: "yichus.deferred/1",
       operations: JSON.parse(batches[0] ?? "[]").map((each: object, age: number) => {
@@ -89,12 +94,12 @@ const deferred: Subject = {
       }),
     }),
   ]),
-  fewRuns: 1500,
-  judge: (text) => {
+  quickRuns: 1500,
+  check: (text) => {
     const decoded = decodeDeferred(text);
-    must(decoded.ok || decoded.problem.message !== "", "a problem without words");
+    assertThat(decoded.ok || decoded.problem.message !== "", "a problem without words");
     return decoded.ok ? "taken" : "refused";
   },
 };
 
-export const admissionSubjects: readonly Subject[] = [batch, admission, certificate, deferred];
+export const admissionSubjects: readonly FuzzSubject[] = [batch, admission, certificate, deferred];

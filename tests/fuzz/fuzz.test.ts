@@ -6,10 +6,10 @@ import { subjects } from "./subjects.ts";
 const seeds = [1986, 715_070_056];
 
 test.each(subjects)(
-  "$name: a whole result or one clear error, whatever the input",
+  "$name: every fuzzed input gives a complete result or one clear error",
   async (subject) => {
     for (const seed of seeds) {
-      const { taken, refused, failure } = await fuzz(subject, { runs: subject.fewRuns, seed });
+      const { taken, refused, failure } = await fuzz(subject, { runs: subject.quickRuns, seed });
       expect(failure, `seed ${seed}`).toBeNull();
       expect(taken, "no input was near enough to be taken").toBeGreaterThan(0);
       expect(refused).toBeGreaterThan(0);

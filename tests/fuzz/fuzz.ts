@@ -1,7 +1,7 @@
-import { writeWhole } from "@receipts/disk/write.ts";
-import { encodeFuzz } from "@receipts/formats/site/hard-use.ts";
+import { writeFileAtomic } from "@receipts/disk/write.ts";
+import { encodeFuzz } from "@receipts/formats/site/stress-tests.ts";
 import { readArguments } from "../../scripts/arguments.ts";
-import { type Fuzzed, fuzz, type Subject } from "./subject.ts";
+import { type FuzzResult, type FuzzSubject, fuzz } from "./subject.ts";
 
 const usage = `npm run fuzz -- [--runs N] [--seed S] [--only TEXT] [--out FILE]
 
@@ -26,44 +26,44 @@ const { values } = readArguments("fuzz", {
 const [runs, seed] = [Number(values.runs), Number(values.seed)];
 if (values.help) process.stdout.write(`${usage}\n`);
 else if (!Number.isSafeInteger(runs) || runs < 1 || !Number.isSafeInteger(seed)) {
-  refuse("--runs and --seed must be integers.");
+  fail("--runs and --seed must be integers.");
 } else {
-  // Last, since it loads every reader.
+  // Import the subjects last, since this loads every parser.
   const { subjects } = await import("./subjects.ts");
-  const chosen = subjects.filter(({ name }) => name.includes(values.only));
+  const selected = subjects.filter(({ name }) => name.includes(values.only));
   const names = subjects.map(({ name }) => name).join(", ");
-  if (chosen.length === 0)
-    refuse(`no subject matches ${values.only}. Available subjects: ${names}.`);
-  else process.exitCode = await fuzzAll(chosen);
+  if (selected.length === 0)
+    fail(`no subject matches ${values.only}. Available subjects: ${names}.`);
+  else process.exitCode = await fuzzAll(selected);
 }
 
-function refuse(why: string): void {
-  process.stderr.write(`fuzz: ${why}\n`);
+function fail(message: string): void {
+  process.stderr.write(`fuzz: ${message}\n`);
   process.exitCode = 2;
 }
 
-async function fuzzAll(chosen: readonly Subject[]): Promise<number> {
-  const done: Fuzzed[] = [];
-  process.stdout.write(`${row("reader", "inputs", "taken", "refused", "slowest ms")}\n`);
-  for (const subject of chosen) {
-    const fuzzed = await fuzz(subject, { runs, seed });
-    const { name, taken, refused, slowestMs, failure } = fuzzed;
-    done.push(fuzzed);
-    process.stdout.write(`${row(name, taken + refused, taken, refused, slowestMs)}\n`);
+async function fuzzAll(selected: readonly FuzzSubject[]): Promise<number> {
+  const results: FuzzResult[] = [];
+  process.stdout.write(`${formatRow("reader", "inputs", "taken", "refused", "slowest ms")}\n`);
+  for (const subject of selected) {
+    const result = await fuzz(subject, { runs, seed });
+    const { name, taken, refused, slowestMs, failure } = result;
+    results.push(result);
+    process.stdout.write(`${formatRow(name, taken + refused, taken, refused, slowestMs)}\n`);
     if (failure !== null) process.stdout.write(`  FAILS on ${failure}\n`);
   }
-  const failed = done.filter(({ failure }) => failure !== null).length;
-  const inputs = done.reduce((sum, each) => sum + each.taken + each.refused, 0);
+  const failed = results.filter(({ failure }) => failure !== null).length;
+  const inputs = results.reduce((sum, each) => sum + each.taken + each.refused, 0);
   process.stdout.write(`${inputs} inputs with seed ${seed}, ${failed} parsers failed\n`);
-  const why =
+  const writeError =
     values.out === undefined
       ? undefined
-      : writeWhole(values.out, [encodeFuzz({ seed, readers: done })]);
-  if (why === undefined) return failed === 0 ? 0 : 1;
-  process.stderr.write(`fuzz: ${values.out} cannot be written: ${why}.\n`);
+      : writeFileAtomic(values.out, [encodeFuzz({ seed, readers: results })]);
+  if (writeError === undefined) return failed === 0 ? 0 : 1;
+  process.stderr.write(`fuzz: ${values.out} cannot be written: ${writeError}.\n`);
   return 2;
 }
 
-function row(name: string, ...cells: readonly (string | number)[]): string {
+function formatRow(name: string, ...cells: readonly (string | number)[]): string {
   return [name.padEnd(32), ...cells.map((cell) => String(cell).padStart(10))].join(" ");
 }

@@ -1,43 +1,43 @@
 import { decodeInterleaving } from "@receipts/formats/solver/interleaving.ts";
 import { interleave } from "../../solver/index.ts";
-import { nearly } from "./mutate.ts";
-import { must, type Subject, type Verdict } from "./subject.ts";
-import { textOf } from "./texts.ts";
+import { readRepositoryFile } from "./corpus.ts";
+import { mutatedTexts } from "./mutate.ts";
+import { assertThat, type FuzzSubject, type FuzzVerdict } from "./subject.ts";
 
-const folder = "content/demos/interleaving/lost-update";
+const directory = "content/demos/interleaving/lost-update";
 const sources = ["account.bosatsu", "account.properties.bosatsu"].map((name) => ({
   path: name,
-  text: textOf(`${folder}/${name}`),
+  text: readRepositoryFile(`${directory}/${name}`),
 }));
-const scenario = { path: "s.json", text: textOf(`${folder}/apart.json`) };
+const scenario = { path: "s.json", text: readRepositoryFile(`${directory}/apart.json`) };
 
-/** Steps of exploring, and of a handler: whoever sends a scenario has to get an answer. */
+/** Step limits for the search and for each handler, so that every scenario terminates. */
 const limits = { bound: 2000, stepsMax: 10_000 };
 
-async function asked(request: Parameters<typeof interleave>[0]): Promise<Verdict> {
-  const answer = await interleave({ ...request, ...limits });
-  if (answer.ok) {
-    must(answer.document !== "", "no result");
+async function checkInterleave(request: Parameters<typeof interleave>[0]): Promise<FuzzVerdict> {
+  const response = await interleave({ ...request, ...limits });
+  if (response.ok) {
+    assertThat(response.document !== "", "no result");
     return "taken";
   }
-  must(/\S/.test(answer.printed), "no words");
+  assertThat(/\S/.test(response.printed), "no words");
   return "refused";
 }
 
-const result = textOf("accepted/interleaving/lost-update/interleaving.json");
+const result = readRepositoryFile("accepted/interleaving/lost-update/interleaving.json");
 const ids = decodeInterleaving(result).schedule?.map(({ operation }) => operation) ?? [];
 
-export const interleavingSubjects: readonly Subject[] = [
+export const interleavingSubjects: readonly FuzzSubject[] = [
   {
     name: "interleaving scenario",
-    inputs: nearly([scenario.text, textOf(`${folder}/at-once.json`)]),
-    fewRuns: 60,
-    judge: (text) => asked({ sources, scenario: { path: "s.json", text } }),
+    inputs: mutatedTexts([scenario.text, readRepositoryFile(`${directory}/at-once.json`)]),
+    quickRuns: 60,
+    check: (text) => checkInterleave({ sources, scenario: { path: "s.json", text } }),
   },
   {
     name: "schedule",
-    inputs: nearly([result, JSON.stringify(ids)]),
-    fewRuns: 60,
-    judge: (text) => asked({ sources, scenario, replay: { path: "r.json", text } }),
+    inputs: mutatedTexts([result, JSON.stringify(ids)]),
+    quickRuns: 60,
+    check: (text) => checkInterleave({ sources, scenario, replay: { path: "r.json", text } }),
   },
 ];

@@ -1,67 +1,73 @@
 import { compile } from "../../solver/bosatsu/compile.ts";
 import { parse } from "../../solver/bosatsu/parse/parse.ts";
-import { render } from "../../solver/bosatsu/report/render.ts";
+import { renderProblem } from "../../solver/bosatsu/report/render.ts";
 import type { Problem } from "../../solver/bosatsu/tree/problem.ts";
-import { nearly } from "./mutate.ts";
-import { must, type Subject } from "./subject.ts";
-import { textOf, textsUnder } from "./texts.ts";
+import { readRepositoryFile, readRepositoryFiles } from "./corpus.ts";
+import { mutatedTexts } from "./mutate.ts";
+import { assertThat, type FuzzSubject } from "./subject.ts";
 
 const programs = [
-  ...textsUnder("content/demos", ".bosatsu"),
-  ...textsUnder("solver/bosatsu/cases", ".bosatsu"),
-  ...textsUnder("solver/bosatsu/library", ".bosatsu"),
+  ...readRepositoryFiles("content/demos", ".bosatsu"),
+  ...readRepositoryFiles("solver/bosatsu/cases", ".bosatsu"),
+  ...readRepositoryFiles("solver/bosatsu/library", ".bosatsu"),
 ];
 
-/** Checks that a problem has a place in its text and a message. */
-function mustBeClear(problem: Problem, text: string): void {
+/** Asserts that a diagnostic has a location in its source text and a message. */
+function assertClearDiagnostic(problem: Problem, text: string): void {
   const { start, end } = problem.region;
-  must(0 <= start && start <= end && end <= text.length, `${problem.code} lies at ${start}-${end}`);
-  must(/^\S+:\d+:\d+: \w+/.test(render(problem, text)), `${problem.code} has no place in words`);
+  assertThat(
+    0 <= start && start <= end && end <= text.length,
+    `${problem.code} lies at ${start}-${end}`,
+  );
+  assertThat(
+    /^\S+:\d+:\d+: \w+/.test(renderProblem(problem, text)),
+    `${problem.code} has no place in words`,
+  );
 }
 
-const parser: Subject = {
+const parser: FuzzSubject = {
   name: "parser",
-  inputs: nearly(programs),
-  fewRuns: 500,
-  judge: (text) => {
+  inputs: mutatedTexts(programs),
+  quickRuns: 500,
+  check: (text) => {
     const { ok, problems } = parse({ path: "a.bosatsu", text });
-    for (const problem of problems) mustBeClear(problem, text);
-    must(ok || problems.length > 0, "refused without a problem");
+    for (const problem of problems) assertClearDiagnostic(problem, text);
+    assertThat(ok || problems.length > 0, "refused without a problem");
     return ok ? "taken" : "refused";
   },
 };
 
-const checker: Subject = {
+const checker: FuzzSubject = {
   name: "type checker",
-  inputs: nearly(programs),
-  fewRuns: 120,
-  judge: (text) => {
+  inputs: mutatedTexts(programs),
+  quickRuns: 120,
+  check: (text) => {
     const { failed, problems, texts } = compile([{ path: "a.bosatsu", text }], { lints: "warn" });
-    for (const problem of problems) mustBeClear(problem, texts.get(problem.path) ?? "");
-    must(!failed || problems.length > 0, "failed without a problem");
+    for (const problem of problems) assertClearDiagnostic(problem, texts.get(problem.path) ?? "");
+    assertThat(!failed || problems.length > 0, "failed without a problem");
     return failed ? "refused" : "taken";
   },
 };
 
-const folder = "content/demos/admission";
+const directory = "content/demos/admission";
 const [ledger, spec] = ["ledger.bosatsu", "ledger.spec.bosatsu"].map((name) => ({
   path: name,
-  text: textOf(`${folder}/${name}`),
+  text: readRepositoryFile(`${directory}/${name}`),
 }));
 
-/** One package of several: what is wrong in it must not be told of the others. */
-const severalPackages: Subject = {
+/** Fuzzes one package of several. Its errors must not be attributed to the others. */
+const severalPackages: FuzzSubject = {
   name: "type checker, several packages",
-  inputs: nearly([ledger?.text ?? ""]),
-  fewRuns: 60,
-  judge: (text) => {
-    must(spec !== undefined, "no specification");
+  inputs: mutatedTexts([ledger?.text ?? ""]),
+  quickRuns: 60,
+  check: (text) => {
+    assertThat(spec !== undefined, "no specification");
     const sources = [{ path: "ledger.bosatsu", text }, spec];
     const { failed, problems, texts } = compile(sources, { lints: "warn" });
-    for (const problem of problems) mustBeClear(problem, texts.get(problem.path) ?? "");
-    must(!failed || problems.length > 0, "failed without a problem");
+    for (const problem of problems) assertClearDiagnostic(problem, texts.get(problem.path) ?? "");
+    assertThat(!failed || problems.length > 0, "failed without a problem");
     return failed ? "refused" : "taken";
   },
 };
 
-export const languageSubjects: readonly Subject[] = [parser, checker, severalPackages];
+export const languageSubjects: readonly FuzzSubject[] = [parser, checker, severalPackages];

@@ -3,25 +3,28 @@ import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
 import { decodeEvents } from "../../ledger/delivery/decode-events.ts";
 import { importSplitwise } from "../../ledger/exchange/splitwise.ts";
 import { formatAmount } from "../../ledger/money/amount.ts";
-import { importWords } from "../../ledger/report/import-words.ts";
-import { readAmount } from "../../ledger/verbs/read-amount.ts";
-import { readDay } from "../../ledger/verbs/read-day.ts";
-import { nearly } from "./mutate.ts";
-import { must, type Subject } from "./subject.ts";
-import { textOf } from "./texts.ts";
+import { parseAmountInput } from "../../ledger/operations/parse-amount.ts";
+import { parseDateInput } from "../../ledger/operations/parse-date.ts";
+import { formatImportProblem } from "../../ledger/report/import-messages.ts";
+import { readRepositoryFile } from "./corpus.ts";
+import { mutatedTexts } from "./mutate.ts";
+import { assertThat, type FuzzSubject } from "./subject.ts";
 
-const events: Subject = {
+const events: FuzzSubject = {
   name: "events decoder",
-  inputs: nearly([textOf("content/demos/ledger/kyoto/events.json")]),
-  fewRuns: 400,
-  judge: (text) => {
+  inputs: mutatedTexts([readRepositoryFile("content/demos/ledger/kyoto/events.json")]),
+  quickRuns: 400,
+  check: (text) => {
     const decoded = decodeEvents(text);
     if (decoded.ok) {
-      must(decodeEvents(encodeEvents(decoded.value)).ok, "what was taken cannot be written");
+      assertThat(decodeEvents(encodeEvents(decoded.value)).ok, "what was taken cannot be written");
       return "taken";
     }
     const { problem } = decoded;
-    must(problem.code === "json" ? problem.line > 0 : problem.path.startsWith("$"), "no place");
+    assertThat(
+      problem.code === "json" ? problem.line > 0 : problem.path.startsWith("$"),
+      "no place",
+    );
     return "refused";
   },
 };
@@ -34,44 +37,55 @@ const table = `Date,Description,Category,Cost,Currency,Ann,Bea,Cal
 2026-10-31,Total balance, , ,EUR,0.00,-1120.00,1120.00
 `;
 
-const splitwise: Subject = {
+const splitwise: FuzzSubject = {
   name: "Splitwise import",
-  inputs: nearly([table, table.replaceAll("\n", "\r\n")]),
-  fewRuns: 1000,
-  judge: async (text) => {
+  inputs: mutatedTexts([table, table.replaceAll("\n", "\r\n")]),
+  quickRuns: 1000,
+  check: async (text) => {
     const imported = await importSplitwise(text, "Flat");
     if (imported.ok) {
-      must(decodeEvents(encodeEvents(imported.value)).ok, "it makes events that nobody takes");
+      assertThat(
+        decodeEvents(encodeEvents(imported.value)).ok,
+        "it makes events that nobody takes",
+      );
       return "taken";
     }
-    must(/a\.csv(:\d+)?( is |: )/.test(importWords("a.csv", imported.problem)), "no place");
+    assertThat(
+      /a\.csv(:\d+)?( is |: )/.test(formatImportProblem("a.csv", imported.problem)),
+      "no place",
+    );
     return "refused";
   },
 };
 
-const amount: Subject = {
+const amount: FuzzSubject = {
   name: "typed amount",
-  inputs: nearly(["1.234,56 EUR", "-€12.50", "¥４，８００", "1,00,000.5 KWD", "12"]),
-  fewRuns: 500,
-  judge: (text) => {
-    const read = readAmount(text, { currencies: ["EUR"] });
-    if (!read.ok) return "refused";
-    const { minor, currency } = read.value;
-    const again = readAmount(`${formatAmount(minor, currency)} ${currency}`, { currencies: [] });
-    must(again.ok && again.value.minor === minor, "the printed amount is read differently");
+  inputs: mutatedTexts(["1.234,56 EUR", "-€12.50", "¥４，８００", "1,00,000.5 KWD", "12"]),
+  quickRuns: 500,
+  check: (text) => {
+    const parsed = parseAmountInput(text, { currencies: ["EUR"] });
+    if (!parsed.ok) return "refused";
+    const { minor, currency } = parsed.value;
+    const reparsed = parseAmountInput(`${formatAmount(minor, currency)} ${currency}`, {
+      currencies: [],
+    });
+    assertThat(
+      reparsed.ok && reparsed.value.minor === minor,
+      "the printed amount is read differently",
+    );
     return "taken";
   },
 };
 
-const day: Subject = {
+const day: FuzzSubject = {
   name: "typed date",
-  inputs: nearly(["2026/12/24", "24.12.26", "24 Dec 2026", "10月2日", "yesterday"]),
-  fewRuns: 500,
-  judge: (text) => {
-    const read = readDay(text, { today: "2026-10-03" });
-    must(!read.ok || isCalendarDate(read.value), "not a calendar date");
-    return read.ok ? "taken" : "refused";
+  inputs: mutatedTexts(["2026/12/24", "24.12.26", "24 Dec 2026", "10月2日", "yesterday"]),
+  quickRuns: 500,
+  check: (text) => {
+    const parsed = parseDateInput(text, { today: "2026-10-03" });
+    assertThat(!parsed.ok || isCalendarDate(parsed.value), "not a calendar date");
+    return parsed.ok ? "taken" : "refused";
   },
 };
 
-export const ledgerSubjects: readonly Subject[] = [events, splitwise, amount, day];
+export const ledgerSubjects: readonly FuzzSubject[] = [events, splitwise, amount, day];

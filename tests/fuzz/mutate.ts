@@ -1,7 +1,7 @@
 import fc from "fast-check";
 
-/** What breaks readers: brackets, ends of things, and characters that are not what they look like. */
-const pieces: readonly string[] = [
+/** Fragments that tend to break parsers: brackets, terminators, and invisible or confusable characters. */
+const fragments: readonly string[] = [
   ..."( ) [ ] { } , : ; = -> <- * . .. ... | _ \" ' ` \\ / # $ ${ - + 0 1e309 01 -0 null true".split(
     " ",
   ),
@@ -40,60 +40,60 @@ const edit: fc.Arbitrary<Edit> = fc.oneof(
   fc.record({
     tag: fc.constantFrom("insert" as const, "replace" as const),
     at: fc.nat(),
-    piece: fc.constantFrom(...pieces),
+    piece: fc.constantFrom(...fragments),
   }),
   fc.record({ tag: fc.constant("cut" as const), at: fc.nat() }),
 );
 
-/** Generates variations of the given texts: with a few slips, unchanged, or pure noise. */
-export function nearly(texts: readonly string[]): fc.Arbitrary<string> {
+/** Generates variations of the given texts: with a few edits, unchanged, or random noise. */
+export function mutatedTexts(texts: readonly string[]): fc.Arbitrary<string> {
   const edits = fc.array(edit, { minLength: 0, maxLength: 4 });
-  const slipped = fc
+  const mutated = fc
     .tuple(fc.constantFrom(...texts), edits)
-    .map(([text, made]) => made.reduce(withEdit, text));
+    .map(([text, textEdits]) => textEdits.reduce(applyEdit, text));
   return fc.oneof(
-    { weight: 19, arbitrary: slipped },
+    { weight: 19, arbitrary: mutated },
     { weight: 1, arbitrary: fc.string({ unit: "binary", maxLength: 200 }) },
   );
 }
 
-/** Words, numbers, white space, and everything else by itself. */
-function tokensOf(text: string): readonly string[] {
+/** Splits a text into words, numbers, white space and single other characters. */
+function tokenize(text: string): readonly string[] {
   return text.match(/\w+|\s+|[^\w\s]/g) ?? [];
 }
 
-function withEdit(text: string, made: Edit): string {
-  if (made.tag === "flip") return withFlip(text, made.at, made.bit);
-  const tokens = [...tokensOf(text)];
-  const place = (at: number): number => (tokens.length === 0 ? 0 : at % tokens.length);
-  switch (made.tag) {
+function applyEdit(text: string, change: Edit): string {
+  if (change.tag === "flip") return flipBit(text, change.at, change.bit);
+  const tokens = [...tokenize(text)];
+  const toIndex = (at: number): number => (tokens.length === 0 ? 0 : at % tokens.length);
+  switch (change.tag) {
     case "swap": {
-      const [from, to] = [place(made.from), place(made.to)];
+      const [from, to] = [toIndex(change.from), toIndex(change.to)];
       [tokens[from], tokens[to]] = [tokens[to] ?? "", tokens[from] ?? ""];
       break;
     }
     case "drop":
-      tokens.splice(place(made.at), made.count);
+      tokens.splice(toIndex(change.at), change.count);
       break;
     case "double": {
-      const at = place(made.at);
-      tokens.splice(at, 0, ...tokens.slice(at, at + made.count));
+      const at = toIndex(change.at);
+      tokens.splice(at, 0, ...tokens.slice(at, at + change.count));
       break;
     }
     case "cut":
-      tokens.length = place(made.at);
+      tokens.length = toIndex(change.at);
       break;
     default:
-      tokens.splice(place(made.at), made.tag === "insert" ? 0 : 1, made.piece);
+      tokens.splice(toIndex(change.at), change.tag === "insert" ? 0 : 1, change.piece);
   }
   return tokens.join("");
 }
 
 /** Flips one bit of a text's UTF-8 and decodes it leniently. */
-function withFlip(text: string, at: number, bit: number): string {
-  const octets = new TextEncoder().encode(text);
-  if (octets.length === 0) return text;
-  const place = at % octets.length;
-  octets[place] = (octets[place] ?? 0) ^ (1 << bit);
-  return new TextDecoder("utf-8", { ignoreBOM: true }).decode(octets);
+function flipBit(text: string, at: number, bit: number): string {
+  const bytes = new TextEncoder().encode(text);
+  if (bytes.length === 0) return text;
+  const index = at % bytes.length;
+  bytes[index] = (bytes[index] ?? 0) ^ (1 << bit);
+  return new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
 }

@@ -2,28 +2,28 @@ import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { SchemaMismatch } from "@receipts/formats/json/schema-problems.ts";
 import { audit, sha256Of } from "receipts/audit/standalone/index.ts";
-import { stepIn } from "../../site/islands/interleaving/step-address.ts";
+import { parseStepFragment } from "../../site/islands/interleaving/step-fragment.ts";
 import { decodeFragment } from "../../site/islands/workbench/fragment.ts";
-import { nearly } from "./mutate.ts";
-import { must, type Subject } from "./subject.ts";
-import { textOf } from "./texts.ts";
+import { readRepositoryFile } from "./corpus.ts";
+import { mutatedTexts } from "./mutate.ts";
+import { assertThat, type FuzzSubject } from "./subject.ts";
 
-/** The first rows, so that slips hit what is read. */
+/** The manifest with only its first runs, so that mutations hit the parts that are decoded. */
 const manifestText = JSON.stringify(
-  { ...JSON.parse(textOf("deploy-manifest.json")), runs: firstRuns() },
+  { ...JSON.parse(readRepositoryFile("deploy-manifest.json")), runs: firstRuns() },
   null,
   2,
 );
 
 function firstRuns(): readonly unknown[] {
-  return JSON.parse(textOf("deploy-manifest.json")).runs.slice(0, 3);
+  return JSON.parse(readRepositoryFile("deploy-manifest.json")).runs.slice(0, 3);
 }
 
-const manifest: Subject = {
+const manifest: FuzzSubject = {
   name: "manifest decoder",
-  inputs: nearly([manifestText]),
-  fewRuns: 600,
-  judge: (text) => {
+  inputs: mutatedTexts([manifestText]),
+  quickRuns: 600,
+  check: (text) => {
     try {
       const { runs } = decodeManifest(text);
       const names = runs.flatMap(({ id, directory, materials, products }) => [
@@ -32,7 +32,10 @@ const manifest: Subject = {
         ...[...materials, ...products].map(({ name }) => name),
       ]);
       for (const name of names) {
-        must(path.posix.join("/folder", name).startsWith("/folder/"), `${name} leaves its folder`);
+        assertThat(
+          path.posix.join("/folder", name).startsWith("/folder/"),
+          `${name} leaves its folder`,
+        );
       }
       return "taken";
     } catch (error) {
@@ -40,19 +43,19 @@ const manifest: Subject = {
         error instanceof SchemaMismatch ||
         (error instanceof SyntaxError && /^\d+:\d+: /.test(error.message)) ||
         (error instanceof Error && error.message.startsWith("duplicate run ID "));
-      must(isKnown, String(error));
+      assertThat(isKnown, String(error));
       return "refused";
     }
   },
 };
 
-/** A copy of two files, one of which was damaged on its way. */
-const damagedCopy: Subject = {
+/** A published copy of two files, one of which was corrupted in transit. */
+const damagedCopy: FuzzSubject = {
   name: "audit of a damaged copy",
-  inputs: nearly([manifestText]),
-  fewRuns: 300,
-  judge: async (text) => {
-    const sums = `${await sha256Of(octetsOf(manifestText))}  deploy-manifest.json\n`;
+  inputs: mutatedTexts([manifestText]),
+  quickRuns: 300,
+  check: async (text) => {
+    const sums = `${await sha256Of(toBytes(manifestText))}  deploy-manifest.json\n`;
     const files = new Map([
       ["deploy-manifest.json", text],
       ["SHA256SUMS", sums],
@@ -60,48 +63,59 @@ const damagedCopy: Subject = {
     const { status, problems } = await audit({
       address: "memory",
       read: async (name) => {
-        must(!name.includes(".."), `${name} is asked for`);
-        const found = files.get(name);
-        return found === undefined ? undefined : octetsOf(found);
+        assertThat(!name.includes(".."), `${name} is asked for`);
+        const content = files.get(name);
+        return content === undefined ? undefined : toBytes(content);
       },
     });
-    must(status !== 0 && problems.every(({ sentence }) => sentence !== ""), "nothing is said");
-    const isTold = problems.some(
+    assertThat(
+      status !== 0 && problems.every(({ sentence: message }) => message !== ""),
+      "nothing is said",
+    );
+    const isReported = problems.some(
       ({ name, kind }) => name === "deploy-manifest.json" && kind === "changed",
     );
-    must(isTold === (text !== manifestText), `changed, and told: ${isTold}`);
-    return isTold ? "refused" : "taken";
+    assertThat(isReported === (text !== manifestText), `changed, and told: ${isReported}`);
+    return isReported ? "refused" : "taken";
   },
 };
 
-function octetsOf(text: string): Uint8Array<ArrayBuffer> {
+function toBytes(text: string): Uint8Array<ArrayBuffer> {
   return new TextEncoder().encode(text);
 }
 
-const fragment: Subject = {
+const fragment: FuzzSubject = {
   name: "fragment of the workbench",
-  inputs: nearly([
+  inputs: mutatedTexts([
     "w1:n=24&hot=100&seed=7&parity=1&bound=8&edit=credit-twice",
     "w1:spec=SyxNSczLLMlMLVYw1DcEAA&batch=izbQUYgFAA",
     "w1:",
   ]),
-  fewRuns: 400,
-  judge: async (text) => {
+  quickRuns: 400,
+  check: async (text) => {
     const decoded = await decodeFragment(text);
     return decoded.tag === "shared" ? "taken" : "refused";
   },
 };
 
-const place: Subject = {
+const scheduleFragment: FuzzSubject = {
   name: "fragment of a schedule",
-  inputs: nearly(["#lost-update:3", "#a:0"]),
-  fewRuns: 1000,
-  judge: (text) => {
-    const found = stepIn(text);
-    if (found === undefined) return "refused";
-    must(/^[a-z0-9-]+$/.test(found.schedule) && Number.isSafeInteger(found.step), "no place");
+  inputs: mutatedTexts(["#lost-update:3", "#a:0"]),
+  quickRuns: 1000,
+  check: (text) => {
+    const position = parseStepFragment(text);
+    if (position === undefined) return "refused";
+    assertThat(
+      /^[a-z0-9-]+$/.test(position.schedule) && Number.isSafeInteger(position.step),
+      "no place",
+    );
     return "taken";
   },
 };
 
-export const publishingSubjects: readonly Subject[] = [manifest, damagedCopy, fragment, place];
+export const publishingSubjects: readonly FuzzSubject[] = [
+  manifest,
+  damagedCopy,
+  fragment,
+  scheduleFragment,
+];

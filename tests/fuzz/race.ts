@@ -1,15 +1,15 @@
 import { validateHeaderValue } from "node:http";
-import { settingsFromFile } from "../../solver/race/application/settings.ts";
-import { fillMarks } from "../../solver/race/file/marks.ts";
+import { parseSettingsFile } from "../../solver/race/application/settings.ts";
 import { parseRaceFile } from "../../solver/race/file/parse-file.ts";
+import { fillPlaceholders } from "../../solver/race/file/placeholders.ts";
 import { isStatement, readScript } from "../../solver/race/file/statements.ts";
 import { RaceProblem } from "../../solver/race/problem.ts";
-import { nearly } from "./mutate.ts";
-import { must, type Subject, type Verdict } from "./subject.ts";
-import { textOf } from "./texts.ts";
+import { readRepositoryFile } from "./corpus.ts";
+import { mutatedTexts } from "./mutate.ts";
+import { assertThat, type FuzzSubject, type FuzzVerdict } from "./subject.ts";
 
 const demos = ["last-ticket", "relay-below-watermark", "anomalies/otv"].map((name) =>
-  textOf(`content/demos/race/${name}.sql`),
+  readRepositoryFile(`content/demos/race/${name}.sql`),
 );
 
 const withDump = String.raw`/* A header /* with a nested comment */ */
@@ -26,23 +26,29 @@ do $x$ begin perform e'\''; end $x$;
 select "a;b" from t;
 `;
 
-function judge(text: string): Verdict {
+function checkRaceFile(text: string): FuzzVerdict {
   const parsed = parseRaceFile(text);
   const lines = text.split(/\r\n?|\n/).length;
   for (const { line, message } of parsed.ok ? parsed.warnings : parsed.problems) {
-    must(line >= 1 && line <= lines && /\S/.test(message), `line ${line}: ${message}`);
+    assertThat(line >= 1 && line <= lines && /\S/.test(message), `line ${line}: ${message}`);
   }
   if (!parsed.ok) {
-    must(parsed.problems.length > 0, "refused without a problem");
+    assertThat(parsed.problems.length > 0, "refused without a problem");
     return "refused";
   }
   const { transactions, rules } = parsed.file;
-  must(transactions.length >= 2, "fewer than two transactions");
+  assertThat(transactions.length >= 2, "fewer than two transactions");
   for (const statement of [...transactions.flatMap(({ statements }) => statements), ...rules]) {
     const { items, problems } = readScript(statement.text);
-    const again = items.filter(isStatement).map((each) => each.text);
-    must(problems.length === 0 && again.length === 1, `not one statement: ${statement.text}`);
-    must(fillMarks(statement.text, () => undefined) === statement.text, "a mark changed the text");
+    const reparsed = items.filter(isStatement).map((each) => each.text);
+    assertThat(
+      problems.length === 0 && reparsed.length === 1,
+      `not one statement: ${statement.text}`,
+    );
+    assertThat(
+      fillPlaceholders(statement.text, () => undefined) === statement.text,
+      "a mark changed the text",
+    );
   }
   return "taken";
 }
@@ -51,22 +57,27 @@ const settings = `{"title": "t", "setup": "./migrate", "serve": "./serve", "head
 "calls": {"ana": "POST /buy?n=1 a=1", "ben": {"request": "GET /é", "headers": {"X": "y"}, "body": [1]}, "cy": "$ ./buy"},
 "rules": {"sold once": "select count(*) <= 1 from orders;"}, "logs": ["audit"], "restart": true}`;
 
-function judgeSettings(text: string): Verdict {
+function checkSettings(text: string): FuzzVerdict {
   try {
-    for (const call of settingsFromFile("shop.json", text).calls) {
+    for (const call of parseSettingsFile("shop.json", text).calls) {
       if ("command" in call) continue;
-      must(/^\/[!-~]*$/.test(call.path), `a path that cannot be sent: ${call.path}`);
+      assertThat(/^\/[!-~]*$/.test(call.path), `a path that cannot be sent: ${call.path}`);
       for (const [name, value] of call.headers) validateHeaderValue(name, value);
     }
     return "taken";
   } catch (error) {
     if (!(error instanceof RaceProblem)) throw error;
-    must(error.message.startsWith("shop.json:"), `no location: ${error.message}`);
+    assertThat(error.message.startsWith("shop.json:"), `no location: ${error.message}`);
     return "refused";
   }
 }
 
-export const raceSubjects: readonly Subject[] = [
-  { name: "race file", inputs: nearly([...demos, withDump]), fewRuns: 200, judge },
-  { name: "race settings", inputs: nearly([settings]), fewRuns: 200, judge: judgeSettings },
+export const raceSubjects: readonly FuzzSubject[] = [
+  {
+    name: "race file",
+    inputs: mutatedTexts([...demos, withDump]),
+    quickRuns: 200,
+    check: checkRaceFile,
+  },
+  { name: "race settings", inputs: mutatedTexts([settings]), quickRuns: 200, check: checkSettings },
 ];

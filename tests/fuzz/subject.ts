@@ -1,37 +1,40 @@
 import fc from "fast-check";
 
-/** What came of an input. Anything else, such as a foreign exception, is a failure of the subject. */
-export type Verdict = "taken" | "refused";
+/**
+ * Whether an input was accepted or rejected. Anything else, such as an unexpected exception, is a failure of the
+ * subject.
+ */
+export type FuzzVerdict = "taken" | "refused";
 
-/** Something that reads what anybody may have written. */
-export type Subject = {
+/** A parser or other consumer of untrusted input. */
+export type FuzzSubject = {
   readonly name: string;
   readonly inputs: fc.Arbitrary<string>;
-  /** Throws where the answer is not a whole result or one clear error. */
-  readonly judge: (text: string) => Verdict | Promise<Verdict>;
-  /** How many inputs a test tries, so that all subjects together take seconds. */
-  readonly fewRuns: number;
+  /** Throws unless the input gives a complete result or one clear error. */
+  readonly check: (text: string) => FuzzVerdict | Promise<FuzzVerdict>;
+  /** How many inputs the regular test run tries, chosen so that all subjects together take seconds. */
+  readonly quickRuns: number;
 };
 
-export type Fuzzed = {
+export type FuzzResult = {
   readonly name: string;
   readonly taken: number;
   readonly refused: number;
   readonly slowestMs: number;
-  /** The smallest input that failed, as JSON, and what it failed with. */
+  /** The smallest failing input, as JSON, and its error. */
   readonly failure: string | null;
 };
 
-/** Tries so many inputs; equal seeds give equal inputs. */
+/** Tries `runs` inputs. The same seed gives the same inputs. */
 export async function fuzz(
-  { name, inputs, judge }: Subject,
+  { name, inputs, check }: FuzzSubject,
   { runs, seed }: { readonly runs: number; readonly seed: number },
-): Promise<Fuzzed> {
+): Promise<FuzzResult> {
   const counts = { taken: 0, refused: 0 };
   let slowestMs = 0;
   const property = fc.asyncProperty(inputs, async (text) => {
     const started = performance.now();
-    counts[await judge(text)] += 1;
+    counts[await check(text)] += 1;
     slowestMs = Math.max(slowestMs, Math.round(performance.now() - started));
   });
   const { failed, counterexample, errorInstance } = await fc.check(property, {
@@ -45,7 +48,7 @@ export async function fuzz(
   return { name, ...counts, slowestMs, failure };
 }
 
-/** Throws with the values that prove it when something that has to hold does not. */
-export function must(holds: boolean, what: string): asserts holds {
-  if (!holds) throw new Error(what);
+/** Throws an error with the message unless the condition holds. */
+export function assertThat(condition: boolean, message: string): asserts condition {
+  if (!condition) throw new Error(message);
 }

@@ -5,11 +5,11 @@ import { languageSubjects } from "./language.ts";
 import { ledgerSubjects } from "./ledger.ts";
 import { publishingSubjects } from "./publishing.ts";
 import { raceSubjects } from "./race.ts";
-import type { Subject } from "./subject.ts";
+import type { FuzzSubject } from "./subject.ts";
 import { traceSubject } from "./tracing.ts";
 
-/** Everything here that reads what anybody may have written. */
-export const subjects: readonly Subject[] = [
+/** Everything in this repository that reads untrusted input. */
+export const subjects: readonly FuzzSubject[] = [
   ...languageSubjects,
   ...admissionSubjects,
   ...tableSubjects,

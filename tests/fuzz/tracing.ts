@@ -1,7 +1,7 @@
 import path from "node:path";
 import { traceParser } from "../../engine/runs/tracing/parse-trace.ts";
-import { nearly } from "./mutate.ts";
-import { must, type Subject } from "./subject.ts";
+import { mutatedTexts } from "./mutate.ts";
+import { assertThat, type FuzzSubject } from "./subject.ts";
 
 const log = String.raw`7 execve("/usr/bin/sh", [...], 0x7ffc /* 4 vars */) = 0
 7 chdir("d") = 0
@@ -14,20 +14,20 @@ const log = String.raw`7 execve("/usr/bin/sh", [...], 0x7ffc /* 4 vars */) = 0
 8 connect(3<socket:[9]>, {sa_family=AF_INET, sin_port=htons(80)}, 16) = 0`;
 
 /** File names in a trace are the traced program's choice. A path with `..` in it could lead out of the project. */
-export const traceSubject: Subject = {
+export const traceSubject: FuzzSubject = {
   name: "strace output",
-  inputs: nearly([log]),
-  fewRuns: 500,
-  judge: (text) => {
+  inputs: mutatedTexts([log]),
+  quickRuns: 500,
+  check: (text) => {
     const parser = traceParser("/w");
     for (const line of text.split("\n")) parser.add(line);
     const { paths } = parser.finish();
     for (const [file, { uses }] of paths) {
-      must(
+      assertThat(
         file === path.posix.resolve("/", file) && !file.includes("\0"),
         `${file} is not normalized`,
       );
-      must(uses.size > 0, `${file} has no use`);
+      assertThat(uses.size > 0, `${file} has no use`);
     }
     return paths.has('/w/é "b') ? "taken" : "refused";
   },

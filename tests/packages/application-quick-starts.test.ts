@@ -1,5 +1,5 @@
 import { test } from "vitest";
-import { programPackage } from "../../scripts/pack/program-package.ts";
+import { getProgramPackage } from "../../scripts/pack/program-package.ts";
 import { django, rails } from "../../scripts/test-programs.ts";
 import { checkQuickStart } from "./check-quick-start.ts";
 
@@ -9,7 +9,7 @@ test.for([
 ] as const)(
   "%s works from the packed package and shows the real output",
   async ([page, needs], { skip }) => {
-    skip(!needs.here(), `${needs.name} is not installed`);
-    checkQuickStart(await programPackage("yichus"), page);
+    skip(!needs.isInstalled(), `${needs.name} is not installed`);
+    checkQuickStart(await getProgramPackage("yichus"), page);
   },
 );

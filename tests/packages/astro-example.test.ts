@@ -17,66 +17,68 @@ import path from "node:path";
 import semver from "semver";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { hasBubblewrap } from "../../engine/runs/starting/bubblewrap.ts";
-import { astroPackage } from "../../scripts/pack/astro-package.ts";
-import { enginePackage } from "../../scripts/pack/engine-package.ts";
+import { buildAstroPackage } from "../../scripts/pack/astro-package.ts";
+import { buildEnginePackage } from "../../scripts/pack/engine-package.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { openBrowser } from "../site/support/browser.ts";
 
-// The example, in a folder outside of the repository, with the engine and the integration from their packages.
+// Builds the Astro example outside the repository, with the engine and the integration installed from their packages.
 
-let folder = "";
+let directory = "";
 beforeAll(async () => {
-  folder = mkdtempSync(path.join(tmpdir(), "astro-example-"));
-  cpSync(inRoot("examples", "astro"), folder, {
+  directory = mkdtempSync(path.join(tmpdir(), "astro-example-"));
+  cpSync(inRoot("examples", "astro"), directory, {
     recursive: true,
     filter: (file) => !/\/(node_modules|dist|artifacts|\.receipts|\.astro)$/.test(file),
   });
-  writeFileSync(path.join(folder, "receipts-astro.tgz"), (await astroPackage()).bytes);
-  writeFileSync(path.join(folder, "receipts.tgz"), (await enginePackage()).bytes);
-  // Astro is the one that is installed here: the example locks nothing, so a registry would give others each day.
-  const { dependencies, ...rest } = manifestIn(folder);
-  writeFileSync(path.join(folder, "package.json"), JSON.stringify(rest));
+  writeFileSync(path.join(directory, "receipts-astro.tgz"), (await buildAstroPackage()).bytes);
+  writeFileSync(path.join(directory, "receipts.tgz"), (await buildEnginePackage()).bytes);
+  // Use the repository's Astro. The example has no lock file, so a registry could give different versions each day.
+  const { dependencies, ...rest } = readPackageJson(directory);
+  writeFileSync(path.join(directory, "package.json"), JSON.stringify(rest));
   const options = ["--offline", "--legacy-peer-deps", "--no-audit", "--no-fund"];
   const args = ["install", ...options, "./receipts.tgz", "./receipts-astro.tgz"];
-  execFileSync("npm", args, { cwd: folder, stdio: "ignore" });
+  execFileSync("npm", args, { cwd: directory, stdio: "ignore" });
   for (const [name, version] of Object.entries(dependencies)) {
-    expect(manifestIn(inRoot("node_modules", name)).version, name).toBe(version);
-    mkdirSync(path.dirname(installed(name)), { recursive: true });
-    symlinkSync(inRoot("node_modules", name), installed(name));
+    expect(readPackageJson(inRoot("node_modules", name)).version, name).toBe(version);
+    mkdirSync(path.dirname(installedPath(name)), { recursive: true });
+    symlinkSync(inRoot("node_modules", name), installedPath(name));
   }
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-const installed = (name: string) => path.join(folder, "node_modules", name);
-const manifestIn = (home: string) =>
-  JSON.parse(readFileSync(path.join(home, "package.json"), "utf8"));
+const installedPath = (name: string) => path.join(directory, "node_modules", name);
+const readPackageJson = (packageDirectory: string) =>
+  JSON.parse(readFileSync(path.join(packageDirectory, "package.json"), "utf8"));
 
-test("has each package that the integration asks to stand beside", () => {
-  const asked = Object.entries<string>(manifestIn(installed("@receipts/astro")).peerDependencies);
-  const met = asked.filter(([name, range]) =>
-    semver.satisfies(manifestIn(installed(name)).version, range),
+test("the example satisfies every peer dependency of the integration", () => {
+  const peers = Object.entries<string>(
+    readPackageJson(installedPath("@receipts/astro")).peerDependencies,
   );
-  expect(met.map(([name]) => name)).toEqual(["astro", "receipts"]);
-  expect(met).toEqual(asked);
+  const satisfied = peers.filter(([name, range]) =>
+    semver.satisfies(readPackageJson(installedPath(name)).version, range),
+  );
+  expect(satisfied.map(([name]) => name)).toEqual(["astro", "receipts"]);
+  expect(satisfied).toEqual(peers);
 });
 
-function build(cwd = folder, ...args: readonly string[]) {
-  const bin = installed("astro/bin/astro.mjs");
-  // Of the test runner's own variables, Astro would take some for its own.
+function build(cwd = directory, ...args: readonly string[]) {
+  const bin = installedPath("astro/bin/astro.mjs");
+  // Astro would misread some of the test runner's environment variables.
   const { PATH, HOME, NODE_COMPILE_CACHE } = process.env;
   const env = { PATH, HOME, NODE_COMPILE_CACHE, ASTRO_TELEMETRY_DISABLED: "1" };
   const options = { cwd, encoding: "utf8", env } as const;
   const { status, stdout, stderr } = spawnSync(process.execPath, [bin, "build", ...args], options);
-  return { status, said: `${stdout}${stderr}` };
+  return { status, output: `${stdout}${stderr}` };
 }
 
 function receipts(...args: readonly string[]): void {
   const { PATH, HOME } = process.env;
-  const bin = installed("receipts/bin/receipts.mjs");
-  execFileSync(process.execPath, [bin, ...args], { cwd: folder, env: { PATH, HOME } });
+  const bin = installedPath("receipts/bin/receipts.mjs");
+  execFileSync(process.execPath, [bin, ...args], { cwd: directory, env: { PATH, HOME } });
 }
 
-const built = (name: string) => readFileSync(path.join(folder, "dist", name));
+const readBuiltFile = (name: string) => readFileSync(path.join(directory, "dist", name));
 
 // Like @astrojs/vercel, this adapter copies the site in an integration that it appends.
 const variedConfig = `import { cpSync } from "node:fs";
@@ -100,52 +102,61 @@ import { Picture, Table } from "@receipts/astro/components";
 `;
 
 describe("a site built with --root, a copying adapter, base and the format preserve", () => {
-  const deployed = (name: string) => path.join(folder, "deployed", name);
+  const deployedPath = (name: string) => path.join(directory, "deployed", name);
   beforeAll(() => {
-    writeFileSync(path.join(folder, "varied.config.mjs"), variedConfig);
-    const page = path.join(folder, "src/pages/captions.mdx");
+    writeFileSync(path.join(directory, "varied.config.mjs"), variedConfig);
+    const page = path.join(directory, "src/pages/captions.mdx");
     writeFileSync(page, captions);
     receipts("add", "steps/first", "--tolerance", "1e-9", "--", "sh", "-c", "echo 0.5 > x.txt");
     receipts("add", "steps/second", "--", "cat", "x.txt");
     receipts("accept", "steps/first", "steps/second");
-    const { status, said } = build(tmpdir(), "--root", folder, "--config", "varied.config.mjs");
+    const { status, output } = build(
+      tmpdir(),
+      "--root",
+      directory,
+      "--config",
+      "varied.config.mjs",
+    );
     rmSync(page);
     receipts("remove", "steps/first", "steps/second");
-    expect(status, said).toBe(0);
+    expect(status, output).toBe(0);
   });
 
-  test("deploys a file for every link, and passes its audit", () => {
-    const links = globSync(deployed("**/*.html")).flatMap((page) =>
+  test("has a file for every link, and passes its audit", () => {
+    const links = globSync(deployedPath("**/*.html")).flatMap((page) =>
       [...readFileSync(page, "utf8").matchAll(/(?:href|src)="\/docs\/([^"#]*)/g)].map(
         ([, link = ""]) => link,
       ),
     );
     expect(links).toContain("receipts/runs/pendulum/gravity.html");
-    expect(links.filter((link) => !existsSync(deployed(link)))).toEqual([]);
-    const audit = [deployed("receipts/audit.mjs"), deployed("receipts")];
+    expect(links.filter((link) => !existsSync(deployedPath(link)))).toEqual([]);
+    const audit = [deployedPath("receipts/audit.mjs"), deployedPath("receipts")];
     expect(spawnSync(process.execPath, audit).status).toBe(0);
   });
 
-  test("says that a run with a tolerance was not compared byte for byte, and links a pipeline", () => {
-    const pageOf = (id: string) => readFileSync(deployed(`receipts/runs/steps/${id}.html`), "utf8");
-    expect(pageOf("first")).toMatch(/reproduced \(not compared byte for byte\).*relative 1e-9/s);
-    expect(pageOf("second")).toContain("output of steps/first");
-    expect(pageOf("second")).not.toContain("byte for byte");
+  test("says that a run with a tolerance was not compared byte for byte, and links a run to the one that produced its input", () => {
+    const readRunPage = (id: string) =>
+      readFileSync(deployedPath(`receipts/runs/steps/${id}.html`), "utf8");
+    expect(readRunPage("first")).toMatch(
+      /reproduced \(not compared byte for byte\).*relative 1e-9/s,
+    );
+    expect(readRunPage("second")).toContain("output of steps/first");
+    expect(readRunPage("second")).not.toContain("byte for byte");
   });
 
   test("names the sandbox on the run's page, and in no reproducible file", () => {
-    const page = readFileSync(deployed("receipts/runs/pendulum/gravity.html"), "utf8");
+    const page = readFileSync(deployedPath("receipts/runs/pendulum/gravity.html"), "utf8");
     expect(page).toContain(`<h2>Sandbox</h2><p>${hasBubblewrap() ? "bubblewrap." : "None."}`);
-    expect(readFileSync(deployed("receipts/SHA256SUMS"), "utf8")).not.toContain("sandbox");
+    expect(readFileSync(deployedPath("receipts/SHA256SUMS"), "utf8")).not.toContain("sandbox");
   });
 
-  test("shows file links below their captions, and pictures on white in dark mode", async () => {
+  test("shows file links below their captions, and images on a white background in dark mode", async () => {
     const browser = await openBrowser();
     onTestFinished(() => browser.close());
     const page = await browser.newPage({ colorScheme: "dark" });
     await page.route("**/*", (route) =>
       route.fulfill({
-        path: deployed(new URL(route.request().url()).pathname.slice("/docs".length)),
+        path: deployedPath(new URL(route.request().url()).pathname.slice("/docs".length)),
       }),
     );
     await page.goto("http://site.test/docs/captions.html");
@@ -153,37 +164,44 @@ describe("a site built with --root, a copying adapter, base and the format prese
       expect.stringMatching(/^Six lengths\n+gravity\.svg /),
       expect.stringMatching(/^All values\n+by-length\.csv /),
     ]);
-    const paper = page.locator("img").evaluate((image) => getComputedStyle(image).backgroundColor);
-    expect(await paper).toBe("rgb(255, 255, 255)");
+    const background = page
+      .locator("img")
+      .evaluate((image) => getComputedStyle(image).backgroundColor);
+    expect(await background).toBe("rgb(255, 255, 255)");
   });
 });
 
-test("shows what the script wrote, and stops at a result that was not accepted", () => {
-  appendFileSync(path.join(folder, ".gitignore"), "swings.csv\n");
-  expect(build()).toMatchObject({ status: 0, said: expect.stringContaining("1 run, 1 good") });
-  const page = built("index.html").toString();
+test("the built example shows the script's outputs and withholds an ignored input, and a changed result fails the build", () => {
+  appendFileSync(path.join(directory, ".gitignore"), "swings.csv\n");
+  expect(build()).toMatchObject({ status: 0, output: expect.stringContaining("1 run, 1 good") });
+  const page = readBuiltFile("index.html").toString();
   const { gravity } = JSON.parse(
-    built("receipts/artifacts/pendulum/gravity/summary.json").toString(),
+    readBuiltFile("receipts/artifacts/pendulum/gravity/summary.json").toString(),
   );
   expect(page).toContain(`>${gravity}</a> m/s²`);
-  const picture = built("receipts/artifacts/pendulum/gravity/gravity.svg");
-  expect(page).toContain(createHash("sha256").update(picture).digest("hex"));
+  const image = readBuiltFile("receipts/artifacts/pendulum/gravity/gravity.svg");
+  expect(page).toContain(createHash("sha256").update(image).digest("hex"));
   expect(page).not.toContain("<script");
-  const folderOf = path.join(folder, "dist", "receipts");
-  const audit = spawnSync(process.execPath, [path.join(folderOf, "audit.mjs"), folderOf]);
+  const receiptsDirectory = path.join(directory, "dist", "receipts");
+  const audit = spawnSync(process.execPath, [
+    path.join(receiptsDirectory, "audit.mjs"),
+    receiptsDirectory,
+  ]);
   expect(audit.status).toBe(0);
 
-  const swings = path.join(folder, "swings.csv");
+  const swings = path.join(directory, "swings.csv");
   // Git ignores this input, so neither its content nor its digest is published.
-  expect(() => built("receipts/sources/swings.csv")).toThrow("ENOENT");
-  const runPage = built("receipts/runs/pendulum/gravity/index.html").toString();
+  expect(() => readBuiltFile("receipts/sources/swings.csv")).toThrow("ENOENT");
+  const runPage = readBuiltFile("receipts/runs/pendulum/gravity/index.html").toString();
   expect(runPage).toMatch(/swings\.csv\s*<span[^>]*>withheld/);
   const digest = createHash("sha256").update(readFileSync(swings)).digest("hex");
-  expect(`${runPage}${built("receipts/deploy-manifest.json")}`).not.toContain(digest.slice(0, 6));
-  expect(built("receipts/audit/index.html").toString()).toContain("read them: swings.csv");
+  expect(`${runPage}${readBuiltFile("receipts/deploy-manifest.json")}`).not.toContain(
+    digest.slice(0, 6),
+  );
+  expect(readBuiltFile("receipts/audit/index.html").toString()).toContain("read them: swings.csv");
   writeFileSync(swings, readFileSync(swings, "utf8").replace("20,10,9.0", "20,10,9.4"));
   expect(build()).toMatchObject({
     status: 1,
-    said: expect.stringContaining(`/gravity: ${gravity} → `),
+    output: expect.stringContaining(`/gravity: ${gravity} → `),
   });
 });

@@ -2,47 +2,48 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { packageFile } from "@receipts/formats/site/take-home.ts";
+import { getPackageFileName } from "@receipts/formats/site/take-home.ts";
 import { expect, onTestFinished } from "vitest";
 import type { NpmPackage } from "../../scripts/pack/npm-package.ts";
 import { inRoot } from "../../scripts/paths.ts";
-import { withDownloads } from "../../site/docs/links.ts";
+import { addDownloadCommands } from "../../site/docs/links.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
-import { codeBlocksOf, withCodeBlocks } from "./code-blocks.ts";
+import { parseCodeBlocks, replaceCodeBlocks } from "./code-blocks.ts";
 import { followGuide } from "./follow-guide.ts";
 
-const updates = process.env["UPDATE_CASES"] === "1" && process.env["CI"] === undefined;
-const refresh = "To refresh it: UPDATE_CASES=1 npx vitest run quick-starts.test.ts";
+const shouldUpdate = process.env["UPDATE_CASES"] === "1" && process.env["CI"] === undefined;
+const refreshHint = "To refresh it: UPDATE_CASES=1 npx vitest run quick-starts.test.ts";
 
-/** Follows a page with a package, and compares the output that the page and its translations show. */
+/** Runs a page's code blocks against a package, and checks that the page and its translations show the real output. */
 export function checkQuickStart(
   packed: NpmPackage,
   original: string,
   translations: readonly string[] = [],
 ): void {
-  const reader = newReader();
-  const archive = path.join(reader.home, packageFile(packed.name, packed.version));
+  const reader = createReaderEnvironment();
+  const archive = path.join(reader.home, getPackageFileName(packed.name, packed.version));
   writeFileSync(archive, packed.bytes);
-  const written = codeBlocksOf(readFileSync(original, "utf8"));
+  const sourceBlocks = parseCodeBlocks(readFileSync(original, "utf8"));
   // The install line runs as the site shows it, with the download.
-  const published = written.map((block) => ({
+  const published = sourceBlocks.map((block) => ({
     ...block,
-    text: forThisMachine(withDownloads(block.text, [pathToFileURL(archive).href])),
+    text: adaptToMachine(addDownloadCommands(block.text, [pathToFileURL(archive).href])),
   }));
-  const followed = followGuide(published, reader);
-  expect(followed.some(({ attributes }) => attributes.has("output"))).toBe(true);
-  const blocks = written.map((block, at) =>
-    block.attributes.has("output") ? (followed[at] ?? block) : block,
+  const executedBlocks = followGuide(published, reader);
+  expect(executedBlocks.some(({ attributes }) => attributes.has("output"))).toBe(true);
+  const blocks = sourceBlocks.map((block, index) =>
+    block.attributes.has("output") ? (executedBlocks[index] ?? block) : block,
   );
   for (const file of [original, ...translations]) {
     const page = readFileSync(file, "utf8");
-    if (updates) writeFileSync(file, withCodeBlocks(page, blocks));
-    else expect(page, `${file} is out of date. ${refresh}`).toBe(withCodeBlocks(page, blocks));
+    if (shouldUpdate) writeFileSync(file, replaceCodeBlocks(page, blocks));
+    else
+      expect(page, `${file} is out of date. ${refreshHint}`).toBe(replaceCodeBlocks(page, blocks));
   }
 }
 
 /** Creates an empty npm project, and the environment of a reader who has no clone and no registry. */
-export function newReader() {
+export function createReaderEnvironment() {
   const home = mkdtempSync(path.join(tmpdir(), "quick-start-"));
   onTestFinished(() => rmSync(home, { recursive: true, force: true }));
   const directory = path.join(home, "project");
@@ -52,11 +53,11 @@ export function newReader() {
   mkdirSync(bin);
   // Another Python on PATH would not find Debian's Django.
   symlinkSync("/usr/bin/python3", path.join(bin, "python3"));
-  const folders = (process.env["PATH"] ?? "").split(path.delimiter);
-  const outside = folders.filter((folder) => !folder.includes("node_modules"));
+  const directories = (process.env["PATH"] ?? "").split(path.delimiter);
+  const systemPath = directories.filter((entry) => !entry.includes("node_modules"));
   const environment = {
     HOME: home,
-    PATH: [bin, path.dirname(process.execPath), ...outside].join(path.delimiter),
+    PATH: [bin, path.dirname(process.execPath), ...systemPath].join(path.delimiter),
     POSTGRES_BINDIR: process.env["POSTGRES_BINDIR"],
     npm_config_prefix: home,
     npm_config_offline: "true",
@@ -67,7 +68,7 @@ export function newReader() {
 }
 
 /** Takes postgres.js from the clone instead of the registry, and races without bubblewrap where it cannot start. */
-function forThisMachine(text: string): string {
+function adaptToMachine(text: string): string {
   return text
     .replace(/^npm install postgres$/m, () => `npm install '${inRoot("node_modules/postgres")}'`)
     .replace(/yichus race(?= \\\n +--setup)/, (race) =>

@@ -10,7 +10,7 @@ export type CodeBlock = {
 
 const fenced = /^(```.*)\n((?:.*\n)*?)```$/gm;
 
-export function codeBlocksOf(markdown: string): readonly CodeBlock[] {
+export function parseCodeBlocks(markdown: string): readonly CodeBlock[] {
   return [...markdown.matchAll(fenced)].map(([, fence = "", text = ""]) => {
     const [first, ...rest] = fence.slice(3).matchAll(/(\w+)(?:="([^"]*)"|=(\S+))?/g);
     const attributes = rest.map(
@@ -21,8 +21,8 @@ export function codeBlocksOf(markdown: string): readonly CodeBlock[] {
 }
 
 /** Replaces the code blocks of a page, in order. Throws if their number differs. */
-export function withCodeBlocks(markdown: string, blocks: readonly CodeBlock[]): string {
-  const count = codeBlocksOf(markdown).length;
+export function replaceCodeBlocks(markdown: string, blocks: readonly CodeBlock[]): string {
+  const count = parseCodeBlocks(markdown).length;
   if (count !== blocks.length) {
     throw new Error(`The page has ${count} code blocks, but its original has ${blocks.length}.`);
   }

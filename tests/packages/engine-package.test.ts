@@ -4,42 +4,47 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import type * as Engine from "receipts";
 import { afterAll, beforeAll, expect, expectTypeOf, test } from "vitest";
-import { enginePackage } from "../../scripts/pack/engine-package.ts";
+import { buildEnginePackage } from "../../scripts/pack/engine-package.ts";
 import type * as Declared from "../../scripts/pack/engine-types.d.ts";
 
-// The engine, installed from its package into an empty folder, over programs that are not ours: Python, a
-// pipeline of a shell, and C that is compiled first.
+// Installs the engine from its package into an empty directory, and runs it on third-party programs: Python, a shell
+// pipeline, and a C program that is compiled first.
 
-let folder = "";
+let directory = "";
 beforeAll(async () => {
-  folder = mkdtempSync(path.join(tmpdir(), "engine-installed-"));
-  writeFileSync(path.join(folder, "package.json"), "{}\n");
-  writeFileSync(path.join(folder, "receipts.tgz"), (await enginePackage()).bytes);
+  directory = mkdtempSync(path.join(tmpdir(), "engine-installed-"));
+  writeFileSync(path.join(directory, "package.json"), "{}\n");
+  writeFileSync(path.join(directory, "receipts.tgz"), (await buildEnginePackage()).bytes);
   const options = ["--no-audit", "--no-fund", "--offline"];
-  execFileSync("npm", ["install", ...options, "./receipts.tgz"], { cwd: folder, stdio: "ignore" });
+  execFileSync("npm", ["install", ...options, "./receipts.tgz"], {
+    cwd: directory,
+    stdio: "ignore",
+  });
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-function typed(script: string) {
+function runShell(script: string) {
   const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
-  const bin = path.join(folder, "node_modules", ".bin");
+  const bin = path.join(directory, "node_modules", ".bin");
   const search = [bin, path.dirname(process.execPath), env["PATH"]].join(path.delimiter);
-  const options = { cwd: folder, encoding: "utf8", env: { ...env, PATH: search } } as const;
+  const options = { cwd: directory, encoding: "utf8", env: { ...env, PATH: search } } as const;
   const { status, stdout, stderr } = spawnSync("sh", ["-e", "-c", script], options);
-  return { status, said: `${stdout}${stderr}` };
+  return { status, output: `${stdout}${stderr}` };
 }
 
 test("records and reruns the example's Python script, shell pipeline and C program", () => {
-  cpSync(path.join(folder, "node_modules", "receipts", "example"), folder, { recursive: true });
+  cpSync(path.join(directory, "node_modules", "receipts", "example"), directory, {
+    recursive: true,
+  });
   const script = `receipts init
     receipts add cities/people -- python3 people.py cities.csv
     receipts add cities/largest -- sh -c 'tail -n +2 cities.csv | sort -t, -k2 -nr | head -n 2'
     receipts add years/leap -- sh days.sh
     receipts accept
     receipts rerun`;
-  expect(typed(script)).toMatchObject({
+  expect(runShell(script)).toMatchObject({
     status: 0,
-    said: expect.stringContaining("3 runs, 3 good"),
+    output: expect.stringContaining("3 runs, 3 good"),
   });
 });
 
@@ -52,10 +57,10 @@ test("a program that imports every export of receipts compiles without other pac
     export const mismatch: NotGood = new ResultMismatchError(runs[0]?.id);
     // @ts-expect-error A Rerun has internal fields.
     await publishInto("dist", { judged: [] }, { startedOn: new Date() });`;
-  writeFileSync(path.join(folder, "program.mts"), program);
+  writeFileSync(path.join(directory, "program.mts"), program);
   const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
   const options = "--noEmit --strict --checkers 1 --lib es2022 --module nodenext";
-  expect(typed(`node '${compiler}' ${options} program.mts`)).toEqual({ status: 0, said: "" });
+  expect(runShell(`node '${compiler}' ${options} program.mts`)).toEqual({ status: 0, output: "" });
 
   // `npm run check` fails here when the shipped declarations and engine/index.ts differ.
   type Ours = typeof Engine;
@@ -70,18 +75,18 @@ test("a program that imports every export of receipts compiles without other pac
   expectTypeOf<Ours["mayReuse"]>().toExtend<Shipped["mayReuse"]>();
 });
 
-test("receipts refuses a Node older than its engines field in one sentence", () => {
-  const manifest = readFileSync(path.join(folder, "node_modules/receipts/package.json"), "utf8");
+test("receipts exits with a one-sentence error on a Node older than its engines field", () => {
+  const manifest = readFileSync(path.join(directory, "node_modules/receipts/package.json"), "utf8");
   expect(JSON.parse(manifest).engines).toEqual({ node: ">=20.12" });
-  const asNode = (version: string) => {
-    const pretend = `Object.defineProperty(process.versions, "node", { value: "${version}" });`;
-    writeFileSync(path.join(folder, "pretend.cjs"), pretend);
-    return typed("node --require ./pretend.cjs node_modules/.bin/receipts --version");
+  const runAsNodeVersion = (version: string) => {
+    const versionOverride = `Object.defineProperty(process.versions, "node", { value: "${version}" });`;
+    writeFileSync(path.join(directory, "pretend.cjs"), versionOverride);
+    return runShell("node --require ./pretend.cjs node_modules/.bin/receipts --version");
   };
-  expect(asNode("20.9.0")).toEqual({
+  expect(runAsNodeVersion("20.9.0")).toEqual({
     status: 2,
-    said: "receipts needs Node 20.12 or newer, and this is Node 20.9.0.\n",
+    output: "receipts needs Node 20.12 or newer, and this is Node 20.9.0.\n",
   });
-  expect(asNode("20.12.0").status).toBe(0);
-  expect(asNode("22.0.0").status).toBe(0);
+  expect(runAsNodeVersion("20.12.0").status).toBe(0);
+  expect(runAsNodeVersion("22.0.0").status).toBe(0);
 });

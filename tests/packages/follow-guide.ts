@@ -36,15 +36,15 @@ function run({ text, attributes }: CodeBlock, { directory, environment }: Shell)
 }
 
 function save(file: string, { language, text }: CodeBlock): void {
-  writeFileSync(file, language === "diff" ? patched(readFileSync(file, "utf8"), text) : text);
+  writeFileSync(file, language === "diff" ? applyDiff(readFileSync(file, "utf8"), text) : text);
 }
 
-function patched(original: string, diff: string): string {
-  const side = (other: string) =>
-    diff.replaceAll(new RegExp(`^\\${other}.*\n`, "gm"), "").replaceAll(/^./gm, "");
-  const parts = original.split(side("+"));
+function applyDiff(original: string, diff: string): string {
+  const withoutLines = (marker: string) =>
+    diff.replaceAll(new RegExp(`^\\${marker}.*\n`, "gm"), "").replaceAll(/^./gm, "");
+  const parts = original.split(withoutLines("+"));
   if (parts.length !== 2) throw new Error(`This diff must match exactly one place:\n${diff}`);
-  return parts.join(side("-"));
+  return parts.join(withoutLines("-"));
 }
 
 /** Returns the lines that a block selects with `from` and `through`, without their common indentation. */
@@ -53,16 +53,16 @@ function excerpt(printed: string, { attributes, fence }: CodeBlock): string {
   const find = (name: string, start: number) => {
     const text = attributes.get(name);
     if (text === undefined) return undefined;
-    const found = lines.findIndex((line, at) => at >= start && line.includes(text));
-    if (found < 0)
+    const lineIndex = lines.findIndex((line, index) => index >= start && line.includes(text));
+    if (lineIndex < 0)
       throw new Error(`${fence}: no line of the output contains "${text}":\n${printed}`);
-    return found;
+    return lineIndex;
   };
   const first = find("from", 0) ?? 0;
   const end = (find("through", first) ?? lines.length) + 1;
-  const chosen = lines.slice(first, end);
-  const margin = Math.min(...chosen.filter(Boolean).map((line) => line.search(/\S/)));
-  const text = chosen.map((line) => line.slice(margin)).join("\n");
+  const selected = lines.slice(first, end);
+  const margin = Math.min(...selected.filter(Boolean).map((line) => line.search(/\S/)));
+  const text = selected.map((line) => line.slice(margin)).join("\n");
   if (text.trim() === "") throw new Error(`${fence}: the command printed nothing.`);
   return `${text.trimEnd()}\n`;
 }

@@ -17,15 +17,15 @@ const root = path.resolve(import.meta.dirname, "../..");
 const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-from-git-")));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
-/** What the programs are not bundled from. Its tools would take npm a minute more. */
+/** Directories that the programs are not bundled from. Installing their tools would take npm another minute. */
 const unneeded = ["accepted", "bench", "content", "site", "tests"];
 const unneededWorkspaces = ["integrations/astro", "scripts/dependencies/machine"];
 
-function repository(): string {
-  const folder = path.join(scratch, "repository");
+function createRepository(): string {
+  const directory = path.join(scratch, "repository");
   const git = (...args: readonly string[]) =>
     execFileSync("git", ["-c", "user.name=Test", "-c", "user.email=test@example.com", ...args], {
-      cwd: folder,
+      cwd: directory,
       stdio: ["ignore", "ignore", "inherit"],
     });
   const listed = execFileSync(
@@ -45,27 +45,27 @@ function repository(): string {
     },
   );
   for (const file of listed.split("\0").filter((each) => existsSync(path.join(root, each)))) {
-    if (file !== "") cpSync(path.join(root, file), path.join(folder, file));
+    if (file !== "") cpSync(path.join(root, file), path.join(directory, file));
   }
   const manifest = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8"));
   manifest.devDependencies = { esbuild: manifest.devDependencies.esbuild };
   manifest.workspaces = manifest.workspaces.filter(
     (name: string) => !unneededWorkspaces.includes(name),
   );
-  writeFileSync(path.join(folder, "package.json"), JSON.stringify(manifest));
+  writeFileSync(path.join(directory, "package.json"), JSON.stringify(manifest));
   git("init", "--quiet");
   git("config", "core.compression", "0");
   git("add", "--all", "--force");
   git("commit", "--quiet", "--message", "All");
-  return folder;
+  return directory;
 }
 
-test("npm installs three working programs from the address of the repository", () => {
-  const folder = path.join(scratch, "empty");
-  mkdirSync(folder);
+test("npm installs three working programs from the repository's git URL", () => {
+  const directory = path.join(scratch, "empty");
+  mkdirSync(directory);
   const run = (program: string, ...args: readonly string[]) =>
     execFileSync(program, args, {
-      cwd: folder,
+      cwd: directory,
       encoding: "utf8",
       // `receipts accept` refuses to run in CI.
       env: { ...process.env, CI: undefined, GITHUB_ACTIONS: undefined },
@@ -77,10 +77,10 @@ test("npm installs three working programs from the address of the repository", (
     "--no-audit",
     "--no-fund",
     "--prefer-offline",
-    `git+file://${repository()}`,
+    `git+file://${createRepository()}`,
   );
   const { version } = JSON.parse(readFileSync(path.join(root, "solver", "package.json"), "utf8"));
-  const installed = path.join(folder, "node_modules", ".bin");
+  const installed = path.join(directory, "node_modules", ".bin");
   expect(run(path.join(installed, "yichus"), "--version")).toBe(`${version}\n`);
   const admission = [
     "ledger.bosatsu",
@@ -89,12 +89,12 @@ test("npm installs three working programs from the address of the repository", (
     "--batch",
     "batch-sample.json",
   ];
-  cpSync(path.join(root, "content", "demos", "admission"), folder, { recursive: true });
+  cpSync(path.join(root, "content", "demos", "admission"), directory, { recursive: true });
   expect(run(path.join(installed, "yichus"), "admit", ...admission)).toContain("admitted");
 
-  // A Node run and `publish` both need files that lie beside the bundle.
+  // A Node run and `publish` both need files that are installed beside the bundle.
   const receipts = (...args: readonly string[]) => run(path.join(installed, "receipts"), ...args);
-  writeFileSync(path.join(folder, "answer.mjs"), "console.log(6 * 7);\n");
+  writeFileSync(path.join(directory, "answer.mjs"), "console.log(6 * 7);\n");
   receipts("init");
   receipts("add", "demo/answer", "--", "node", "answer.mjs");
   receipts("accept");
@@ -105,5 +105,5 @@ test("npm installs three working programs from the address of the repository", (
   expect(run(path.join(installed, "evenly"), "verify-ledger", "--events", events)).toMatch(
     /clean\n$/,
   );
-  expect(existsSync(path.join(folder, "node_modules", "@receipts"))).toBe(false);
+  expect(existsSync(path.join(directory, "node_modules", "@receipts"))).toBe(false);
 });

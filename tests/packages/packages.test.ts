@@ -13,44 +13,48 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { repositoryFields } from "../../scripts/pack/npm-package.ts";
-import { makePackage, programPackage } from "../../scripts/pack/program-package.ts";
+import { getRepositoryFields } from "../../scripts/pack/npm-package.ts";
+import { buildProgramPackage, getProgramPackage } from "../../scripts/pack/program-package.ts";
 
 const programs = ["yichus", "evenly"] as const;
 const packages = path.resolve("build", "packages");
 
-let folder: string;
+let directory: string;
 
 beforeAll(() => {
   execFileSync("npm", ["run", "--silent", "pack"], { stdio: "ignore" });
-  folder = mkdtempSync(path.join(tmpdir(), "installed-"));
-  writeFileSync(path.join(folder, "package.json"), "{}\n");
+  directory = mkdtempSync(path.join(tmpdir(), "installed-"));
+  writeFileSync(path.join(directory, "package.json"), "{}\n");
   const files = readdirSync(packages).filter((name) => name.endsWith(".tgz"));
-  const nameOf = (file: string) => file.replace(/-[\d.]+\.tgz$/, "");
-  expect(new Set(files.map(nameOf))).toEqual(new Set([...programs, "receipts", "receipts-astro"]));
+  const toPackageName = (file: string) => file.replace(/-[\d.]+\.tgz$/, "");
+  expect(new Set(files.map(toPackageName))).toEqual(
+    new Set([...programs, "receipts", "receipts-astro"]),
+  );
   // `engine-package.test.ts` and `astro-example.test.ts` install the other two.
   const args = files
     .filter((name) => !name.startsWith("receipts"))
     .map((name) => path.join(packages, name));
   execFileSync("npm", ["install", "--no-audit", "--no-fund", "--offline", ...args], {
-    cwd: folder,
+    cwd: directory,
     stdio: "ignore",
   });
 });
 
 afterAll(() => {
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
-/** Every Node on the search path: the one of this repository, and often an older one that npm runs on. */
-function nodes(): readonly string[] {
-  const folders = (process.env["PATH"] ?? "").split(path.delimiter);
-  const found = [process.execPath, ...folders.map((each) => path.join(each, "node"))];
-  return [...new Set(found.filter((file) => existsSync(file)).map((file) => realpathSync(file)))];
+/** Returns every Node on `PATH`: this repository's, and often an older one that npm runs on. */
+function findNodeExecutables(): readonly string[] {
+  const pathEntries = (process.env["PATH"] ?? "").split(path.delimiter);
+  const candidates = [process.execPath, ...pathEntries.map((each) => path.join(each, "node"))];
+  return [
+    ...new Set(candidates.filter((file) => existsSync(file)).map((file) => realpathSync(file))),
+  ];
 }
 
-describe.each(programs)("%s, installed from its package into an empty folder", (program) => {
-  const home = () => path.join(folder, "node_modules", program);
+describe.each(programs)("%s, installed from its package into an empty directory", (program) => {
+  const packageDirectory = () => path.join(directory, "node_modules", program);
 
   test("prints the same output for its example on every installed Node", () => {
     const commands = {
@@ -59,9 +63,9 @@ describe.each(programs)("%s, installed from its package into an empty folder", (
       evenly: "settle-up --events events.json",
     };
     const script = `cd node_modules/${program}/example && npx --no -- ${program} ${commands[program]}`;
-    const said = nodes().map((node) => {
+    const results = findNodeExecutables().map((node) => {
       const { status, stdout, stderr } = spawnSync("sh", ["-e", "-c", script], {
-        cwd: folder,
+        cwd: directory,
         encoding: "utf8",
         env: {
           ...process.env,
@@ -70,8 +74,8 @@ describe.each(programs)("%s, installed from its package into an empty folder", (
       });
       return { status, stdout, stderr };
     });
-    expect(said[0]).toMatchObject({ status: 0, stderr: "" });
-    for (const other of said) expect(other).toEqual(said[0]);
+    expect(results[0]).toMatchObject({ status: 0, stderr: "" });
+    for (const other of results) expect(other).toEqual(results[0]);
   });
 
   // The example that imports the package itself.
@@ -82,10 +86,10 @@ describe.each(programs)("%s, installed from its package into an empty folder", (
   const example = [...manual.matchAll(/```ts\n([\s\S]*?)```/g)]
     .map(([, text = ""]) => text)
     .find((text) => text.includes(`from "${program}"`));
-  test("gives another program what its README imports, with types", () => {
+  test("compiles and runs the library example from its documentation, with types", () => {
     if (example === undefined) expect.fail(`library.md has no example that imports "${program}".`);
     const file = `${program}-example.mts`;
-    writeFileSync(path.join(folder, file), example);
+    writeFileSync(path.join(directory, file), example);
     const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
     const types = [
       "--checkers",
@@ -97,62 +101,66 @@ describe.each(programs)("%s, installed from its package into an empty folder", (
     ];
     const language = ["--strict", "--target", "es2022", "--module", "nodenext"];
     const run = (...args: readonly string[]) => {
-      // Where the files lie that an example reads.
-      const options = { cwd: path.join(home(), "example"), encoding: "utf8" } as const;
+      // The example reads files from this directory.
+      const options = { cwd: path.join(packageDirectory(), "example"), encoding: "utf8" } as const;
       const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
       return { status, stdout, stderr };
     };
-    expect(run(compiler, ...language, ...types, path.join(folder, file))).toEqual({
+    expect(run(compiler, ...language, ...types, path.join(directory, file))).toEqual({
       status: 0,
       stdout: "",
       stderr: "",
     });
-    expect(run(path.join(folder, file.replace(".mts", ".mjs")))).toEqual({
+    expect(run(path.join(directory, file.replace(".mts", ".mjs")))).toEqual({
       status: 0,
       stdout: expect.stringMatching(/./),
       stderr: "",
     });
   });
 
-  test("says its version, refuses what it does not know, and brings a manual page", () => {
-    const bin = path.join(folder, "node_modules", ".bin", program);
-    const { version } = JSON.parse(readFileSync(path.join(home(), "package.json"), "utf8"));
+  test("prints its version, rejects an unknown option, and includes a man page and a licence", () => {
+    const bin = path.join(directory, "node_modules", ".bin", program);
+    const { version } = JSON.parse(
+      readFileSync(path.join(packageDirectory(), "package.json"), "utf8"),
+    );
     expect(spawnSync(bin, ["--version"], { encoding: "utf8" }).stdout).toBe(`${version}\n`);
     expect(spawnSync(bin, ["--unheard-of"]).status).toBe(2);
-    const page = readFileSync(path.join(home(), "man", `${program}.1`), "utf8");
+    const page = readFileSync(path.join(packageDirectory(), "man", `${program}.1`), "utf8");
     expect(page).toContain(".SH NAME");
     expect(page).toMatch(/Exit codes/);
-    expect(existsSync(path.join(home(), "LICENSE"))).toBe(true);
+    expect(existsSync(path.join(packageDirectory(), "LICENSE"))).toBe(true);
   });
 
   test("links to the repository of this build", () => {
-    const manifest = JSON.parse(readFileSync(path.join(home(), "package.json"), "utf8"));
+    const manifest = JSON.parse(
+      readFileSync(path.join(packageDirectory(), "package.json"), "utf8"),
+    );
     const { repository, homepage, bugs } = manifest;
     const workspace = program === "yichus" ? "solver" : "ledger";
-    expect({ repository, homepage, bugs }).toEqual(repositoryFields(workspace));
+    expect({ repository, homepage, bugs }).toEqual(getRepositoryFields(workspace));
   });
 
-  test("has no TypeScript in it but the types of what it exports", () => {
-    const names = readdirSync(home(), { recursive: true }).map(String);
+  test("contains no TypeScript except declaration files", () => {
+    const names = readdirSync(packageDirectory(), { recursive: true }).map(String);
     const ours = names.filter((name) => !name.startsWith("node_modules"));
     expect(ours.filter((name) => /(?<!\.d)\.[cm]?ts$/.test(name))).toEqual([]);
   });
 });
 
-test("the first program of the README of yichus passes its tests, in the style of the language", () => {
-  const readme = readFileSync(path.join(folder, "node_modules/yichus/README.md"), "utf8");
+test("the first Bosatsu program in the yichus README passes its tests and the format check", () => {
+  const readme = readFileSync(path.join(directory, "node_modules/yichus/README.md"), "utf8");
   writeFileSync(
-    path.join(folder, "till.bosatsu"),
+    path.join(directory, "till.bosatsu"),
     /```bosatsu\n([\s\S]*?)```/.exec(readme)?.[1] ?? "",
   );
-  const said = (...words: readonly string[]) => {
-    const bin = path.join(folder, "node_modules/.bin/yichus");
-    return spawnSync(bin, [...words, "till.bosatsu"], { cwd: folder, encoding: "utf8" });
+  const runYichus = (...args: readonly string[]) => {
+    const bin = path.join(directory, "node_modules/.bin/yichus");
+    return spawnSync(bin, [...args, "till.bosatsu"], { cwd: directory, encoding: "utf8" });
   };
-  expect(said("test")).toMatchObject({ status: 0, stderr: "" });
-  expect(said("test").stdout).toContain("Shop/Till: 2 passed");
-  expect(said("eval", 'total([Item("jam", 5)])').stdout).toBe("5\n");
-  expect(said("fmt", "--check").status).toBe(0);
+  expect(runYichus("test")).toMatchObject({ status: 0, stderr: "" });
+  expect(runYichus("test").stdout).toContain("Shop/Till: 2 passed");
+  expect(runYichus("eval", 'total([Item("jam", 5)])').stdout).toBe("5\n");
+  expect(runYichus("fmt", "--check").status).toBe(0);
 });
 
 test("yichus/race finds a race where ES modules cannot be loaded, as in Jest", () => {
@@ -163,14 +171,14 @@ test("yichus/race finds a race where ES modules cannot be loaded, as in Jest", (
       if (rowCount === 0) await pool.query("insert into seats values ($1)", [who]);
     }])),
   }).catch((error) => console.log(error.message));`;
-  writeFileSync(path.join(folder, "race.cjs"), script);
+  writeFileSync(path.join(directory, "race.cjs"), script);
   const args = ["--no-experimental-require-module", "race.cjs"];
-  expect(spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" })).toMatchObject({
+  expect(spawnSync(process.execPath, args, { cwd: directory, encoding: "utf8" })).toMatchObject({
     stderr: "",
     stdout: expect.stringContaining("interleavings of ana and ben fail"),
   });
   // Jest rejects import() too.
-  const bundle = readFileSync(path.join(folder, "node_modules/yichus/bin/race.cjs"), "utf8");
+  const bundle = readFileSync(path.join(directory, "node_modules/yichus/bin/race.cjs"), "utf8");
   expect(bundle.match(/\bimport\(.*/g)).toBeNull();
 });
 
@@ -178,48 +186,48 @@ test("the types of each entry of yichus and evenly resolve with moduleResolution
   const imports = ["yichus", "yichus/postgres", "yichus/race", "evenly"].map(
     (name, index) => `export * as module${index} from "${name}";\n`,
   );
-  writeFileSync(path.join(folder, "node10.ts"), imports.join(""));
+  writeFileSync(path.join(directory, "node10.ts"), imports.join(""));
   // The native compiler no longer has this mode.
   const compiler = path.resolve("node_modules/typescript/bin/tsc");
   const options = "--noEmit --strict --skipLibCheck --lib es2022 --ignoreDeprecations 6.0";
   const mode = "--module commonjs --moduleResolution node10";
   const args = [compiler, ...`${options} ${mode} node10.ts`.split(" ")];
-  expect(spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" })).toMatchObject({
+  expect(spawnSync(process.execPath, args, { cwd: directory, encoding: "utf8" })).toMatchObject({
     stdout: "",
     status: 0,
   });
 });
 
 describe("the repository fields of a package", () => {
-  const fieldsWith = (address: string) => {
-    vi.stubEnv("RECEIPTS_REPOSITORY", address);
+  const fieldsWith = (url: string) => {
+    vi.stubEnv("RECEIPTS_REPOSITORY", url);
     vi.stubEnv("GITHUB_REPOSITORY", "");
     try {
-      return repositoryFields("solver");
+      return getRepositoryFields("solver");
     } finally {
       vi.unstubAllEnvs();
     }
   };
 
-  test.each(["", "/", ".git"])("are the same for an address that ends in %j", (ending) => {
-    expect(fieldsWith(`https://git.example/r${ending}`)).toEqual({
+  test.each(["", "/", ".git"])("are the same for a repository URL that ends in %j", (suffix) => {
+    expect(fieldsWith(`https://git.example/r${suffix}`)).toEqual({
       repository: { type: "git", url: "git+https://git.example/r.git", directory: "solver" },
       homepage: "https://git.example/r#readme",
       bugs: { url: "https://git.example/r/issues" },
     });
   });
 
-  test("are omitted when the address is unknown", () => {
+  test("are omitted when the repository URL is unknown", () => {
     expect(fieldsWith("")).toEqual({});
   });
 });
 
-test("two builds of one package that overlap give the same bytes as one build alone", async () => {
-  const first = makePackage("evenly");
+test("two concurrent builds of a package give the same bytes as a single build", async () => {
+  const first = buildProgramPackage("evenly");
   // The second starts while the first is writing its bundle.
-  const second = sleep(300).then(() => makePackage("evenly"));
-  const digests = (await Promise.all([first, second, programPackage("evenly")])).map(({ bytes }) =>
-    hash("sha256", bytes),
+  const second = sleep(300).then(() => buildProgramPackage("evenly"));
+  const digests = (await Promise.all([first, second, getProgramPackage("evenly")])).map(
+    ({ bytes }) => hash("sha256", bytes),
   );
   expect(new Set(digests).size).toBe(1);
 });

@@ -1,16 +1,16 @@
 import { expect, test } from "vitest";
-import { enginePackage } from "../../scripts/pack/engine-package.ts";
-import { programPackage } from "../../scripts/pack/program-package.ts";
+import { buildEnginePackage } from "../../scripts/pack/engine-package.ts";
+import { getProgramPackage } from "../../scripts/pack/program-package.ts";
 import { psql } from "../../scripts/test-programs.ts";
-import { checkQuickStart, newReader } from "./check-quick-start.ts";
-import { codeBlocksOf } from "./code-blocks.ts";
+import { checkQuickStart, createReaderEnvironment } from "./check-quick-start.ts";
+import { parseCodeBlocks } from "./code-blocks.ts";
 import { followGuide } from "./follow-guide.ts";
 
 const guides = [
-  ["race", () => programPackage("yichus")],
-  ["admit", () => programPackage("yichus")],
-  ["evenly", () => programPackage("evenly")],
-  ["receipts", enginePackage],
+  ["race", () => getProgramPackage("yichus")],
+  ["admit", () => getProgramPackage("yichus")],
+  ["evenly", () => getProgramPackage("evenly")],
+  ["receipts", buildEnginePackage],
 ] as const;
 
 test.for(guides)(
@@ -22,9 +22,9 @@ test.for(guides)(
   },
 );
 
-test.skipIf(!psql.here())(
+test.skipIf(!psql.isInstalled())(
   "docs/race/node.md works from the packed package and shows the real output",
-  async () => checkQuickStart(await programPackage("yichus"), "docs/race/node.md"),
+  async () => checkQuickStart(await getProgramPackage("yichus"), "docs/race/node.md"),
 );
 
 test.for([
@@ -38,5 +38,5 @@ test.for([
     "no line of the output",
   ],
 ] as const)("following a guide rejects %s", ([, guide, message]) => {
-  expect(() => followGuide(codeBlocksOf(guide), newReader())).toThrow(message);
+  expect(() => followGuide(parseCodeBlocks(guide), createReaderEnvironment())).toThrow(message);
 });

@@ -4,22 +4,23 @@ import { expect, test } from "vitest";
 
 // We do not own the names of our packages on npm, so a command that looks one up there installs a stranger's code.
 
-const ours = /^(?:--package=)?(?:evenly|yichus|receipts|@receipts\/[\w-]+)(?:@\S*)?[.:]?$/;
-/** A package manager's command, and its words up to the end of the line, quotation or shell command. */
+const ownPackageName =
+  /^(?:--package=)?(?:evenly|yichus|receipts|@receipts\/[\w-]+)(?:@\S*)?[.:]?$/;
+/** Matches a package manager's command, and its arguments up to the end of the line, quotation or shell command. */
 const commands =
   /\b(?:(npx|npm (?:exec|x))|(pnpx|bunx|bun x|(?:pnpm|yarn) dlx)|(?:npm|pnpm|bun|yarn(?: global)?) (?:install|i|add)) (?=([^\n`<&|;,)]*))/g;
 
 /** Returns the commands in a text that would download a package under one of our names. */
-function downloadsIn(text: string): readonly string[] {
+function findDownloadsByName(text: string): readonly string[] {
   const joined = text.replaceAll(/ *\\\n\s*/g, " ").replaceAll(/\bnpx\n\s*/g, "npx ");
   return [...joined.matchAll(commands)].flatMap(([start, npx, otherRunner, rest = ""]) => {
-    const words = rest.replaceAll(/["'\\]/g, "").split(/\s+/);
-    const program = words.findIndex((word) => !word.startsWith("-"));
+    const args = rest.replaceAll(/["'\\]/g, "").split(/\s+/);
+    const program = args.findIndex((arg) => !arg.startsWith("-"));
     const isRunner = npx !== undefined || otherRunner !== undefined;
-    // The words after a program's name are its own arguments.
-    const read = isRunner && program >= 0 ? words.slice(0, program + 1) : words;
-    if (npx !== undefined && read.includes("--no")) return [];
-    return read.some((word) => ours.test(word)) ? [`${start}${rest}`] : [];
+    // The arguments after a program's name belong to that program.
+    const packageArgs = isRunner && program >= 0 ? args.slice(0, program + 1) : args;
+    if (npx !== undefined && packageArgs.includes("--no")) return [];
+    return packageArgs.some((arg) => ownPackageName.test(arg)) ? [`${start}${rest}`] : [];
   });
 }
 
@@ -40,8 +41,8 @@ test.each([
   ["npx vitest run NAME", false],
   ["npm install ./NAME-0.1.0.tgz", false],
   ["npm install git+https://git.example/NAME", false],
-])("the search for downloads by name judges %j as %s", (command, downloads) => {
-  expect(downloadsIn(command.replace("NAME", "receipts"))).toHaveLength(Number(downloads));
+])("%j is detected as a download by package name: %s", (command, downloads) => {
+  expect(findDownloadsByName(command.replace("NAME", "receipts"))).toHaveLength(Number(downloads));
 });
 
 test("no tracked file has a command that downloads a package under one of our names", () => {
@@ -51,8 +52,8 @@ test("no tracked file has a command that downloads a package under one of our na
   });
   const files = listed.split("\0").filter((file) => existsSync(file));
   expect(files).toContain("README.md");
-  const found = files.flatMap((file) =>
-    downloadsIn(readFileSync(file, "latin1")).map((command) => `${file}: ${command}`),
+  const offendingCommands = files.flatMap((file) =>
+    findDownloadsByName(readFileSync(file, "latin1")).map((command) => `${file}: ${command}`),
   );
-  expect(found).toEqual([]);
+  expect(offendingCommands).toEqual([]);
 });

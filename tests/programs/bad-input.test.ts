@@ -17,12 +17,12 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { numberLengthMax } from "../../lib/formats/json/exact-json.ts";
 import { rowsMax } from "../../lib/formats/tables/split-rows.ts";
-import { bundlePrograms } from "../../scripts/programs/kept-bundles.ts";
+import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import { sourceLengthMax } from "../../solver/bosatsu/parse/parse.ts";
 import { threadsMax } from "../../solver/orders/interleavings.ts";
 
-// Both programs as processes: whatever they are given, they end with one clear sentence and status 2, and
-// write the whole of a file or nothing of it.
+// Runs both programs as processes. On any bad input they must exit with code 2 and a clear one-sentence error, and
+// write a file either completely or not at all.
 
 const demo = path.resolve("content/demos/admission");
 const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map((name) =>
@@ -32,127 +32,144 @@ const heading = "Date,Description,Category,Cost,Currency,Ann,Bea";
 const goodTable = `${heading}\n2026-10-03,Supper,Food,10.00,EUR,5.00,-5.00\n`;
 
 let programs: ReadonlyMap<string, string>;
-let folder = "";
+let directory = "";
 
 beforeAll(async () => {
   programs = await bundlePrograms(["yichus", "evenly"]);
-  folder = mkdtempSync(path.join(os.tmpdir(), "bad-input-"));
-  // Whoever has no rights here still has to get in.
-  chmodSync(folder, 0o755);
+  directory = mkdtempSync(path.join(os.tmpdir(), "bad-input-"));
+  // An unprivileged user must be able to enter the directory.
+  chmodSync(directory, 0o755);
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 /** The name of a program and its arguments. */
-type Words = readonly string[];
+type CommandLine = readonly string[];
 
-function run([program = "", ...args]: Words, options: SpawnSyncOptions = {}) {
+function run([program = "", ...args]: CommandLine, options: SpawnSyncOptions = {}) {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [programs.get(program) ?? "", ...args],
-    { cwd: folder, ...options, encoding: "utf8" },
+    { cwd: directory, ...options, encoding: "utf8" },
   );
   return { status, out: stdout, err: stderr };
 }
 
 function write(name: string, content: string | Uint8Array): string {
-  writeFileSync(path.join(folder, name), content);
+  writeFileSync(path.join(directory, name), content);
   return name;
 }
 
-const check = (file: string): Words => ["yichus", "check", file];
-const admit = (file: string): Words => {
+const check = (file: string): CommandLine => ["yichus", "check", file];
+const admit = (file: string): CommandLine => {
   return ["yichus", "admit", ...sources, "--batch", file, "--result", "result.json"];
 };
-const importing = (file: string): Words => {
+const importCsv = (file: string): CommandLine => {
   return ["evenly", "import", file, "--group", "Flat", "--result", "result.json"];
 };
-const balances = (file: string): Words => {
+const balances = (file: string): CommandLine => {
   return ["evenly", "balances", "--events", file, "--result", "result.json"];
 };
-const racing = path.resolve("content/demos/interleaving/lost-update");
-const interleave = (file: string): Words => [
+const lostUpdateDemo = path.resolve("content/demos/interleaving/lost-update");
+const interleave = (file: string): CommandLine => [
   ...["yichus", "interleave"],
-  ...["account.bosatsu", "account.properties.bosatsu"].map((name) => path.join(racing, name)),
+  ...["account.bosatsu", "account.properties.bosatsu"].map((name) =>
+    path.join(lostUpdateDemo, name),
+  ),
   ...["--scenario", file, "--result", "result.json"],
 ];
 const operation = (input: string) => `[{"id": "a", "operation": "transfer", "input": ${input}}]`;
 const events = readFileSync("content/demos/ledger/kyoto/events.json", "utf8");
 
-type Row = readonly [
+type BadInputCase = readonly [
   title: string,
-  command: (file: string) => Words,
+  command: (file: string) => CommandLine,
   content: string | Uint8Array,
   sentence: string,
 ];
 
-const rows: readonly Row[] = [
+const badInputs: readonly BadInputCase[] = [
   [
-    "a source of one line of 10 MB",
+    "a source with a 10 MB line",
     check,
     `package A\n\nx = ${"a".repeat(1e7)}\n`,
     `file:1:1: ParseFailure\nExpected a file of at most ${sourceLengthMax} characters, but found 10000016.`,
   ],
-  ["a source with NUL", check, "package A\n\nx = \0\n", "file:3:5: ParseFailure\n"],
+  ["a source with a NUL character", check, "package A\n\nx = \0\n", "file:3:5: ParseFailure\n"],
   [
-    "a source in another encoding",
+    "a source that is not UTF-8",
     check,
     Uint8Array.of(0x70, 0xff),
     "file: cannot be read: it is not UTF-8",
   ],
-  ["a name that looks like another", check, "package A\n\nexport xа\n", "found `а` (U+0430)"],
   [
-    "a source in which a line is turned around",
+    "an identifier with a look-alike Cyrillic letter",
+    check,
+    "package A\n\nexport xа\n",
+    "found `а` (U+0430)",
+  ],
+  [
+    "a source with a right-to-left override character",
     check,
     'package A\n\nx = "\u202e" + nope\n',
     '  3 | x = "\ufffd" + nope',
   ],
   [
-    "a source that nests a million times",
+    "a source nested a million levels deep",
     check,
     `package A\n\nx = ${"[".repeat(1e6)}`,
     "at most 250",
   ],
-  ["a batch of a million brackets", admit, "[".repeat(1e6), "file:1:501: more than 500 levels"],
-  ["a batch with NUL", admit, "[\0]", "file:1:2: expected a value, found the character U+0000."],
   [
-    "a batch with a key twice",
+    "a batch of a million opening brackets",
+    admit,
+    "[".repeat(1e6),
+    "file:1:501: more than 500 levels",
+  ],
+  [
+    "a batch with a NUL character",
+    admit,
+    "[\0]",
+    "file:1:2: expected a value, found the character U+0000.",
+  ],
+  [
+    "a batch with a duplicate key",
     admit,
     operation('{"a": 1, "a": 2}'),
     'file:1:57: the key "a" appears twice',
   ],
-  ["a batch with a key of prototypes", admit, '[{"__proto__": 1}]', "file: at /0/__proto__: "],
+  ["a batch with a __proto__ key", admit, '[{"__proto__": 1}]', "file: at /0/__proto__: "],
   [
-    "an operation of prototypes",
+    "an operation named constructor with the id __proto__",
     admit,
     '[{"id": "__proto__", "operation": "constructor", "input": 1}]',
     'file: at /0/operation: there is no handler "constructor".',
   ],
   [
-    "a number without end",
+    "a number longer than the length limit",
     admit,
     operation("9".repeat(numberLengthMax + 1)),
     `file:1:48: the number is longer than ${numberLengthMax} characters.`,
   ],
   [
-    "a number that is infinite",
+    "a number that overflows to infinity",
     admit,
     operation("1e999"),
     "file:1:48: the number is outside the range",
   ],
   [
-    "a name of 10 MB",
+    "a 10 MB operation id",
     admit,
     operation("1").replace('"a"', `"${"a\\n".repeat(3e6)}"`),
     "file: at /0/input: ",
   ],
-  ["half a character in a batch", admit, operation('{"source": "\\ud800"}'), "file: at /0/input"],
+  ["a lone surrogate in a batch", admit, operation('{"source": "\\ud800"}'), "file: at /0/input"],
   [
-    "more operations at the same time than can be told apart",
+    "a scenario with more concurrent operations than the limit",
     interleave,
     JSON.stringify({
       schema: "yichus.scenario/1",
-      operations: Array.from({ length: threadsMax + 1 }, (_, at) => ({
-        id: `o${at}`,
+      operations: Array.from({ length: threadsMax + 1 }, (_, index) => ({
+        id: `o${index}`,
         operation: "withdraw",
         input: "1",
       })),
@@ -160,49 +177,49 @@ const rows: readonly Row[] = [
     `file: at /operations/${threadsMax}: ${threadsMax + 1} operations share cells`,
   ],
   [
-    "a table with an open quote, 10 MB long",
-    importing,
+    "a 10 MB CSV table with an unclosed quote",
+    importCsv,
     `${heading}\n2026-10-03,"${"a".repeat(1e7)}`,
     "file is not valid CSV: in row 2 a quote is unclosed",
   ],
   [
-    "a table of too many rows",
-    importing,
+    "a CSV table with too many rows",
+    importCsv,
     `${heading}\n`.repeat(rowsMax + 1),
     `row ${rowsMax + 1} exceeds the`,
   ],
   [
-    "a table in an encoding that nothing tells",
-    importing,
+    "a CSV table whose encoding cannot be detected",
+    importCsv,
     Uint8Array.of(0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2),
     "line 1 is not valid UTF-8 and the encoding could not be detected",
   ],
   [
-    "a table with two people of one name",
-    importing,
+    "a CSV table with two people of the same name",
+    importCsv,
     goodTable.replace("Bea", "Ann"),
     'two people are called "Ann"',
   ],
   [
-    "a table with a person without a name",
-    importing,
+    "a CSV table with an unnamed person",
+    importCsv,
     goodTable.replace("Ann,Bea", ",Ann"),
     '"" is not a valid name for a person',
   ],
   [
-    "an amount of a million zeros",
-    importing,
+    "an amount with a million zeros",
+    importCsv,
     goodTable.replace("10.00", `1.${"0".repeat(1e6)}1`),
     "more characters is not a valid amount in its currency",
   ],
   [
-    "events with a key twice",
+    "an events file with a duplicate key",
     balances,
     events.replace("{", '{"schema": 1,'),
     'file:2:3: invalid JSON: the key "schema"',
   ],
   [
-    "events with a key of prototypes",
+    "an events file with a __proto__ key",
     balances,
     events.replace("{", '{"__proto__": {},'),
     "file: $.__proto__: ",
@@ -214,20 +231,20 @@ const rows: readonly Row[] = [
     "found the number 9007199254740993",
   ],
   [
-    "half a character in a name",
+    "a lone surrogate in a name",
     balances,
     events.replace('"name": "', '"name": "\\ud800'),
     'found "\\ud800',
   ],
   [
-    "a title of 10 MB",
+    "a 10 MB title",
     balances,
     events.replace('"title": "', `"title": "${"a".repeat(1e7)}`),
     "more characters. Correct the value.",
   ],
 ];
 
-// First, since only a command that ends well leaves its bytecode for the later ones.
+// These tests run first, because only a successful command caches its bytecode for the later ones.
 describe("a JSON text with a byte order mark", () => {
   test.each([
     ["a batch", admit, operation('{"source": "alice", "target": "bob", "amount": "1"}')],
@@ -237,11 +254,11 @@ describe("a JSON text with a byte order mark", () => {
       interleave,
       readFileSync("content/demos/interleaving/lost-update/at-once.json", "utf8"),
     ],
-  ] as const)("%s: the result is that of the text without it", (_, command, content) => {
-    const results = ["", "\ufeff"].map((mark) => {
-      const { status, out, err } = run(command(write("file", mark + content)));
-      const result = readFileSync(path.join(folder, "result.json"), "utf8");
-      rmSync(path.join(folder, "result.json"));
+  ] as const)("%s gives the same result as without the mark", (_, command, content) => {
+    const results = ["", "\ufeff"].map((bom) => {
+      const { status, out, err } = run(command(write("file", bom + content)));
+      const result = readFileSync(path.join(directory, "result.json"), "utf8");
+      rmSync(path.join(directory, "result.json"));
       return { status, out, err, result: result.replaceAll(/"sha256": "[0-9a-f]+"/g, "") };
     });
     expect(results[0]?.err).toBe("");
@@ -249,144 +266,159 @@ describe("a JSON text with a byte order mark", () => {
   });
 });
 
-describe("a file that is not what it should be", () => {
-  test.each(rows)("%s", (_, command, content, sentence) => {
+describe("a malformed file gives exit code 2, a short error and no result", () => {
+  test.each(badInputs)("%s", (_, command, content, message) => {
     const { status, out, err } = run(command(write("file", content)));
-    expect(err).toContain(sentence);
+    expect(err).toContain(message);
     expect(err.length).toBeLessThan(10_000);
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: that is what must not be there.
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: the error must not contain control characters.
     expect(err).not.toMatch(/[\u0000-\u0008\u000e-\u001f\u202a-\u202e\u2066-\u2069]|\n {4}at /);
     expect({ status, out }).toEqual({ status: 2, out: "" });
-    expect(existsSync(path.join(folder, "result.json"))).toBe(false);
+    expect(existsSync(path.join(directory, "result.json"))).toBe(false);
   });
 });
 
-describe("a place that is not what it should be", () => {
-  const devices = existsSync("/dev/zero");
-  const places: readonly (readonly [title: string, words: () => Words, sentence: string])[] = [
-    ["a file in the place of a folder", () => check("table.csv/x"), "no such file or directory"],
-    ["a folder in the place of a batch", () => admit("."), ".: cannot be read: it is a directory"],
-    ["a folder in the place of events", () => balances("."), "cannot read .: it is a directory"],
+describe("an invalid path gives exit code 2 and an error, and writes nothing", () => {
+  const hasDevZero = existsSync("/dev/zero");
+  const badPaths: readonly (readonly [
+    title: string,
+    words: () => CommandLine,
+    sentence: string,
+  ])[] = [
     [
-      "a ledger in a file",
+      "a source path that treats a file as a directory",
+      () => check("table.csv/x"),
+      "no such file or directory",
+    ],
+    ["a batch path that is a directory", () => admit("."), ".: cannot be read: it is a directory"],
+    ["an events path that is a directory", () => balances("."), "cannot read .: it is a directory"],
+    [
+      "a ledger directory that is a file",
       () => ["evenly", "balances", "--data", "table.csv"],
       "table.csv is not a directory",
     ],
     [
-      "a ledger below a file",
+      "a ledger directory below a file",
       () => ["evenly", "balances", "--data", "table.csv/x"],
       "no ledger found: table.csv/x does not exist",
     ],
     [
-      "a result in the place of a folder",
-      () => [...importing("table.csv").slice(0, -1), "."],
+      "a result path that is a directory",
+      () => [...importCsv("table.csv").slice(0, -1), "."],
       ".: cannot be written: it is a directory",
     ],
     [
-      "a result in no folder",
-      () => [...importing("table.csv").slice(0, -1), "no/r"],
+      "a result path in a missing directory",
+      () => [...importCsv("table.csv").slice(0, -1), "no/r"],
       "no/r: cannot be written: no such file or directory",
     ],
     [
-      "a result out of the folder, into nothing",
+      "a result path in a missing directory outside the working directory",
       () => [...admit("batch.json").slice(0, -1), "../no/such/r"],
       "../no/such/r: cannot be written: no such file or directory",
     ],
-    ...(devices
+    ...(hasDevZero
       ? ([
-          ["a source without end", () => check("/dev/zero"), "larger than 268435456 bytes"],
-          ["a table without end", () => importing("/dev/zero"), "larger than 268435456 bytes"],
+          ["an endless source, /dev/zero", () => check("/dev/zero"), "larger than 268435456 bytes"],
+          [
+            "an endless CSV table, /dev/zero",
+            () => importCsv("/dev/zero"),
+            "larger than 268435456 bytes",
+          ],
         ] as const)
       : []),
   ];
 
-  test.each(places)("%s", (_, words, sentence) => {
+  test.each(badPaths)("%s", (_, commandLine, message) => {
     write("table.csv", goodTable);
     write("batch.json", "[]");
-    const before = readdirSync(folder).sort();
-    const { status, err } = run(words());
-    expect(err).toContain(sentence);
+    const before = readdirSync(directory).sort();
+    const { status, err } = run(commandLine());
+    expect(err).toContain(message);
     expect(err).not.toMatch(/\n {4}at /);
     expect(status).toBe(2);
-    expect(readdirSync(folder).sort()).toEqual(before);
+    expect(readdirSync(directory).sort()).toEqual(before);
   });
 
   test.each([
     ["yichus", () => admit("batch.json")],
-    ["evenly", () => importing("table.csv")],
-  ] as const)("%s writes through a link, and the link stays", (_, words) => {
+    ["evenly", () => importCsv("table.csv")],
+  ] as const)("%s writes its result through a symlink and keeps the symlink", (_, commandLine) => {
     write("table.csv", goodTable);
     write("batch.json", "[]");
     write("elsewhere.json", "old");
-    symlinkSync("elsewhere.json", path.join(folder, "result.json"));
+    symlinkSync("elsewhere.json", path.join(directory, "result.json"));
     try {
-      const { status, err } = run(words());
+      const { status, err } = run(commandLine());
       expect({ status, err }).toEqual({ status: 0, err: "" });
-      expect(lstatSync(path.join(folder, "result.json")).isSymbolicLink()).toBe(true);
-      JSON.parse(readFileSync(path.join(folder, "elsewhere.json"), "utf8"));
+      expect(lstatSync(path.join(directory, "result.json")).isSymbolicLink()).toBe(true);
+      JSON.parse(readFileSync(path.join(directory, "elsewhere.json"), "utf8"));
     } finally {
-      rmSync(path.join(folder, "result.json"));
+      rmSync(path.join(directory, "result.json"));
     }
   });
 });
 
-describe("a disk that takes nothing", () => {
-  /** 8190 operations, whose result has some megabytes. */
+describe("when the result cannot be written", () => {
+  /** 8190 operations, whose result is several megabytes. */
   const batch = JSON.stringify(
-    Array.from({ length: 8190 }, (_, at) => ({
-      id: `t${at}`,
+    Array.from({ length: 8190 }, (_, index) => ({
+      id: `t${index}`,
       operation: "transfer",
       input: { source: "alice", target: "bob", amount: "1" },
     })),
   );
   const table = heading + goodTable.slice(heading.length).repeat(2000);
-  const large = [
+  const largeCommands = [
     ["yichus", () => admit(write("file", batch))],
-    ["evenly", () => importing(write("file", table))],
+    ["evenly", () => importCsv(write("file", table))],
   ] as const;
 
-  function shell(line: string, words: Words) {
-    const [program = "", ...args] = words;
+  function shell(line: string, commandLine: CommandLine) {
+    const [program = "", ...args] = commandLine;
     return spawnSync("bash", ["-c", line, process.execPath, programs.get(program) ?? "", ...args], {
-      cwd: folder,
+      cwd: directory,
       encoding: "utf8",
     });
   }
 
-  test.each(large)(
-    "%s: a limit on the size of files leaves the old result and nothing beside it",
-    (_, words) => {
+  test.each(largeCommands)(
+    "%s: exceeding the file size limit keeps the old result and leaves no temporary file",
+    (_, commandLine) => {
       write("result.json", "old");
-      const { status, stderr } = shell('ulimit -f 100; exec "$0" "$@"', words());
+      const { status, stderr } = shell('ulimit -f 100; exec "$0" "$@"', commandLine());
       expect(stderr).toMatch(/file size limit was exceeded/);
       expect(status).toBe(2);
-      expect(readFileSync(path.join(folder, "result.json"), "utf8")).toBe("old");
-      rmSync(path.join(folder, "result.json"));
-      expect(readdirSync(folder).filter((name) => name.includes("result"))).toEqual([]);
+      expect(readFileSync(path.join(directory, "result.json"), "utf8")).toBe("old");
+      rmSync(path.join(directory, "result.json"));
+      expect(readdirSync(directory).filter((name) => name.includes("result"))).toEqual([]);
     },
   );
 
-  test.runIf(existsSync("/dev/full")).each(large)(
-    "%s: a full disk below standard output",
-    (_, words) => {
-      const { status, stderr } = shell('exec "$0" "$@" > /dev/full', words().slice(0, -2));
+  test.runIf(existsSync("/dev/full")).each(largeCommands)(
+    "%s: a full disk on stdout gives exit code 2 and an ENOSPC error",
+    (_, commandLine) => {
+      const { status, stderr } = shell('exec "$0" "$@" > /dev/full', commandLine().slice(0, -2));
       expect(stderr).toMatch(/standard output cannot be written: ENOSPC\.\n$/);
       expect(status).toBe(2);
     },
   );
 
-  test.each(large)("%s: a folder that this user may not write in", (_, words) => {
-    const locked = path.join(folder, "locked");
-    mkdirSync(locked, { recursive: true, mode: 0o555 });
-    const nobody = 65_534;
-    // Root may write anywhere.
-    const user = process.getuid?.() === 0 ? { uid: nobody, gid: nobody } : {};
-    const args = words().slice(0, -1);
-    const { status, err } = run([...args, path.join(locked, "r")], user);
-    expect(err).toMatch(/permission denied/);
-    expect(status).toBe(2);
-    expect(readdirSync(locked)).toEqual([]);
-  });
+  test.each(largeCommands)(
+    "%s: a read-only directory gives exit code 2 and a permission error",
+    (_, commandLine) => {
+      const locked = path.join(directory, "locked");
+      mkdirSync(locked, { recursive: true, mode: 0o555 });
+      const nobody = 65_534;
+      // Root may write anywhere.
+      const user = process.getuid?.() === 0 ? { uid: nobody, gid: nobody } : {};
+      const args = commandLine().slice(0, -1);
+      const { status, err } = run([...args, path.join(locked, "r")], user);
+      expect(err).toMatch(/permission denied/);
+      expect(status).toBe(2);
+      expect(readdirSync(locked)).toEqual([]);
+    },
+  );
 
   /** Preloaded into a program: sends it SIGKILL halfway through its first write to a file. */
   const killer = `
@@ -400,27 +432,29 @@ describe("a disk that takes nothing", () => {
     };
     syncBuiltinESMExports();`;
 
-  test.each(large)(
+  test.each(largeCommands)(
     "%s: SIGKILL in the middle of a write leaves the old result intact",
-    (_, words) => {
+    (_, commandLine) => {
       write("result.json", "old");
-      const [program = "", ...args] = words();
+      const [program = "", ...args] = commandLine();
       const preload = `--import=./${write("killer.mjs", killer)}`;
-      const before = new Set(readdirSync(folder));
+      const before = new Set(readdirSync(directory));
       const { signal, stderr } = spawnSync(
         process.execPath,
         [preload, programs.get(program) ?? "", ...args],
-        { cwd: folder, encoding: "utf8" },
+        { cwd: directory, encoding: "utf8" },
       );
       expect(signal, stderr).toBe("SIGKILL");
-      expect(readFileSync(path.join(folder, "result.json"), "utf8")).toBe("old");
+      expect(readFileSync(path.join(directory, "result.json"), "utf8")).toBe("old");
       // The partial result proves that the kill came during the write.
-      const drafts = globSync(".unfinished-*/*", { cwd: folder });
-      expect(drafts.map((name) => readFileSync(path.join(folder, name), "utf8")[0])).toEqual(["{"]);
-      for (const name of readdirSync(folder)) {
-        if (!before.has(name)) rmSync(path.join(folder, name), { recursive: true });
+      const partialFiles = globSync(".unfinished-*/*", { cwd: directory });
+      expect(
+        partialFiles.map((name) => readFileSync(path.join(directory, name), "utf8")[0]),
+      ).toEqual(["{"]);
+      for (const name of readdirSync(directory)) {
+        if (!before.has(name)) rmSync(path.join(directory, name), { recursive: true });
       }
-      rmSync(path.join(folder, "result.json"));
+      rmSync(path.join(directory, "result.json"));
     },
   );
 });

@@ -15,7 +15,7 @@ test.each([
     `"${node}" --import=./tests/support/with-empty-cluster.ts ledger/main.ts export --to csv --events content/demos/ledger/kyoto/events.json`,
   ],
   ["a script", `"${node}" scripts/rerun.ts --help`],
-])("%s does not mind a reader who stops early", (_, command) => {
+])("%s exits cleanly when the reader of its stdout closes the pipe early", (_, command) => {
   const { status, stderr } = spawnSync(
     "bash",
     ["-o", "pipefail", "-c", `(${command}) | head -c 1`],

@@ -4,19 +4,19 @@ import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createServerDirectory } from "@receipts/postgres/temporary-server.ts";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
-import { connectorTo } from "../../ledger/schedules/connect.ts";
+import { createConnector } from "../../ledger/schedules/connect.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
-import { freePort } from "../../scripts/free-port.ts";
+import { findFreePort } from "../../scripts/free-port.ts";
 import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
-import { connectionTo } from "../../solver/postgres/connection.ts";
+import { createLazyConnection } from "../../solver/postgres/connection.ts";
 
 // Each URL must lead every client of ours to the session that it leads psql to, or fail as psql does.
 
 const programs = (await findClientPrograms()) ?? expect.fail("psql was not found");
 const psqlVersion = Number(/\d+/.exec(programs.installation.name)?.[0]);
 const password = randomBytes(12).toString("hex");
-const port = await freePort();
+const port = await findFreePort();
 const files = createServerDirectory("connection-urls-");
 
 for (const name of ["localhost", "certified"]) {
@@ -101,11 +101,11 @@ const clients: Readonly<Record<string, (url: string) => Promise<unknown>>> = {
     return rows[0]?.["session"];
   },
   "evenly execute-schedules": async (url) => {
-    const connection = await connectorTo(url)();
+    const connection = await createConnector(url)();
     return connection.run(query).finally(connection.close);
   },
   yichus: async (url) => {
-    const connection = connectionTo(url);
+    const connection = createLazyConnection(url);
     const session = await connection.session();
     return (await session({ text: query }).finally(connection.drop))[0]?.[0]?.[0];
   },

@@ -4,24 +4,27 @@ import {
   type AdmissionOperation,
   decodeAdmission,
 } from "@receipts/formats/solver/admission.ts";
-import { admissionText } from "@receipts/formats/solver/admission-text.ts";
+import { streamAdmissionJson } from "@receipts/formats/solver/encode-admission.ts";
 import { expect, test } from "vitest";
-import { type AdmissionWords, admissionWords } from "../../site/i18n/admission-words.ts";
-import { inJapanese } from "../../site/i18n/model-names.ts";
-import type { Sentence } from "../../site/i18n/sentence.ts";
-import { htmlOf } from "../../site/markup/html.ts";
-import { independence, verdictTable } from "../../site/views/verdict-table.ts";
+import { type AdmissionMessages, admissionMessages } from "../../site/i18n/admission-words.ts";
+import { toJapaneseName } from "../../site/i18n/model-names.ts";
+import type { RichText } from "../../site/i18n/sentence.ts";
+import { renderHtml } from "../../site/markup/html.ts";
+import { renderIndependenceHints, renderVerdictTable } from "../../site/views/verdict-table.ts";
 import { admit } from "../../solver/admission/admit.ts";
-import { caseBatch, caseSources } from "../../solver/admission/cases/bosatsu-case.ts";
-import { edited, type Files } from "../../solver/admission/cases/demo.testing.ts";
+import {
+  generateCaseBatch,
+  generateCaseSources,
+} from "../../solver/admission/cases/bosatsu-case.ts";
+import { type DemoFiles, replaceInFile } from "../../solver/admission/cases/demo.testing.ts";
 import { readKnownAnswers } from "../../solver/admission/cases/known-answers.ts";
-import { admissionLines } from "../../solver/admission/result/text.ts";
+import { formatAdmissionLines } from "../../solver/admission/result/format-report.ts";
 import type { Source } from "../../solver/bosatsu/tree/source.ts";
 
-// Why an operation was left out is said in a terminal, in a result and on a page, in two languages. What
-// each says is compared with the others, on every known answer and on batches of the demo.
+// The reason that an operation was not admitted appears in the terminal, in the result file and on a page, in two
+// languages. These tests compare those versions, on every known-answer case and on the demo's batches.
 
-type Asked = {
+type ExplanationCase = {
   readonly name: string;
   readonly sources: readonly Source[];
   readonly batch: Source;
@@ -31,16 +34,21 @@ type Asked = {
 const cases = readFileSync("solver/admission/cases/cases.jsonl", "utf8");
 const known = readKnownAnswers(cases)
   .filter(({ expected }) => !("error" in expected))
-  .map((each): Asked => {
-    const batch = { path: "batch.json", text: caseBatch(each) };
+  .map((each): ExplanationCase => {
+    const batch = { path: "batch.json", text: generateCaseBatch(each) };
     const { searchBound } = each.problem;
-    return { name: each.name, sources: caseSources("Case", each), batch, searchBound };
+    return { name: each.name, sources: generateCaseSources("Case", each), batch, searchBound };
   });
 
 const read = (name: string) => readFileSync(`content/demos/admission/${name}`, "utf8");
 const handlers = "ledger_handlers.bosatsu";
 
-function demo(name: string, batch: string, spec: string, edit = (files: Files) => files): Asked {
+function demo(
+  name: string,
+  batch: string,
+  spec: string,
+  edit = (files: DemoFiles) => files,
+): ExplanationCase {
   const files = edit(new Map(["ledger.bosatsu", spec, handlers].map((file) => [file, read(file)])));
   const sources = Array.from(files, ([path, text]) => ({ path, text }));
   return { name, sources, batch: { path: batch, text: read(batch) }, searchBound: 8 };
@@ -50,52 +58,70 @@ const limits = "ledger.spec.bosatsu";
 const parity = "ledger_parity.spec.bosatsu";
 const sample = "batch-sample.json";
 const demos = [
-  demo("limits alone", sample, limits),
-  demo("limits and a policy", sample, parity),
-  demo("more than the search bound", "batch-24.json", parity),
-  demo("a credit made twice", sample, limits, (files) =>
-    edited(files, handlers, ".add(amount))", ".add(amount).add(amount))"),
+  demo("bounds only", sample, limits),
+  demo("bounds and a parity invariant", sample, parity),
+  demo("a batch larger than the search bound", "batch-24.json", parity),
+  demo("a handler that credits twice", sample, limits, (files) =>
+    replaceInFile(files, handlers, ".add(amount))", ".add(amount).add(amount))"),
   ),
-  demo("rows without a write", sample, limits, (files) =>
-    edited(files, handlers, "_ <- accounts.write(credited).bind()", "_ = credited"),
+  demo("a declared effect without a write", sample, limits, (files) =>
+    replaceInFile(files, handlers, "_ <- accounts.write(credited).bind()", "_ = credited"),
   ),
-  demo("a write without a row", sample, limits, (files) => {
+  demo("a write without a declared effect", sample, limits, (files) => {
     const reset = "def reset(_: Int) -> IO[Unit]: accounts.write(opening)";
-    const written = edited(files, handlers, "# Moves", `${reset}\n\n# Moves`);
-    return edited(written, handlers, "(accounts, transfer)", "(accounts, transfer, reset)");
+    const withReset = replaceInFile(files, handlers, "# Moves", `${reset}\n\n# Moves`);
+    return replaceInFile(
+      withReset,
+      handlers,
+      "(accounts, transfer)",
+      "(accounts, transfer, reset)",
+    );
   }),
 ];
 
-type Said = {
+type Explanation = {
   readonly name: string;
   readonly admission: Admission;
   readonly lines: readonly string[];
 };
 
-/** The result as its file has it, and what `--explain` adds below the rest. */
-async function said({ name, sources, batch, searchBound }: Asked): Promise<Said> {
+/** Returns the result as its file stores it, and the lines that `--explain` appends. */
+async function explainCase({
+  name,
+  sources,
+  batch,
+  searchBound,
+}: ExplanationCase): Promise<Explanation> {
   const admitted = await admit({ sources, batch, options: { lints: "warn", searchBound } });
   if (admitted.admission === undefined) throw new Error(`${name} is refused`);
-  const text = (explain: boolean) => [...admissionLines(admitted.admission, explain)].join("");
+  const text = (explain: boolean) =>
+    [...formatAdmissionLines(admitted.admission, explain)].join("");
   const lines = text(true).slice(text(false).length).split("\n");
-  const admission = decodeAdmission([...admissionText(admitted.admission)].join(""));
+  const admission = decodeAdmission([...streamAdmissionJson(admitted.admission)].join(""));
   return { name, admission, lines: lines.filter((line) => line !== "") };
 }
 
-const all = await Promise.all([...known, ...demos].map(said));
-const [en, ja] = [admissionWords.en, admissionWords.ja];
+const explanations = await Promise.all([...known, ...demos].map(explainCase));
+const [en, ja] = [admissionMessages.en, admissionMessages.ja];
 
-test.each(all)("$name: a terminal and a page say the same", ({ admission, lines }) => {
-  const before = admission.operations.flatMap((each) =>
-    en.why(each, admission).map(() => (each.verdict === "inconclusive" ? `${each.reason}. ` : "")),
-  );
-  expect(paragraphs(admission)).toEqual(lines.map((line, at) => (before[at] ?? "") + line));
-});
+test.each(explanations)(
+  "$name: the terminal and the page give the same explanation",
+  ({ admission, lines }) => {
+    const prefixes = admission.operations.flatMap((each) =>
+      en
+        .explainVerdict(each, admission)
+        .map(() => (each.verdict === "inconclusive" ? `${each.reason}. ` : "")),
+    );
+    expect(renderParagraphs(admission)).toEqual(
+      lines.map((line, index) => (prefixes[index] ?? "") + line),
+    );
+  },
+);
 
-/** The paragraphs of reasons as they stand on the page, made from the file. */
-function paragraphs(admission: Admission): readonly string[] {
-  const table = verdictTable(admission, en, () => undefined);
-  const html = htmlOf([table, independence(admission, en)]);
+/** Renders the explanation paragraphs of the page from the result file. */
+function renderParagraphs(admission: Admission): readonly string[] {
+  const table = renderVerdictTable(admission, en, () => undefined);
+  const html = renderHtml([table, renderIndependenceHints(admission, en)]);
   return Array.from(html.matchAll(/<p>(.*?)<\/p>/gs), ([, inner = ""]) =>
     inner
       .replaceAll(/<[^>]+>/g, "")
@@ -106,74 +132,82 @@ function paragraphs(admission: Admission): readonly string[] {
   );
 }
 
-test.each(all)("$name: both languages say what the file says of a refusal", ({ admission }) => {
-  for (const operation of withOtherNumbers(admission).operations) {
-    const numbers = numbersIn([operation, admission.replay.drift]);
-    for (const [words, named] of [
-      [en, String],
-      [ja, inJapanese],
-    ] as const) {
-      const text = plainText(words.why(operation, admission));
-      const facts = factsOf(operation).map(named);
-      for (const fact of facts) expect(text).toContain(fact);
-      // The name of a rule may have a number of its own.
-      const known = [...numbers, ...facts.flatMap((fact) => fact.match(/\d+/g) ?? [])];
-      for (const number of text.match(/\d+/g) ?? []) expect(known).toContain(number);
+test.each(explanations)(
+  "$name: in both languages, each explanation matches the facts in the result file",
+  ({ admission }) => {
+    for (const operation of withUniqueNumbers(admission).operations) {
+      const numbers = collectNumbers([operation, admission.replay.drift]);
+      for (const [messages, translate] of [
+        [en, String],
+        [ja, toJapaneseName],
+      ] as const) {
+        const text = toPlainText(messages.explainVerdict(operation, admission));
+        const facts = listFacts(operation).map(translate);
+        for (const fact of facts) expect(text).toContain(fact);
+        // A rule's name may contain a number.
+        const known = [...numbers, ...facts.flatMap((fact) => fact.match(/\d+/g) ?? [])];
+        for (const number of text.match(/\d+/g) ?? []) expect(known).toContain(number);
+      }
     }
-  }
-});
+  },
+);
 
-/** The same result with a number of its own at each place, so that none can be said for another. */
-function withOtherNumbers(admission: Admission): Admission {
+/** Returns the result with every number replaced by a unique one, so that none can be mistaken for another. */
+function withUniqueNumbers(admission: Admission): Admission {
   const text = JSON.stringify(admission).replaceAll(
     /("\w+":)"-?\d+"/g,
-    (_, name: string, at: number) => `${name}"${1_000_000 + at}"`,
+    (_, name: string, index: number) => `${name}"${1_000_000 + index}"`,
   );
   return decodeAdmission(text);
 }
 
-/** All that a refusal is about, as the file writes it. */
-function factsOf(operation: AdmissionOperation): readonly string[] {
+/** Returns every fact of a rejection, as the result file stores it. */
+function listFacts(operation: AdmissionOperation): readonly string[] {
   if (operation.verdict === "admitted") return [];
   if (operation.verdict === "refused") return [operation.rule];
   if (operation.verdict === "inconclusive") {
     const { key, keys = [], operation: handler, size, bound } = operation.about;
-    const about = operation.reason === "model drift" ? [] : [handler, key, ...keys, size, bound];
-    return [operation.reason, ...about.filter((fact) => fact !== undefined).map(String)];
+    const details = operation.reason === "model drift" ? [] : [handler, key, ...keys, size, bound];
+    return [operation.reason, ...details.filter((fact) => fact !== undefined).map(String)];
   }
   const range = [operation.admittedIff?.amountAtLeast, operation.admittedIff?.amountAtMost];
-  const why = operation.why.flatMap((each) => {
+  const reasonFacts = operation.why.flatMap((each) => {
     const repair = each.repair?.ids ?? [];
     if (!("bound" in each)) return [each.property, ...each.with, ...repair];
     const { bound, key, limit, headroom, need, shortfall, heldBy, admissibleIf } = each;
-    const held = heldBy.upTo === 0 ? [] : [heldBy.total, ...(heldBy.ids ?? [])];
+    const reserved = heldBy.upTo === 0 ? [] : [heldBy.total, ...(heldBy.ids ?? [])];
     const amounts = [limit, headroom, need, shortfall, admissibleIf.amountAtMost];
-    return [bound, key, ...amounts, ...held, ...repair];
+    return [bound, key, ...amounts, ...reserved, ...repair];
   });
-  return [...why, ...range.filter((end) => typeof end === "string")];
+  return [...reasonFacts, ...range.filter((end) => typeof end === "string")];
 }
 
-/** Every number that stands in the value, and what a bound leaves at the start: a difference of two. */
-function numbersIn(value: unknown): ReadonlySet<string> {
+/** Returns every number in the value, and each bound's initial headroom, which is the difference of two of them. */
+function collectNumbers(value: unknown): ReadonlySet<string> {
   const text = JSON.stringify(value);
   const pairs = text.matchAll(/"limit":"(\d+)","initial":"(\d+)"/g);
-  const left = Array.from(pairs, ([, limit, initial]) => Math.abs(Number(initial) - Number(limit)));
-  return new Set([...(text.match(/\d+/g) ?? []), ...left.map(String)]);
+  const initialHeadrooms = Array.from(pairs, ([, limit, initial]) =>
+    Math.abs(Number(initial) - Number(limit)),
+  );
+  return new Set([...(text.match(/\d+/g) ?? []), ...initialHeadrooms.map(String)]);
 }
 
-test.each(all)("$name: both languages name the keys that order matters to", ({ admission }) => {
-  const keys = admission.keys.filter(dependsOnOrder);
-  for (const words of [en, ja]) {
-    const sentences = words.independence(admission).map((each) => plainText([each]));
-    expect(sentences).toHaveLength(keys.length);
-    for (const [at, { key, initial, independentIff }] of keys.entries()) {
-      const { initialAtLeast, initialAtMost } = independentIff ?? {};
-      for (const fact of [key, initial, initialAtLeast, initialAtMost]) {
-        expect(sentences[at]).toContain(fact ?? "");
+test.each(explanations)(
+  "$name: both languages name the keys whose outcome depends on the order",
+  ({ admission }) => {
+    const keys = admission.keys.filter(dependsOnOrder);
+    for (const messages of [en, ja]) {
+      const messagesByKey = messages.independence(admission).map((each) => toPlainText([each]));
+      expect(messagesByKey).toHaveLength(keys.length);
+      for (const [index, { key, initial, independentIff }] of keys.entries()) {
+        const { initialAtLeast, initialAtMost } = independentIff ?? {};
+        for (const fact of [key, initial, initialAtLeast, initialAtMost]) {
+          expect(messagesByKey[index]).toContain(fact ?? "");
+        }
       }
     }
-  }
-});
+  },
+);
 
 function dependsOnOrder({ initial, independentIff }: Admission["keys"][number]): boolean {
   if (independentIff === undefined) return false;
@@ -182,13 +216,15 @@ function dependsOnOrder({ initial, independentIff }: Admission["keys"][number]):
   return start < BigInt(initialAtLeast ?? initial) || start > BigInt(initialAtMost ?? initial);
 }
 
-function plainText(sentences: ReturnType<AdmissionWords["why"]>): string {
-  const text = (part: Sentence[number]) => (typeof part === "string" ? part : part.strong);
-  return sentences.flat().map(text).join("");
+function toPlainText(fragments: ReturnType<AdmissionMessages["explainVerdict"]>): string {
+  const text = (part: RichText[number]) => (typeof part === "string" ? part : part.strong);
+  return fragments.flat().map(text).join("");
 }
 
-test("there is a refusal of every kind", () => {
-  const kinds = all.flatMap(({ admission }) => admission.operations.flatMap(kindsOf));
+test("the cases cover every kind of rejection", () => {
+  const kinds = explanations.flatMap(({ admission }) =>
+    admission.operations.flatMap(listRejectionKinds),
+  );
   expect([...new Set(kinds)].toSorted()).toEqual([
     "credits",
     "debits",
@@ -205,9 +241,11 @@ test("there is a refusal of every kind", () => {
   ]);
 });
 
-function kindsOf(operation: AdmissionOperation): readonly string[] {
+function listRejectionKinds(operation: AdmissionOperation): readonly string[] {
   if (operation.verdict === "inconclusive") return [operation.reason];
   if (operation.verdict === "admitted") return [];
   if (operation.verdict === "refused") return [operation.verdict];
-  return operation.why.map((why) => ("bound" in why ? why.heldBy.side : "property"));
+  return operation.why.map((reasonFacts) =>
+    "bound" in reasonFacts ? reasonFacts.heldBy.side : "property",
+  );
 }

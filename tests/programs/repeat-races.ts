@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { complain, say } from "@receipts/command-line/terminal.ts";
+import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeRace } from "@receipts/formats/solver/race.ts";
 import { readArguments } from "../../scripts/arguments.ts";
 import { inRoot } from "../../scripts/paths.ts";
@@ -28,27 +28,31 @@ const { values, positionals } = readArguments("races", {
   },
 });
 
-if (values.help) say(usage);
+if (values.help) printLine(usage);
 else process.exitCode = await repeat(positionals, Number(values.runs), values.all);
 
-async function repeat(wanted: readonly string[], runs: number, isAll: boolean): Promise<0 | 1 | 2> {
-  const folder = inRoot("content/demos/race");
-  const names = readdirSync(folder, { recursive: true, encoding: "utf8" })
+async function repeat(
+  requested: readonly string[],
+  runs: number,
+  allLevels: boolean,
+): Promise<0 | 1 | 2> {
+  const directory = inRoot("content/demos/race");
+  const names = readdirSync(directory, { recursive: true, encoding: "utf8" })
     .filter((name) => name.endsWith(".sql"))
-    .filter((name) => wanted.length === 0 || wanted.includes(path.basename(name, ".sql")))
+    .filter((name) => requested.length === 0 || requested.includes(path.basename(name, ".sql")))
     .sort();
   if (names.length === 0 || !Number.isSafeInteger(runs) || runs < 1) {
-    complain(
+    printError(
       "races: each NAME must be a race in content/demos/race/, and --runs must be a positive integer.",
     );
     return 2;
   }
-  const others = (["repeatable read", "serializable"] as const).slice(0, isAll ? 2 : 0);
+  const others = (["repeatable read", "serializable"] as const).slice(0, allLevels ? 2 : 0);
   const server = await startServer();
   let status: 0 | 1 = 0;
   try {
     for (const name of names) {
-      const parsed = parseRaceFile(readFileSync(path.join(folder, name), "utf8"));
+      const parsed = parseRaceFile(readFileSync(path.join(directory, name), "utf8"));
       if (!parsed.ok) throw new Error(`${name} cannot be read`);
       const results = new Set<string>();
       for (let run = 0; run < runs; run += 1) {
@@ -61,9 +65,9 @@ async function repeat(wanted: readonly string[], runs: number, isAll: boolean): 
         });
         results.add(encodeRace(race));
       }
-      const told = `${name}: ${runs} runs, distinct results: ${results.size}`;
-      if (results.size === 1) say(told);
-      else complain(told);
+      const summary = `${name}: ${runs} runs, distinct results: ${results.size}`;
+      if (results.size === 1) printLine(summary);
+      else printError(summary);
       if (results.size !== 1) status = 1;
     }
   } finally {

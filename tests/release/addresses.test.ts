@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { fixtureLines } from "./fixture-files.ts";
-import { base, builtBytes, builtFiles } from "./support.ts";
+import { base, listSiteFiles, readSiteFile } from "./support.ts";
 
 // Each list has the files that a build of its commit published, except those named after their digest. An English
 // page or card implies the Japanese one. A page that moves leaves a redirect, which is a file too.
@@ -14,7 +14,7 @@ test.each(["daabe73", "ebc0129", "e06da01"])(
       // A Markdown twin exists in Japanese only if its page is translated.
       name.endsWith(".md") ? name : name.replace(/^(cards\/)?en\//, "$1ja/"),
     ]);
-    const built = new Set(builtFiles());
+    const built = new Set(listSiteFiles());
     // Crawlers read robots.txt only at a host's root.
     const expected = base === "/" ? [] : ["robots.txt"];
     expect([...new Set(released)].filter((name) => !built.has(name))).toEqual(expected);
@@ -26,7 +26,9 @@ test.each(["yichus", "evenly", "receipts", "receipts-astro"])(
   (name) => {
     const { version } = JSON.parse(readFileSync("package.json", "utf8"));
     const released = `programs/${name}-0.1.0.tgz`;
-    expect(builtBytes(released).equals(builtBytes(`programs/${name}-${version}.tgz`))).toBe(true);
-    expect(builtBytes("SHA256SUMS").toString()).toContain(`  ${released}\n`);
+    expect(readSiteFile(released).equals(readSiteFile(`programs/${name}-${version}.tgz`))).toBe(
+      true,
+    );
+    expect(readSiteFile("SHA256SUMS").toString()).toContain(`  ${released}\n`);
   },
 );

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
-import { thisMachine } from "../../ledger/commands/this-machine.ts";
-import { shellOn } from "../../ledger/testing/shell.ts";
+import { createNodeServices } from "../../ledger/commands/node-services.ts";
+import { createTestShell } from "../../ledger/testing/shell.ts";
 import { fixturePath, scratchDirectory } from "./fixture-files.ts";
 
 /** The file that evenly of ebc0129 imported into the group Club. */
@@ -22,9 +22,12 @@ test("the commands and the import that ebc0129 stored are recognised and can all
   const directory = scratchDirectory();
   const input = brotliDecompressSync(readFileSync(fixturePath("ledger/folder.tar.br")));
   execFileSync("tar", ["-xf", "-", "-C", directory], { input });
-  const ledger = await thisMachine().open({ data: path.join(directory, "folder") }, "change");
+  const ledger = await createNodeServices().open(
+    { data: path.join(directory, "folder") },
+    "change",
+  );
   onTestFinished(() => ledger.close());
-  const { run, write, balances } = shellOn(ledger);
+  const { run, write, balances } = createTestShell(ledger);
 
   const importing = "import a.csv --own --group Club";
   expect((await run(importing, { csv: club })).out).toBe(

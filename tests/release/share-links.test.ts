@@ -1,10 +1,10 @@
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { fixtureText } from "./fixture-files.ts";
-import { openedSite, sharedTab } from "./support.ts";
+import { createSharedTab, setUpSite } from "./support.ts";
 
-const site = openedSite();
-const freshTab = sharedTab(site);
+const site = setUpSite();
+const freshTab = createSharedTab(site);
 
 /** For each kind of link, a function that reads the facts on the opened page. None reads a sentence. */
 const readers = {
@@ -60,7 +60,7 @@ const links: readonly {
 
 test.each(links)("a released $kind link opens with $name", async ({ kind, link, shows }) => {
   const page = await freshTab({ reducedMotion: "reduce" });
-  await page.goto(site.address(link));
+  await page.goto(site.url(link));
   await expect.poll(() => readers[kind](page)).toEqual(shows);
 });
 

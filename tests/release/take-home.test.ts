@@ -3,7 +3,7 @@ import path from "node:path";
 import { expect, test } from "vitest";
 import { fixturePath, scratchDirectory } from "./fixture-files.ts";
 import { runNode, unpackPackage } from "./installed-packages.ts";
-import { builtBytes } from "./support.ts";
+import { readSiteFile } from "./support.ts";
 
 /** Unpacks an archive beside the yichus that the site publishes today, as npx does. */
 function install(archive: Uint8Array) {
@@ -11,13 +11,13 @@ function install(archive: Uint8Array) {
   const modules = path.join(scratch, "node_modules");
   const [home, program] = [path.join(modules, "rerun"), path.join(modules, "yichus")];
   unpackPackage(archive, home);
-  unpackPackage(builtBytes("programs/yichus-0.1.0.tgz"), program);
+  unpackPackage(readSiteFile("programs/yichus-0.1.0.tgz"), program);
   // A rerun that differs leaves its output in the temporary directory.
   return { home, program, rerun: () => runNode(["rerun.mjs"], home, { TMPDIR: scratch }) };
 }
 
 test("an archive prints its program's digest only when another build runs it", () => {
-  const { home, program, rerun } = install(builtBytes("archives/admission/escrow.tgz"));
+  const { home, program, rerun } = install(readSiteFile("archives/admission/escrow.tgz"));
   const { sha256 } = JSON.parse(readFileSync(path.join(home, "program.json"), "utf8"));
   expect(sha256).toMatch(/^[0-9a-f]{64}$/);
   expect(rerun()).toMatchObject({ status: 0, stdout: expect.not.stringContaining(sha256) });

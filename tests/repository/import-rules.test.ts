@@ -4,8 +4,8 @@ import os from "node:os";
 import path from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { importRules } from "../../scripts/checks/import-rules.ts";
-import { programOf } from "../../scripts/checks/list.ts";
-import { generatedFile, generatedText } from "../../scripts/import-rules.ts";
+import { resolveTool } from "../../scripts/checks/list.ts";
+import { generatedFile, renderBiomeConfig } from "../../scripts/import-rules.ts";
 import { inRoot } from "../../scripts/paths.ts";
 
 // Each violation is planted in a directory that contains only the linter's configuration.
@@ -27,7 +27,7 @@ const violations = [
   ["solver/bosatsu/b.ts", "node:fs", "connect the compiler phases"],
   ["solver/orders/a.ts", "../bosatsu/compile.ts", "order engine"],
   ["solver/admission/a.ts", "node:fs", "Admission imports only"],
-  ["solver/admission/b.ts", "@receipts/command-line/world.ts", "Admission imports only"],
+  ["solver/admission/b.ts", "@receipts/command-line/context.ts", "Admission imports only"],
   ["solver/interleaving/a.ts", "../admission/admit.ts", "interleaving checker imports only"],
   ["solver/interleaving/b.ts", "node:fs", "interleaving checker imports only"],
   ["solver/race/run/a.ts", "../../bosatsu/compile.ts", "independent of Bosatsu"],
@@ -57,30 +57,30 @@ const violations = [
   ["solver/bosatsu/evaluate/hosts/a.ts", "../../parse/parse.ts", "A host function"],
 ] as const;
 
-const folder = mkdtempSync(path.join(os.tmpdir(), "receipts-rules-"));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
-for (const file of ["biome.json", generatedFile]) cpSync(inRoot(file), path.join(folder, file));
+const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-rules-"));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
+for (const file of ["biome.json", generatedFile]) cpSync(inRoot(file), path.join(directory, file));
 for (const [file, imported] of [...violations, ["engine/a.test.ts", "yichus"] as const]) {
-  mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
-  writeFileSync(path.join(folder, file), `import "${imported}";\n`);
+  mkdirSync(path.dirname(path.join(directory, file)), { recursive: true });
+  writeFileSync(path.join(directory, file), `import "${imported}";\n`);
 }
 const { stderr } = spawnSync(
-  programOf("biome"),
+  resolveTool("biome"),
   ["lint", "--max-diagnostics=none", "--colors=off", "."],
   {
-    cwd: folder,
+    cwd: directory,
     encoding: "utf8",
   },
 );
 
-const diagnosticsOf = (file: string) =>
+const getDiagnostics = (file: string) =>
   stderr
     .split(/^(?=\S+:\d+:\d+ lint)/m)
     .filter((each) => each.startsWith(`${file}:`))
     .join("\n");
 
 test.for(violations)("%s may not import %s", ([file, , message]) => {
-  expect(diagnosticsOf(file)).toContain(message);
+  expect(getDiagnostics(file)).toContain(message);
 });
 
 test("every import rule is triggered by a planted violation", () => {
@@ -88,9 +88,9 @@ test("every import rule is triggered by a planted violation", () => {
 });
 
 test("test files are exempt from the import rules", () => {
-  expect(diagnosticsOf("engine/a.test.ts")).toBe("");
+  expect(getDiagnostics("engine/a.test.ts")).toBe("");
 });
 
 test("the generated linter configuration matches the table", () => {
-  expect(readFileSync(inRoot(generatedFile), "utf8")).toBe(generatedText());
+  expect(readFileSync(inRoot(generatedFile), "utf8")).toBe(renderBiomeConfig());
 });

@@ -1,13 +1,20 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { linkTarget, type Outline, outlineOf } from "@receipts/formats/site/markdown-outline.ts";
+import {
+  type MarkdownOutline,
+  parseOutline,
+  resolveLinkTarget,
+} from "@receipts/formats/site/markdown-outline.ts";
 import { expect, test } from "vitest";
 
 /** Returns the relative links in `pages` whose file is not among `files`, or whose heading does not exist. */
-function brokenLinks(pages: ReadonlyMap<string, Outline>, files: readonly string[]): string[] {
+function findBrokenLinks(
+  pages: ReadonlyMap<string, MarkdownOutline>,
+  files: readonly string[],
+): string[] {
   return [...pages].flatMap(([page, { links }]) =>
     links.flatMap(({ url }) => {
-      const target = linkTarget(page, url);
+      const target = resolveLinkTarget(page, url);
       if (target === undefined) return [];
       const directory = target.file.replace(/([^/])$/, "$1/");
       const exists = files.some((file) => file === target.file || file.startsWith(directory));
@@ -22,8 +29,10 @@ function brokenLinks(pages: ReadonlyMap<string, Outline>, files: readonly string
 test("the link check reports a missing file or heading, and ignores code and absolute URLs", () => {
   const good =
     "[a](#a-title) [b](../src) [c](../src/b.ts#L1) [d](https://example.com/x) `[e](x.md)`";
-  const pages = new Map([["docs/a.md", outlineOf(`# A title\n\n${good} [f](b.md) [g](a.md#b)`)]]);
-  expect(brokenLinks(pages, ["docs/a.md", "src/b.ts"])).toEqual([
+  const pages = new Map([
+    ["docs/a.md", parseOutline(`# A title\n\n${good} [f](b.md) [g](a.md#b)`)],
+  ]);
+  expect(findBrokenLinks(pages, ["docs/a.md", "src/b.ts"])).toEqual([
     "docs/a.md: b.md",
     "docs/a.md: a.md#b",
   ]);
@@ -33,6 +42,6 @@ test("every relative link and anchor in tracked Markdown resolves", () => {
   const files = execFileSync("git", ["ls-files", "-z"], { encoding: "utf8" }).split("\0");
   const pages = files.filter((file) => file.endsWith(".md") && !file.includes("/fixtures/"));
   expect(pages).toContain("README.md");
-  const outlines = new Map(pages.map((page) => [page, outlineOf(readFileSync(page, "utf8"))]));
-  expect(brokenLinks(outlines, files)).toEqual([]);
+  const outlines = new Map(pages.map((page) => [page, parseOutline(readFileSync(page, "utf8"))]));
+  expect(findBrokenLinks(outlines, files)).toEqual([]);
 });

@@ -6,16 +6,16 @@ import {
   type PublishedCopy,
 } from "receipts/audit/standalone/index.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { base, builtBytes, builtFiles, dist } from "../support/built-site.ts";
-import { filesBelow } from "../support/copy-of-repository.ts";
-import { forShortVisits, openBrowser } from "./support/browser.ts";
-import { siteOf } from "./support/lighter-site.ts";
+import { base, dist, listSiteFiles, readSiteFile } from "../support/built-site.ts";
+import { readFileTree } from "../support/repository-copy.ts";
+import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
+import { createReducedSite } from "./support/reduced-site.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
 
 const files = new Map<string, Uint8Array<ArrayBuffer>>();
 let server: SiteServer;
 beforeAll(async () => {
-  for (const name of builtFiles()) files.set(name, new Uint8Array(builtBytes(name)));
+  for (const name of listSiteFiles()) files.set(name, new Uint8Array(readSiteFile(name)));
   server = await serveSite(dist, base);
 });
 afterAll(() => {
@@ -23,7 +23,7 @@ afterAll(() => {
   return server?.close();
 });
 
-test("the built site is sound, in its folder and where it is served", async () => {
+test("the built site passes the audit, both as a directory and over HTTP", async () => {
   expect(await audit(await folderPlace(dist))).toMatchObject({ status: 0, problems: [] });
   const served = await audit(addressPlace(`${server.origin}${base}`));
   expect(served).toMatchObject({ status: 0, problems: [] });
@@ -35,17 +35,17 @@ function auditWithFlipped(
   skip = (_name: string) => false,
 ): Promise<AuditReport> {
   const changed = new Set(names);
-  const place: PublishedCopy = {
+  const copy: PublishedCopy = {
     address: "memory",
     read: async (name) => {
       const bytes = files.get(name);
-      return bytes !== undefined && changed.has(name) ? flipped(bytes, 7919) : bytes;
+      return bytes !== undefined && changed.has(name) ? flipBit(bytes, 7919) : bytes;
     },
   };
-  return audit(place, { skip });
+  return audit(copy, { skip });
 }
 
-/** The files that an audit reads before all others; no digest of `execution.json`, with its clocks, is published. */
+/** The files that an audit reads first. `execution.json` is omitted, because it has timestamps and no published digest. */
 const readFirst = [
   "deploy-manifest.json",
   "SHA256SUMS",
@@ -54,73 +54,80 @@ const readFirst = [
   "history.json",
 ];
 
-test.each(readFirst)("a byte flipped in %s is found, by name", async (name) => {
+test.each(readFirst)("the audit detects a flipped byte in %s and names the file", async (name) => {
   const { status, problems } = await auditWithFlipped(
     [name],
     (other) => !readFirst.includes(other),
   );
-  expect(problems.filter(({ sentence }) => sentence.includes(name))).not.toEqual([]);
+  expect(problems.filter(({ sentence: message }) => message.includes(name))).not.toEqual([]);
   expect(status).toBe(1);
 });
 
-test("a byte flipped is found in every other file, by name, and no file beside it is blamed", async () => {
-  const others = builtFiles().filter(
+test("the audit detects a flipped byte in any other file, and names only the changed files", async () => {
+  const others = listSiteFiles().filter(
     (name) => ![...readFirst, "execution.json"].includes(name) && files.get(name)?.length !== 0,
   );
   for (const half of [0, 1]) {
-    const names = others.filter((_, at) => at % 2 === half);
+    const names = others.filter((_, index) => index % 2 === half);
     const { status, problems } = await auditWithFlipped(names);
-    const told = problems.map(({ kind, name, sentence }) => [kind, name, sentence.includes(name)]);
-    expect(told).toEqual(names.toSorted().map((name) => ["changed", name, true]));
+    const reported = problems.map(({ kind, name, sentence: message }) => [
+      kind,
+      name,
+      message.includes(name),
+    ]);
+    expect(reported).toEqual(names.toSorted().map((name) => ["changed", name, true]));
     expect(status).toBe(1);
   }
 });
 
-test("every file that is gone is missed, by name", async () => {
+test("the audit names every missing file", async () => {
   const report = await audit({
     address: "memory",
-    read: async (name) => (tellsOfOthers(name) ? files.get(name) : undefined),
+    read: async (name) => (isFileList(name) ? files.get(name) : undefined),
   });
-  const told = new Set(report.problems.map(({ name }) => name));
-  // An address may keep these two; a folder may not.
-  const kept = report.notChecked.filter(({ gap }) => gap === "kept by the host");
-  expect(kept.map(({ sentence }) => sentence.split(":")[0])).toEqual(["404.html", "_headers"]);
-  for (const name of ["404.html", "_headers"]) told.add(name);
-  const gone = builtFiles().filter((name) => !tellsOfOthers(name));
-  expect(gone.filter((name) => !told.has(name))).toEqual([]);
+  const reported = new Set(report.problems.map(({ name }) => name));
+  // A web host may decline to serve these two files, but a directory must contain them.
+  const hostReserved = report.notChecked.filter(({ gap }) => gap === "kept by the host");
+  expect(hostReserved.map(({ sentence: message }) => message.split(":")[0])).toEqual([
+    "404.html",
+    "_headers",
+  ]);
+  for (const name of ["404.html", "_headers"]) reported.add(name);
+  const removed = listSiteFiles().filter((name) => !isFileList(name));
+  expect(removed.filter((name) => !reported.has(name))).toEqual([]);
 });
 
-/** The files that say what there has to be. */
-function tellsOfOthers(name: string): boolean {
+/** Returns whether a file is one of the lists of expected files. */
+function isFileList(name: string): boolean {
   return ["deploy-manifest.json", "SHA256SUMS", "execution.json"].includes(name);
 }
 
-/** The bytes with one of them changed in its lowest bit. */
-function flipped(bytes: Uint8Array<ArrayBuffer>, at: number): Uint8Array<ArrayBuffer> {
+/** Returns a copy of the bytes with the lowest bit of one byte flipped. */
+function flipBit(bytes: Uint8Array<ArrayBuffer>, index: number): Uint8Array<ArrayBuffer> {
   const changed = bytes.slice();
-  const offset = at % bytes.length;
+  const offset = index % bytes.length;
   changed[offset] = (changed[offset] ?? 0) ^ 1;
   return changed;
 }
 
-// A browser reads the whole site in `site-audit-page.test.ts`.
-test("a page can audit the site that it is on", async () => {
-  const lighter = await siteOf(["admission/escrow"]);
-  const host = await serveSite(lighter.folder, base);
-  const browser = await openBrowser(forShortVisits({ draws: false }));
+// `audit-page.test.ts` audits the whole site in a browser.
+test("audit.mjs runs in a page and audits the site that serves it", async () => {
+  const reducedSite = await createReducedSite(["admission/escrow"]);
+  const host = await serveSite(reducedSite.directory, base);
+  const browser = await openBrowser(getTestBrowserArgs({ draws: false }));
   try {
     const page = await browser.newPage();
     await page.goto(`${host.origin}${base}en/`);
-    // As text, so that the test runner leaves the import to the browser.
-    const found = await page.evaluate<AuditReport>(
+    // Passed as a string, so that the test runner leaves the import to the browser.
+    const report = await page.evaluate<AuditReport>(
       `import("${base}audit.mjs").then(({ addressPlace, audit }) =>
          audit(addressPlace(new URL("${base}", location.href).href)))`,
     );
-    expect(found).toMatchObject({ status: 0, problems: [] });
-    expect(found.files).toBe(filesBelow(lighter.folder).size - 1);
+    expect(report).toMatchObject({ status: 0, problems: [] });
+    expect(report.files).toBe(readFileTree(reducedSite.directory).size - 1);
   } finally {
     await browser.close();
     await host.close();
-    lighter.remove();
+    reducedSite.remove();
   }
 });

@@ -1,51 +1,52 @@
 import type { Locator, Page } from "playwright-core";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { objectionsInBothColours } from "../../scripts/pages/axe.ts";
+import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { encodeFragment } from "../../site/islands/workbench/fragment.ts";
-import { openedSite } from "./support/opened-site.ts";
-import { requestsFor } from "./support/requests.ts";
-import { sharedTab } from "./support/shared-tab.ts";
+import { recordRequests } from "./support/requests.ts";
+import { createSharedTab } from "./support/shared-tab.ts";
+import { setUpSite } from "./support/site-fixture.ts";
 
-const site = openedSite();
-const freshTab = sharedTab(site);
+const site = setUpSite();
+const freshTab = createSharedTab(site);
 let page: Page;
-/** What the page's policy refuses, and errors of its scripts. */
-let complaints: string[] = [];
+/** Content security policy violations and script errors. */
+let pageErrors: string[] = [];
 
 beforeEach(async () => {
   page = await freshTab();
-  complaints = [];
+  pageErrors = [];
   page.on("console", (message) => {
-    if (message.type() === "error") complaints.push(message.text());
+    if (message.type() === "error") pageErrors.push(message.text());
   });
-  page.on("pageerror", (error) => complaints.push(error.message));
+  page.on("pageerror", (error) => pageErrors.push(error.message));
 });
 
 afterEach(() => {
-  expect(complaints).toEqual([]);
+  expect(pageErrors).toEqual([]);
 });
 
-const bench = () => page.locator("admission-workbench");
-const control = (name: string) => bench().locator(`input[name=${name}]`);
-const button = (name: string) => bench().locator(`button[data-does="${name}"]`);
-const results = () => bench().locator(".results");
-const shownLines = () => bench().locator(".cm-content");
+const workbench = () => page.locator("admission-workbench");
+const control = (name: string) => workbench().locator(`input[name=${name}]`);
+const button = (name: string) => workbench().locator(`button[data-does="${name}"]`);
+const results = () => workbench().locator(".results");
+const editorContent = () => workbench().locator(".cm-content");
 
 async function open(fragment = "", language = "en"): Promise<void> {
-  await page.goto(site.address(`${language}/demos/admission/${fragment}`));
+  await page.goto(site.url(`${language}/demos/admission/${fragment}`));
 }
 
-/** What is announced once a verdict of the kind stands there. */
-async function said(mark: string): Promise<string> {
-  const status = bench().locator("[role=status]");
+/** Waits for a verdict with this mark, and returns the status text. */
+async function waitForStatus(mark: string): Promise<string> {
+  const status = workbench().locator("[role=status]");
   await status.locator(`.mark.${mark}`).waitFor();
   return (await status.textContent()) ?? "";
 }
 
 /** Waits for completion, go-to-definition and renaming, which load after the editor opens. */
-const namesLoaded = () => bench().locator(".cm-content[aria-autocomplete]").waitFor();
+const waitForLanguageFeatures = () =>
+  workbench().locator(".cm-content[aria-autocomplete]").waitFor();
 
-const generate = () => bench().locator("input[name=batch][value=generated]").check();
+const generate = () => workbench().locator("input[name=batch][value=generated]").check();
 
 async function decide(settings: Readonly<Record<string, string>> = {}): Promise<void> {
   if ("count" in settings) await generate();
@@ -53,59 +54,61 @@ async function decide(settings: Readonly<Record<string, string>> = {}): Promise<
   await button("run").press("Enter");
 }
 
-/** A row of the bands as a table: start, lowest, highest, end. */
-async function bandOf(account: string): Promise<readonly number[]> {
+/** Returns an account's row of the interval table: start, lowest, highest, end. */
+async function readInterval(account: string): Promise<readonly number[]> {
   const row = results().locator(".bands tr", {
     has: page.locator(`th code:text-is("${account}")`),
   });
   return (await row.locator("td.number").allTextContents()).map(Number);
 }
 
-describe("the things to try behave as told", () => {
-  test("the sample gives the published bytes, and the focus stays where it was", async () => {
+describe("the admission demo's suggested experiments", () => {
+  test("the sample batch gives the published bytes, and the Decide button keeps the focus", async () => {
     await open();
     await decide();
-    expect(await said("good")).toContain("same bytes as published");
+    expect(await waitForStatus("good")).toContain("same bytes as published");
     expect(await button("run").evaluate(isFocused)).toBe(true);
     await results().getByText("claims hold").waitFor();
-    const above = page.locator("article > .scroll .verdicts").first();
+    const publishedTable = page.locator("article > .scroll .verdicts").first();
     const rows = (table: Locator) => table.locator("tbody tr").allTextContents();
-    expect(await rows(results().locator(".verdicts"))).toEqual(await rows(above));
+    expect(await rows(results().locator(".verdicts"))).toEqual(await rows(publishedTable));
   });
 
-  test("a batch that is generated while the editor is closed is there when it opens again", async () => {
+  test("a batch generated while the editor is closed appears when the editor reopens", async () => {
     await open();
     await button("editor").click();
-    await shownLines().waitFor();
+    await editorContent().waitFor();
     await button("editor").click();
     expect(await control("count").isDisabled()).toBe(true);
     await generate();
     await control("count").fill("2");
     await button("editor").click();
-    await shownLines().waitFor();
+    await editorContent().waitFor();
     await expect
-      .poll(async () => (await shownLines().textContent())?.match(/"id"/g)?.length)
+      .poll(async () => (await editorContent().textContent())?.match(/"id"/g)?.length)
       .toBe(2);
   });
 
-  test("a hotter account has less room left, more is deferred, and the holders are named", async () => {
+  test("a hotter account has less headroom and more deferrals, and the reserving operations are named", async () => {
     await open();
     await decide({ count: "24", hotShare: "10" });
-    const deferred = async () => Number(/(\d+) deferred/.exec(await said("edited"))?.[1]);
-    const cool = { deferred: await deferred(), band: await bandOf("D") };
+    const deferred = async () => Number(/(\d+) deferred/.exec(await waitForStatus("edited"))?.[1]);
+    const baseline = { deferred: await deferred(), band: await readInterval("D") };
     await decide({ hotShare: "100" });
-    await expect.poll(deferred).toBeGreaterThan(cool.deferred);
-    const room = ([, low = 0, high = 0]: readonly number[]) => low + 200 - high;
-    expect(room(await bandOf("D"))).toBeLessThan(room(cool.band));
+    await expect.poll(deferred).toBeGreaterThan(baseline.deferred);
+    const headroom = ([, low = 0, high = 0]: readonly number[]) => low + 200 - high;
+    expect(headroom(await readInterval("D"))).toBeLessThan(headroom(baseline.band));
     const reason = results().locator(".why p", { hasText: "credit-cap (D at most 200)" }).first();
     expect(await reason.textContent()).toMatch(/is reserved by t\d+/);
   });
 
-  test("a search that is too large is inconclusive, by word, shape and colour", async () => {
+  test("a search that exceeds its bound is marked inconclusive by text, shape and colour", async () => {
     await open();
     await control("parity").check();
     await decide({ count: "24", hotShare: "100" });
-    expect(await said("inconclusive")).toContain("search bound exhausted. t1 is inconclusive: 24");
+    expect(await waitForStatus("inconclusive")).toContain(
+      "search bound exhausted. t1 is inconclusive: 24",
+    );
     const mark = results().locator(".verdicts .mark").first();
     expect(await mark.textContent()).toBe("inconclusive");
     const style = await mark.evaluate((element) => [
@@ -118,48 +121,52 @@ describe("the things to try behave as told", () => {
   test.each([
     ["credit-twice", "t1 (transfer): D should be 180 and is 210"],
     ["drop-the-debit", "t1 (transfer): A should be 170 and is 200"],
-  ])("%s: the drift is told, and its line is marked in the editor", async (edit, drift) => {
+  ])("the edit %s reports model drift and marks its line in the editor", async (edit, drift) => {
     await open();
     await button(edit).press("Enter");
-    expect(await said("inconclusive")).toContain(drift);
-    expect(await said("edited")).toContain("the handlers");
-    expect(await bench().locator(".mark.bad").count()).toBe(0);
-    expect(await bench().locator(".marked-line").textContent()).toContain(
+    expect(await waitForStatus("inconclusive")).toContain(drift);
+    expect(await waitForStatus("edited")).toContain("the handlers");
+    expect(await workbench().locator(".mark.bad").count()).toBe(0);
+    expect(await workbench().locator(".marked-line").textContent()).toContain(
       "accounts.write(credited)",
     );
     await button("show-line").press("Enter");
-    expect(await shownLines().evaluate(hasFocusInShadow)).toBe(true);
-    // The cursor is at the write: what is typed lands there.
+    expect(await editorContent().evaluate(hasFocusInShadow)).toBe(true);
+    // The cursor is at the write, so typed text appears there.
     await page.keyboard.type("§");
-    expect(await bench().locator(".marked-line").textContent()).toContain("<- §accounts.write");
+    expect(await workbench().locator(".marked-line").textContent()).toContain("<- §accounts.write");
     await button("reset").press("Enter");
-    expect(await said("good")).toContain("same bytes as published");
-    expect(await shownLines().textContent()).not.toContain("§");
+    expect(await waitForStatus("good")).toContain("same bytes as published");
+    expect(await editorContent().textContent()).not.toContain("§");
   });
 
   test("the Decide button, the verdict and the whole editor fit a 1280 by 800 window", async () => {
     page = await freshTab({ viewport: { width: 1280, height: 800 } });
     await open();
     await button("credit-twice").press("Enter");
-    await said("inconclusive");
-    for (const part of [button("run"), bench().locator(".said"), bench().locator(".cm-editor")]) {
-      const { top, bottom } = await part.evaluate((it) => it.getBoundingClientRect().toJSON());
+    await waitForStatus("inconclusive");
+    for (const element of [
+      button("run"),
+      workbench().locator(".said"),
+      workbench().locator(".cm-editor"),
+    ]) {
+      const { top, bottom } = await element.evaluate((it) => it.getBoundingClientRect().toJSON());
       expect(top).toBeGreaterThanOrEqual(0);
       expect(bottom).toBeLessThanOrEqual(800);
     }
   });
 
-  test("without the guard nothing changes", async () => {
+  test("deleting the handler's guard changes no verdict", async () => {
     await open();
     await button("delete-the-guard").press("Enter");
-    expect(await said("edited")).toContain("only the input digests differ");
-    expect(await said("edited")).toContain("5 admitted, 3 deferred, 0 inconclusive");
+    expect(await waitForStatus("edited")).toContain("only the input digests differ");
+    expect(await waitForStatus("edited")).toContain("5 admitted, 3 deferred, 0 inconclusive");
   });
 
-  test("eight thousand operations can be stopped, and are summed up by account", async () => {
+  test("a batch of 8190 operations can be cancelled, and its result is summarized by account", async () => {
     await open();
-    // The page presses the button itself as soon as it appears: a slow test would come after the answer.
-    await bench().evaluate((host) => {
+    // The page presses the button itself as soon as it appears, because a slow test could be later than the result.
+    await workbench().evaluate((host) => {
       new MutationObserver((_, observer) => {
         const cancel = host.querySelector<HTMLElement>('button[data-does="cancel"]');
         if (cancel?.checkVisibility() !== true) return;
@@ -169,7 +176,7 @@ describe("the things to try behave as told", () => {
       }).observe(host, { attributes: true, childList: true, subtree: true });
     });
     await decide({ count: "8190" });
-    expect(await said("unknown")).toContain("Stopped before the solver finished");
+    expect(await waitForStatus("unknown")).toContain("Stopped before the solver finished");
     expect(await button("run").evaluate(isFocused)).toBe(true);
     await decide();
     await results().getByText("The first 100 of 8190 operations:").waitFor();
@@ -184,172 +191,176 @@ describe("the things to try behave as told", () => {
   });
 });
 
-describe("the editor", () => {
-  test("underlines and lists what is wrong, tells types, and lets go of the keyboard", async () => {
+describe("the admission demo's editor", () => {
+  test("underlines and lists errors, shows types, and releases the focus on Tab", async () => {
     await open();
     await button("editor").press("Enter");
-    await shownLines().waitFor();
-    await bench().locator("[role=tab][aria-selected=true]").press("ArrowRight");
+    await editorContent().waitFor();
+    await workbench().locator("[role=tab][aria-selected=true]").press("ArrowRight");
     await page.keyboard.press("ArrowRight");
-    const tab = bench().locator("[role=tab]", { hasText: "Handlers" });
+    const tab = workbench().locator("[role=tab]", { hasText: "Handlers" });
     expect(await tab.evaluate(isFocused)).toBe(true);
     await page.keyboard.press("Tab");
     await page.keyboard.press("Control+End");
     await page.keyboard.type("\nwrong: Int = pur");
-    const flaw = bench().locator(".flaws button").first();
-    await flaw.waitFor();
-    // While it is typed, something else is wrong.
-    await expect.poll(() => flaw.textContent()).toContain("pur");
+    const diagnostic = workbench().locator(".flaws button").first();
+    await diagnostic.waitFor();
+    // Other errors appear temporarily during typing.
+    await expect.poll(() => diagnostic.textContent()).toContain("pur");
     await expect
-      .poll(() => bench().locator(".cm-lintRange-error").first().textContent())
+      .poll(() => workbench().locator(".cm-lintRange-error").first().textContent())
       .toBe("pur");
-    await flaw.press("Enter");
-    expect(await shownLines().evaluate(hasFocusInShadow)).toBe(true);
-    // What is selected there is what was wrong.
+    await diagnostic.press("Enter");
+    expect(await editorContent().evaluate(hasFocusInShadow)).toBe(true);
+    // The erroneous text is now selected.
     await page.keyboard.type("1");
     await page.keyboard.press("Control+Home");
     for (let line = 1; line < 14; line += 1) await page.keyboard.press("ArrowDown");
-    for (let at = 0; at < 6; at += 1) await page.keyboard.press("ArrowRight");
+    for (let column = 0; column < 6; column += 1) await page.keyboard.press("ArrowRight");
     await page.keyboard.press("Control+i");
-    await bench().locator(".type-found").waitFor();
-    expect(await bench().locator(".type-found").textContent()).toBe(
+    await workbench().locator(".type-found").waitFor();
+    expect(await workbench().locator(".type-found").textContent()).toBe(
       "transfer: Transfer -> IO[Bool]",
     );
     await page.keyboard.press("Escape");
-    expect(await bench().locator(".type-found").count()).toBe(0);
-    await bench().locator(".cm-line span", { hasText: "balance_of" }).last().hover();
-    await bench().locator(".type-found").waitFor();
-    expect(await bench().locator(".type-found").textContent()).toContain("balance_of: (Dict[");
+    expect(await workbench().locator(".type-found").count()).toBe(0);
+    await workbench().locator(".cm-line span", { hasText: "balance_of" }).last().hover();
+    await workbench().locator(".type-found").waitFor();
+    expect(await workbench().locator(".type-found").textContent()).toContain("balance_of: (Dict[");
     await page.keyboard.press("Tab");
-    expect(await shownLines().evaluate(hasFocusInShadow)).toBe(false);
+    expect(await editorContent().evaluate(hasFocusInShadow)).toBe(false);
   });
 
   test("keeps the focus on a listed problem when the sources are checked again", async () => {
     await open();
     await button("editor").press("Enter");
-    await shownLines().press("Control+End");
+    await editorContent().press("Control+End");
     await page.keyboard.type("x");
-    await bench().locator(".flaws button").first().waitFor();
-    const focused = await bench().evaluateHandle((host) => {
-      const flaw = host.querySelector<HTMLElement>(".flaws button");
-      flaw?.focus();
+    await workbench().locator(".flaws button").first().waitFor();
+    const focused = await workbench().evaluateHandle((host) => {
+      const diagnostic = host.querySelector<HTMLElement>(".flaws button");
+      diagnostic?.focus();
       // A changed setting starts another check, which replaces the list.
       host.dispatchEvent(new Event("change"));
-      return flaw;
+      return diagnostic;
     });
     await expect.poll(() => focused.evaluate((it) => it?.isConnected)).toBe(false);
     await page.keyboard.press("Enter");
-    expect(await shownLines().evaluate(hasFocusInShadow)).toBe(true);
+    expect(await editorContent().evaluate(hasFocusInShadow)).toBe(true);
   });
 
-  test("names a mistake, goes to a definition, and renames it in three files", async () => {
+  test("reports a misspelled name, goes to a definition, and renames it in three files", async () => {
     await open();
     await button("editor").press("Enter");
-    await shownLines().waitFor();
-    const tab = (name: string) => bench().locator(`[role=tab][data-tab=${name}]`);
+    await editorContent().waitFor();
+    const tab = (name: string) => workbench().locator(`[role=tab][data-tab=${name}]`);
     await tab("handlers").click();
-    await namesLoaded();
-    await shownLines().locator("span", { hasText: "Transfer" }).last().click();
+    await waitForLanguageFeatures();
+    await editorContent().locator("span", { hasText: "Transfer" }).last().click();
     await page.keyboard.type("x");
-    await bench().locator(".flaws button", { hasText: "Tr" }).first().waitFor();
+    await workbench().locator(".flaws button", { hasText: "Tr" }).first().waitFor();
     await page.keyboard.press("Escape");
     await page.keyboard.press("Control+z");
-    await bench().getByText("No problems.").waitFor();
+    await workbench().getByText("No problems.").waitFor();
     await page.keyboard.press("F12");
     await expect.poll(() => tab("ledger").getAttribute("aria-selected")).toBe("true");
-    expect(await shownLines().evaluate(hasFocusInShadow)).toBe(true);
+    expect(await editorContent().evaluate(hasFocusInShadow)).toBe(true);
     await page.keyboard.press("F2");
-    await bench().locator(".question input").fill("transfer");
+    await workbench().locator(".question input").fill("transfer");
     await page.keyboard.press("Enter");
-    await bench().getByText("needs a name that starts with an uppercase letter").waitFor();
+    await workbench().getByText("needs a name that starts with an uppercase letter").waitFor();
     await page.keyboard.press("Enter");
     await page.keyboard.press("F2");
-    await bench().locator(".question input").fill("Payment");
+    await workbench().locator(".question input").fill("Payment");
     await page.keyboard.press("Enter");
-    await shownLines().getByText("struct Payment").waitFor();
+    await editorContent().getByText("struct Payment").waitFor();
     for (const name of ["spec", "handlers"]) {
       await tab(name).click();
-      await expect.poll(() => shownLines().textContent()).toContain("Payment");
-      expect(await shownLines().textContent()).not.toMatch(/\bTransfer\b/);
+      await expect.poll(() => editorContent().textContent()).toContain("Payment");
+      expect(await editorContent().textContent()).not.toMatch(/\bTransfer\b/);
     }
     await decide();
-    expect(await said("edited")).toContain("5 admitted, 3 deferred, 0 inconclusive");
+    expect(await waitForStatus("edited")).toContain("5 admitted, 3 deferred, 0 inconclusive");
   });
 
-  test("completes a name with its import, and puts a text in style", async () => {
+  test("completes a name with its import, and formats the source", async () => {
     await open();
     await button("editor").press("Enter");
-    await bench().locator("[role=tab][data-tab=ledger]").click();
-    await namesLoaded();
-    await shownLines().focus();
+    await workbench().locator("[role=tab][data-tab=ledger]").click();
+    await waitForLanguageFeatures();
+    await editorContent().focus();
     await page.keyboard.press("Control+End");
     await page.keyboard.type("\nmore   = render_J");
-    await bench()
+    await workbench()
       .locator(".cm-tooltip-autocomplete li", { hasText: "render_Json" })
       .first()
       .waitFor();
     // CodeMirror ignores Enter for 75 ms after the list opens. A slow machine only lengthens this wait.
     await page.waitForTimeout(200);
     await page.keyboard.press("Enter");
-    await shownLines().getByText("more   = render_Json").waitFor();
+    await editorContent().getByText("more   = render_Json").waitFor();
     await page.keyboard.press("Shift+Alt+F");
-    await shownLines().getByText("more = render_Json").waitFor();
+    await editorContent().getByText("more = render_Json").waitFor();
     await page.keyboard.press("Control+Home");
     // The editor draws lines that scroll into view in a later frame.
     await expect
-      .poll(() => shownLines().textContent())
+      .poll(() => editorContent().textContent())
       .toContain("from Bosatsu/Json import render_Json");
   });
 
-  test("shows a fault of the batch at its place", async () => {
+  test("shows a syntax error in the batch with its location", async () => {
     await open();
     await button("editor").press("Enter");
-    await shownLines().click();
+    await editorContent().click();
     await page.keyboard.press("Control+End");
     await page.keyboard.press("Backspace");
     await page.keyboard.press("Backspace");
-    await bench().locator(".flaws code", { hasText: "batch-sample.json" }).waitFor();
+    await workbench().locator(".flaws code", { hasText: "batch-sample.json" }).waitFor();
     await decide();
-    expect(await said("fail")).toContain("could not run");
+    expect(await waitForStatus("fail")).toContain("could not run");
     expect(await results().textContent()).toContain("batch-sample.json:");
   });
 
-  test("has nothing that axe objects to, in either colours", async () => {
+  test("has no axe violations in either colour scheme", async () => {
     await open("", "ja");
     await button("credit-twice").press("Enter");
-    await said("inconclusive");
-    await bench().locator(".marked-line").waitFor();
-    expect(await objectionsInBothColours(page, { within: ["admission-workbench"] })).toEqual([]);
+    await waitForStatus("inconclusive");
+    await workbench().locator(".marked-line").waitFor();
+    expect(await listViolationsInBothSchemes(page, { within: ["admission-workbench"] })).toEqual(
+      [],
+    );
   });
 });
 
-describe("the solver", () => {
-  test("is started when the controls come into sight, and not before", async () => {
-    const loaded = requestsFor(page, /\/editor\.worker/);
+describe("the admission demo's solver", () => {
+  test("loads only when the controls scroll into view", async () => {
+    const loaded = recordRequests(page, /\/editor\.worker/);
     await open();
     await page.waitForLoadState("networkidle");
     expect(loaded).toEqual([]);
-    await bench().scrollIntoViewIfNeeded();
+    await workbench().scrollIntoViewIfNeeded();
     await expect.poll(() => loaded).not.toEqual([]);
     await decide();
-    expect(await said("good")).toContain("same bytes as published");
+    expect(await waitForStatus("good")).toContain("same bytes as published");
   });
 });
 
-describe("a link", () => {
-  test("carries settings and edits to another page", async () => {
+describe("a share link of the admission demo", () => {
+  test("restores the settings and edits in a new page", async () => {
     await open();
     await button("drop-the-debit").press("Enter");
-    await said("inconclusive");
+    await waitForStatus("inconclusive");
     await control("parity").check();
     await decide({ count: "12", hotShare: "80", seed: "5", searchBound: "10" });
     await expect.poll(() => page.url()).toContain("bound=10");
     await button("copy").press("Enter");
-    await bench().getByText("Link copied").waitFor();
+    await workbench().getByText("Link copied").waitFor();
     const link = await page.evaluate(() => navigator.clipboard.readText());
-    await page.goto(site.address("icon.svg"));
+    await page.goto(site.url("icon.svg"));
     await page.goto(link);
-    expect(await said("edited")).toContain("the handlers, a generated batch, the search bound");
+    expect(await waitForStatus("edited")).toContain(
+      "the handlers, a generated batch, the search bound",
+    );
     expect(await control("seed").inputValue()).toBe("5");
     expect(await control("hotShare").inputValue()).toBe("80");
     expect(await control("parity").isChecked()).toBe(true);
@@ -358,7 +369,7 @@ describe("a link", () => {
 
   const markup = "<img src=x onerror=alert(1)>";
 
-  test("with markup in ids shows it as text", async () => {
+  test("shows markup in operation ids as text", async () => {
     const input = { source: "A", target: "B", amount: "1" };
     const batch = [{ id: markup, operation: "transfer", input }];
     const fragment = await encodeFragment({
@@ -375,12 +386,15 @@ describe("a link", () => {
     ["#w9:n=24", "another version"],
     ["#w1:spec=<img src=x onerror=alert(1)>", "malformed"],
     ["#w1:n=99999999", "malformed"],
-  ])("that is not one of ours, %s, is told of and does nothing", async (fragment, message) => {
-    await open(fragment);
-    await bench().getByText(message).waitFor();
-    expect(await bench().locator("[role=status] *").count()).toBe(1);
-    expect(await control("count").inputValue()).toBe("24");
-  });
+  ])(
+    "with the invalid fragment %s shows an error and changes nothing",
+    async (fragment, message) => {
+      await open(fragment);
+      await workbench().getByText(message).waitFor();
+      expect(await workbench().locator("[role=status] *").count()).toBe(1);
+      expect(await control("count").inputValue()).toBe("24");
+    },
+  );
 });
 
 function isFocused(element: Element): boolean {

@@ -1,22 +1,22 @@
 import { globSync, readFileSync } from "node:fs";
-import { outlineOf } from "@receipts/formats/site/markdown-outline.ts";
+import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
 import { describe, expect, test } from "vitest";
 import { receipts } from "../../engine/command-line.ts";
 import { evenlyInShell } from "../../ledger/shell-commands.ts";
-import type { Command } from "../../lib/command-line/table.ts";
-import { flagText } from "../../lib/command-line/words.ts";
+import type { Command } from "../../lib/command-line/command-table.ts";
+import { formatFlag } from "../../lib/command-line/usage.ts";
 import project from "../../package.json" with { type: "json" };
-import { originalOf, pathOfFile } from "../../site/docs/paths.ts";
-import { yichusInShell } from "../../solver/shell-commands.ts";
-import { codeBlocksOf } from "../packages/code-blocks.ts";
-import { base, builtBytes, builtFiles } from "../support/built-site.ts";
-import { openedSite } from "./support/opened-site.ts";
-import { ownTab, sharedTab } from "./support/shared-tab.ts";
+import { getOriginalFile, getPagePath } from "../../site/docs/paths.ts";
+import { shellProgram } from "../../solver/shell-commands.ts";
+import { parseCodeBlocks } from "../packages/code-blocks.ts";
+import { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
+import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
+import { setUpSite } from "./support/site-fixture.ts";
 
-const files = new Set(builtFiles());
-const built = (name: string) => builtBytes(name).toString();
+const files = new Set(listSiteFiles());
+const readBuiltText = (name: string) => readSiteFile(name).toString();
 const sources = globSync("docs/**/*.md").sort();
-const translations = sources.filter((file) => file !== originalOf(file));
+const translations = sources.filter((file) => file !== getOriginalFile(file));
 const { origin } = new URL(process.env["RECEIPTS_SITE"] ?? "https://receipts.example");
 
 /** Returns the files of this site that a Markdown text links to. */
@@ -33,31 +33,32 @@ describe("the built documentation", () => {
   );
 
   test("has a page of its own for each file in docs/", () => {
-    const own = sources.filter((file) => file === originalOf(file)).map(pathOfFile);
-    expect(["docs", ...paths]).toEqual(expect.arrayContaining(own));
-    expect(new Set(own).size).toBe(own.length);
+    const ownPaths = sources.filter((file) => file === getOriginalFile(file)).map(getPagePath);
+    expect(["docs", ...paths]).toEqual(expect.arrayContaining(ownPaths));
+    expect(new Set(ownPaths).size).toBe(ownPaths.length);
   });
 
   test.each(["en", "ja"])("lists every page once in the %s sidebar", (language) => {
     const [sidebar = ""] =
-      /<nav class="docs-sidebar".*?<\/nav>/s.exec(built(`${language}/docs/index.html`)) ?? [];
+      /<nav class="docs-sidebar".*?<\/nav>/s.exec(readBuiltText(`${language}/docs/index.html`)) ??
+      [];
     const listed = [...sidebar.matchAll(/href="([^"]*)"/g)].map(([, href]) => href);
     expect(listed.sort()).toEqual(paths.map((path) => `${base}${language}/${path}/`).sort());
   });
 
-  test("has a Markdown twin of every page in llms.txt, and the twins' links resolve", () => {
-    const twins = linkedFiles(built("llms.txt"));
-    expect(twins.toSorted()).toEqual(paths.map((path) => `en/${path}.md`).sort());
+  test("lists a Markdown version of every page in llms.txt, and their links resolve", () => {
+    const markdownVersions = linkedFiles(readBuiltText("llms.txt"));
+    expect(markdownVersions.toSorted()).toEqual(paths.map((path) => `en/${path}.md`).sort());
     const all = [...files].filter((name) => /^(en|ja)\/(docs|notes)\b.*\.md$/.test(name));
-    const linked = new Set(all.flatMap((twin) => linkedFiles(built(twin))));
+    const linked = new Set(all.flatMap((markdownFile) => linkedFiles(readBuiltText(markdownFile))));
     expect(linked).toContain("ja/docs/install.md");
     expect([...linked].filter((name) => !files.has(name))).toEqual([]);
   });
 
   test("marks exactly the untranslated Japanese pages as English", () => {
-    const translated = translations.map(pathOfFile);
+    const translated = translations.map(getPagePath);
     for (const path of ["docs", ...paths.filter((it) => it.startsWith("docs/"))]) {
-      const html = built(`ja/${path}/index.html`);
+      const html = readBuiltText(`ja/${path}/index.html`);
       const marks = ['class="untranslated"', '<article class="prose" lang="en"'];
       const expected = translated.includes(path) ? [] : marks;
       expect(
@@ -70,7 +71,7 @@ describe("the built documentation", () => {
   test.each(["race", "admit", "evenly", "receipts", "receipts/astro"])(
     "downloads published packages in the first command of %s",
     (page) => {
-      const [install] = codeBlocksOf(built(`en/docs/${page}.md`));
+      const [install] = parseCodeBlocks(readBuiltText(`en/docs/${page}.md`));
       expect(install?.text).toMatch(/^curl .* && npm install .*\n$/);
       const urls = install?.text.match(/https?:\S+/g) ?? [];
       const names = urls.map((url) => new URL(url).pathname.slice(base.length));
@@ -78,17 +79,17 @@ describe("the built documentation", () => {
     },
   );
 
-  test.for([yichusInShell, evenlyInShell, receipts])(
+  test.for([shellProgram, evenlyInShell, receipts])(
     "describes every command and option of $name",
     (program) => {
-      const sections = built(`en/docs/reference/${program.name}.md`).split("\n## ");
-      const check = ({ name, flags, commands }: Command<never>, above: string): void => {
-        const section = sections.find((it) => it.startsWith(`${above} ${name}\n`));
+      const sections = readBuiltText(`en/docs/reference/${program.name}.md`).split("\n## ");
+      const check = ({ name, flags, commands }: Command<never>, parentName: string): void => {
+        const section = sections.find((it) => it.startsWith(`${parentName} ${name}\n`));
         expect(section, name).toBeDefined();
         for (const [key, flag] of Object.entries(flags)) {
-          expect(section).toContain(flagText(key, flag).replaceAll("|", "\\|"));
+          expect(section).toContain(formatFlag(key, flag).replaceAll("|", "\\|"));
         }
-        for (const below of commands) check(below, `${above} ${name}`);
+        for (const subcommand of commands) check(subcommand, `${parentName} ${name}`);
       };
       expect(program.commands.length).toBeGreaterThan(5);
       for (const command of program.commands) check(command, program.name);
@@ -97,7 +98,7 @@ describe("the built documentation", () => {
 
   test("links every published JSON Schema from a format reference", () => {
     const linked = ["yichus", "evenly", "receipts"].flatMap((program) =>
-      linkedFiles(built(`en/docs/reference/${program}-formats.md`)),
+      linkedFiles(readBuiltText(`en/docs/reference/${program}-formats.md`)),
     );
     expect(linked.sort()).toEqual([...files].filter((name) => name.startsWith("schemas/")));
   });
@@ -108,29 +109,29 @@ test.each(translations.filter((file) => !file.endsWith("README.md")))(
   (file) => {
     const shape = (name: string) => {
       const text = readFileSync(name, "utf8");
-      return [outlineOf(text).headings.map(({ depth }) => depth), codeBlocksOf(text)];
+      return [parseOutline(text).headings.map(({ depth }) => depth), parseCodeBlocks(text)];
     };
-    expect(shape(file)).toEqual(shape(originalOf(file)));
+    expect(shape(file)).toEqual(shape(getOriginalFile(file)));
   },
 );
 
-describe("in a browser", () => {
-  const site = openedSite();
-  const freshTab = sharedTab(site);
+describe("the documentation in a browser", () => {
+  const site = setUpSite();
+  const freshTab = createSharedTab(site);
 
   test("the copied install line downloads the package from the site that is open", async () => {
     const page = await freshTab();
-    await page.goto(site.address("en/docs/race/"));
+    await page.goto(site.url("en/docs/race/"));
     await page.getByRole("button", { name: "Copy" }).first().press("Enter");
     await page.getByRole("status").getByText("Copied").waitFor();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
     const [, url = ""] = /^curl -fL -O (\S+) && npm install [^\n]*\.tgz$/.exec(copied) ?? [];
-    expect(url).toBe(site.address(`programs/yichus-${project.version}.tgz`));
+    expect(url).toBe(site.url(`programs/yichus-${project.version}.tgz`));
   });
 
   test("the copy button of a transcript copies the command without its output", async () => {
     const page = await freshTab();
-    await page.goto(site.address("en/demos/admission/"));
+    await page.goto(site.url("en/demos/admission/"));
     const transcript = page.locator(".transcript:visible").first();
     await transcript.getByRole("button", { name: "Copy" }).press("Enter");
     await transcript.getByText("Copied").waitFor();
@@ -140,9 +141,9 @@ describe("in a browser", () => {
   });
 
   test("without scripts, both menus stay in view on a wide screen and collapse on a phone", async () => {
-    const page = await ownTab(site, { javaScriptEnabled: false, reducedMotion: "reduce" });
+    const page = await openIsolatedTab(site, { javaScriptEnabled: false, reducedMotion: "reduce" });
     await page.setViewportSize({ width: 1280, height: 800 });
-    await page.goto(site.address("en/docs/race/#next-steps"));
+    await page.goto(site.url("en/docs/race/#next-steps"));
     const links = [
       page.locator(".docs-sidebar [aria-current]"),
       page.locator(".docs-contents a").first(),

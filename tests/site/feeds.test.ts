@@ -1,14 +1,14 @@
 import { readdirSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { base, builtBytes, builtFiles } from "../support/built-site.ts";
-import { forShortVisits, openBrowser } from "./support/browser.ts";
+import { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
+import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
 
-// The feeds as a reader of feeds takes them: parsed as XML by a browser, which refuses what is not well formed.
+// Parses the feeds as a feed reader would, using a browser's XML parser, which rejects malformed documents.
 
 type Item = { readonly id: string; readonly link: string; readonly html: string };
 type Feed = {
-  readonly fault: string | undefined;
+  readonly parseError: string | undefined;
   readonly language: string | null;
   readonly items: Item[];
 };
@@ -16,39 +16,39 @@ type Feed = {
 let browser: Browser;
 let page: Page;
 beforeAll(async () => {
-  browser = await openBrowser(forShortVisits({ draws: false }));
+  browser = await openBrowser(getTestBrowserArgs({ draws: false }));
   page = await browser.newPage();
 });
 afterAll(() => browser?.close());
 
-/** Reads an RSS or Atom text; `fault` is what the parser says of a text that is no XML. */
-function parsed(xml: string): Promise<Feed> {
+/** Parses an RSS or Atom feed. `parseError` is the parser's message if the text is not well-formed XML. */
+function parseFeed(xml: string): Promise<Feed> {
   return page.evaluate((text) => {
     const document_ = new DOMParser().parseFromString(text, "application/xml");
-    const textOf = (item: Element, name: string) => item.querySelector(name)?.textContent ?? "";
+    const getText = (item: Element, name: string) => item.querySelector(name)?.textContent ?? "";
     return {
-      fault: document_.querySelector("parsererror")?.textContent ?? undefined,
-      language: textOf(document_.documentElement, "channel > language") || null,
+      parseError: document_.querySelector("parsererror")?.textContent ?? undefined,
+      language: getText(document_.documentElement, "channel > language") || null,
       items: [...document_.querySelectorAll("item, entry")].map((item) => ({
-        id: textOf(item, "guid, id"),
-        link: item.querySelector("link")?.getAttribute("href") ?? textOf(item, "link"),
+        id: getText(item, "guid, id"),
+        link: item.querySelector("link")?.getAttribute("href") ?? getText(item, "link"),
         html:
-          item.getElementsByTagName("content:encoded")[0]?.textContent ?? textOf(item, "content"),
+          item.getElementsByTagName("content:encoded")[0]?.textContent ?? getText(item, "content"),
       })),
     };
   }, xml);
 }
 
-/** Every address in a text of HTML that a reader could follow or would load. */
-function addressesIn(html: string): readonly string[] {
-  return [...html.matchAll(/\s(?:href|src)="([^"]*)"/g)].map(([, address]) => address ?? "");
+/** Returns every URL in the HTML that a reader could follow or would load. */
+function extractUrls(html: string): readonly string[] {
+  return [...html.matchAll(/\s(?:href|src)="([^"]*)"/g)].map(([, href]) => href ?? "");
 }
 
-const files = new Set(builtFiles());
+const files = new Set(listSiteFiles());
 
-/** Whether an absolute address of this site leads to a built file. */
-function isBuilt(address: URL): boolean {
-  const name = decodeURIComponent(address.pathname.slice(base.length));
+/** Returns whether an absolute URL of this site refers to a built file. */
+function isBuilt(href: URL): boolean {
+  const name = decodeURIComponent(href.pathname.slice(base.length));
   return files.has(name) || files.has(`${name}index.html`);
 }
 
@@ -56,13 +56,13 @@ const feeds = ["en", "ja"].flatMap((language) =>
   ["rss.xml", "atom.xml"].map((name) => [language, name] as const),
 );
 
-describe.each(feeds)("%s/%s", (language, name) => {
-  const xml = builtBytes(`${language}/${name}`).toString();
+describe.each(feeds)("the feed %s/%s", (language, name) => {
+  const xml = readSiteFile(`${language}/${name}`).toString();
   const other = language === "en" ? "ja" : "en";
 
-  test("is XML, and has each post of its language by an id that only its name makes", async () => {
-    const { fault, items } = await parsed(xml);
-    expect(fault).toBeUndefined();
+  test("is well-formed XML and lists each post of its language, with its URL as the id", async () => {
+    const { parseError, items } = await parseFeed(xml);
+    expect(parseError).toBeUndefined();
     const slugs = readdirSync(`content/posts/${language}`).map((file) =>
       file.replace(/\.mdx$/, ""),
     );
@@ -73,29 +73,29 @@ describe.each(feeds)("%s/%s", (language, name) => {
     expect(xml).not.toContain(`/${other}/blog/`);
   });
 
-  test("has each post whole, as a page shows it, with addresses that lead somewhere", async () => {
-    const { items } = await parsed(xml);
+  test("contains each post's full rendered text, with absolute links that resolve", async () => {
+    const { items } = await parseFeed(xml);
     expect(items).not.toEqual([]);
     for (const { link, html } of items) {
       const slug = link.split("/").at(-2);
-      const page = builtBytes(`${language}/blog/${slug}/index.html`).toString();
-      const shown = page.slice(page.indexOf("<article"), page.indexOf("</article>"));
-      const paragraphs = [...shown.matchAll(/<p>([^<&]{40,})/g)].map(([, text = ""]) => text);
+      const page = readSiteFile(`${language}/blog/${slug}/index.html`).toString();
+      const article = page.slice(page.indexOf("<article"), page.indexOf("</article>"));
+      const paragraphs = [...article.matchAll(/<p>([^<&]{40,})/g)].map(([, text = ""]) => text);
       expect(paragraphs.length).toBeGreaterThan(3);
       expect(html).toContain(paragraphs.at(-1));
-      // What only a page in the making has: imports, components, expressions.
+      // No MDX source may remain: imports, components or expressions.
       expect(html).not.toMatch(/^\s*import |<[A-Z]\w+[\s/>]|\{[\w.]+\}/m);
-      for (const address of addressesIn(html)) {
-        expect(address, link).toMatch(/^(https?|mailto|data):/);
-        const url = new URL(address);
-        if (address.startsWith(link.slice(0, link.indexOf(`/${language}/`)))) {
-          expect(isBuilt(url), address).toBe(true);
+      for (const href of extractUrls(html)) {
+        expect(href, link).toMatch(/^(https?|mailto|data):/);
+        const url = new URL(href);
+        if (href.startsWith(link.slice(0, link.indexOf(`/${language}/`)))) {
+          expect(isBuilt(url), href).toBe(true);
         }
       }
     }
   });
 
-  test("is no feed any more with one tag left open", async () => {
-    expect((await parsed(xml.replace("</title>", ""))).fault).toBeDefined();
+  test("fails to parse when a closing tag is removed", async () => {
+    expect((await parseFeed(xml.replace("</title>", ""))).parseError).toBeDefined();
   });
 });

@@ -3,144 +3,150 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { beforeAll, describe, expect, test } from "vitest";
+import type { BuiltPage } from "../../scripts/pages/built-pages.ts";
 import { checkSite } from "../../scripts/pages/check-site.ts";
-import type { MadePage } from "../../scripts/pages/made-pages.ts";
 import { pageKinds } from "../../scripts/pages/page-kinds.ts";
-import { overweight, weigh } from "../../scripts/pages/weights.ts";
-import { repositoryAddress } from "../../site/data/repository-address.ts";
-import { accessibilityWords } from "../../site/i18n/accessibility-words.ts";
-import { base, builtBytes, builtFiles, dist, lastingPages } from "../support/built-site.ts";
-import { hostHeaders } from "./support/host-headers.ts";
+import { findExceededBudgets, measurePageSizes } from "../../scripts/pages/page-sizes.ts";
+import { getRepositoryUrl } from "../../site/data/repository-url.ts";
+import { accessibilityMessages } from "../../site/i18n/accessibility-words.ts";
+import {
+  base,
+  dist,
+  listContentPages,
+  listSiteFiles,
+  readSiteFile,
+} from "../support/built-site.ts";
+import { readHostHeaders } from "./support/host-headers.ts";
 
-let pages: readonly MadePage[] = [];
+let pages: readonly BuiltPage[] = [];
 let files: ReadonlySet<string> = new Set();
 
 beforeAll(() => {
   expect(existsSync(dist), `${dist} is built first`).toBe(true);
-  pages = lastingPages();
+  pages = listContentPages();
   // The tests below loop over the pages of each language.
-  expect(pages.map(languageOf)).toEqual(expect.arrayContaining(["en", "ja"]));
-  files = new Set(builtFiles());
+  expect(pages.map(getLanguage)).toEqual(expect.arrayContaining(["en", "ja"]));
+  files = new Set(listSiteFiles());
 });
 
 const manifest = decodeManifest(readFileSync("deploy-manifest.json", "utf8"));
 
-test("what a page leads to is there, under the base, and every run has its pages", () => {
-  const found = checkSite(dist, base, manifest.runs);
-  expect(found.map(({ file, sentence }) => `${file} ${sentence}`)).toEqual([]);
+test("every link resolves under the base path, and every run has its pages", () => {
+  const problems = checkSite(dist, base, manifest.runs);
+  expect(problems.map(({ file, message }) => `${file} ${message}`)).toEqual([]);
 });
 
-describe("pages", () => {
-  test("say their language, and link to themselves in every language", () => {
-    for (const { address, html } of pages.filter((page) => languageOf(page) !== undefined)) {
-      const language = languageOf({ address });
-      expect(html, address).toContain(`<html lang="${language}">`);
+describe("the built pages", () => {
+  test("declare their language and link to their version in every language", () => {
+    for (const { url, html } of pages.filter((page) => getLanguage(page) !== undefined)) {
+      const language = getLanguage({ url });
+      expect(html, url).toContain(`<html lang="${language}">`);
       for (const other of ["en", "ja"]) {
-        const twin = address.replace(`${base}${language}/`, `${base}${other}/`);
-        expect(files.has(fileOf(twin)), twin).toBe(true);
-        expect(html, address).toMatch(
-          new RegExp(`<link rel="alternate" hreflang="${other}" href="https?://[^"]*${twin}"`),
+        const translationUrl = url.replace(`${base}${language}/`, `${base}${other}/`);
+        expect(files.has(toFilePath(translationUrl)), translationUrl).toBe(true);
+        expect(html, url).toMatch(
+          new RegExp(
+            `<link rel="alternate" hreflang="${other}" href="https?://[^"]*${translationUrl}"`,
+          ),
         );
       }
     }
   });
 
-  test("carry a policy, and no style or handler that the policy would refuse", () => {
-    for (const { address, html } of pages) {
-      expect(html, address).toMatch(/http-equiv="content-security-policy"/);
-      expect(html.match(/<[^>]*\sstyle=/)?.[0], address).toBeUndefined();
-      expect(html.match(/<[^>]*\son[a-z]+=/)?.[0], address).toBeUndefined();
+  test("have a content security policy, and no inline style or handler that it would block", () => {
+    for (const { url, html } of pages) {
+      expect(html, url).toMatch(/http-equiv="content-security-policy"/);
+      expect(html.match(/<[^>]*\sstyle=/)?.[0], url).toBeUndefined();
+      expect(html.match(/<[^>]*\son[a-z]+=/)?.[0], url).toBeUndefined();
     }
   });
 
-  test("link the source repository, or none where none is named", () => {
-    const repository = repositoryAddress();
-    for (const { address, html } of pages) {
+  test("link to the source repository only if one is configured", () => {
+    const repository = getRepositoryUrl();
+    for (const { url, html } of pages) {
       const [, link] =
         /<a href="([^"]*)"[^>]*>(?:Source repository|ソースのリポジトリ)</.exec(html) ?? [];
-      expect(link, address).toBe(repository);
+      expect(link, url).toBe(repository);
     }
   });
 
-  test("tell nobody to run a program by its name alone, which fetches a stranger's", () => {
-    // A published source says what it says.
-    for (const { address, html } of pages.filter((it) => !it.address.includes("/sources/"))) {
-      expect(html.match(/npx (?:yichus|evenly|receipts)\b/)?.[0], address).toBeUndefined();
+  test("never suggest running npx with a bare package name, which would download a third party's package", () => {
+    // Source pages show their files verbatim.
+    for (const { url, html } of pages.filter((it) => !it.url.includes("/sources/"))) {
+      expect(html.match(/npx (?:yichus|evenly|receipts)\b/)?.[0], url).toBeUndefined();
     }
   });
 
-  test("are in the sitemap, once a language, with their translations", () => {
-    const map = builtBytes("sitemap-0.xml").toString();
-    for (const { address } of pages.filter((page) => languageOf(page) !== undefined)) {
-      expect(map, address).toMatch(new RegExp(`<loc>https?://[^<]*${address}</loc>`));
-      const entry = map.split("<url>").find((it) => it.includes(`${address}</loc>`)) ?? "";
+  test("are listed in the sitemap once per language, with their translations", () => {
+    const sitemap = readSiteFile("sitemap-0.xml").toString();
+    for (const { url } of pages.filter((page) => getLanguage(page) !== undefined)) {
+      expect(sitemap, url).toMatch(new RegExp(`<loc>https?://[^<]*${url}</loc>`));
+      const entry = sitemap.split("<url>").find((it) => it.includes(`${url}</loc>`)) ?? "";
       const languages = [...entry.matchAll(/hreflang="([^"]*)"/g)].map((match) => match[1]);
-      expect(languages, address).toEqual(["en", "ja"]);
+      expect(languages, url).toEqual(["en", "ja"]);
     }
-    expect(map).not.toContain("/404");
+    expect(sitemap).not.toContain("/404");
   });
 
-  test("let nothing be evaluated, and no WebAssembly run, but in workers of their own policy", () => {
-    for (const { address, html } of pages) {
-      expect(/<meta[^>]*content-security-policy[^>]*>/.exec(html)?.[0], address).not.toMatch(
-        /-eval/,
-      );
+  test("allow neither eval nor WebAssembly in their own content security policy", () => {
+    for (const { url, html } of pages) {
+      expect(/<meta[^>]*content-security-policy[^>]*>/.exec(html)?.[0], url).not.toMatch(/-eval/);
     }
   });
 
-  test("take about as long to read in either language", () => {
-    const minutes = ({ html }: MadePage) =>
+  test("estimate a similar reading time in both languages", () => {
+    const minutes = ({ html }: BuiltPage) =>
       Number(/(?:約 )?(\d+) (?:min read|分)<\/span>/.exec(html)?.[1]);
-    const posts = pages.filter(({ address }) => /\/en\/blog\/[^/]+\//.test(address));
+    const posts = pages.filter(({ url }) => /\/en\/blog\/[^/]+\//.test(url));
     expect(posts.length).toBeGreaterThan(0);
     for (const post of posts) {
-      const address = post.address.replace("/en/", "/ja/");
-      const translated = pages.find((page) => page.address === address);
-      if (translated === undefined) throw new Error(`${address} is not there`);
-      const share = minutes(translated) / minutes(post);
-      expect(Math.abs(Math.log(share)), `${address}: ${share}`).toBeLessThan(Math.log(1.3));
+      const url = post.url.replace("/en/", "/ja/");
+      const translated = pages.find((page) => page.url === url);
+      if (translated === undefined) throw new Error(`${url} is not there`);
+      const ratio = minutes(translated) / minutes(post);
+      expect(Math.abs(Math.log(ratio)), `${url}: ${ratio}`).toBeLessThan(Math.log(1.3));
     }
   });
 
-  test("hold no space between two Japanese characters at the end of a source line", () => {
+  test("have no line break between two Japanese characters, which would render as a space", () => {
     const kana = "[\\p{Script=Hiragana}\\p{Script=Katakana}\\p{Script=Han}。、]";
     const gap = new RegExp(`${kana}\\n\\s*${kana}`, "u");
-    for (const { address, html } of pages.filter((page) => languageOf(page) === "ja")) {
+    for (const { url, html } of pages.filter((page) => getLanguage(page) === "ja")) {
       const prose = html.replaceAll(/<(pre|code)\b[\s\S]*?<\/\1>/g, "");
-      expect(prose.match(gap)?.[0], address).toBeUndefined();
-      expect(prose.match(/\*\*/)?.[0], `${address} shows its Markdown`).toBeUndefined();
+      expect(prose.match(gap)?.[0], url).toBeUndefined();
+      expect(prose.match(/\*\*/)?.[0], `${url} shows its Markdown`).toBeUndefined();
     }
   });
 
-  test("stay within their weight, and so does what they load on demand", () => {
-    const weights = weigh(dist, base, pages);
-    expect(weights.pages).toHaveLength(pages.length);
-    expect(overweight(weights)).toEqual([]);
+  test("stay within their size budget, including what they load on demand", () => {
+    const sizes = measurePageSizes(dist, base, pages);
+    expect(sizes.pages).toHaveLength(pages.length);
+    expect(findExceededBudgets(sizes)).toEqual([]);
   });
 
-  test("publish what each kind of them weighs", () => {
-    const published = JSON.parse(builtBytes("evidence/weights.json").toString());
-    const kinds = pages.filter(({ address }) => pageKinds.includes(address.slice(base.length)));
+  test("have the size of each page kind published in evidence/weights.json", () => {
+    const published = JSON.parse(readSiteFile("evidence/weights.json").toString());
+    const kinds = pages.filter(({ url }) => pageKinds.includes(url.slice(base.length)));
     expect(kinds).toHaveLength(pageKinds.length);
-    expect(published).toEqual(weigh(dist, base, kinds));
+    expect(published).toEqual(measurePageSizes(dist, base, kinds));
   });
 
   test.each(["en", "ja"] as const)(
-    "have a name in %s for each part that is weighed",
+    "have a label in %s for each feature in the size report",
     (language) => {
-      const { parts } = JSON.parse(builtBytes("evidence/weights.json").toString());
-      const named = Object.keys(accessibilityWords[language].weightTable.partNames);
-      expect(named).toEqual(parts.map(({ part }: { part: string }) => part));
+      const { parts } = JSON.parse(readSiteFile("evidence/weights.json").toString());
+      const partNames = Object.keys(accessibilityMessages[language].weightTable.partNames);
+      expect(partNames).toEqual(parts.map(({ part }: { part: string }) => part));
     },
   );
 
-  test("load a database from four files that are published once", () => {
+  test("load the database from four files that are published only once", () => {
     expect([...files].filter((name) => name.startsWith("database/"))).toHaveLength(4);
     expect([...files].filter((name) => /pglite.*\.(wasm|data)$|initdb/.test(name))).toEqual([]);
   });
 });
 
-describe("what is served beside the pages", () => {
+describe("the files published beside the pages", () => {
   test("every artifact has the bytes that were accepted", () => {
     for (const { id, products, byproducts } of manifest.runs) {
       for (const { name, digest } of products) {
@@ -152,16 +158,16 @@ describe("what is served beside the pages", () => {
     }
   });
 
-  test("every source has the bytes that the run was given", () => {
+  test("every published source is identical to the run's input", () => {
     for (const { materials } of manifest.runs) {
       for (const { name } of materials) {
-        expect(builtBytes(`sources/${name}`).equals(readFileSync(name)), name).toBe(true);
+        expect(readSiteFile(`sources/${name}`).equals(readFileSync(name)), name).toBe(true);
       }
     }
   });
 
   test("the checksum list agrees with the files", () => {
-    const lines = builtBytes("SHA256SUMS").toString().trimEnd().split("\n");
+    const lines = readSiteFile("SHA256SUMS").toString().trimEnd().split("\n");
     for (const line of lines) {
       const [digest, name = ""] = line.split("  ");
       expect(sha256(name), name).toBe(digest);
@@ -170,31 +176,31 @@ describe("what is served beside the pages", () => {
 });
 
 function sha256(name: string): string {
-  return createHash("sha256").update(builtBytes(name)).digest("hex");
+  return createHash("sha256").update(readSiteFile(name)).digest("hex");
 }
 
-/** `/receipts/en/` is the file `en/index.html` of the built folder. */
-function fileOf(pathname: string): string {
+/** Returns the built file for a URL path: `en/index.html` for `/receipts/en/`. */
+function toFilePath(pathname: string): string {
   const name = pathname.startsWith(base) ? pathname.slice(base.length) : `../${pathname}`;
   return name === "" || name.endsWith("/") ? path.posix.join(name, "index.html") : name;
 }
 
-function languageOf({ address }: Pick<MadePage, "address">): string | undefined {
-  return /^(en|ja)\//.exec(address.slice(base.length))?.[1];
+function getLanguage({ url }: Pick<BuiltPage, "url">): string | undefined {
+  return /^(en|ja)\//.exec(url.slice(base.length))?.[1];
 }
 
-test("every worker has a policy of its own, and no page loses the one against frames", () => {
-  const headersOf = hostHeaders(dist);
+test("every worker has its own content security policy, and every file keeps frame-ancestors 'none'", () => {
+  const getHeaders = readHostHeaders(dist);
   const workers = [...files].filter((name) => /\.worker-[^/]+\.js$/.test(name));
   expect(workers.length).toBeGreaterThan(4);
   for (const name of workers) {
-    const policies = headersOf(`/${name}`)["content-security-policy"]?.split(", ");
+    const policies = getHeaders(`/${name}`)["content-security-policy"]?.split(", ");
     expect(policies, name).toEqual([
       "frame-ancestors 'none'",
       expect.stringMatching(/^default-src 'none'; script-src 'self'/),
     ]);
   }
   for (const name of ["en/index.html", "audit.mjs", "404.html"]) {
-    expect(headersOf(`/${name}`)["content-security-policy"]).toBe("frame-ancestors 'none'");
+    expect(getHeaders(`/${name}`)["content-security-policy"]).toBe("frame-ancestors 'none'");
   }
 });

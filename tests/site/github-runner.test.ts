@@ -3,10 +3,10 @@ import os from "node:os";
 import path from "node:path";
 import { afterAll, afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { japaneseFont, requireChromium } from "../../scripts/browser.ts";
-import { objections, readWithAxe } from "../../scripts/pages/axe.ts";
+import { listViolations, runAxe } from "../../scripts/pages/axe.ts";
 import { pageKinds } from "../../scripts/pages/page-kinds.ts";
 import { base, dist } from "../support/built-site.ts";
-import { forShortVisits, openBrowser } from "./support/browser.ts";
+import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
 import { serveSite } from "./support/static-server.ts";
 
 // GitHub's Ubuntu runners have no Japanese font, and their `chromium` is a symbolic link.
@@ -24,7 +24,7 @@ test("a Chromium that is started through a symbolic link receives clicks", async
   const link = path.join(scratch, path.basename(target));
   symlinkSync(target, link);
   vi.stubEnv("CHROME_PATH", link);
-  const browser = await openBrowser(forShortVisits());
+  const browser = await openBrowser(getTestBrowserArgs());
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
   await page.setContent('<input type="checkbox">');
@@ -41,17 +41,17 @@ test("without a Japanese font, each accessible name on a Japanese page contains 
     `<fontconfig><include>/etc/fonts/fonts.conf</include><selectfont><rejectfont>${japanese}</rejectfont></selectfont></fontconfig>`,
   );
   vi.stubEnv("FONTCONFIG_FILE", config);
-  expect(japaneseFont.here()).toBe(false);
+  expect(japaneseFont.isInstalled()).toBe(false);
   const server = await serveSite(dist, base);
   onTestFinished(() => server.close());
-  const browser = await openBrowser(forShortVisits({ draws: false }));
+  const browser = await openBrowser(getTestBrowserArgs({ draws: false }));
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
   const paths = new Set(pageKinds.map((kind) => kind.replace(/^\w+\//, "ja/")));
   expect(paths.size).toBeGreaterThan(0);
   for (const each of paths) {
     await page.goto(`${server.origin}${base}${each}`);
-    const report = await readWithAxe(page, { rules: ["label-content-name-mismatch"] });
-    expect(objections(report), each).toEqual([]);
+    const report = await runAxe(page, { rules: ["label-content-name-mismatch"] });
+    expect(listViolations(report), each).toEqual([]);
   }
 });

@@ -2,16 +2,16 @@ import type { Browser, Page } from "playwright-core";
 import { addressPlace, audit } from "receipts/audit/standalone/index.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findNginx, serveWithNginx } from "../../scripts/servers/nginx.ts";
-import { base, builtFiles, dist } from "../support/built-site.ts";
-import { forShortVisits, openBrowser } from "./support/browser.ts";
+import { base, dist, listSiteFiles } from "../support/built-site.ts";
+import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
 
-// The built site on a host of others, with the settings that its packages bring.
+// Serves the built site with a third-party web server in its packaged configuration.
 
 const nginx = findNginx();
 
-test("robots.txt is there where crawlers read it, at the root of a host, and else left out", () => {
-  expect(builtFiles().includes("robots.txt")).toBe(base === "/");
+test("robots.txt is published only when the site is at the root of its host", () => {
+  expect(listSiteFiles().includes("robots.txt")).toBe(base === "/");
 });
 
 describe.skipIf(nginx === undefined)("on nginx", () => {
@@ -19,24 +19,24 @@ describe.skipIf(nginx === undefined)("on nginx", () => {
   let browser: Browser;
   beforeAll(async () => {
     if (nginx !== undefined) host = await serveWithNginx(nginx, dist, base);
-    browser = await openBrowser(forShortVisits({ draws: false }));
+    browser = await openBrowser(getTestBrowserArgs({ draws: false }));
   });
   afterAll(async () => {
     await browser?.close();
     await host?.stop();
   });
 
-  test("the site is an intact copy, and what the host keeps to itself is said", async () => {
+  test("the site passes the audit, which notes that the host does not serve 404.html", async () => {
     const report = await audit(addressPlace(`${host.origin}${base}`));
     expect(report.problems).toEqual([]);
     expect(report.status).toBe(0);
-    const kept = report.notChecked.filter(({ gap }) => gap === "kept by the host");
-    expect(kept.map(({ sentence }) => sentence)).toEqual([
+    const hostReserved = report.notChecked.filter(({ gap }) => gap === "kept by the host");
+    expect(hostReserved.map(({ sentence: message }) => message)).toEqual([
       "404.html: this host does not serve it. Audit a directory to check it.",
     ]);
   });
 
-  test("the audit page finds its program, and every script that pages load is one to the host", async () => {
+  test("the audit page loads its script, and every script is served with a JavaScript media type", async () => {
     const page = await browser.newPage();
     const scripts: string[] = [];
     page.on("response", async (response) => {
@@ -52,15 +52,15 @@ describe.skipIf(nginx === undefined)("on nginx", () => {
   });
 });
 
-describe("over plain http, as in a network of one's own", () => {
+describe("over plain HTTP, as on a local network", () => {
   let host: SiteServer;
   let browser: Browser;
   let page: Page;
   beforeAll(async () => {
     host = await serveSite(dist, base);
-    // Localhost counts as secure, so this machine gets another name.
+    // Localhost counts as a secure context, so use another name for this machine.
     browser = await openBrowser([
-      ...forShortVisits({ draws: false }),
+      ...getTestBrowserArgs({ draws: false }),
       "--host-resolver-rules=MAP lan.test 127.0.0.1",
     ]);
     page = await browser.newPage();
@@ -75,9 +75,12 @@ describe("over plain http, as in a network of one's own", () => {
     ["en/demos/ledger-live/", "Open PostgreSQL"],
     ["en/runs/admission/escrow/", "Run it"],
     ["en/sources/content/demos/admission/batch-sample.json/", "Copy"],
-  ] as const)("%s says why it can't: %s", async ([address, label]) => {
-    await page.goto(`${host.origin.replace("127.0.0.1", "lan.test")}${base}${address}`);
-    await page.locator("main").getByRole("button", { name: label }).first().press("Enter");
-    await page.locator("main").getByText("This page was loaded over plain http").waitFor();
-  });
+  ] as const)(
+    "on %s, the button %s explains that it cannot work over plain HTTP",
+    async ([pagePath, label]) => {
+      await page.goto(`${host.origin.replace("127.0.0.1", "lan.test")}${base}${pagePath}`);
+      await page.locator("main").getByRole("button", { name: label }).first().press("Enter");
+      await page.locator("main").getByText("This page was loaded over plain http").waitFor();
+    },
+  );
 });

@@ -1,25 +1,30 @@
 import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, test } from "vitest";
-import { type Walk, walk } from "./support/keyboard-walk.ts";
-import { openedSite } from "./support/opened-site.ts";
-import { sharedTab } from "./support/shared-tab.ts";
+import { type KeyboardWalk, walkByKeyboard } from "./support/keyboard-walk.ts";
+import { createSharedTab } from "./support/shared-tab.ts";
+import { setUpSite } from "./support/site-fixture.ts";
 
-// Each demo from its first control to its last with nothing but a keyboard. The ledger in the tab and the
-// interleavings are walked through where their own tests have them open.
+// Tabs through each demo from its first control to its last. The live ledger and the interleavings demo are covered in
+// their own test files, which already have them open.
 
-const site = openedSite();
-const freshTab = sharedTab(site);
+const site = setUpSite();
+const freshTab = createSharedTab(site);
 let page: Page;
 
 beforeEach(async () => {
-  // What takes the focus is in sight at once, and not after a while of scrolling.
+  // Reduced motion brings a focused element into view at once, without smooth scrolling.
   page = await freshTab({ reducedMotion: "reduce" });
 });
 
-const open = (path: string) => page.goto(site.address(path));
-const whole: Omit<Walk, "stops"> = { missed: [], backward: [], unseen: [], leaves: true };
+const open = (path: string) => page.goto(site.url(path));
+const cleanWalk: Omit<KeyboardWalk, "stops"> = {
+  missed: [],
+  backward: [],
+  unseen: [],
+  leaves: true,
+};
 
-/** Moves on until something is in focus, at most as often as there are stops. */
+/** Presses Tab until an element that matches the selector has the focus. Throws after 60 presses. */
 async function tabTo(selector: string): Promise<void> {
   for (let pressed = 0; pressed < 60; pressed += 1) {
     await page.keyboard.press("Tab");
@@ -28,34 +33,34 @@ async function tabTo(selector: string): Promise<void> {
   throw new Error(`the keyboard does not reach ${selector}`);
 }
 
-describe("by keyboard alone", () => {
+describe("with only a keyboard", () => {
   test.each([
-    ["the frame of a page", "en/", ".site-header"],
-    ["searching", "ja/search/", ".search"],
+    ["the site header", "en/", ".site-header"],
+    ["the search page", "ja/search/", ".search"],
     ["the audit", "en/audit/", "audit-here"],
-    ["repeating a run", "en/runs/admission/escrow/", "rerun-here"],
-    ["the gallery of sabotage", "ja/demos/break-it/", "rerun-here"],
-  ])("%s: every control is a stop, in order, and seen", async (_, path, part) => {
+    ["the rerun widget", "en/runs/admission/escrow/", "rerun-here"],
+    ["the break-it gallery", "ja/demos/break-it/", "rerun-here"],
+  ])("%s: Tab reaches every control in order, with a visible focus", async (_, path, part) => {
     await open(path);
     await page.locator(`${part} :is(button, input)`).first().waitFor();
-    const { stops, ...rest } = await walk(page, part);
-    expect(rest).toEqual(whole);
+    const { stops, ...rest } = await walkByKeyboard(page, part);
+    expect(rest).toEqual(cleanWalk);
     expect(stops.length).toBeGreaterThan(0);
   });
 
-  test("the admission demo: every control with the editor open, which lets go again", async () => {
+  test("the admission demo: Tab reaches every control with the editor open, and leaves the editor again", async () => {
     await open("en/demos/admission/");
     await page.locator("admission-workbench input[value=generated]").press("Space");
     await page.locator("admission-workbench button[data-does=editor]").press("Enter");
     await page.locator("admission-workbench .cm-content").waitFor();
-    const { stops, ...rest } = await walk(page, "admission-workbench");
-    expect(rest).toEqual(whole);
+    const { stops, ...rest } = await walkByKeyboard(page, "admission-workbench");
+    expect(rest).toEqual(cleanWalk);
     for (const part of ["input hotShare", "input parity", "Decide", "Copy link", "batch-sample"]) {
       expect(stops.join("\n")).toContain(part);
     }
   });
 
-  test("the admission demo: settings are made and a batch is decided", async () => {
+  test("the admission demo: the settings can be changed and a batch decided", async () => {
     await open("en/demos/admission/#run-it-here");
     await tabTo("admission-workbench input[type=radio]");
     await page.keyboard.press("ArrowRight");
@@ -73,7 +78,7 @@ describe("by keyboard alone", () => {
     expect(page.url()).toContain("parity=1");
   });
 
-  test("the gallery: a sabotage is done again", async () => {
+  test("the break-it gallery: an example can be rerun", async () => {
     await open("en/demos/break-it/");
     await tabTo("rerun-here button.go");
     await page.keyboard.press("Enter");

@@ -1,24 +1,24 @@
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { objectionsInBothColours } from "../../scripts/pages/axe.ts";
-import { builtBytes, builtFiles } from "../support/built-site.ts";
-import { walk } from "./support/keyboard-walk.ts";
-import { openedSite } from "./support/opened-site.ts";
-import { ownTab, sharedTab } from "./support/shared-tab.ts";
+import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
+import { listSiteFiles, readSiteFile } from "../support/built-site.ts";
+import { walkByKeyboard } from "./support/keyboard-walk.ts";
+import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
+import { setUpSite } from "./support/site-fixture.ts";
 
-// The ledger in the tab, in a real browser: one that is opened once and worked at by keyboard, and
-// others that do not get as far as that.
+// Tests the live ledger in a real browser: one that is opened once and operated by keyboard, and others that fail to
+// open.
 
 const path = "en/demos/ledger-live/";
 const workerScript = "**/_astro/live-ledger.worker-*.js";
-const engine = "**/database/engine.wasm-*.packed";
+const engineFile = "**/database/engine.wasm-*.packed";
 
-const site = openedSite({ draws: false });
+const site = setUpSite({ draws: false });
 
-describe("an open ledger", () => {
+describe("the live ledger", () => {
   let context: BrowserContext;
   let page: Page;
-  const complaints: string[] = [];
+  const pageErrors: string[] = [];
   const requests: string[] = [];
 
   beforeAll(async () => {
@@ -28,15 +28,15 @@ describe("an open ledger", () => {
     });
     page = await context.newPage();
     page.on("console", (message) => {
-      if (message.type() === "error") complaints.push(message.text());
+      if (message.type() === "error") pageErrors.push(message.text());
     });
-    page.on("pageerror", (error) => complaints.push(error.message));
+    page.on("pageerror", (error) => pageErrors.push(error.message));
     page.on("dialog", (dialog) => {
-      complaints.push(`a dialog: ${dialog.message()}`);
+      pageErrors.push(`a dialog: ${dialog.message()}`);
       void dialog.dismiss();
     });
     page.on("request", (request) => requests.push(request.url()));
-    await page.goto(site.address(path));
+    await page.goto(site.url(path));
   });
 
   afterAll(() => context?.close());
@@ -46,7 +46,7 @@ describe("an open ledger", () => {
     await page.locator("ledger-live .ledger-page").waitFor();
   }
 
-  /** Moves on with the tabulator until something is in focus, as somebody without a mouse does. */
+  /** Presses Tab until an element that matches the selector has the focus, as a keyboard user does. */
   async function tabTo(selector: string): Promise<void> {
     for (let pressed = 0; pressed < 80; pressed += 1) {
       await page.keyboard.press("Tab");
@@ -56,22 +56,25 @@ describe("an open ledger", () => {
     throw new Error(`the keyboard does not reach ${selector}`);
   }
 
-  const part = (title: string) => page.locator("details.part", { hasText: title });
+  const section = (title: string) => page.locator("details.part", { hasText: title });
   const form = (title: string) =>
     page.locator(".form", { has: page.locator(`h4:text-is("${title}")`) });
   const journals = () => page.locator(".journal-list tbody");
-  /** All but transaction ids, which refusals use up too. */
+  /** Returns every table except the transaction ids, which rejected operations also consume. */
   const tables = () =>
     page.locator(".ledger-now :is(.balances, .journals, .feed)").allTextContents();
-  /** Presses a button and gives what is then said in the part it belongs to. */
-  async function said(within: ReturnType<typeof part>, name: string): Promise<string> {
+  /** Presses a button, and returns the status message of its section. */
+  async function pressAndReadStatus(
+    within: ReturnType<typeof section>,
+    name: string,
+  ): Promise<string> {
     await within.getByRole("button", { name, exact: true }).press("Enter");
     const result = within.locator("> [role=status]").first();
     await expect.poll(async () => `${await result.textContent()}`).not.toMatch(/^(Working…)?$/);
     return (await result.textContent()) ?? "";
   }
 
-  test("loads nothing before the button, then PostgreSQL from this host", async () => {
+  test("loads nothing until the button is pressed, then loads PostgreSQL from the same host", async () => {
     expect(requests.filter((it) => /worker|database\//.test(it))).toEqual([]);
     await open();
     const loaded = requests.filter((it) => it.includes("/database/"));
@@ -80,7 +83,7 @@ describe("an open ledger", () => {
       "engine.wasm",
       "ledger.tar",
     ]);
-    const bytes = builtBytes("artifacts/ledger/verify-clean/book.json").length;
+    const bytes = readSiteFile("artifacts/ledger/verify-clean/book.json").length;
     const opened = page.locator(".opened");
     expect(await opened.textContent()).toContain(
       `matches the published book.json byte for byte (${bytes} bytes)`,
@@ -89,7 +92,7 @@ describe("an open ledger", () => {
     expect(await journals().count()).toBe(10);
   });
 
-  test("tells a story by keyboard, and each step is as told", async () => {
+  test("runs the guided tour by keyboard, and each step has the predicted outcome", async () => {
     const steps = [
       "spend",
       "amend",
@@ -113,14 +116,14 @@ describe("an open ledger", () => {
     }
     expect(await journals().count()).toBe(17);
     expect(await page.locator(".feed li").last().textContent()).toContain("No money moved");
-    // A correction and what it corrects lead to each other.
+    // A reversal and the journal that it reverses link to each other.
     const reversal = page.locator("#live-journal-14 a");
     await reversal.press("Enter");
     expect(await page.locator(":target").getAttribute("id")).toBe("live-journal-13");
     expect(await page.locator(":target a").textContent()).toBe("reversed by journal 14");
   });
 
-  test("after a reload is what it was, from the steps that the tab kept", async () => {
+  test("restores its state after a reload from the steps saved in the tab", async () => {
     const before = await tables();
     await page.reload();
     expect(await page.locator("ledger-live").textContent()).toContain("saved steps");
@@ -128,33 +131,39 @@ describe("an open ledger", () => {
     expect(await tables()).toEqual(before);
   });
 
-  test("goes back to its beginning", async () => {
-    const over = part("Undo and reset");
-    await over.locator("summary").press("Enter");
-    expect(await said(over, "Undo the last step")).toContain("The last step was undone");
-    expect(await said(over, "Start over")).toContain("reset to its initial state");
-    expect(await over.textContent()).toContain("Saved steps: 0");
+  test("can undo the last step and reset to its initial state", async () => {
+    const resetSection = section("Undo and reset");
+    await resetSection.locator("summary").press("Enter");
+    expect(await pressAndReadStatus(resetSection, "Undo the last step")).toContain(
+      "The last step was undone",
+    );
+    expect(await pressAndReadStatus(resetSection, "Start over")).toContain(
+      "reset to its initial state",
+    );
+    expect(await resetSection.textContent()).toContain("Saved steps: 0");
     expect(await journals().count()).toBe(10);
   });
 
-  test("takes markup for text, in names and in titles", async () => {
-    await part("Record your own events").locator("> summary").press("Enter");
-    const joining = form("New member");
-    await joining.locator("input").fill('<img src="x" onerror="alert(1)">');
-    expect(await said(joining, "Add the member")).toContain(
+  test("shows markup in names and titles as text", async () => {
+    await section("Record your own events").locator("> summary").press("Enter");
+    const memberForm = form("New member");
+    await memberForm.locator("input").fill('<img src="x" onerror="alert(1)">');
+    expect(await pressAndReadStatus(memberForm, "Add the member")).toContain(
       '<img src="x" onerror="alert(1)"> is now a',
     );
     const expense = form("Expense");
     await expense.getByLabel("Description").fill("<script>alert(2)</script>");
     await expense.getByLabel("Asha: Paid").fill("1000");
-    expect(await said(expense, "Add the expense")).toContain("<script>alert(2)</script>");
+    expect(await pressAndReadStatus(expense, "Add the expense")).toContain(
+      "<script>alert(2)</script>",
+    );
     expect(await page.locator("ledger-live :is(img, script)").count()).toBe(0);
     expect(await page.locator(".ledger-now .balances th").allTextContents()).toContain(
       '<img src="x" onerror="alert(1)">',
     );
   });
 
-  test("adds expenses in all five ways to share, with several payers, and amends one", async () => {
+  test("adds expenses with all five split modes and several payers, and amends one", async () => {
     const expense = form("Expense");
     await expense.getByLabel("Description").fill("Five ways");
     await expense.getByLabel("Currency").selectOption("KWD");
@@ -172,51 +181,59 @@ describe("an open ledger", () => {
         await expense.getByLabel(`Jonas: ${label}`).fill(first);
         await expense.getByLabel(`Mika: ${label}`).fill(second);
       }
-      expect(await said(expense, "Add the expense"), mode).toMatch(
+      expect(await pressAndReadStatus(expense, "Add the expense"), mode).toMatch(
         new RegExp(`^Appended journal \\d+: Expense “Five ways”, ${lines} postings\\.`),
       );
     }
-    const correcting = form("Amend an expense");
-    await correcting.getByRole("button", { name: "Edit in the form" }).press("Enter");
+    const amendForm = form("Amend an expense");
+    await amendForm.getByRole("button", { name: "Edit in the form" }).press("Enter");
     expect(await expense.getByLabel("Description").inputValue()).toBe(
       "Rail passes, booked from Pune",
     );
     await expense.getByLabel("Asha: Paid").fill("32000.50");
-    expect(await said(expense, "Save as version 2")).toMatch(/reversal.*Expense “Rail/);
-    expect(await said(correcting, "Delete")).toContain("Expense reversal");
-    expect(await said(correcting, "Reverse the payment")).toContain("Payment reversal");
+    expect(await pressAndReadStatus(expense, "Save as version 2")).toMatch(
+      /reversal.*Expense “Rail/,
+    );
+    expect(await pressAndReadStatus(amendForm, "Delete")).toContain("Expense reversal");
+    expect(await pressAndReadStatus(amendForm, "Reverse the payment")).toContain(
+      "Payment reversal",
+    );
   });
 
-  test("says in the program's words why it does not take something", async () => {
+  test("shows the program's error message for an invalid expense", async () => {
     const expense = form("Expense");
     await expense.getByLabel("Currency").selectOption("JPY");
     await expense.getByLabel("Split").selectOption("exact");
     await expense.getByLabel("Asha: Paid").fill("10.5");
-    expect(await said(expense, "Add the expense")).toContain(
+    expect(await pressAndReadStatus(expense, "Add the expense")).toContain(
       "Asha: “10.5” is not a valid JPY amount. JPY has 0 decimal places.",
     );
     await expense.getByLabel("Asha: Paid").fill("10");
     await expense.getByLabel("Jonas: Paid").fill("");
-    expect(await said(expense, "Add the expense")).toContain("evenly:");
+    expect(await pressAndReadStatus(expense, "Add the expense")).toContain("evenly:");
   });
 
-  test("shows an event in the outbox until the relay hands it over", async () => {
+  test("shows an event as pending in the outbox until the relay delivers it", async () => {
     const relay = form("Relay");
     await relay.getByLabel("Deliver events immediately").press("Space");
     const transfer = form("Payment or write-off");
     await transfer.getByLabel("Amount").fill("700");
-    expect(await said(transfer, "Write off the debt")).toContain("there is no journal yet");
+    expect(await pressAndReadStatus(transfer, "Write off the debt")).toContain(
+      "there is no journal yet",
+    );
     const last = page.locator(".outbox tbody tr").last();
     expect(await last.textContent()).toContain("pending");
-    expect(await said(relay, "Deliver pending events")).toContain("Events delivered: 1.");
+    expect(await pressAndReadStatus(relay, "Deliver pending events")).toContain(
+      "Events delivered: 1.",
+    );
     expect(await last.textContent()).toMatch(/delivered.*write_off:/);
     await relay.getByLabel("Deliver events immediately").press("Space");
   });
 
-  test("refuses every tampering in the database's own words", async () => {
-    const tamper = part("Try to rewrite history");
+  test("rejects every tampering attempt with PostgreSQL's error message", async () => {
+    const tamper = section("Try to rewrite history");
     await tamper.locator("> summary").press("Enter");
-    for (const [name, words] of [
+    for (const [name, message] of [
       ["The application updates an amount", "42501: permission denied for table postings"],
       ["The application deletes a journal", "42501: permission denied for table journals"],
       ["The application truncates the outbox", "42501: permission denied for table outbox"],
@@ -225,36 +242,42 @@ describe("an open ledger", () => {
       ["The application adds a posting to an old journal", "23514: new row for relation"],
       ["The owner updates an amount", "LG001: postings is append-only: UPDATE is refused"],
     ] as const) {
-      expect(await said(tamper, name)).toContain(words);
+      expect(await pressAndReadStatus(tamper, name)).toContain(message);
     }
   });
 
-  test("broken by its owner, is verified, and rebuilt as far as it can be", async () => {
-    const breaking = part("Corrupt it as the owner");
-    await breaking.locator("> summary").press("Enter");
-    expect(await said(breaking, "Verify the ledger")).toContain("No problems found");
-    await said(breaking, "Delete all balances");
+  test("detects corruption by the owner, and rebuilds what can be rebuilt", async () => {
+    const corruptSection = section("Corrupt it as the owner");
+    await corruptSection.locator("> summary").press("Enter");
+    expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toContain(
+      "No problems found",
+    );
+    await pressAndReadStatus(corruptSection, "Delete all balances");
     expect(await page.locator(".ledger-now .balances td").count()).toBe(0);
-    expect(await said(breaking, "Verify the ledger")).toMatch(
+    expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toMatch(
       /Failed checks: 1.*balances that differ.*no row/,
     );
-    expect(await said(breaking, "Rebuild the balances")).toMatch(
+    expect(await pressAndReadStatus(corruptSection, "Rebuild the balances")).toMatch(
       /postings again.*No problems found/,
     );
-    await said(breaking, "Delete a journal from the middle");
-    expect(await said(breaking, "Verify the ledger")).toContain(
+    await pressAndReadStatus(corruptSection, "Delete a journal from the middle");
+    expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toContain(
       "journals that break the hash chain",
     );
-    expect(await said(breaking, "Rebuild the balances")).toMatch(/cannot repair.*problem sequence/);
-    await said(part("Undo and reset"), "Undo the last step");
-    await said(part("Undo and reset"), "Undo the last step");
-    expect(await said(breaking, "Verify the ledger")).toContain("No problems found");
+    expect(await pressAndReadStatus(corruptSection, "Rebuild the balances")).toMatch(
+      /cannot repair.*problem sequence/,
+    );
+    await pressAndReadStatus(section("Undo and reset"), "Undo the last step");
+    await pressAndReadStatus(section("Undo and reset"), "Undo the last step");
+    expect(await pressAndReadStatus(corruptSection, "Verify the ledger")).toContain(
+      "No problems found",
+    );
   });
 
-  test("answers one statement that reads, and lets nothing else out of the console", async () => {
-    const console = part("SQL console");
+  test("allows only a single read-only statement in the SQL console", async () => {
+    const console = section("SQL console");
     await console.locator("> summary").press("Enter");
-    for (const [sql, words] of [
+    for (const [sql, message] of [
       ["select count(*) as n from journals", "Rows: 1."],
       ["select 1; delete from balances", "42601: cannot insert multiple commands"],
       ["delete from balances", "25006: cannot execute DELETE in a read-only transaction"],
@@ -267,13 +290,13 @@ describe("an open ledger", () => {
       ["selec", "42601: syntax error"],
     ] as const) {
       await console.locator("textarea").fill(sql);
-      expect(await said(console, "Run"), sql).toContain(words);
+      expect(await pressAndReadStatus(console, "Run"), sql).toContain(message);
     }
   });
 
-  test("is ended with an endless statement, and opened again with every step", async () => {
+  test("restarts and replays every step when the reader stops an endless statement", async () => {
     const before = await tables();
-    const console = part("SQL console");
+    const console = section("SQL console");
     await console.locator("textarea").fill("select pg_sleep(86400)");
     await console.locator("textarea").press("Control+Enter");
     await console.getByRole("button", { name: "Stop" }).press("Enter");
@@ -286,8 +309,8 @@ describe("an open ledger", () => {
     expect(await tables()).toEqual(before);
   });
 
-  test("ends a statement that takes too long by itself", async () => {
-    const console = part("SQL console");
+  test("times out a statement after 10 seconds", async () => {
+    const console = section("SQL console");
     await page.clock.install();
     await console.locator("textarea").fill("select count(*) from generate_series(1, 1e15)");
     await console.locator("textarea").press("Control+Enter");
@@ -295,7 +318,7 @@ describe("an open ledger", () => {
     await console.getByText("timed out after 10 seconds").waitFor();
   });
 
-  test("begins anew when it cannot be read after the steps that were kept", async () => {
+  test("starts over when replaying the saved steps leaves it unreadable", async () => {
     await page.evaluate(() => {
       const step = { tag: "statements", as: "owner", sql: "drop table journals cascade" };
       sessionStorage.setItem("ledger-live/1", JSON.stringify([step]));
@@ -310,21 +333,21 @@ describe("an open ledger", () => {
       await it.press("Enter");
   });
 
-  test("has every control as a stop of the keyboard, in order, and seen", async () => {
+  test("lets Tab reach every control in order, with a visible focus", async () => {
     await page.evaluate(() => {
       for (const it of document.querySelectorAll<HTMLDetailsElement>(".ledger-page details")) {
         it.open = true;
       }
     });
-    const { stops, ...rest } = await walk(page, "ledger-live");
+    const { stops, ...rest } = await walkByKeyboard(page, "ledger-live");
     expect(rest).toEqual({ missed: [], backward: [], unseen: [], leaves: true });
     for (const part of ["button Add the expense", "button Verify the ledger", "button Run"]) {
       expect(stops.join("\n")).toContain(part);
     }
   });
 
-  test("has nothing that axe objects to, in both colours, and fits a phone", async () => {
-    expect(await objectionsInBothColours(page, { within: ["ledger-live"] })).toEqual([]);
+  test("has no axe violations in either colour scheme, and fits a phone", async () => {
+    expect(await listViolationsInBothSchemes(page, { within: ["ledger-live"] })).toEqual([]);
     for (const width of [320, 390]) {
       await page.setViewportSize({ width, height: 800 });
       const excess = await page.evaluate(
@@ -334,14 +357,14 @@ describe("an open ledger", () => {
     }
   });
 
-  test("has asked no other host, and met no refusal by a policy", () => {
-    expect(complaints).toEqual([]);
+  test("has made no cross-origin request and caused no console error", () => {
+    expect(pageErrors).toEqual([]);
     expect(requests.filter((it) => !it.startsWith(site.origin))).toEqual([]);
   });
 });
 
-describe("a ledger that does not open", () => {
-  const freshTab = sharedTab(site);
+describe("the live ledger explains why it did not open", () => {
+  const freshTab = createSharedTab(site);
   const viewport = { width: 390, height: 800 };
   let page: Page;
 
@@ -350,56 +373,63 @@ describe("a ledger that does not open", () => {
   });
 
   async function press(): Promise<void> {
-    await page.goto(site.address(path));
+    await page.goto(site.url(path));
     await page.locator("ledger-live button.go").press("Enter");
   }
 
-  const told = async (words: RegExp) => {
-    await page.locator("ledger-live [role=status]", { hasText: words }).waitFor();
+  const expectFailure = async (message: RegExp) => {
+    await page.locator("ledger-live [role=status]", { hasText: message }).waitFor();
     expect(await page.locator("ledger-live button.stop").isVisible()).toBe(false);
   };
 
-  test("because the reader stopped it while bytes arrived", async () => {
-    await page.route(engine, () => undefined);
+  test("when the reader cancels the download", async () => {
+    await page.route(engineFile, () => undefined);
     await press();
-    const size = builtFiles()
+    const size = listSiteFiles()
       .filter((name) => /^database\/(?:engine|ledger)/.test(name))
-      .reduce((sum, name) => sum + builtBytes(name).length, 0);
-    const written = `${(size / 1_000_000).toFixed(1)} MB`;
-    expect(await page.locator("ledger-live .narrow-only").textContent()).toContain(written);
+      .reduce((sum, name) => sum + readSiteFile(name).length, 0);
+    const formattedSize = `${(size / 1_000_000).toFixed(1)} MB`;
+    expect(await page.locator("ledger-live .narrow-only").textContent()).toContain(formattedSize);
     // The other two files arrive and are counted.
-    const missing = builtFiles().find((name) => name.startsWith("database/engine.wasm"));
-    const here = size - builtBytes(missing ?? "").length;
+    const missing = listSiteFiles().find((name) => name.startsWith("database/engine.wasm"));
+    const receivedBytes = size - readSiteFile(missing ?? "").length;
     await page
-      .locator(".count", { hasText: `${(here / 1_000_000).toFixed(1)} MB of ${written}` })
+      .locator(".count", {
+        hasText: `${(receivedBytes / 1_000_000).toFixed(1)} MB of ${formattedSize}`,
+      })
       .waitFor();
     await page.locator("ledger-live button.stop").press("Enter");
-    await told(/Stopped/);
+    await expectFailure(/Stopped/);
     const go = page.locator("ledger-live button.go");
     expect(await go.evaluate((it) => it === document.activeElement)).toBe(true);
   });
 
-  test("because nothing arrives any more", async () => {
-    page = await ownTab(site, { viewport });
+  test("when the download stalls", async () => {
+    page = await openIsolatedTab(site, { viewport });
     await page.clock.install();
-    await page.route(engine, () => undefined);
+    await page.route(engineFile, () => undefined);
     await press();
     await page.locator(".count", { hasText: "MB of" }).waitFor();
     await page.clock.runFor(31_000);
-    await told(/stalled for 30 seconds/);
+    await expectFailure(/stalled for 30 seconds/);
   });
 
   test.each([
-    ["a file is missing", engine, { status: 404, body: "" }, /the host answered with 404/],
-    ["a file was cut off", engine, { status: 200, body: "\u001f" }, /1 bytes arrived instead of/],
+    ["a file is missing", engineFile, { status: 404, body: "" }, /the host answered with 404/],
+    [
+      "a file is truncated",
+      engineFile,
+      { status: 200, body: "\u001f" },
+      /1 bytes arrived instead of/,
+    ],
     ["the worker is missing", workerScript, { status: 404, body: "" }, /could not be opened/],
-  ] as const)("because %s", async (_, url, answer, words) => {
-    await page.route(url, (route) => route.fulfill(answer));
+  ] as const)("when %s", async (_, url, response, message) => {
+    await page.route(url, (route) => route.fulfill(response));
     await press();
-    await told(words);
+    await expectFailure(message);
   });
 
-  test("because its policy lets the worker run no WebAssembly", async () => {
+  test("when the worker's content security policy forbids WebAssembly", async () => {
     let policy = "";
     await page.route(workerScript, async (route) => {
       const response = await route.fetch();
@@ -411,23 +441,23 @@ describe("a ledger that does not open", () => {
       await route.fulfill({ response, headers });
     });
     await press();
-    await told(/WebAssembly/);
+    await expectFailure(/WebAssembly/);
     expect(policy).toContain("'wasm-unsafe-eval'");
   });
 
-  test("because the worker fails as it starts", async () => {
+  test("when the worker throws on startup", async () => {
     await page.route(workerScript, (route) =>
       route.fulfill({ contentType: "text/javascript", body: 'throw new Error("planted")' }),
     );
     await press();
-    await told(/planted/);
+    await expectFailure(/planted/);
   });
 
-  test("because scripts do not run, leaves a page that reads whole", async () => {
-    const plain = await ownTab(site, { javaScriptEnabled: false });
-    await plain.goto(site.address(path));
-    expect(await plain.locator("ledger-live").isVisible()).toBe(false);
-    expect(await plain.locator("table.balances").isVisible()).toBe(true);
-    expect(await plain.locator("noscript").first().isVisible()).toBe(true);
+  test("when JavaScript is disabled, and shows the static balances instead", async () => {
+    const noScriptPage = await openIsolatedTab(site, { javaScriptEnabled: false });
+    await noScriptPage.goto(site.url(path));
+    expect(await noScriptPage.locator("ledger-live").isVisible()).toBe(false);
+    expect(await noScriptPage.locator("table.balances").isVisible()).toBe(true);
+    expect(await noScriptPage.locator("noscript").first().isVisible()).toBe(true);
   });
 });

@@ -1,12 +1,12 @@
 import type { CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { objectionsInBothColours } from "../../scripts/pages/axe.ts";
-import type { MadePage } from "../../scripts/pages/made-pages.ts";
-import { base, lastingPages } from "../support/built-site.ts";
-import { openedSite } from "./support/opened-site.ts";
-import { ownTab, resizePage, sharedTab } from "./support/shared-tab.ts";
+import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
+import type { BuiltPage } from "../../scripts/pages/built-pages.ts";
+import { base, listContentPages } from "../support/built-site.ts";
+import { createSharedTab, openIsolatedTab, resizePage } from "./support/shared-tab.ts";
+import { setUpSite } from "./support/site-fixture.ts";
 
-// One page of each kind in each language; every other page is made by the same template.
+// One page of each kind in each language. Every other page uses one of the same templates.
 const kinds = [
   ["both languages", ""],
   ["home", "en/"],
@@ -37,37 +37,40 @@ const kinds = [
   ["missing", "en/nowhere/"],
 ] as const;
 
-const site = openedSite();
-const undrawn = openedSite({ draws: false });
-const freshTab = sharedTab(site);
+const site = setUpSite();
+const unrenderedSite = setUpSite({ draws: false });
+const freshTab = createSharedTab(site);
 
 describe("axe", () => {
   let page: Page;
   beforeAll(async () => {
-    const context = await undrawn.browser.newContext({ reducedMotion: "reduce" });
+    const context = await unrenderedSite.browser.newContext({ reducedMotion: "reduce" });
     page = await context.newPage();
   });
   afterAll(() => page.context().close());
 
-  test.each(kinds)("objects to nothing on %s /%s, in either colours", async (_, path) => {
-    await page.goto(undrawn.address(path));
-    expect(await objectionsInBothColours(page)).toEqual([]);
-  });
+  test.each(kinds)(
+    "finds no violation on the %s page /%s, in either colour scheme",
+    async (_, path) => {
+      await page.goto(unrenderedSite.url(path));
+      expect(await listViolationsInBothSchemes(page)).toEqual([]);
+    },
+  );
 
-  test("objects to planted faults, also to one in dark colours alone", async () => {
-    await page.goto(undrawn.address("en/nowhere/"));
+  test("reports planted violations, including one that occurs only in dark mode", async () => {
+    await page.goto(unrenderedSite.url("en/nowhere/"));
     await page.locator("h1").evaluate((title) => {
       title.style.color = "#222";
       title.after(document.createElement("button"));
     });
-    expect(await objectionsInBothColours(page, { within: ["main"] })).toEqual([
+    expect(await listViolationsInBothSchemes(page, { within: ["main"] })).toEqual([
       "button-name: <button></button>",
       expect.stringMatching(/^dark: color-contrast: <h1/),
     ]);
   });
 
-  test("objects to each text that is hard to read, among others like it that are not", async () => {
-    await page.goto(undrawn.address("en/nowhere/"));
+  test("reports each low-contrast text among similar texts that have enough contrast", async () => {
+    await page.goto(unrenderedSite.url("en/nowhere/"));
     await page.locator("main").evaluate((main) => {
       const add = (id: string, style: string, to: Element = main) => {
         const part = to.appendChild(document.createElement("div"));
@@ -93,22 +96,22 @@ describe("axe", () => {
       scrolling.tabIndex = 0;
       scrolling.textContent = "";
       add("scrolled", "margin-top: 6rem", scrolling);
-      const sentence = add("sentence", "");
-      sentence.insertAdjacentHTML(
+      const paragraph = add("sentence", "");
+      paragraph.insertAdjacentHTML(
         "beforeend",
         ' and <a href="/">a</a> or <a id="bare" href="/">b</a>',
       );
-      sentence.querySelector<HTMLElement>("#bare")?.style.setProperty("text-decoration", "none");
+      paragraph.querySelector<HTMLElement>("#bare")?.style.setProperty("text-decoration", "none");
     });
-    const found = await objectionsInBothColours(page, { within: ["main"] });
+    const violations = await listViolationsInBothSchemes(page, { within: ["main"] });
     const texts = ["small", "faded", "inside", "above", "outside", "left", "veiled", "scrolled"];
     const ids = [texts, ["bare"]];
-    expect(found.map((it) => it.match(/(?<=id=")\w+/g))).toEqual([...ids, ...ids]);
+    expect(violations.map((it) => it.match(/(?<=id=")\w+/g))).toEqual([...ids, ...ids]);
   });
 });
 
 /** Returns by how many pixels a page is wider than a window of this width. */
-async function excessAt(session: CDPSession, width: number): Promise<number> {
+async function measureOverflow(session: CDPSession, width: number): Promise<number> {
   await resizePage(session, { width, height: 800 });
   const { result } = await session.send("Runtime.evaluate", {
     expression: `for (const it of document.querySelectorAll("details")) it.open = true;
@@ -121,14 +124,14 @@ async function excessAt(session: CDPSession, width: number): Promise<number> {
 }
 
 /**
- * Every page except redirects. Source pages and documentation each come from one template, so only a few of them
- * are visited. So do run pages: every seventh is visited, and all of them nightly.
+ * Returns every page except redirects. Source pages and documentation each come from one template, so only a few of
+ * them are visited. The same goes for run pages: every seventh is visited, and all of them nightly.
  */
-function visited(): readonly MadePage[] {
+function listPagesToVisit(): readonly BuiltPage[] {
   const isSample = process.env["TEST_WITHOUT_NIGHTLY"] === "1";
-  return lastingPages().filter(({ address }, at) => {
-    const path = address.slice(base.length);
-    if (isSample && /^\w+\/runs\/./.test(path)) return at % 7 === 0;
+  return listContentPages().filter(({ url }, index) => {
+    const path = url.slice(base.length);
+    if (isSample && /^\w+\/runs\/./.test(path)) return index % 7 === 0;
     if (/^\w+\/docs\//.test(path)) return kinds.some(([, kind]) => kind === path);
     return !path.includes("/sources/") || path.startsWith("ja/sources/content/demos/admission/");
   });
@@ -137,74 +140,75 @@ function visited(): readonly MadePage[] {
 const widths = [1280, 390, 320];
 
 describe("every page", () => {
-  const complaints: string[] = [];
-  /** Pages that a reader has to scroll sideways, by the width of the window. */
-  const wide = new Map(widths.map((width) => [width, [] as string[]]));
+  const pageErrors: string[] = [];
+  /** The pages that scroll horizontally, by window width. */
+  const overflowingPages = new Map(widths.map((width) => [width, [] as string[]]));
 
-  // Each page is loaded once; the window is narrowed and widened on it.
+  // Each page is loaded once, and the window is then resized.
   beforeAll(async () => {
-    const context = await undrawn.browser.newContext({ viewport: null });
-    // Nothing is drawn: where everything lies is asked, not how it looks.
+    const context = await unrenderedSite.browser.newContext({ viewport: null });
+    // Nothing is painted, because only the layout matters.
     await context.addInitScript(() => {
-      const unseen = new CSSStyleSheet();
-      unseen.replaceSync(":root { display: none }");
-      document.adoptedStyleSheets = [unseen];
-      // Most of the site is files in boxes. The inside of one that scrolls, and whose width does not depend on
-      // what it holds, cannot widen the page, and is not laid out.
+      const hidingStyles = new CSSStyleSheet();
+      hidingStyles.replaceSync(":root { display: none }");
+      document.adoptedStyleSheets = [hidingStyles];
+      // Most of the site is files shown in boxes. The contents of a scrolling box whose width is independent of them
+      // cannot widen the page, so they are not laid out.
       addEventListener("DOMContentLoaded", () => {
         const closed = [...document.querySelectorAll<HTMLElement>(".tree, pre")].filter((box) => {
           const { contain, overflowX } = getComputedStyle(box);
           return contain === "inline-size" && overflowX === "auto";
         });
         for (const box of closed) box.style.contentVisibility = "hidden";
-        // Folded parts count too: a reader opens them.
+        // Collapsed sections count too, because a reader can open them.
         for (const it of document.querySelectorAll("details")) it.open = true;
-        unseen.replaceSync(":root { visibility: hidden }");
+        hidingStyles.replaceSync(":root { visibility: hidden }");
       });
     });
     const page = await context.newPage();
     const session = await context.newCDPSession(page);
     page.on("console", (message) => {
-      if (message.type() === "error") complaints.push(`${page.url()}: ${message.text()}`);
+      if (message.type() === "error") pageErrors.push(`${page.url()}: ${message.text()}`);
     });
-    page.on("pageerror", (error) => complaints.push(`${page.url()}: ${error.message}`));
+    page.on("pageerror", (error) => pageErrors.push(`${page.url()}: ${error.message}`));
     page.on("request", (request) => {
-      if (!request.url().startsWith(undrawn.origin)) complaints.push(`asks for ${request.url()}`);
+      if (!request.url().startsWith(unrenderedSite.origin))
+        pageErrors.push(`asks for ${request.url()}`);
     });
-    for (const [at, { address: path }] of visited().entries()) {
-      await page.goto(undrawn.origin + path);
-      // Each page begins at the width at which the one before ended.
-      for (const width of at % 2 === 0 ? widths : widths.toReversed()) {
-        const excess = await excessAt(session, width);
-        if (excess > 0) wide.get(width)?.push(`${path} by ${excess}`);
+    for (const [index, { url: path }] of listPagesToVisit().entries()) {
+      await page.goto(unrenderedSite.origin + path);
+      // Each page starts at the width at which the previous one ended.
+      for (const width of index % 2 === 0 ? widths : widths.toReversed()) {
+        const excess = await measureOverflow(session, width);
+        if (excess > 0) overflowingPages.get(width)?.push(`${path} by ${excess}`);
       }
     }
     await context.close();
   });
 
-  test("loads without an error, a refusal by its policy, or a request elsewhere", () => {
-    expect(complaints).toEqual([]);
+  test("loads without an error, a policy violation or a cross-origin request", () => {
+    expect(pageErrors).toEqual([]);
   });
 
   test.each(widths)("fits %i pixels without sideways scrolling", (width) => {
-    expect(wide.get(width)).toEqual([]);
+    expect(overflowingPages.get(width)).toEqual([]);
   });
 
-  test("a page that is too wide in a folded part is found, at the widths that it does not fit", async () => {
-    const page = await undrawn.browser.newPage({ viewport: null });
+  test("the overflow check detects wide content in a collapsed section, at each width that it exceeds", async () => {
+    const page = await unrenderedSite.browser.newPage({ viewport: null });
     await page.setContent(
       '<!doctype html><body style="margin: 0"><details><p style="width: 400px">wide',
     );
     const session = await page.context().newCDPSession(page);
-    const found: number[] = [];
-    for (const width of widths) found.push(await excessAt(session, width));
-    expect(found).toEqual([0, 10, 80]);
+    const overflows: number[] = [];
+    for (const width of widths) overflows.push(await measureOverflow(session, width));
+    expect(overflows).toEqual([0, 10, 80]);
     await page.close();
   });
 
-  test("reads whole without JavaScript", async () => {
-    const page = await ownTab(site, { javaScriptEnabled: false });
-    await page.goto(site.address("en/demos/admission/"));
+  test("shows its results and no buttons without JavaScript", async () => {
+    const page = await openIsolatedTab(site, { javaScriptEnabled: false });
+    await page.goto(site.url("en/demos/admission/"));
     for (const rule of ["non-negative", "credit-cap", "d-stays-even"]) {
       const reason = page.locator(".verdicts .why b", { hasText: rule });
       expect(await reason.first().isVisible(), rule).toBe(true);
@@ -213,7 +217,7 @@ describe("every page", () => {
     expect(await page.locator("rerun-here").first().isVisible()).toBe(false);
     expect(await page.locator("button").count()).toBeGreaterThan(0);
     expect(await page.locator("button:visible").count()).toBe(0);
-    await page.goto(site.address("en/runs/admission/escrow/"));
+    await page.goto(site.url("en/runs/admission/escrow/"));
     expect(await page.getByText("yichus.admission/1").first().isVisible()).toBe(true);
   });
 });
@@ -223,7 +227,7 @@ test.for([
   ["ja", "サンドボックス", /Nodeのパーミッションモデル/],
 ] as const)("a run's page in %s names its sandbox", async ([language, term, sandbox]) => {
   const page = await freshTab();
-  await page.goto(site.address(`${language}/runs/admission/escrow/`));
+  await page.goto(site.url(`${language}/runs/admission/escrow/`));
   expect(await page.locator(`dt:text-is("${term}") + dd`).textContent()).toMatch(sandbox);
 });
 
@@ -235,9 +239,9 @@ test.for([
   async ([language, term]) => {
     const page = await freshTab();
     const permission = page.locator(`dt:text-is("${term}") + dd code`);
-    await page.goto(site.address(`${language}/runs/race/shop/last-ticket/`));
+    await page.goto(site.url(`${language}/runs/race/shop/last-ticket/`));
     expect(await permission.allTextContents()).toEqual(["child-processes"]);
-    await page.goto(site.address(`${language}/runs/race/last-ticket/`));
+    await page.goto(site.url(`${language}/runs/race/last-ticket/`));
     expect(await permission.count()).toBe(0);
   },
 );
@@ -245,60 +249,61 @@ test.for([
 describe("the theme", () => {
   test("follows the system until a reader chooses, and keeps the choice", async () => {
     const page = await freshTab({ colorScheme: "dark" });
-    const paper = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
-    await page.goto(site.address("en/"));
-    const dark = await paper();
+    const getBackground = () =>
+      page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+    await page.goto(site.url("en/"));
+    const dark = await getBackground();
     await page.locator("button.theme").click();
-    const light = await paper();
+    const light = await getBackground();
     expect(light).not.toBe(dark);
-    await page.goto(site.address("ja/"));
-    expect(await paper()).toBe(light);
+    await page.goto(site.url("ja/"));
+    expect(await getBackground()).toBe(light);
     await page.locator("button.theme").click();
-    expect(await paper()).toBe(dark);
+    expect(await getBackground()).toBe(dark);
   });
 });
 
-describe("a figure", () => {
-  test("shows the line that says it, by keyboard, and gives the focus back", async () => {
+describe("a figure in a post", () => {
+  test("opens the output line that it comes from by keyboard, and gets the focus back on Escape", async () => {
     const page = await freshTab();
-    await page.goto(site.address("en/blog/why-the-watermark/"));
+    await page.goto(site.url("en/blog/why-the-watermark/"));
     const figure = page.locator("article > p a.figure").first();
-    const shown = await figure.textContent();
+    const figureText = await figure.textContent();
     await figure.press("Enter");
     const line = page.getByRole("dialog");
     await line.waitFor({ state: "visible" });
-    expect(await line.locator("mark").textContent()).toBe(shown);
+    expect(await line.locator("mark").textContent()).toBe(figureText);
     expect(await line.locator("samp").textContent()).toMatch(/^VIOLATED .* of \d+\)$/);
     await page.keyboard.press("Escape");
     await line.waitFor({ state: "detached" });
     expect(await figure.evaluate((it) => it === document.activeElement)).toBe(true);
     await figure.click();
     await line.getByRole("link").click();
-    const place = page.locator(":target").first();
-    await place.waitFor({ state: "visible" });
-    expect(await place.textContent()).toContain(shown);
+    const link = page.locator(":target").first();
+    await link.waitFor({ state: "visible" });
+    expect(await link.textContent()).toContain(figureText);
   });
 
-  test("leads to that line without scripts", async () => {
-    const page = await ownTab(site, { javaScriptEnabled: false });
-    await page.goto(site.address("en/blog/why-the-watermark/"));
+  test("links to its output line without JavaScript", async () => {
+    const page = await openIsolatedTab(site, { javaScriptEnabled: false });
+    await page.goto(site.url("en/blog/why-the-watermark/"));
     const figure = page.locator("article > p a.figure").first();
-    const shown = await figure.textContent();
+    const figureText = await figure.textContent();
     await figure.click();
     const line = page.locator("li:target mark");
     await line.waitFor({ state: "visible" });
-    expect(await line.textContent()).toBe(shown);
+    expect(await line.textContent()).toBe(figureText);
   });
 });
 
-describe("a place in a file", () => {
-  test("that a program printed leads to its line, and the file can be copied as it is", async () => {
+describe("a source location in a program's output", () => {
+  test("links to that line of the source page, where the file can be copied verbatim", async () => {
     const page = await freshTab();
-    await page.goto(site.address("en/runs/admission/drift/"));
-    const place = page.locator("pre.typed a[href*='/sources/']").first();
+    await page.goto(site.url("en/runs/admission/drift/"));
+    const link = page.locator("pre.typed a[href*='/sources/']").first();
     const [, name = "", line = ""] =
-      /([\w./-]+):(\d+):\d+/.exec((await place.textContent()) ?? "") ?? [];
-    await place.click();
+      /([\w./-]+):(\d+):\d+/.exec((await link.textContent()) ?? "") ?? [];
+    await link.click();
     const target = page.locator(":target");
     await target.waitFor({ state: "visible" });
     expect(await target.getAttribute("id")).toBe(`L${line}`);

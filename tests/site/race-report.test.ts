@@ -6,109 +6,110 @@ import { pathToFileURL } from "node:url";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import { objectionsInBothColours } from "../../scripts/pages/axe.ts";
+import { listViolationsInBothSchemes } from "../../scripts/pages/axe.ts";
 import { inRoot } from "../../scripts/paths.ts";
-import { racePage } from "../../solver/race/page/race-page.ts";
-import { decided, results, ruleName } from "../../solver/race/page/results.testing.ts";
-import { forShortVisits, openBrowser } from "./support/browser.ts";
+import { renderRacePage } from "../../solver/race/page/race-page.ts";
+import { buildDecidedRace, results, ruleName } from "../../solver/race/page/results.testing.ts";
+import { getTestBrowserArgs, openBrowser } from "./support/browser.ts";
 
-const folder = mkdtempSync(path.join(tmpdir(), "race-report-"));
-const file = pathToFileURL(path.join(folder, "report.html"));
-const complaints: string[] = [];
+const directory = mkdtempSync(path.join(tmpdir(), "race-report-"));
+const file = pathToFileURL(path.join(directory, "report.html"));
+const pageErrors: string[] = [];
 let browser: Browser;
 let page: Page;
 
 beforeAll(async () => {
-  browser = await openBrowser(forShortVisits());
+  browser = await openBrowser(getTestBrowserArgs());
   page = await browser.newPage({ reducedMotion: "reduce" });
-  page.on("pageerror", (error) => complaints.push(error.message));
-  page.on("console", (message) => complaints.push(message.text()));
+  page.on("pageerror", (error) => pageErrors.push(error.message));
+  page.on("console", (message) => pageErrors.push(message.text()));
   page.on("request", (request) => {
-    if (request.url() !== file.href) complaints.push(request.url());
+    if (request.url() !== file.href) pageErrors.push(request.url());
   });
 });
 
-afterEach(() => expect(complaints.splice(0)).toEqual([]));
+afterEach(() => expect(pageErrors.splice(0)).toEqual([]));
 
 afterAll(async () => {
   await browser.close();
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
 async function open(race: Race, { isStrict = false, tab = page } = {}): Promise<void> {
-  writeFileSync(file, racePage(race, isStrict));
+  writeFileSync(file, renderRacePage(race, isStrict));
   await tab.goto(file.href);
 }
 
-const part = (name: string) => page.locator(`[data-part=${name}]`).textContent();
-const press = (does: string) => page.locator(`button[data-does="${does}"]`).dispatchEvent("click");
-/** Returns who took each step on the board. */
-const order = async () =>
+const readPart = (name: string) => page.locator(`[data-part=${name}]`).textContent();
+const press = (action: string) =>
+  page.locator(`button[data-does="${action}"]`).dispatchEvent("click");
+/** Returns the participant of each step on the board. */
+const readStepOrder = async () =>
   (await page.locator(".turn .visually-hidden").allTextContents()).join("").replaceAll(": ", " ");
 
-const fails = `This interleaving fails. Violated: ${ruleName}. ben ended with HTTP 500.`;
+const failureMessage = `This interleaving fails. Violated: ${ruleName}. ben ended with HTTP 500.`;
 const incomplete = "This interleaving breaks no rule, but the search is incomplete.";
 const overlap = "read committed, with overlapping autocommit writes";
 
 test.for([
   ["passing", "read committed", "This interleaving breaks no rule."],
-  ["overlap", overlap, fails],
-  ["later", "repeatable read", fails],
+  ["overlap", overlap, failureMessage],
+  ["later", "repeatable read", failureMessage],
   ["blocked", "read committed", "This interleaving fails. ben is blocked forever."],
-  ["first", "read committed", fails],
+  ["first", "read committed", failureMessage],
   ["undecided", "read committed", incomplete],
   ["overlapUndecided", overlap, incomplete],
   ["empty", "read committed", "No interleaving was recorded."],
-] as const)("the %s result opens at %s", async ([name, level, says]) => {
+] as const)("the report of the %s result opens at the level %s", async ([name, level, message]) => {
   await open(results[name]);
   expect(await page.locator(".levels label:has(:checked)").textContent()).toBe(level);
-  expect((await part("says"))?.trim()).toBe(says);
+  expect((await readPart("says"))?.trim()).toBe(message);
 });
 
 test("yichus race --report writes a page that plays the failure, and still exits with code 1", async () => {
   const race = inRoot("content", "demos", "race", "last-ticket.sql");
   const args = [inRoot("solver", "yichus.mjs"), "race", race, "--report", "report.html"];
   rmSync(file, { force: true });
-  const ran = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
-  expect(ran).toMatchObject({ status: 1, stderr: "" });
+  const result = spawnSync(process.execPath, args, { cwd: directory, encoding: "utf8" });
+  expect(result).toMatchObject({ status: 1, stderr: "" });
   await page.goto(file.href);
-  expect(await part("fact")).toBe("BROKEN in 22 of 24 interleavings");
-  expect(await part("says")).toBe(`This interleaving fails. Violated: ${ruleName}.`);
-  for (const does of ["again", "next", "next"]) await press(does);
+  expect(await readPart("fact")).toBe("BROKEN in 22 of 24 interleavings");
+  expect(await readPart("says")).toBe(`This interleaving fails. Violated: ${ruleName}.`);
+  for (const action of ["again", "next", "next"]) await press(action);
   expect(await page.locator(".box:not(.ghost)").allTextContents()).toEqual([
     "ana: reads products: 1",
     "ben: reads products: 1",
   ]);
-  expect(await part("says")).toMatch(/^Too late/);
+  expect(await readPart("says")).toMatch(/^Too late/);
 });
 
 test("with --strict, a database error is the failure that the page opens on", async () => {
   await open(results.deadlock, { isStrict: true });
-  expect(await part("says")).toMatch(/^This interleaving fails\..* ben ended with 40P01/);
+  expect(await readPart("says")).toMatch(/^This interleaving fails\..* ben ended with 40P01/);
   await press("undo");
-  expect(await part("says")).toMatch(/^Too late/);
+  expect(await readPart("says")).toMatch(/^Too late/);
 });
 
-test("the reader steps through the failure, leaves it, and switches the level", async () => {
+test("the report can step through the failure, try another interleaving, and switch the isolation level", async () => {
   await open(results.later);
-  const failure = await order();
+  const failure = await readStepOrder();
   expect(failure).toBe("ana ben ben ana ");
   await page.getByRole("button", { name: "Start over" }).click();
-  expect(await order()).toBe("");
+  expect(await readStepOrder()).toBe("");
   await page.getByRole("button", { name: "Next step" }).focus();
   for (const step of [1, 2, 3, 4]) {
     await page.keyboard.press("Enter");
-    expect(await order()).toBe(failure.slice(0, 4 * step));
+    expect(await readStepOrder()).toBe(failure.slice(0, 4 * step));
   }
   expect(await page.locator("[data-part=tables] mark").allTextContents()).toEqual(["2"]);
   await page.locator(".box").nth(1).click();
-  expect(await order()).toBe("ana ben ");
-  for (const does of ["again", "go 1", "go 1", "next", "next"]) await press(does);
-  expect(await order()).toBe("ben ben ana ana ");
+  expect(await readStepOrder()).toBe("ana ben ");
+  for (const action of ["again", "go 1", "go 1", "next", "next"]) await press(action);
+  expect(await readStepOrder()).toBe("ben ben ana ana ");
   await press("clearest");
-  expect(await order()).toBe(failure);
+  expect(await readStepOrder()).toBe(failure);
   await page.getByLabel("read committed").check();
-  expect(await part("fact")).toBe("good in all 6 interleavings");
+  expect(await readPart("fact")).toBe("good in all 6 interleavings");
 });
 
 test.for(["first", "undecided"] as const)(
@@ -126,19 +127,19 @@ test.for(["first", "undecided"] as const)(
 );
 
 test("a long race of ORM statements fits a desktop and a phone, and passes axe", async () => {
-  const race = decided({
+  const race = buildDecidedRace({
     names: ["ana", "ben"],
     steps: 26,
     overlapped: { broken: [0], ends: ["ok", "ok"] },
   });
   await open(race);
-  expect(await part("fact")).toBe("BROKEN in 495918532948102 of 495918532948104 interleavings");
+  expect(await readPart("fact")).toBe("BROKEN in 495918532948102 of 495918532948104 interleavings");
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 900 });
     await press("undo");
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
-    const isLastTurnShown = await page.locator(".turn.now").evaluate((turn) => {
-      const [box, board] = [turn, turn.parentElement].map((it) => it?.getBoundingClientRect());
+    const isLastStepVisible = await page.locator(".turn.now").evaluate((step) => {
+      const [box, board] = [step, step.parentElement].map((it) => it?.getBoundingClientRect());
       return (
         box &&
         board &&
@@ -147,29 +148,29 @@ test("a long race of ORM statements fits a desktop and a phone, and passes axe",
         box.bottom <= board.bottom + 1
       );
     });
-    expect(isLastTurnShown).toBe(true);
+    expect(isLastStepVisible).toBe(true);
   }
-  expect(await part("step")).toContain(race.statements[0]?.text);
-  expect(await part("step")).toMatch(/\$2 \(varies\)/);
+  expect(await readPart("step")).toContain(race.statements[0]?.text);
+  expect(await readPart("step")).toMatch(/\$2 \(varies\)/);
   await open(results.broken);
-  expect(await objectionsInBothColours(page)).toEqual([]);
+  expect(await listViolationsInBothSchemes(page)).toEqual([]);
 });
 
-test("five calls each have a lane", async () => {
-  await open(decided({ names: ["a", "b", "c", "d", "e"], steps: 1 }));
-  const tops = (selector: string) =>
+test("the report of a race of five calls has a lane for each", async () => {
+  await open(buildDecidedRace({ names: ["a", "b", "c", "d", "e"], steps: 1 }));
+  const getTops = (selector: string) =>
     page.locator(selector).evaluateAll((all) => all.map((it) => it.getBoundingClientRect().top));
-  expect(await tops(".turn:first-child .lane")).toHaveLength(5);
-  expect(await tops(".turn:first-child .lane")).toEqual(await tops(".go"));
+  expect(await getTops(".turn:first-child .lane")).toHaveLength(5);
+  expect(await getTops(".turn:first-child .lane")).toEqual(await getTops(".go"));
 });
 
 test("hostile text in titles, names, SQL and values stays text", async () => {
   const text = `</script></title></pre><!--<script>\u2028<img src=x onerror=alert(1)>&lt;"$&'`;
   const overlapped = { broken: [0], ends: ["ok", text] };
-  await open(decided({ names: [text, "ben"], steps: 2, overlapped, text }));
+  await open(buildDecidedRace({ names: [text, "ben"], steps: 2, overlapped, text }));
   expect(await page.locator("img").count()).toBe(0);
   expect(await page.locator("script").count()).toBe(2);
-  const places = [
+  const selectors = [
     "title",
     "h1",
     ".summary",
@@ -180,16 +181,16 @@ test("hostile text in titles, names, SQL and values stays text", async () => {
     ".tables",
     ".log",
   ];
-  for (const place of places) {
-    expect(await page.locator(place).first().textContent(), place).toContain(text);
+  for (const selector of selectors) {
+    expect(await page.locator(selector).first().textContent(), selector).toContain(text);
   }
 });
 
-test("the content security policy refuses a script that the page did not come with", async () => {
+test("the report's content security policy blocks an injected script", async () => {
   await open(results.passing);
   await expect(page.addScriptTag({ content: "document.title = 'ran'" })).rejects.toThrow();
-  await expect.poll(() => complaints.join()).toMatch(/Content Security Policy/);
-  complaints.length = 0;
+  await expect.poll(() => pageErrors.join()).toMatch(/Content Security Policy/);
+  pageErrors.length = 0;
 });
 
 test("without JavaScript, the page has the verdict, rules, notes and failing trace", async () => {

@@ -1,59 +1,62 @@
 import type { Page } from "playwright-core";
 import { beforeAll, describe, expect, test } from "vitest";
-import { openedSite } from "./support/opened-site.ts";
-import { ownTab } from "./support/shared-tab.ts";
+import { openIsolatedTab } from "./support/shared-tab.ts";
+import { setUpSite } from "./support/site-fixture.ts";
 
-// Ways of reading that the pages were not made with: in another zone, on paper.
+// Reads the pages under conditions that differ from the build's: in another time zone, and in print.
 
-const site = openedSite({ draws: false });
+const site = setUpSite({ draws: false });
 
-const dated = ["en/", "ja/", "en/blog/", "ja/blog/the-append-only-ledger/", "en/audit/"];
+const pagesWithDates = ["en/", "ja/", "en/blog/", "ja/blog/the-append-only-ledger/", "en/audit/"];
 
 describe("a page", () => {
-  let still: Page;
-  let west: Page;
+  let staticPage: Page;
+  let losAngelesPage: Page;
   beforeAll(async () => {
-    still = await site.browser.newPage({ javaScriptEnabled: false, timezoneId: "UTC" });
-    west = await site.browser.newPage({ timezoneId: "America/Los_Angeles", locale: "ja-JP" });
+    staticPage = await site.browser.newPage({ javaScriptEnabled: false, timezoneId: "UTC" });
+    losAngelesPage = await site.browser.newPage({
+      timezoneId: "America/Los_Angeles",
+      locale: "ja-JP",
+    });
   });
 
-  test.each(dated)(
-    "/%s has the dates and numbers that were built, whatever zone it is read in",
+  test.each(pagesWithDates)(
+    "/%s shows the built dates and numbers in any time zone and locale",
     async (path) => {
       const texts = async (page: Page) => {
-        await page.goto(site.address(path));
+        await page.goto(site.url(path));
         return page.locator("time, td, dd, .figure").allTextContents();
       };
-      // Without scripts nothing is written anew; with them nothing that was built may be.
-      const built = await texts(still);
+      // Without JavaScript the page shows what was built, and scripts must not change that.
+      const built = await texts(staticPage);
       expect(built.length).toBeGreaterThan(0);
-      expect(await texts(west)).toEqual(built);
+      expect(await texts(losAngelesPage)).toEqual(built);
     },
   );
 });
 
-test("a post is printed on white, with what is folded, its digests whole, and where links lead", async () => {
-  const page = await ownTab(site, { colorScheme: "dark" });
-  await page.goto(site.address("en/blog/the-append-only-ledger/"));
+test("a post is printed on white, with collapsed sections open, full digests and link URLs", async () => {
+  const page = await openIsolatedTab(site, { colorScheme: "dark" });
+  await page.goto(site.url("en/blog/the-append-only-ledger/"));
   await page.emulateMedia({ media: "print", colorScheme: "dark" });
-  const seen = await page.evaluate(() => {
-    const isSeen = (it: Element) => it.checkVisibility({ contentVisibilityAuto: true });
-    const folded = [...document.querySelectorAll("details:not([open]) > :not(summary, .copy)")];
+  const printed = await page.evaluate(() => {
+    const isVisible = (it: Element) => it.checkVisibility({ contentVisibilityAuto: true });
+    const collapsed = [...document.querySelectorAll("details:not([open]) > :not(summary, .copy)")];
     const link = document.querySelector('.prose a[href^="http"]');
     return {
       paper: getComputedStyle(document.body).backgroundColor,
-      folded: folded.length,
-      shown: folded.filter(isSeen).length,
-      navigation: [...document.querySelectorAll(".site-header nav")].some(isSeen),
+      folded: collapsed.length,
+      shown: collapsed.filter(isVisible).length,
+      navigation: [...document.querySelectorAll(".site-header nav")].some(isVisible),
       address: link === null ? "" : getComputedStyle(link, "::after").content,
       href: link?.getAttribute("href") ?? "",
-      digest: [...document.querySelectorAll(".digest .whole")].every(isSeen),
+      digest: [...document.querySelectorAll(".digest .whole")].every(isVisible),
     };
   });
-  expect(seen.paper).toBe("rgb(255, 255, 255)");
-  expect(seen.folded).toBeGreaterThan(0);
-  expect(seen.shown).toBe(seen.folded);
-  expect(seen.navigation).toBe(false);
-  expect(seen.address).toContain(seen.href);
-  expect(seen.digest).toBe(true);
+  expect(printed.paper).toBe("rgb(255, 255, 255)");
+  expect(printed.folded).toBeGreaterThan(0);
+  expect(printed.shown).toBe(printed.folded);
+  expect(printed.navigation).toBe(false);
+  expect(printed.address).toContain(printed.href);
+  expect(printed.digest).toBe(true);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { finderOf } from "../../site/search/search.ts";
-import { builtBytes } from "../support/built-site.ts";
-import { openedSite } from "./support/opened-site.ts";
+import { createSearch } from "../../site/search/search.ts";
+import { readSiteFile } from "../support/built-site.ts";
+import { setUpSite } from "./support/site-fixture.ts";
 
 const ledger = "blog/the-append-only-ledger/";
 const admission = "blog/admission-without-locks/";
@@ -61,25 +61,25 @@ const japanese: readonly Case[] = [
 describe.each([
   ["en", english],
   ["ja", japanese],
-] as const)("in %s, the first result", (language, known) => {
-  const find = finderOf(JSON.parse(builtBytes(`${language}/search.json`).toString()));
+] as const)("in %s, the first search result", (language, cases) => {
+  const find = createSearch(JSON.parse(readSiteFile(`${language}/search.json`).toString()));
 
-  test.for(known)("for %s is %s", ([query, ...pages]) => {
-    const found = find(query).sections.map(({ address }) => address);
-    const first = pages[0]?.includes("#") ? found[0] : found[0]?.replace(/#.*/, "");
-    expect(pages, found.join("\n")).toContain(first);
+  test.for(cases)("for %s is %s", ([query, ...pages]) => {
+    const urls = find(query).sections.map(({ address: url }) => url);
+    const first = pages[0]?.includes("#") ? urls[0] : urls[0]?.replace(/#.*/, "");
+    expect(pages, urls.join("\n")).toContain(first);
   });
 });
 
-describe("the page", () => {
-  const site = openedSite();
+describe("the search page", () => {
+  const site = setUpSite();
 
   test("searches as the reader types, names dropped words, and shows the query as text only", async () => {
     const page = await site.browser.newPage();
-    const faults: string[] = [];
-    page.on("pageerror", ({ message }) => faults.push(message));
-    page.on("console", (message) => message.type() === "error" && faults.push(message.text()));
-    await page.goto(site.address("en/search/?q=<img src=x onerror=alert(1)>"));
+    const pageErrors: string[] = [];
+    page.on("pageerror", ({ message }) => pageErrors.push(message));
+    page.on("console", (message) => message.type() === "error" && pageErrors.push(message.text()));
+    await page.goto(site.url("en/search/?q=<img src=x onerror=alert(1)>"));
     await page.locator(".search-status", { hasText: /\S/ }).waitFor();
     expect(await page.locator("main img").count()).toBe(0);
     await page.locator("#query").fill("expectNoRace zzzz");
@@ -89,7 +89,7 @@ describe("the page", () => {
     await page.waitForURL(/docs\/race\/expect-no-race\/$/);
     await page.goBack();
     expect(await page.locator("#query").inputValue()).toBe("expectNoRace zzzz");
-    expect(faults).toEqual([]);
+    expect(pageErrors).toEqual([]);
     await page.close();
   });
 });

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { siteFonts } from "../../scripts/fonts.ts";
-import { base, builtBytes, builtFiles } from "../support/built-site.ts";
+import { base, listSiteFiles, readSiteFile } from "../support/built-site.ts";
 
-const readNotices = () => builtBytes("THIRD-PARTY.txt").toString();
+const readNotices = () => readSiteFile("THIRD-PARTY.txt").toString();
 
 test.each([
   ["@codemirror/view", "Marijn Haverbeke"],
@@ -24,12 +24,12 @@ test("THIRD-PARTY.txt names no path of the build machine, and no package that on
 });
 
 test("every published font is one whose notice is published", () => {
-  const fonts = builtFiles().filter((file) => /\.(?:woff2?|[ot]tf)$/.test(file));
+  const fonts = listSiteFiles().filter((file) => /\.(?:woff2?|[ot]tf)$/.test(file));
   const names = fonts.map((file) => file.replace(/^.*\/([^.]+).*(\.\w+)$/, "$1$2"));
   expect(names.sort()).toEqual(siteFonts.map(({ name }) => name).sort());
 });
 
 test.each(["en", "ja"])("the licence page in %s links to THIRD-PARTY.txt", (language) => {
-  const page = builtBytes(`${language}/docs/license/index.html`).toString();
+  const page = readSiteFile(`${language}/docs/license/index.html`).toString();
   expect(page).toContain(`href="${base}THIRD-PARTY.txt"`);
 });

@@ -1,11 +1,11 @@
 import type { BrowserContext, Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { pageKinds } from "../../scripts/pages/page-kinds.ts";
-import { openedSite } from "./support/opened-site.ts";
+import { setUpSite } from "./support/site-fixture.ts";
 
-// Every kind of page where no script runs: nothing to press that does nothing, no chapter that is empty.
+// Loads every kind of page without JavaScript. No page may have a non-functional control or an empty section.
 
-const site = openedSite({ draws: false });
+const site = setUpSite({ draws: false });
 let context: BrowserContext;
 let page: Page;
 
@@ -14,33 +14,38 @@ beforeAll(async () => {
   page = await context.newPage();
 });
 
-test.each(pageKinds)("/%s reads whole", async (path) => {
-  await page.goto(site.address(path));
-  const dead = page.locator(":is(button, input, select, textarea):visible");
-  expect(await dead.evaluateAll((found) => found.map((it) => it.outerHTML))).toEqual([]);
-  const { empty, letters } = await page.evaluate(readable);
-  expect(empty).toEqual([]);
-  expect(letters).toBeGreaterThan(200);
-});
+test.each(pageKinds)(
+  "without JavaScript, /%s has no visible control and no empty section",
+  async (path) => {
+    await page.goto(site.url(path));
+    const controls = page.locator(":is(button, input, select, textarea):visible");
+    expect(await controls.evaluateAll((elements) => elements.map((it) => it.outerHTML))).toEqual(
+      [],
+    );
+    const { empty, letters } = await page.evaluate(measureVisibleText);
+    expect(empty).toEqual([]);
+    expect(letters).toBeGreaterThan(200);
+  },
+);
 
-/** Runs in the page: the chapters below which nothing is seen, and how much is seen in all. */
-function readable(): { readonly empty: readonly string[]; readonly letters: number } {
+/** Runs in the page. Returns the headings of sections with no visible text, and the total length of the visible text. */
+function measureVisibleText(): { readonly empty: readonly string[]; readonly letters: number } {
   const main = document.querySelector("main");
   if (main === null) throw new Error("the page has no main part");
-  const seen = (within: Element): string => {
-    const texts = document.createTreeWalker(within, NodeFilter.SHOW_TEXT);
+  const getVisibleText = (root: Element): string => {
+    const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     let text = "";
     for (let it = texts.nextNode(); it !== null; it = texts.nextNode()) {
       if (it.parentElement?.checkVisibility() === true) text += it.nodeValue?.trim() ?? "";
     }
     return text;
   };
-  /** Whether something stands between a heading and the next one of its rank or above. */
+  /** Returns whether there is visible text between a heading and the next one of the same or a higher rank. */
   const hasText = (heading: Element): boolean => {
     const ranks = heading.localName === "h2" ? "h2" : "h2, h3";
     let it = heading.nextElementSibling;
     while (it !== null && !it.matches(ranks)) {
-      if (seen(it) !== "") return true;
+      if (getVisibleText(it) !== "") return true;
       it = it.nextElementSibling;
     }
     return false;
@@ -50,6 +55,6 @@ function readable(): { readonly empty: readonly string[]; readonly letters: numb
   );
   return {
     empty: headings.filter((it) => !hasText(it)).map((it) => it.textContent ?? ""),
-    letters: seen(main).length,
+    letters: getVisibleText(main).length,
   };
 }

@@ -2,8 +2,8 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { acceptedOutputs, type Execution, readMaterials } from "receipts/runs/index.ts";
 import { root } from "../../scripts/paths.ts";
 
-/** Returns a row's accepted outputs in the form of a fresh execution. */
-export async function acceptedExecution(run: Run): Promise<Execution> {
+/** Returns a run's accepted outputs in the form of a fresh execution. */
+export async function loadAcceptedExecution(run: Run): Promise<Execution> {
   const outputs = await acceptedOutputs(run);
   if (outputs === undefined) throw new Error(`${run.id} is not accepted whole`);
   return {

@@ -1,8 +1,8 @@
 /**
- * Flags of V8 for the test runner and for Chromium. Most code ends before optimising it has paid off, so
- * WebAssembly is never optimised, and JavaScript later than usual.
+ * V8 flags for the test runner and for Chromium. Most code finishes before optimising it would pay off, so WebAssembly
+ * is never optimised, and JavaScript is optimised later than usual.
  */
-export const forShortTests = [
+export const testV8Flags = [
   "--liftoff-only",
   "--no-wasm-inlining",
   "--wasm-lazy-validation",

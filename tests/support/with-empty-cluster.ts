@@ -1,12 +1,12 @@
 import { registerHooks } from "node:module";
 
-// Loaded before the tests. It gives the ledger the cluster that its bundles start from, since initdb takes
+// Preloaded before the tests. Gives the ledger the prebuilt empty cluster that its bundles use, since initdb takes
 // longer than most tests.
 
-const maker = new URL("../../scripts/programs/empty-cluster.ts", import.meta.url);
-const source = `import { emptyClusterTar } from ${JSON.stringify(maker)};
+const clusterModule = new URL("../../scripts/programs/empty-cluster.ts", import.meta.url);
+const source = `import { getEmptyClusterTar } from ${JSON.stringify(clusterModule)};
   let made;
-  export const emptyCluster = () => (made ??= emptyClusterTar().then((tar) => new Blob([tar])));`;
+  export const emptyCluster = () => (made ??= getEmptyClusterTar().then((tar) => new Blob([tar])));`;
 
 registerHooks({
   load: (url, context, next) =>

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import os from "node:os";
 import { Readable } from "node:stream";
-import { endAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import { killOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Command } from "./launch.ts";
 
@@ -42,7 +42,7 @@ export async function runProcess(
     // Its own process group, so that the time limit also stops its children.
     detached: true,
   });
-  endAfterUs(child, "KILL", { withGroup: true });
+  killOnExit(child, "KILL", { withGroup: true });
   const [stdout = [], stderr = [], peak = []] = child.stdio.slice(1).map(collected);
   let timer: NodeJS.Timeout | undefined;
   const exitCode = await new Promise<number>((resolve, reject) => {

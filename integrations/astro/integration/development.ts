@@ -5,41 +5,41 @@ import type { AstroIntegrationLogger } from "astro";
 import { refresh } from "receipts";
 import type { ViteDevServer } from "vite";
 
-/** Editors write a file in several steps; what comes within this time counts as one change. */
-const settleMilliseconds = 150;
+/** Editors write a file in several steps, so events within this time count as one change. */
+const debounceMs = 150;
 
 /**
  * Reruns changed runs before the first page is served and whenever an input changes, then reloads open pages.
  * Logs each result that differs from the accepted one.
  */
-export async function develop(
+export async function watchAndRerun(
   server: ViteDevServer,
   logger: AstroIntegrationLogger,
   root: string,
 ): Promise<void> {
-  let files = watched(server, root);
+  let files = watchInputs(server, root);
   let timer: NodeJS.Timeout | undefined;
   let isBusy = false;
-  let isAsked = false;
+  let isPending = false;
 
-  const work = async () => {
-    isAsked = true;
+  const rerunPending = async () => {
+    isPending = true;
     if (isBusy) return;
     isBusy = true;
-    while (isAsked) {
-      isAsked = false;
+    while (isPending) {
+      isPending = false;
       await rerun(logger);
-      files = watched(server, root);
+      files = watchInputs(server, root);
       server.ws.send({ type: "full-reload" });
     }
     isBusy = false;
   };
-  const changed = (file: string) => {
+  const onChange = (file: string) => {
     if (!files.has(path.normalize(file))) return;
     clearTimeout(timer);
-    timer = setTimeout(() => void work(), settleMilliseconds);
+    timer = setTimeout(() => void rerunPending(), debounceMs);
   };
-  for (const event of ["add", "change", "unlink"] as const) server.watcher.on(event, changed);
+  for (const event of ["add", "change", "unlink"] as const) server.watcher.on(event, onChange);
   await rerun(logger);
 }
 
@@ -51,16 +51,16 @@ async function rerun(logger: AstroIntegrationLogger): Promise<void> {
   }
 }
 
-/** Has the server watch the manifest and all that runs read; returns these files. */
-function watched(server: ViteDevServer, root: string): ReadonlySet<string> {
-  const names = ["deploy-manifest.json", ...materials(root)];
+/** Adds the manifest and every run input to the server's watcher, and returns those files. */
+function watchInputs(server: ViteDevServer, root: string): ReadonlySet<string> {
+  const names = ["deploy-manifest.json", ...readInputNames(root)];
   const files = new Set(names.map((name) => path.join(root, name)));
   server.watcher.add([...files]);
   return files;
 }
 
 /** Returns the inputs of all runs, or none if the manifest is unreadable. The rerun reports that error. */
-function materials(root: string): readonly string[] {
+function readInputNames(root: string): readonly string[] {
   try {
     const text = readFileSync(path.join(root, "deploy-manifest.json"), "utf8");
     return decodeManifest(text).runs.flatMap((run) => run.materials.map(({ name }) => name));

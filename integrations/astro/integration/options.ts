@@ -1,4 +1,4 @@
-import type { Words } from "../language/english.ts";
+import type { Messages } from "../language/english.ts";
 
 /** The options of `receipts({ … })` in `astro.config.mjs`. */
 export type Options = {
@@ -7,9 +7,9 @@ export type Options = {
   /** The languages of the integration's pages. Default: the site's languages, or English. */
   readonly languages?: readonly string[];
   /** Page text by language: translations, or overrides of the built-in English and Japanese. */
-  readonly messages?: Readonly<Record<string, Partial<Words>>>;
+  readonly messages?: Readonly<Record<string, Partial<Messages>>>;
   /** @deprecated Use `messages`. Ignored when `messages` is set. */
-  readonly words?: Readonly<Record<string, Partial<Words>>>;
+  readonly words?: Readonly<Record<string, Partial<Messages>>>;
   /** A layout for the integration's pages, such as `./src/layouts/base.astro`. It receives `title`. */
   readonly layout?: string;
 };

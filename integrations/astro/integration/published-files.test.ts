@@ -4,8 +4,8 @@ import path from "node:path";
 import type { AstroConfig } from "astro";
 import { createServer } from "vite";
 import { expect, onTestFinished, test } from "vitest";
-import { publishedFiles } from "./published-files.ts";
-import { settingsOf } from "./settings.ts";
+import { servePublishedFiles } from "./published-files.ts";
+import { resolveSettings } from "./settings.ts";
 
 // Astro's own middleware removes `base` from the URL, so the plugin sees it in either form.
 test.for(["/docs", "/receipts"])(
@@ -16,12 +16,16 @@ test.for(["/docs", "/receipts"])(
     const manifest = { schema: "receipts.manifest/1", runs: [] };
     writeFileSync(path.join(root, "deploy-manifest.json"), JSON.stringify(manifest));
     const config = { base, build: { format: "directory" }, trailingSlash: "ignore" } as AstroConfig;
-    const settings = settingsOf({}, config, { root, artifacts: "artifacts", warn: expect.fail });
+    const settings = resolveSettings({}, config, {
+      root,
+      artifacts: "artifacts",
+      warn: expect.fail,
+    });
     const server = await createServer({
       root,
       configFile: false,
       logLevel: "silent",
-      plugins: [publishedFiles(settings)],
+      plugins: [servePublishedFiles(settings)],
       server: { host: "127.0.0.1", port: 0, watch: null, ws: false },
     });
     onTestFinished(() => server.close());

@@ -1,7 +1,7 @@
 import type { AstroConfig } from "astro";
 import { expect, test } from "vitest";
 import type { Options } from "./options.ts";
-import { settingsOf } from "./settings.ts";
+import { resolveSettings } from "./settings.ts";
 
 const config = {
   base: "/",
@@ -15,15 +15,18 @@ test.each<[string, Options, string]>([
   ["messages", { messages: good("new") }, "new"],
   ["the deprecated option words", { words: good("old") }, "old"],
   ["both messages and words", { messages: good("new"), words: good("old") }, "new"],
-])("the integration picks its page text when given %s", (_given, options, expected) => {
-  const { words } = settingsOf(options, config, { root: "/", warn: expect.fail });
+])("the integration picks its page text when given %s", (_description, options, expected) => {
+  const { words } = resolveSettings(options, config, { root: "/", warn: expect.fail });
   expect(words["en"]).toMatchObject({ good: expected, bad: "changed" });
 });
 
 test("a language without a full translation falls back to English, with a warning that names messages", () => {
   const warnings: string[] = [];
   const options = { languages: ["de"], messages: { de: { good: "reproduziert" } } };
-  const { words } = settingsOf(options, config, { root: "/", warn: (text) => warnings.push(text) });
+  const { words } = resolveSettings(options, config, {
+    root: "/",
+    warn: (text) => warnings.push(text),
+  });
   expect(words["de"]).toMatchObject({ good: "reproduziert", bad: "changed" });
   expect(warnings).toEqual([expect.stringContaining('receipts({ messages: { "de"')]);
 });

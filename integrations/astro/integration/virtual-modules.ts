@@ -7,7 +7,7 @@ import type { Settings } from "./settings.ts";
  * Provides the settings and the page layout to components as virtual modules. Throws if the layout file is
  * missing.
  */
-export function virtualModules(settings: Settings, layout: URL): Plugin {
+export function createVirtualModules(settings: Settings, layout: URL): Plugin {
   const file = fileURLToPath(layout);
   if (!existsSync(file))
     throw new Error(

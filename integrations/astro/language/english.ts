@@ -63,4 +63,4 @@ export const english = {
 } as const;
 
 /** All texts of the components and pages. `{…}` is a placeholder. */
-export type Words = { readonly [Name in keyof typeof english]: string };
+export type Messages = { readonly [Name in keyof typeof english]: string };

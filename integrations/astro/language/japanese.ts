@@ -1,6 +1,6 @@
-import type { Words } from "./english.ts";
+import type { Messages } from "./english.ts";
 
-export const japanese: Words = {
+export const japanese: Messages = {
   good: "再現済み",
   bad: "変化あり",
   fail: "失敗",

@@ -1,13 +1,13 @@
 /**
- * Returns the id of a place on a run's page: a file's name with a JSON pointer after it. An id has no spaces,
- * which headings of tables do have.
+ * Builds the id of a location on a run's page: a file name followed by a JSON pointer. Table headings may contain
+ * spaces, which an id must not, so they are replaced.
  */
-export function anchorOf(file: string, ...keys: readonly (string | number)[]): string {
-  const steps = keys.map((key) => `/${String(key).replaceAll("~", "~0").replaceAll("/", "~1")}`);
-  return anchorAt(`${file}${steps.join("")}`);
+export function buildAnchor(file: string, ...keys: readonly (string | number)[]): string {
+  const segments = keys.map((key) => `/${String(key).replaceAll("~", "~0").replaceAll("/", "~1")}`);
+  return toAnchorId(`${file}${segments.join("")}`);
 }
 
-/** Returns the id of a place that is written with its pointer. */
-export function anchorAt(place: string): string {
-  return place.replaceAll(/\s/g, "_");
+/** Converts a location that already includes its JSON pointer to an element id. */
+export function toAnchorId(location: string): string {
+  return location.replaceAll(/\s/g, "_");
 }

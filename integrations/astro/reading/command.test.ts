@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { commandLines } from "./command.ts";
+import { formatCommandLines } from "./command.ts";
 
-const rows: readonly (readonly [readonly string[], string])[] = [
+const cases: readonly (readonly [readonly string[], string])[] = [
   [["yichus", "check"], "yichus check"],
   [["evenly", "apply", "events.json", "--data", "x"], "evenly apply events.json \\\n  --data x"],
   [["yichus", "--version"], "yichus \\\n  --version"],
@@ -13,21 +13,21 @@ const rows: readonly (readonly [readonly string[], string])[] = [
   ],
 ];
 
-test.each(rows)("%j", (command, expected) => {
-  expect(commandLines(command).join("\n")).toBe(expected);
+test.each(cases)("formats the command %j as shell lines", (command, expected) => {
+  expect(formatCommandLines(command).join("\n")).toBe(expected);
 });
 
-test("a narrow column gets one file a line", () => {
-  const words = ["yichus", "admit", "ledger.bosatsu", "ledger.spec.bosatsu", "--batch", "b.json"];
-  expect(commandLines(words, 32)).toEqual([
+test("wraps before an argument that would exceed the column limit", () => {
+  const args = ["yichus", "admit", "ledger.bosatsu", "ledger.spec.bosatsu", "--batch", "b.json"];
+  expect(formatCommandLines(args, 32)).toEqual([
     "yichus admit ledger.bosatsu \\",
     "  ledger.spec.bosatsu \\",
     "  --batch b.json",
   ]);
 });
 
-test("a shell reads the lines as the words they were made of", () => {
-  const words = ["it's", "a b", "$HOME", "--x", "*", "日本", "", "long".repeat(20)];
-  const script = commandLines(["printf", "%s\\n", ...words]).join("\n");
-  expect(execFileSync("sh", ["-c", script]).toString()).toBe(`${words.join("\n")}\n`);
+test("quotes the arguments so that a shell reads them back unchanged", () => {
+  const args = ["it's", "a b", "$HOME", "--x", "*", "日本", "", "long".repeat(20)];
+  const script = formatCommandLines(["printf", "%s\\n", ...args]).join("\n");
+  expect(execFileSync("sh", ["-c", script]).toString()).toBe(`${args.join("\n")}\n`);
 });

@@ -1,8 +1,8 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
 import { english } from "../language/english.ts";
-import { conditionsOf } from "./conditions.ts";
-import { inputPath } from "./runs.ts";
+import { describeConditions } from "./conditions.ts";
+import { getInputPath } from "./runs.ts";
 
 const run: Run = {
   id: "a/b",
@@ -29,8 +29,8 @@ test("a receipt states the normalization, the tolerance and the variables, witho
     tolerance: "1e-9",
     environment,
   };
-  expect(conditionsOf(run, english)).toEqual([]);
-  expect(conditionsOf(inexact, english)).toEqual([
+  expect(describeConditions(run, english)).toEqual([]);
+  expect(describeConditions(inexact, english)).toEqual([
     expect.stringContaining("/took .*/ was replaced"),
     expect.stringContaining("relative 1e-9"),
     "Environment: YEAR=2025, KEY (withheld: not published)",
@@ -39,6 +39,6 @@ test("a receipt states the normalization, the tolerance and the variables, witho
 });
 
 test("an input that another run writes is read from that run's outputs", () => {
-  expect(inputPath([run], { name: "work/x.csv", from: "a/b" })).toBe("artifacts/a/b/x.csv");
-  expect(inputPath([run], { name: "work/x.csv" })).toBe("work/x.csv");
+  expect(getInputPath([run], { name: "work/x.csv", from: "a/b" })).toBe("artifacts/a/b/x.csv");
+  expect(getInputPath([run], { name: "work/x.csv" })).toBe("work/x.csv");
 });

@@ -4,27 +4,27 @@ import {
   type Run,
   type Verdict,
 } from "@receipts/formats/engine/manifest.ts";
-import type { Words } from "../language/english.ts";
-import { filled } from "../language/words.ts";
+import type { Messages } from "../language/english.ts";
+import { interpolate } from "../language/messages.ts";
 
 /** Returns the label of a verdict. A match that is not exact says so. */
-export function verdictText(run: Run, verdict: Verdict, words: Words): string {
+export function formatVerdict(run: Run, verdict: Verdict, messages: Messages): string {
   const isQualified = verdict === "good" && isInexact(run);
-  return isQualified ? `${words[verdict]} (${words.inexact})` : words[verdict];
+  return isQualified ? `${messages[verdict]} (${messages.inexact})` : messages[verdict];
 }
 
-/** Returns the sentences that qualify a run's receipt: how it was compared, and what it needs besides its inputs. */
-export function conditionsOf(run: Run, words: Words): readonly string[] {
+/** Returns the notes that qualify a run's receipt: how it was compared, and what it needs besides its inputs. */
+export function describeConditions(run: Run, messages: Messages): readonly string[] {
   const { normalize = [], tolerance, dependencies = [], environment = [] } = run;
   const patterns = normalize.map((pattern) => `/${pattern}/`).join(", ");
   const variables = environment.map(({ name, value }) =>
-    value === undefined ? `${name} (${words.withheld})` : `${name}=${value}`,
+    value === undefined ? `${name} (${messages.withheld})` : `${name}=${value}`,
   );
   return [
-    normalize.length > 0 && filled(words.normalized, { patterns }),
-    tolerance !== undefined && filled(words.tolerance, { tolerance }),
-    variables.length > 0 && filled(words.variables, { names: variables.join(", ") }),
-    dependencies.length > 0 && filled(words.libraries, { names: dependencies.join(", ") }),
-    discardsStderr(run) && words.noStderr,
-  ].filter((sentence) => typeof sentence === "string");
+    normalize.length > 0 && interpolate(messages.normalized, { patterns }),
+    tolerance !== undefined && interpolate(messages.tolerance, { tolerance }),
+    variables.length > 0 && interpolate(messages.variables, { names: variables.join(", ") }),
+    dependencies.length > 0 && interpolate(messages.libraries, { names: dependencies.join(", ") }),
+    discardsStderr(run) && messages.noStderr,
+  ].filter((message) => typeof message === "string");
 }

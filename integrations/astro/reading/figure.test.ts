@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type FigureKind, type FigurePlace, figureAt, figureText } from "./figure.ts";
+import { type FigureKind, type FigureSelector, findFigure, formatFigureValue } from "./figure.ts";
 
 const files = {
   "summary.json": '{"people": 1818353, "cities": ["Kyoto", "Osaka"], "by/name": {"Kyoto": -2.5}}',
@@ -10,7 +10,12 @@ const files = {
   "log.txt": "one\ntwo\n",
 } as const;
 
-const rows: readonly (readonly [keyof typeof files, FigurePlace, FigureKind, string | RegExp])[] = [
+const cases: readonly (readonly [
+  keyof typeof files,
+  FigureSelector,
+  FigureKind,
+  string | RegExp,
+])[] = [
   ["summary.json", { at: "/people" }, "value", "/people 1818353"],
   ["summary.json", { at: "/cities/1" }, "value", "/cities/1 Osaka"],
   ["summary.json", { at: "/by~1name/Kyoto" }, "value", "/by~1name/Kyoto -2.5"],
@@ -47,12 +52,19 @@ const rows: readonly (readonly [keyof typeof files, FigurePlace, FigureKind, str
   ["broken.csv", { at: "/0/b" }, "value", /^broken\.csv cannot be read: .*row 2/],
 ];
 
-test.each(rows)("%s at %j as %s", (name, place, kind, expected) => {
-  const found = figureAt({ name, bytes: new TextEncoder().encode(files[name]) }, place, kind);
-  const said = found.ok ? `${found.value.pointer} ${found.value.value}` : found.problem;
-  if (typeof expected === "string") expect([found.ok, said]).toEqual([true, expected]);
-  else expect([found.ok, said]).toEqual([false, expect.stringMatching(expected)]);
-});
+test.each(cases)(
+  "looks up a figure in %s with the selector %j and the kind %s",
+  (name, selector, kind, expected) => {
+    const result = findFigure(
+      { name, bytes: new TextEncoder().encode(files[name]) },
+      selector,
+      kind,
+    );
+    const actual = result.ok ? `${result.value.pointer} ${result.value.value}` : result.problem;
+    if (typeof expected === "string") expect([result.ok, actual]).toEqual([true, expected]);
+    else expect([result.ok, actual]).toEqual([false, expect.stringMatching(expected)]);
+  },
+);
 
 test.each([
   [-1250, "en", undefined, "\u22121250"],
@@ -62,6 +74,9 @@ test.each([
   ["12345678901234567890.125", "en", { maximumFractionDigits: 2 }, "12,345,678,901,234,567,890.13"],
   ["2026-10-03", "en", {}, "2026-10-03"],
   [true, "en", {}, "true"],
-] as const)("%s in %s as %j is written %s", (value, language, format, written) => {
-  expect(figureText(value, language, format)).toBe(written);
-});
+] as const)(
+  "formats %s in the language %s with the options %j as %s",
+  (value, language, format, expected) => {
+    expect(formatFigureValue(value, language, format)).toBe(expected);
+  },
+);

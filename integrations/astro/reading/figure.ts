@@ -1,8 +1,8 @@
-import { valueAt } from "@receipts/formats/json/json-pointer.ts";
+import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 import { isTableName, jsonOf, resultValue, tableOf } from "receipts/results/result-value.ts";
 
-/** The place of a value in a result. */
-export type FigurePlace = {
+/** Selects a value in an output file. */
+export type FigureSelector = {
   /** A JSON pointer: `/total`, or `/0/people` for a cell of a table. */
   readonly at?: string | undefined;
   /** Selects the table row whose first cell has this value. Use it with `column`. */
@@ -14,38 +14,41 @@ export type FigurePlace = {
 /** `count` is the number of entries in a list or table. Default: `value`. */
 export type FigureKind = "value" | "count";
 
-type Found<Value> =
+type LookupResult<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: string };
 
 /** A value with the JSON pointer that it was read from. */
-export type FoundFigure = { readonly pointer: string; readonly value: string | number | boolean };
+export type ResolvedFigure = {
+  readonly pointer: string;
+  readonly value: string | number | boolean;
+};
 
 type NamedBytes = { readonly name: string; readonly bytes: Uint8Array };
 
-/** Returns the value at a place of a result, or a message that says what is there instead. */
-export function figureAt(
+/** Returns the selected value of an output, or an error message that says what is there instead. */
+export function findFigure(
   file: NamedBytes,
-  place: FigurePlace,
+  selector: FigureSelector,
   kind: FigureKind = "value",
-): Found<FoundFigure> {
+): LookupResult<ResolvedFigure> {
   try {
-    return readFigure(file, place, kind);
+    return readFigure(file, selector, kind);
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    return { ok: false, problem: `${file.name} cannot be read: ${why}` };
+    const reason = error instanceof Error ? error.message : String(error);
+    return { ok: false, problem: `${file.name} cannot be read: ${reason}` };
   }
 }
 
 function readFigure(
   { name, bytes }: NamedBytes,
-  place: FigurePlace,
+  selector: FigureSelector,
   kind: FigureKind,
-): Found<FoundFigure> {
-  const found = pointerOf(place, name, bytes);
-  if (!found.ok) return found;
-  const pointer = found.value;
-  const entries = kind === "count" ? entriesAt(name, bytes, pointer) : undefined;
+): LookupResult<ResolvedFigure> {
+  const resolved = resolvePointer(selector, name, bytes);
+  if (!resolved.ok) return resolved;
+  const pointer = resolved.value;
+  const entries = kind === "count" ? countEntries(name, bytes, pointer) : undefined;
   if (entries !== undefined) return { ok: true, value: { pointer, value: entries } };
   const value = resultValue(name, bytes, pointer);
   if (!value.ok)
@@ -58,11 +61,11 @@ function readFigure(
   return { ok: true, value: { pointer, value: value.value } };
 }
 
-function pointerOf(
-  { at, row, column }: FigurePlace,
+function resolvePointer(
+  { at, row, column }: FigureSelector,
   name: string,
   bytes: Uint8Array,
-): Found<string> {
+): LookupResult<string> {
   if (row === undefined && column === undefined) return { ok: true, value: at ?? "" };
   if (at !== undefined || row === undefined || column === undefined) {
     return { ok: false, problem: "pass either `at`, or both `row` and `column`" };
@@ -72,8 +75,11 @@ function pointerOf(
   const names = rows.map(([first = ""]) => first);
   const index = names.indexOf(String(row));
   if (index === -1) {
-    const there = some(names);
-    return { ok: false, problem: `no row of ${name} starts with ${row}. Available rows: ${there}` };
+    const available = formatNames(names);
+    return {
+      ok: false,
+      problem: `no row of ${name} starts with ${row}. Available rows: ${available}`,
+    };
   }
   if (names.lastIndexOf(String(row)) !== index) {
     const problem = `several rows of ${name} start with ${row}. Select one with at="/${index}/${column}"`;
@@ -82,32 +88,32 @@ function pointerOf(
   if (!heading.includes(column)) {
     return {
       ok: false,
-      problem: `${name} has no column ${column}. Available columns: ${some(heading)}`,
+      problem: `${name} has no column ${column}. Available columns: ${formatNames(heading)}`,
     };
   }
   return { ok: true, value: `/${index}/${column.replaceAll("~", "~0").replaceAll("/", "~1")}` };
 }
 
-/** Returns how many entries the list at a pointer has, or the rows of a table; undefined where there is none. */
-function entriesAt(name: string, bytes: Uint8Array, pointer: string): number | undefined {
+/** Returns the length of the list at a pointer, or the number of rows of a table. Returns undefined for anything else. */
+function countEntries(name: string, bytes: Uint8Array, pointer: string): number | undefined {
   if (isTableName(name)) return pointer === "" ? tableOf(name, bytes).length - 1 : undefined;
-  const list = name.endsWith(".json") ? valueAt(jsonOf(name, bytes), pointer) : undefined;
+  const list = name.endsWith(".json") ? getAtPointer(jsonOf(name, bytes), pointer) : undefined;
   return Array.isArray(list) ? list.length : undefined;
 }
 
-const namesShown = 12;
+const maxListedNames = 12;
 
-function some(names: readonly string[]): string {
-  const shown = names.slice(0, namesShown).join(", ");
-  return names.length > namesShown ? `${shown} … (${names.length} in total)` : shown;
+function formatNames(names: readonly string[]): string {
+  const listed = names.slice(0, maxListedNames).join(", ");
+  return names.length > maxListedNames ? `${listed} … (${names.length} in total)` : listed;
 }
 
 /**
- * Returns a value as a page in `language` writes it: with the options of `Intl.NumberFormat` when some are given
- * and it is a number, or a text that is one; else as it stands, with a minus sign as wide as a digit.
+ * Formats a value for a page in `language`. A number or numeric string uses the `Intl.NumberFormat` options if there
+ * are any. Without options it keeps its digits, with a typographic minus sign. Other values are unchanged.
  */
-export function figureText(
-  value: FoundFigure["value"],
+export function formatFigureValue(
+  value: ResolvedFigure["value"],
   language: string,
   format?: Intl.NumberFormatOptions,
 ): string {

@@ -1,9 +1,9 @@
-/** Tells whether a product is JSON. */
+/** Checks whether a media type is JSON. */
 export function isJson(mediaType: string): boolean {
   return /^application\/(.+\+)?json$/.test(mediaType);
 }
 
-/** Tells whether a product is a table of rows and columns. */
+/** Checks whether a media type is a table of rows and columns. */
 export function isTable(mediaType: string): boolean {
   return /^text\/(csv|tab-separated-values)\b/.test(mediaType);
 }
@@ -12,19 +12,19 @@ export function isPicture(mediaType: string): boolean {
   return mediaType.startsWith("image/");
 }
 
-/** Tells whether a product can be shown as text. */
+/** Checks whether a media type can be shown as text. */
 export function isText(mediaType: string): boolean {
   return mediaType.startsWith("text/") || isJson(mediaType) || mediaType === "application/xml";
 }
 
 /**
- * Returns which of a run's products a figure is read from when its page names none: a table where it asks for a
- * row, else the JSON where there is some.
+ * Returns a media type filter for choosing a figure's output when the page names none. It accepts a table if the page
+ * selects a row, otherwise JSON if the run writes any, otherwise any text.
  */
-export function figureFile(
-  products: readonly { readonly mediaType: string }[],
-  asksForRow: boolean,
+export function getFigureMediaFilter(
+  outputs: readonly { readonly mediaType: string }[],
+  selectsRow: boolean,
 ): (mediaType: string) => boolean {
-  if (asksForRow) return isTable;
-  return products.some(({ mediaType }) => isJson(mediaType)) ? isJson : isText;
+  if (selectsRow) return isTable;
+  return outputs.some(({ mediaType }) => isJson(mediaType)) ? isJson : isText;
 }

@@ -1,26 +1,27 @@
-/** How large a picture is, in pixels of a page. */
+/** The size of a picture in CSS pixels. */
 export type PictureSize = { readonly width: number; readonly height: number };
 
 /**
- * Returns the size that a PNG or an SVG says it has, so that a page keeps the place free while it loads;
- * undefined where it says none, and for other pictures.
+ * Returns the declared size of a PNG or SVG, so that a page can reserve space while it loads. Returns undefined if no
+ * size is declared, and for other formats.
  */
-export function pictureSize(bytes: Uint8Array, mediaType: string): PictureSize | undefined {
-  if (mediaType === "image/png") return pngSize(bytes);
-  return mediaType === "image/svg+xml" ? svgSize(new TextDecoder().decode(bytes)) : undefined;
+export function readPictureSize(bytes: Uint8Array, mediaType: string): PictureSize | undefined {
+  if (mediaType === "image/png") return readPngSize(bytes);
+  return mediaType === "image/svg+xml" ? readSvgSize(new TextDecoder().decode(bytes)) : undefined;
 }
 
 const pngSignature = [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a];
 
-/** Reads the first chunk, which the format requires to be the header: width and height begin it. */
-function pngSize(bytes: Uint8Array): PictureSize | undefined {
-  if (bytes.length < 24 || pngSignature.some((byte, at) => bytes[at] !== byte)) return undefined;
+/** Reads the first chunk, which the format requires to be the header. It starts with the width and height. */
+function readPngSize(bytes: Uint8Array): PictureSize | undefined {
+  if (bytes.length < 24 || pngSignature.some((byte, index) => bytes[index] !== byte))
+    return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   return { width: view.getUint32(16), height: view.getUint32(20) };
 }
 
-/** How many pixels the units of an SVG have (CSS Values and Units, "Absolute lengths"). */
-const pixelsOf: Readonly<Record<string, number>> = {
+/** The number of pixels in each SVG unit (CSS Values and Units, "Absolute lengths"). */
+const pixelsPerUnit: Readonly<Record<string, number>> = {
   "": 1,
   px: 1,
   pt: 96 / 72,
@@ -30,28 +31,29 @@ const pixelsOf: Readonly<Record<string, number>> = {
   mm: 96 / 25.4,
 };
 
-function svgSize(text: string): PictureSize | undefined {
+function readSvgSize(text: string): PictureSize | undefined {
   const [tag = ""] = /<svg\b(?:[^>"']|"[^"]*"|'[^']*')*>/.exec(text) ?? [];
-  const width = pixels(attribute(tag, "width"));
-  const height = pixels(attribute(tag, "height"));
+  const width = toPixels(getAttribute(tag, "width"));
+  const height = toPixels(getAttribute(tag, "height"));
   if (width !== undefined && height !== undefined) return { width, height };
-  const [, , wide, high] = (attribute(tag, "viewBox") ?? "")
+  const [, , viewWidth, viewHeight] = (getAttribute(tag, "viewBox") ?? "")
     .trim()
     .split(/[\s,]+/)
     .map(Number);
-  if (wide === undefined || high === undefined || !(wide > 0 && high > 0)) return undefined;
-  return { width: Math.round(wide), height: Math.round(high) };
+  if (viewWidth === undefined || viewHeight === undefined || !(viewWidth > 0 && viewHeight > 0))
+    return undefined;
+  return { width: Math.round(viewWidth), height: Math.round(viewHeight) };
 }
 
-function attribute(tag: string, name: string): string | undefined {
-  const found = new RegExp(`\\s${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`).exec(tag);
-  return found?.[1] ?? found?.[2];
+function getAttribute(tag: string, name: string): string | undefined {
+  const match = new RegExp(`\\s${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`).exec(tag);
+  return match?.[1] ?? match?.[2];
 }
 
-function pixels(length: string | undefined): number | undefined {
+function toPixels(length: string | undefined): number | undefined {
   const [, number, unit = ""] =
     /^\s*(\d*\.?\d+(?:e[+-]?\d+)?)([a-z]*)\s*$/i.exec(length ?? "") ?? [];
-  const factor = pixelsOf[unit.toLowerCase()];
+  const factor = pixelsPerUnit[unit.toLowerCase()];
   const size = factor === undefined ? 0 : Math.round(Number(number) * factor);
   return size > 0 ? size : undefined;
 }

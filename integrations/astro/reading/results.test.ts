@@ -2,11 +2,11 @@ import { createHash } from "node:crypto";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
 import { isJson, isPicture, isTable } from "./media.ts";
-import { pictureSize } from "./picture-size.ts";
-import { productOf } from "./results.ts";
-import { namedRun, runsReader } from "./runs.ts";
+import { readPictureSize } from "./picture-size.ts";
+import { selectOutput } from "./results.ts";
+import { createRunsReader, findRunOrFail } from "./runs.ts";
 
-/** A PNG of one pixel: its bytes are no UTF-8. */
+/** A one-pixel PNG. Its bytes are not valid UTF-8. */
 const png = new Uint8Array(
   Buffer.from(
     "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==",
@@ -46,18 +46,18 @@ const texts = new Map([
   ["deploy-manifest.json", manifest],
   ["artifacts/rerun.json", report],
 ]);
-const runs = runsReader((name) => texts.get(name));
+const runs = createRunsReader((name) => texts.get(name));
 const read = (name: string) => {
   if (name === "artifacts/cities/plot/plot.png") return png;
   return name.endsWith(".csv") ? new TextEncoder().encode("a\n1\n") : undefined;
 };
 
-test("a picture has the digest and the size of its own bytes", async () => {
-  const asked = { name: undefined, fits: isPicture, kind: "picture" };
-  const file = await productOf(read, namedRun(runs(), "cities/plot").run, asked);
+test("computes a picture's digest and size from its raw bytes", async () => {
+  const request = { name: undefined, fits: isPicture, kind: "picture" };
+  const file = await selectOutput(read, findRunOrFail(runs(), "cities/plot").run, request);
   expect(file.sha256).toBe(createHash("sha256").update(png).digest("hex"));
   expect(file.bytes).toEqual(png);
-  expect(pictureSize(file.bytes, file.mediaType)).toEqual({ width: 1, height: 1 });
+  expect(readPictureSize(file.bytes, file.mediaType)).toEqual({ width: 1, height: 1 });
 });
 
 const table = { name: undefined, fits: isTable, kind: "table" };
@@ -73,19 +73,22 @@ test.each([
   ["cities/plot", { ...table, name: "c.csv" }, "has no output c.csv. Its outputs: plot.png"],
   ["cities/plot", { ...picture, name: "a.csv" }, 'a.csv of "cities/plot" is text/csv'],
   ["cities/lost", picture, "artifacts/cities/lost/lost.png does not exist"],
-])("%s: a page that asks for what is not there is told so", async (id, asked, said) => {
-  const found = productOf(read, namedRun(runs(), id).run, asked, "/a/: <It>");
-  await expect(found).rejects.toThrow(said);
-  await expect(found).rejects.toThrow("/a/: <It>: ");
-});
+])(
+  "%s: rejects a missing, ambiguous or mistyped output with an error that names the page",
+  async (id, request, message) => {
+    const result = selectOutput(read, findRunOrFail(runs(), id).run, request, "/a/: <It>");
+    await expect(result).rejects.toThrow(message);
+    await expect(result).rejects.toThrow("/a/: <It>: ");
+  },
+);
 
-test("a run that is not in the manifest is told with those that are", () => {
-  expect(() => namedRun(runs(), "cities/plan", "/a/: <It>")).toThrow(
+test("rejects an unknown run id and lists the runs in the manifest", () => {
+  expect(() => findRunOrFail(runs(), "cities/plan", "/a/: <It>")).toThrow(
     '/a/: <It>: unknown run "cities/plan". Runs in the manifest: cities/plot, cities/lost',
   );
 });
 
-test("a run without a verdict is unknown, and a change of the texts is seen", () => {
+test("reports a run without a verdict as unknown, and reloads when the manifest changes", () => {
   expect(runs().map(({ verdict }) => verdict)).toEqual(["good", "unknown"]);
   const { runs: all } = decodeManifest(manifest);
   texts.set(
@@ -96,8 +99,8 @@ test("a run without a verdict is unknown, and a change of the texts is seen", ()
   texts.set("deploy-manifest.json", manifest);
 });
 
-test("before a first rerun there is nothing to show", () => {
-  expect(runsReader(() => undefined)).toThrow("deploy-manifest.json is missing");
+test("throws if the manifest is missing", () => {
+  expect(createRunsReader(() => undefined)).toThrow("deploy-manifest.json is missing");
 });
 
 test.each([
@@ -110,6 +113,6 @@ test.each([
   ['<svg width="100%" height="100%" viewBox="0,0,24,12">', { width: 24, height: 12 }],
   ['<svg stroke-width="3">', undefined],
   ["<html>", undefined],
-])("%s says how large it is", (text, size) => {
-  expect(pictureSize(new TextEncoder().encode(text), "image/svg+xml")).toEqual(size);
+])("reads the declared SVG size of %s", (text, size) => {
+  expect(readPictureSize(new TextEncoder().encode(text), "image/svg+xml")).toEqual(size);
 });

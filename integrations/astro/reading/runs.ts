@@ -1,62 +1,71 @@
 import { decodeManifest, type Run, type Verdict } from "@receipts/formats/engine/manifest.ts";
-import { type Finding, rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
-import { fault } from "./fault.ts";
+import { type RerunFinding, rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
+import { failBuild } from "./fail-build.ts";
 
-/** A row of the manifest, with its verdict from the rerun before this build. */
-export type ShownRun = {
+/** A run in the manifest, with its verdict from the rerun before this build. */
+export type PublishedRun = {
   readonly run: Run;
   readonly verdict: Verdict;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly RerunFinding[];
 };
 
-/** Returns the text of a file by its path from the project's top folder; undefined when there is none. */
+/** Returns the text of a file, given its path from the project root, or undefined if it does not exist. */
 type ReadText = (path: string) => string | undefined;
 
 /**
- * Returns what gives every run, in the manifest's order. Each page asks; the texts are decoded again only when
- * they have changed.
+ * Creates a function that returns every run, in manifest order. Every page calls it, so it decodes the files again
+ * only when their text has changed.
  */
-export function runsReader(read: ReadText): () => readonly ShownRun[] {
-  let last: { readonly texts: readonly string[]; readonly runs: readonly ShownRun[] } | undefined;
+export function createRunsReader(read: ReadText): () => readonly PublishedRun[] {
+  let cached:
+    | { readonly texts: readonly string[]; readonly runs: readonly PublishedRun[] }
+    | undefined;
   return () => {
     const texts = [
-      required(read, "deploy-manifest.json"),
-      required(read, "artifacts/rerun.json"),
+      readRequired(read, "deploy-manifest.json"),
+      readRequired(read, "artifacts/rerun.json"),
     ] as const;
-    if (last?.texts.every((text, at) => text === texts[at]) !== true) {
-      last = { texts, runs: decodedRuns(...texts) };
+    if (cached?.texts.every((text, index) => text === texts[index]) !== true) {
+      cached = { texts, runs: decodeRuns(...texts) };
     }
-    return last.runs;
+    return cached.runs;
   };
 }
 
-/** Returns the run called `id`. Stops the build where a page names one that is not in the manifest. */
-export function namedRun(runs: readonly ShownRun[], id: string, where?: string): ShownRun {
-  const found = runs.find(({ run }) => run.id === id);
-  if (found !== undefined) return found;
-  return fault(
-    where,
+/** Returns the run with this id. Fails the build if the manifest has no such run. */
+export function findRunOrFail(
+  runs: readonly PublishedRun[],
+  id: string,
+  usage?: string,
+): PublishedRun {
+  const match = runs.find(({ run }) => run.id === id);
+  if (match !== undefined) return match;
+  return failBuild(
+    usage,
     `unknown run "${id}". Runs in the manifest: ${runs.map(({ run }) => run.id).join(", ")}`,
   );
 }
 
 /** Returns where an input is: at its name, or in `artifacts/` if another run writes it. */
-export function inputPath(runs: readonly Run[], { name, from }: Run["materials"][number]): string {
+export function getInputPath(
+  runs: readonly Run[],
+  { name, from }: Run["materials"][number],
+): string {
   const producer = runs.find(({ id }) => id === from);
   if (producer === undefined) return name;
   return `artifacts/${from}/${producer.directory === "." ? name : name.slice(producer.directory.length + 1)}`;
 }
 
-function decodedRuns(manifestText: string, reportText: string): readonly ShownRun[] {
+function decodeRuns(manifestText: string, reportText: string): readonly PublishedRun[] {
   const manifest = decodeManifest(manifestText);
   const report = rerunReportSchema.parse(JSON.parse(reportText));
   return manifest.runs.map((run) => {
-    const row = report.runs.find(({ id }) => id === run.id);
-    return { run, verdict: row?.verdict ?? "unknown", findings: row?.findings ?? [] };
+    const entry = report.runs.find(({ id }) => id === run.id);
+    return { run, verdict: entry?.verdict ?? "unknown", findings: entry?.findings ?? [] };
   });
 }
 
-function required(read: ReadText, path: string): string {
+function readRequired(read: ReadText, path: string): string {
   const text = read(path);
   if (text === undefined) {
     throw new Error(`${path} is missing. Run \`npx --no -- receipts rerun\` to create it.`);

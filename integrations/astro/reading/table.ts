@@ -1,17 +1,17 @@
 import { tableOf } from "receipts/results/result-value.ts";
-import { fault } from "./fault.ts";
-import type { ShownFile } from "./results.ts";
+import { failBuild } from "./fail-build.ts";
+import type { LoadedFile } from "./results.ts";
 
-export type ShownTable = {
+export type TableView = {
   readonly heading: readonly string[];
   readonly rows: readonly (readonly string[])[];
   /** For each column, whether it holds nothing but numbers. */
   readonly isNumeric: readonly boolean[];
 };
 
-/** Returns the table in a result. Stops the build, naming the row, where it cannot be read. */
-export function tableIn({ name, bytes }: ShownFile, where?: string): ShownTable {
-  const [heading = [], ...rows] = cellsOf(name, bytes, where);
+/** Parses the table in an output. If it is unreadable, fails the build and names the row. */
+export function parseTableView({ name, bytes }: LoadedFile, usage?: string): TableView {
+  const [heading = [], ...rows] = readCells(name, bytes, usage);
   const isNumeric = heading.map(
     (_, column) =>
       rows.length > 0 && rows.every((cells) => /^[-+]?[\d.,]*\d%?$|^$/.test(cells[column] ?? "")),
@@ -19,10 +19,10 @@ export function tableIn({ name, bytes }: ShownFile, where?: string): ShownTable 
   return { heading, rows, isNumeric };
 }
 
-function cellsOf(name: string, bytes: Uint8Array, where: string | undefined) {
+function readCells(name: string, bytes: Uint8Array, usage: string | undefined) {
   try {
     return tableOf(name, bytes);
   } catch (error) {
-    return fault(where, error instanceof Error ? error.message : String(error));
+    return failBuild(usage, error instanceof Error ? error.message : String(error));
   }
 }

@@ -1,58 +1,65 @@
-import type { Flags } from "@receipts/command-line/table.ts";
+import type { Flags } from "@receipts/command-line/command-table.ts";
 
-// Flags that several commands of `evenly` take.
+// Flags that several `evenly` commands share.
 
-export const database = {
+export const databaseFlag = {
   database: {
-    takes: "url",
-    about: "PostgreSQL connection URL, such as postgres://user@host/ledger",
+    valueName: "url",
+    description: "PostgreSQL connection URL, such as postgres://user@host/ledger",
   },
 } as const satisfies Flags;
 
-export const place = {
-  ...database,
-  data: { takes: "folder", about: "directory of a local ledger", reads: true },
+export const locationFlags = {
+  ...databaseFlag,
+  data: { valueName: "folder", description: "directory of a local ledger", reads: true },
 } as const satisfies Flags;
 
-export const output = {
+export const outputFlags = {
   format: {
-    takes: "format",
-    about: "output format",
+    valueName: "format",
+    description: "output format",
     choices: ["text", "json"],
-    otherwise: "text",
+    default: "text",
   },
-  result: { takes: "file", about: "also write the JSON result to this file", writes: true },
-} as const satisfies Flags;
-
-export const book = {
-  book: {
-    takes: "file",
-    about: "write all journals, postings and balances to this file",
+  result: {
+    valueName: "file",
+    description: "also write the JSON result to this file",
     writes: true,
   },
 } as const satisfies Flags;
 
-export const events = {
+export const bookFlag = {
+  book: {
+    valueName: "file",
+    description: "write all journals, postings and balances to this file",
+    writes: true,
+  },
+} as const satisfies Flags;
+
+export const eventsFlag = {
   events: {
-    takes: "file",
-    about: "create an in-memory ledger from this events file",
+    valueName: "file",
+    description: "create an in-memory ledger from this events file",
     reads: true,
   },
 } as const satisfies Flags;
 
-export const tamper = {
+export const tamperFlag = {
   tamper: {
-    takes: "file",
-    about: "run this SQL as the owner on the in-memory ledger, to test verification",
+    valueName: "file",
+    description: "run this SQL as the owner on the in-memory ledger, to test verification",
     many: "repeated",
     reads: true,
   },
 } as const satisfies Flags;
 
-export const asOf = {
-  asOf: { takes: "date", about: "include only entries up to this date, such as 2026-10-03" },
+export const asOfFlag = {
+  asOf: {
+    valueName: "date",
+    description: "include only entries up to this date, such as 2026-10-03",
+  },
 } as const satisfies Flags;
 
-export const ofGroup = {
-  group: { takes: "name", about: "include only this group" },
+export const groupFlag = {
+  group: { valueName: "name", description: "include only this group" },
 } as const satisfies Flags;

@@ -1,15 +1,15 @@
 import * as z from "zod";
 import { encodeWith } from "../json/encode-with.ts";
-import { digest, verdicts } from "./manifest.ts";
+import { digestSchema, verdicts } from "./manifest.ts";
 
 const builderSchema = z.strictObject({
   system: z.string(),
   release: z.string(),
   architecture: z.string(),
   node: z.string(),
-  /** The page that shows its log; `null` outside of a workflow. */
+  /** The URL of the build's log, or `null` outside a workflow. */
   log: z.string().nullable(),
-  /** The verdict on each row, in the manifest's order: `good` is byte for byte the accepted result. */
+  /** The verdict on each run, in manifest order. `good` means byte-identical to the accepted result. */
   runs: z.array(
     z.strictObject({
       id: z.string(),
@@ -25,17 +25,17 @@ const builderSchema = z.strictObject({
 export const buildersSchema = z.strictObject({
   schema: z.literal("receipts.builders/1"),
   volatile: z.literal(true),
-  manifest: digest,
+  manifest: digestSchema,
   builders: z.array(builderSchema).min(1),
 });
 
-export type Builders = z.infer<typeof buildersSchema>;
+export type BuildersReport = z.infer<typeof buildersSchema>;
 
-export function encodeBuilders(builders: Builders): string {
+export function encodeBuilders(builders: BuildersReport): string {
   return encodeWith(buildersSchema, builders);
 }
 
-/** Reads what a builder left. Throws an error that names the field. */
-export function decodeBuilders(text: string): Builders {
+/** Parses a builders report. Throws an error that names the invalid field. */
+export function decodeBuilders(text: string): BuildersReport {
   return buildersSchema.parse(JSON.parse(text));
 }

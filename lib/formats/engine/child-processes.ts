@@ -12,7 +12,7 @@ export function mayStartProcesses({
 }
 
 /** Returns the requirements of a run that the project provides. */
-export function projectRequirements(
+export function getProjectRequirements(
   run: Pick<Run, "requires" | "observed">,
 ): Pick<Run, "requires"> {
   if (!mayStartProcesses(run)) return run;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { changedRows } from "./deploy-diff.ts";
+import { diffManifests } from "./deploy-diff.ts";
 import type { Manifest, Run } from "./manifest.ts";
 
 const digest = (letter: string) => ({ sha256: letter.repeat(64) });
@@ -22,62 +22,66 @@ const manifest = (...runs: readonly Run[]): Manifest => ({
   runs: [...runs],
 });
 
-/** What is said of one row when it changes to the other, one line a change. */
-function changes(before: Run, after: Run): readonly string[] {
-  const { runs } = changedRows(manifest(before), manifest(after));
+/** Returns one line for each change between two versions of a run. */
+function describeChanges(before: Run, after: Run): readonly string[] {
+  const { runs } = diffManifests(manifest(before), manifest(after));
   return runs.flatMap((each) =>
     each.changes.map(({ part, name, before, after }) => `${part} ${name}: ${before} → ${after}`),
   );
 }
 
-describe("one row of two manifests", () => {
+describe("diffing one run between two manifests", () => {
   const [a, b, c, d] = ["a", "b", "c", "d"].map((letter) => letter.repeat(64));
   const out = { name: "out.json", mediaType: "application/json" };
   test.for<readonly [string, Partial<Run>, readonly string[]]>([
-    ["the same", {}, []],
+    ["no changes for an identical run", {}, []],
     [
-      "an accepted size alone",
+      "no changes if only an input's size differs",
       { materials: [{ name: "a.json", digest: digest("a"), bytes: 5 }] },
       [],
     ],
     [
-      "title",
+      "a changed title",
       { title: { en: "Two", ja: "一" } },
       ['row title: {"en":"One","ja":"一"} → {"en":"Two","ja":"一"}'],
     ],
-    ["directory", { directory: "site" }, ['row directory: "content" → "site"']],
+    ["a changed directory", { directory: "site" }, ['row directory: "content" → "site"']],
     [
-      "command",
+      "a changed command",
       { command: ["evenly", "verify"] },
       ['row command: ["yichus","admit"] → ["evenly","verify"]'],
     ],
-    ["exit status", { exitCode: 1 }, ["row exitCode: 0 → 1"]],
-    ["what it requires", { requires: ["postgres"] }, ['row requires: [] → ["postgres"]']],
-    ["pages", { pages: [] }, ['row pages: ["/one"] → []']],
-    ["a browser", { browser: { worker: "solver" } }, ['row browser: null → {"worker":"solver"}']],
+    ["a changed exit code", { exitCode: 1 }, ["row exitCode: 0 → 1"]],
+    ["changed requirements", { requires: ["postgres"] }, ['row requires: [] → ["postgres"]']],
+    ["changed pages", { pages: [] }, ['row pages: ["/one"] → []']],
     [
-      "a material",
+      "an added browser worker",
+      { browser: { worker: "solver" } },
+      ['row browser: null → {"worker":"solver"}'],
+    ],
+    [
+      "a changed input digest",
       { materials: [{ name: "a.json", digest: digest("d") }] },
       [`material a.json: ${a} → ${d}`],
     ],
     [
-      "a product",
+      "a changed output digest",
       { products: [{ ...out, digest: digest("d") }] },
       [`product out.json: ${b} → ${d}`],
     ],
     [
-      "a byproduct",
+      "a changed stdout digest",
       { byproducts: [{ name: "stdout", digest: digest("d") }] },
       [`byproduct stdout: ${c} → ${d}`],
     ],
-    ["a digest that is gone", { products: [out] }, [`product out.json: ${b} → null`]],
+    ["a removed output digest", { products: [out] }, [`product out.json: ${b} → null`]],
     [
-      "one file for another: the new ones first",
+      "a replaced input, with the new file first",
       { materials: [{ name: "b.json", digest: digest("b") }] },
       [`material b.json: null → ${b}`, `material a.json: ${a} → null`],
     ],
     [
-      "several: the row, materials, products, byproducts",
+      "several changes in order: run fields, inputs, outputs, streams",
       { exitCode: 2, materials: [], products: [], byproducts: [] },
       [
         "row exitCode: 0 → 2",
@@ -86,33 +90,45 @@ describe("one row of two manifests", () => {
         `byproduct stdout: ${c} → null`,
       ],
     ],
-  ])("%s", ([, changed, expected]) => {
-    expect(changes(run, { ...run, ...changed })).toEqual(expected);
+  ])("reports %s", ([, changed, expected]) => {
+    expect(describeChanges(run, { ...run, ...changed })).toEqual(expected);
   });
 });
 
-describe("two manifests", () => {
-  const named = (id: string, exitCode = 0): Run => ({ ...run, id, exitCode });
+describe("diffing two manifests", () => {
+  const runWithId = (id: string, exitCode = 0): Run => ({ ...run, id, exitCode });
   test.for<readonly [string, Manifest | undefined, Manifest, readonly string[], number]>([
-    ["none before", undefined, manifest(named("a"), named("b")), ["added a", "added b"], 0],
-    ["equal", manifest(named("a"), named("b")), manifest(named("b"), named("a")), [], 2],
     [
-      "new, changed and gone: in the order of this manifest, those gone at the end",
-      manifest(named("gone"), named("same"), named("other"), named("past")),
-      manifest(named("new"), named("other", 1), named("same")),
+      "reports every run as added if there is no previous manifest",
+      undefined,
+      manifest(runWithId("a"), runWithId("b")),
+      ["added a", "added b"],
+      0,
+    ],
+    [
+      "reports nothing if the runs are only reordered",
+      manifest(runWithId("a"), runWithId("b")),
+      manifest(runWithId("b"), runWithId("a")),
+      [],
+      2,
+    ],
+    [
+      "lists added and changed runs in manifest order, then removed runs",
+      manifest(runWithId("gone"), runWithId("same"), runWithId("other"), runWithId("past")),
+      manifest(runWithId("new"), runWithId("other", 1), runWithId("same")),
       ["added new", "changed other", "removed gone", "removed past"],
       1,
     ],
   ])("%s", ([, before, after, expected, unchanged]) => {
-    const found = changedRows(before, after);
-    expect(found.runs.map(({ change, id }) => `${change} ${id}`)).toEqual(expected);
-    expect(found.unchanged).toBe(unchanged);
+    const diff = diffManifests(before, after);
+    expect(diff.runs.map(({ change, id }) => `${change} ${id}`)).toEqual(expected);
+    expect(diff.unchanged).toBe(unchanged);
   });
 
-  test("only a changed row has changes, and they name no place yet", () => {
-    const { runs } = changedRows(
-      manifest(named("a"), named("gone")),
-      manifest(named("a", 1), named("new")),
+  test("lists changes only for a changed run, without JSON differences", () => {
+    const { runs } = diffManifests(
+      manifest(runWithId("a"), runWithId("gone")),
+      manifest(runWithId("a", 1), runWithId("new")),
     );
     const field = { part: "row", name: "exitCode", before: "0", after: "1" };
     expect(runs).toEqual([

@@ -1,18 +1,18 @@
 import * as z from "zod";
 import { encodeWith } from "../json/encode-with.ts";
-import { digest, type Manifest, manifestSchema, type Run } from "./manifest.ts";
+import { digestSchema, type Manifest, manifestSchema, type Run } from "./manifest.ts";
 import { findingSchema } from "./rerun-report.ts";
 
 const changeSchema = z.strictObject({
-  /** `row` is a field of the row itself, such as `command`; the others are files and streams. */
+  /** `row` is a field of the run itself, such as `command`. The others are files and streams. */
   part: z.enum(["row", "material", "product", "byproduct"]),
   name: z.string(),
   /** A digest as 64 hex digits, or a field as compact JSON; `null` where that side has none. */
   before: z.string().nullable(),
   after: z.string().nullable(),
-  /** For a JSON product: the first places that differ, in document order, and what stands there. */
+  /** For a JSON output: the first differing pointers, in document order, with both values. */
   differences: findingSchema.shape.differences,
-  /** How many places differ in all; 0 where the two could not be read as JSON. */
+  /** The total number of differences, or 0 if the two sides could not be parsed as JSON. */
   differing: z.int().nonnegative(),
 });
 
@@ -21,10 +21,10 @@ export const deployDiffSchema = z.strictObject({
   schema: z.literal("receipts.diff/1"),
   volatile: z.literal(true),
   /** The manifest that was live before; `null` when there was none. */
-  before: digest.nullable(),
-  after: digest,
+  before: digestSchema.nullable(),
+  after: digestSchema,
   unchanged: z.int().nonnegative(),
-  /** Runs that are new, gone, or not as before: in this manifest's order, those gone at the end. */
+  /** The added, changed and removed runs, in this manifest's order with the removed ones last. */
   runs: z.array(
     z.strictObject({
       id: z.string(),
@@ -35,39 +35,39 @@ export const deployDiffSchema = z.strictObject({
 });
 
 export type DeployDiff = z.infer<typeof deployDiffSchema>;
-export type RowChange = z.infer<typeof changeSchema>;
+export type RunChange = z.infer<typeof changeSchema>;
 
 export function encodeDeployDiff(diff: DeployDiff): string {
   return encodeWith(deployDiffSchema, diff);
 }
 
-const deployedFile = z.object({ name: z.string(), digest: digest.optional() });
+const deployedFileSchema = z.object({ name: z.string(), digest: digestSchema.optional() });
 
 /**
- * A manifest that was deployed by another commit, which may know programs and requirements that this one
- * does not: read as far as two manifests are compared.
+ * A manifest that another commit deployed, which may use programs and requirements that this commit does not know.
+ * Only the fields needed to compare two manifests are validated.
  */
 const deployedManifestSchema = z.object({
   schema: manifestSchema.shape.schema,
   runs: z.array(
     z.looseObject({
       id: z.string(),
-      materials: z.array(deployedFile),
-      products: z.array(deployedFile),
-      byproducts: z.array(deployedFile),
+      materials: z.array(deployedFileSchema),
+      products: z.array(deployedFileSchema),
+      byproducts: z.array(deployedFileSchema),
     }),
   ),
 });
 
 export type DeployedManifest = z.infer<typeof deployedManifestSchema>;
 
-/** Reads the text of a manifest that was deployed, by whatever commit. Throws on another version. */
+/** Parses a manifest that any commit deployed. Throws on an unknown schema version. */
 export function decodeDeployedManifest(text: string): DeployedManifest {
   return deployedManifestSchema.parse(JSON.parse(text));
 }
 
-/** Returns the rows that differ between two manifests, by id; `unchanged` counts the others. */
-export function changedRows(
+/** Returns the runs that differ between two manifests, matched by id. `unchanged` counts the others. */
+export function diffManifests(
   before: DeployedManifest | Manifest | undefined,
   after: Manifest,
 ): Pick<DeployDiff, "runs" | "unchanged"> {
@@ -76,7 +76,7 @@ export function changedRows(
     const old = earlier.get(run.id);
     earlier.delete(run.id);
     if (old === undefined) return [{ id: run.id, change: "added", changes: [] }];
-    const changes = changesOf(old, run);
+    const changes = diffRun(old, run);
     return changes.length === 0 ? [] : [{ id: run.id, change: "changed", changes }];
   });
   const present = after.runs.length;
@@ -89,7 +89,7 @@ export function changedRows(
   return { unchanged, runs: [...runs, ...removed] };
 }
 
-const rowFields = [
+const runFields = [
   "title",
   "directory",
   "command",
@@ -99,43 +99,43 @@ const rowFields = [
   "browser",
 ] as const satisfies readonly (keyof Run)[];
 
-function changesOf(before: DeployedManifest["runs"][number] | Run, after: Run): RowChange[] {
-  const fields = rowFields.flatMap((name) => {
-    const [old, now] = [before, after].map((run) => JSON.stringify(run[name]) ?? null);
-    return changeOf("row", name, old ?? null, now ?? null);
+function diffRun(before: DeployedManifest["runs"][number] | Run, after: Run): RunChange[] {
+  const fields = runFields.flatMap((name) => {
+    const [old, current] = [before, after].map((run) => JSON.stringify(run[name]) ?? null);
+    return diffValue("row", name, old ?? null, current ?? null);
   });
   return [
     ...fields,
-    ...fileChanges("material", before.materials, after.materials),
-    ...fileChanges("product", before.products, after.products),
-    ...fileChanges("byproduct", before.byproducts, after.byproducts),
+    ...diffFiles("material", before.materials, after.materials),
+    ...diffFiles("product", before.products, after.products),
+    ...diffFiles("byproduct", before.byproducts, after.byproducts),
   ];
 }
 
-type Digested = {
+type DigestedFile = {
   readonly name: string;
   readonly digest?: { readonly sha256: string } | undefined;
 };
 
-function fileChanges(
-  part: RowChange["part"],
-  before: readonly Digested[],
-  after: readonly Digested[],
-): RowChange[] {
-  const [old, now] = [before, after].map(
+function diffFiles(
+  part: RunChange["part"],
+  before: readonly DigestedFile[],
+  after: readonly DigestedFile[],
+): RunChange[] {
+  const [old, current] = [before, after].map(
     (files) => new Map(files.map(({ name, digest }) => [name, digest?.sha256 ?? null])),
   );
-  const names = new Set([...(now?.keys() ?? []), ...(old?.keys() ?? [])]);
+  const names = new Set([...(current?.keys() ?? []), ...(old?.keys() ?? [])]);
   return [...names].flatMap((name) =>
-    changeOf(part, name, old?.get(name) ?? null, now?.get(name) ?? null),
+    diffValue(part, name, old?.get(name) ?? null, current?.get(name) ?? null),
   );
 }
 
-function changeOf(
-  part: RowChange["part"],
+function diffValue(
+  part: RunChange["part"],
   name: string,
   before: string | null,
   after: string | null,
-): RowChange[] {
+): RunChange[] {
   return before === after ? [] : [{ part, name, before, after, differences: [], differing: 0 }];
 }

@@ -1,22 +1,22 @@
 import * as z from "zod";
 import { encodeWith } from "../json/encode-with.ts";
-import { knownPart } from "../json/known-part.ts";
-import { digest } from "./manifest.ts";
+import { parseKnownFields } from "../json/parse-known-fields.ts";
+import { digestSchema } from "./manifest.ts";
 
 const instant = z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/);
 const count = z.int().nonnegative();
 
 /**
- * How one build went: the only published file with clocks in it. It is not in `SHA256SUMS`, because
- * two builds of the same sources have two of these.
+ * The record of one build, and the only published file with timestamps. It is not in `SHA256SUMS`, because it differs
+ * between two builds of the same sources.
  */
 export const executionSchema = z.strictObject({
   schema: z.literal("receipts.execution/1"),
   /** Marks the document as not reproducible. */
   volatile: z.literal(true),
   /** The manifest that this build executed. */
-  manifest: digest,
-  /** `clean` is false when the checkout had changes beside the commit. */
+  manifest: digestSchema,
+  /** `clean` is false if the checkout had uncommitted changes. */
   commit: z.strictObject({ sha: z.string(), clean: z.boolean() }).nullable(),
   startedOn: instant,
   finishedOn: instant,
@@ -27,7 +27,7 @@ export const executionSchema = z.strictObject({
     processor: z.string(),
     processors: count,
     memoryBytes: count,
-    /** The image of a hosted machine, and the page that shows its log. */
+    /** The image of a hosted runner, and the URL of its log. */
     image: z.string().nullable(),
     log: z.string().nullable(),
   }),
@@ -45,15 +45,15 @@ export const executionSchema = z.strictObject({
   ),
   /** Runs whose requirements this machine lacks. Their accepted results are published. */
   notRun: z.array(z.strictObject({ id: z.string(), reason: z.string() })),
-  /** What was published outside of `SHA256SUMS`, that list included: pages, their scripts and styles. */
+  /** The published files that `SHA256SUMS` does not cover: pages, their scripts and styles, and that list itself. */
   files: z.array(
     z.strictObject({
       name: z.string(),
-      digest,
+      digest: digestSchema,
       bytes: count,
       /**
-       * For a file that no current page loads: when the last build that made it ended. The file is kept
-       * for readers who still have an old page open.
+       * For a file that no current page loads: the end time of the last build that produced it. The file is kept for
+       * readers who still have an old page open.
        */
       keptFrom: instant.optional(),
     }),
@@ -66,10 +66,7 @@ export function encodeExecution(report: ExecutionReport): string {
   return encodeWith(executionSchema, report);
 }
 
-/**
- * Reads the text of a report, without what a newer commit has added to it. Throws an error that names the
- * field.
- */
+/** Parses a report, ignoring fields that a newer commit has added. Throws an error that names the invalid field. */
 export function decodeExecution(text: string): ExecutionReport {
-  return knownPart(executionSchema, JSON.parse(text));
+  return parseKnownFields(executionSchema, JSON.parse(text));
 }

@@ -1,47 +1,47 @@
 import * as z from "zod";
 import { encodeWith } from "../json/encode-with.ts";
-import { knownPart } from "../json/known-part.ts";
-import { digest } from "./manifest.ts";
+import { parseKnownFields } from "../json/parse-known-fields.ts";
+import { digestSchema } from "./manifest.ts";
 
 const deploySchema = z.strictObject({
-  /** The manifest that was deployed: what it pins is what was published. */
-  manifest: digest,
+  /** The digest of the deployed manifest, which pins what was published. */
+  manifest: digestSchema,
   /** The commit it was built from; `null` where there was no repository. */
   commit: z.string().nullable(),
   deployedOn: z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/),
-  /** The page that shows the log of that deploy. */
+  /** The URL of that deploy's log. */
   log: z.string().nullable(),
   verdicts: z.strictObject({
     good: z.int().nonnegative(),
     unavailable: z.int().nonnegative(),
   }),
-  /** Runs whose results are not those of the deploy before, with the digests that hold from here on. */
+  /** The runs whose results differ from the previous deploy, with their new digests. */
   changed: z.array(
     z.strictObject({
       id: z.string(),
       change: z.enum(["added", "removed", "changed"]),
-      products: z.array(z.strictObject({ name: z.string(), digest })),
+      products: z.array(z.strictObject({ name: z.string(), digest: digestSchema })),
     }),
   ),
 });
 
-/** Every deploy, oldest first: each one takes over what was live before and adds itself. */
+/** Every deploy, oldest first. Each deploy copies the live history and appends itself. */
 export const historySchema = z.strictObject({
   schema: z.literal("receipts.history/1"),
   volatile: z.literal(true),
   deploys: z.array(deploySchema),
 });
 
-export type History = z.infer<typeof historySchema>;
+export type DeployHistory = z.infer<typeof historySchema>;
 
-export function encodeHistory(history: History): string {
+export function encodeHistory(history: DeployHistory): string {
   return encodeWith(historySchema, history);
 }
 
 /**
- * Reads the text of a history, without what a newer commit has added to it. Throws an error that names
- * the field.
+ * Parses a deploy history, ignoring fields that a newer commit has added. Throws an error that names the invalid
+ * field.
  */
-export function decodeHistory(text: string): History {
-  return knownPart(historySchema, JSON.parse(text));
+export function decodeHistory(text: string): DeployHistory {
+  return parseKnownFields(historySchema, JSON.parse(text));
 }

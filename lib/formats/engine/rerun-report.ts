@@ -2,14 +2,14 @@ import { z } from "zod";
 import { encodeWith } from "../json/encode-with.ts";
 import { verdicts } from "./manifest.ts";
 
-/** One thing that was not as accepted, with the place to look at. */
+/** One difference from the accepted result, with its location. */
 export const findingSchema = z.strictObject({
-  /** `material`, `product` and so on: which part of the row. */
+  /** The part of the run that differs. `material` is an input and `product` is an output. */
   part: z.enum(["material", "product", "byproduct", "exit", "process", "requires"]),
-  /** The file or stream it is about. */
+  /** The name of the affected file or stream. */
   name: z.string(),
   message: z.string(),
-  /** For a JSON document: the first places that differ, in document order, and what stands there. */
+  /** For a JSON document: the first differing pointers, in document order, with both values. */
   differences: z.array(
     z.strictObject({
       pointer: z.string(),
@@ -17,16 +17,16 @@ export const findingSchema = z.strictObject({
       after: z.string().optional(),
     }),
   ),
-  /** How many places differ in all. */
+  /** The total number of differences. */
   differing: z.int().nonnegative(),
-  /** The digests, accepted and now, where both exist. */
+  /** The accepted and actual digests, where both exist. */
   accepted: z.string().optional(),
   actual: z.string().optional(),
   /** The checked-in line that holds the accepted state. */
   source: z.strictObject({ path: z.string(), line: z.int().positive() }).optional(),
 });
 
-/** What one pass over the manifest found. Holds no clock, so it may lie beside the artifacts. */
+/** The result of one pass over the manifest. It has no timestamps, so it can be stored with the artifacts. */
 export const rerunReportSchema = z.strictObject({
   schema: z.literal("receipts.rerun/1"),
   runs: z.array(
@@ -38,7 +38,7 @@ export const rerunReportSchema = z.strictObject({
   ),
 });
 
-export type Finding = z.infer<typeof findingSchema>;
+export type RerunFinding = z.infer<typeof findingSchema>;
 export type RerunReport = z.infer<typeof rerunReportSchema>;
 
 export function encodeRerunReport(report: RerunReport): string {

@@ -13,7 +13,7 @@ export const sandboxesSchema = z.strictObject({
 export type Sandbox = z.infer<typeof sandboxSchema>;
 
 /** The name of the document, beside `rerun.json` and in a shard. */
-export const sandboxesName = "sandboxes.json";
+export const sandboxesFileName = "sandboxes.json";
 
 /** Encodes the sandboxes in the order of their run IDs. Leaves out a run whose sandbox is not known. */
 export function encodeSandboxes(

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
-import { canonicalText } from "./canonical-json.ts";
+import { toCanonicalJson } from "./canonical-json.ts";
 import { encodeWith } from "./encode-with.ts";
 
-describe("canonical text", () => {
-  test("two spaces, LF, one final newline, keys as given", () => {
-    expect(canonicalText({ b: ["x", 1], a: null })).toBe(
+describe("canonical JSON", () => {
+  test("uses two-space indentation, LF and one final newline, and keeps the key order", () => {
+    expect(toCanonicalJson({ b: ["x", 1], a: null })).toBe(
       '{\n  "b": [\n    "x",\n    1\n  ],\n  "a": null\n}\n',
     );
   });
@@ -18,11 +18,11 @@ describe("canonical text", () => {
     [{ a: 1n }, "/a: bigint is not JSON"],
     [{ a: undefined }, "/a: undefined is not JSON"],
     [{ a: { 10: "x" } }, '/a: the key "10" would be reordered'],
-  ] as const)("refuses %o", ([value, message]) => {
-    expect(() => canonicalText(value)).toThrow(message);
+  ] as const)("rejects %o", ([value, message]) => {
+    expect(() => toCanonicalJson(value)).toThrow(message);
   });
 
-  test("a schema puts keys in its own order and refuses unknown ones", () => {
+  test("encodeWith orders keys as the schema does and rejects unknown keys", () => {
     const schema = z.strictObject({ first: z.string(), second: z.string() });
     expect(encodeWith(schema, { second: "2", first: "1" })).toBe(
       '{\n  "first": "1",\n  "second": "2"\n}\n',

@@ -1,4 +1,4 @@
-/** What JSON can hold exactly. Domain integers travel as decimal strings, never as numbers. */
+/** The values that JSON can hold exactly. Domain integers are encoded as decimal strings, never as numbers. */
 export type Json =
   | string
   | number
@@ -8,18 +8,18 @@ export type Json =
   | { readonly [key: string]: Json };
 
 /**
- * Returns the canonical text of a value: keys in the order the value has them (schemas build them in field order),
+ * Returns the canonical JSON text of a value: keys in the value's own order (schemas build them in field order),
  * two-space indent, LF, one final newline.
  *
- * Throws on what would not survive: a number that is not a safe integer, `-0`, `undefined`, and an
- * object key that looks like an array index, because engines move such keys to the front.
+ * Throws on values that would not round-trip: a number that is not a safe integer, `-0`, `undefined`, and an object
+ * key that looks like an array index, because JavaScript engines move such keys to the front.
  */
-export function canonicalText(value: unknown): string {
-  refuseInexact(value, "");
+export function toCanonicalJson(value: unknown): string {
+  assertExact(value, "");
   return `${JSON.stringify(value, null, 2)}\n`;
 }
 
-function refuseInexact(value: unknown, pointer: string): void {
+function assertExact(value: unknown, pointer: string): void {
   if (value === null || typeof value === "string" || typeof value === "boolean") return;
   if (typeof value === "number") {
     if (Number.isSafeInteger(value) && !Object.is(value, -0)) return;
@@ -28,7 +28,7 @@ function refuseInexact(value: unknown, pointer: string): void {
     );
   }
   if (Array.isArray(value)) {
-    for (const [index, item] of value.entries()) refuseInexact(item, `${pointer}/${index}`);
+    for (const [index, item] of value.entries()) assertExact(item, `${pointer}/${index}`);
     return;
   }
   if (typeof value !== "object") throw new Error(`${pointer}: ${typeof value} is not JSON`);
@@ -36,6 +36,6 @@ function refuseInexact(value: unknown, pointer: string): void {
     if (/^(0|[1-9]\d*)$/.test(key)) {
       throw new Error(`${pointer}: the key "${key}" would be reordered; use a list of entries`);
     }
-    refuseInexact(item, `${pointer}/${key}`);
+    assertExact(item, `${pointer}/${key}`);
   }
 }

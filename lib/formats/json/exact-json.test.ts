@@ -1,30 +1,30 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
-  depthMax,
   type ExactJson,
+  jsonDepthMax,
   numberLengthMax,
   readExactItems,
   readExactJson,
 } from "./exact-json.ts";
 
-function read(text: string): ExactJson {
-  const answer = readExactJson(text);
-  if (!answer.ok) throw new Error(answer.problem.message);
-  return answer.value;
+function parseOrThrow(text: string): ExactJson {
+  const result = readExactJson(text);
+  if (!result.ok) throw new Error(result.problem.message);
+  return result.value;
 }
 
-/** Back to what JSON.parse gives, for comparison. */
-function plain(value: ExactJson): unknown {
+/** Converts a value to what JSON.parse returns, for comparison. */
+function toPlainValue(value: ExactJson): unknown {
   if (typeof value === "bigint") return Number(value);
   if (value instanceof Map) {
-    return Object.fromEntries([...value].map(([key, item]) => [key, plain(item)]));
+    return Object.fromEntries([...value].map(([key, item]) => [key, toPlainValue(item)]));
   }
-  return Array.isArray(value) ? value.map(plain) : value;
+  return Array.isArray(value) ? value.map(toPlainValue) : value;
 }
 
-test("numbers keep every digit", () => {
-  expect(read("[9007199254740993, -0, 1.50, 1e2, 30.0]")).toEqual([
+test("parses integers as exact bigints, and other numbers as doubles", () => {
+  expect(parseOrThrow("[9007199254740993, -0, 1.50, 1e2, 30.0]")).toEqual([
     9007199254740993n,
     0n,
     1.5,
@@ -33,13 +33,13 @@ test("numbers keep every digit", () => {
   ]);
 });
 
-test("keys keep their order, and none is special", () => {
-  const value = read('{"10": 1, "9": 2, "__proto__": 3}');
+test("keeps the order of keys, and treats __proto__ as an ordinary key", () => {
+  const value = parseOrThrow('{"10": 1, "9": 2, "__proto__": 3}');
   expect(value instanceof Map && [...value.keys()]).toEqual(["10", "9", "__proto__"]);
 });
 
-describe("refusals", () => {
-  const rows = [
+describe("reports the position and cause of invalid JSON", () => {
+  const cases = [
     ['{"a": 1, "a": 2}', '1:10 the key "a" appears twice'],
     ["[1,\n 2,]", "2:4 expected a value, found `]`"],
     ["[1 2]", "1:4 expected `,` or `]`, found `2`"],
@@ -59,44 +59,44 @@ describe("refusals", () => {
     ['"\\u12"', "1:1 unterminated string or invalid escape sequence"],
     ["[1,1e309]", "1:4 the number is outside the range of a double"],
   ] as const;
-  for (const [text, expected] of rows) {
+  for (const [text, expected] of cases) {
     test(JSON.stringify(text), () => {
-      const answer = readExactJson(text);
-      const { line, column, message } = answer.ok
+      const result = readExactJson(text);
+      const { line, column, message } = result.ok
         ? { line: 0, column: 0, message: "" }
-        : answer.problem;
+        : result.problem;
       expect(`${line}:${column} ${message}`).toBe(expected);
     });
   }
 
-  test("too deep", () => {
-    const deep = (levels: number): string => "[".repeat(levels) + "]".repeat(levels);
-    expect(readExactJson(deep(depthMax)).ok).toBe(true);
-    expect(readExactJson(deep(depthMax + 1)).ok).toBe(false);
+  test("rejects nesting beyond the depth limit", () => {
+    const nestedArrays = (levels: number): string => "[".repeat(levels) + "]".repeat(levels);
+    expect(readExactJson(nestedArrays(jsonDepthMax)).ok).toBe(true);
+    expect(readExactJson(nestedArrays(jsonDepthMax + 1)).ok).toBe(false);
   });
 });
 
-test("a long text, with or without escapes, is read; a number has a length", () => {
+test("parses very long strings with or without escapes, and rejects a number beyond the length limit", () => {
   for (const text of ["a".repeat(1e7), "a\n".repeat(5e6)]) {
-    expect(read(JSON.stringify([text]))).toEqual([text]);
+    expect(parseOrThrow(JSON.stringify([text]))).toEqual([text]);
   }
-  expect(typeof read("9".repeat(numberLengthMax))).toBe("bigint");
+  expect(typeof parseOrThrow("9".repeat(numberLengthMax))).toBe("bigint");
   expect(readExactJson(`[1, ${"9".repeat(numberLengthMax + 1)}]`)).toEqual({
     ok: false,
     problem: { line: 1, column: 5, message: "the number is longer than 100000 characters" },
   });
 });
 
-test("law: reads what JSON.stringify writes, as JSON.parse does", () => {
+test("property: parses the output of JSON.stringify to the same value as JSON.parse", () => {
   fc.assert(
     fc.property(fc.jsonValue(), fc.nat({ max: 3 }), (value, indent) => {
       const text = JSON.stringify(value, null, indent);
-      expect(plain(read(text))).toEqual(JSON.parse(text));
+      expect(toPlainValue(parseOrThrow(text))).toEqual(JSON.parse(text));
     }),
   );
 });
 
-test("law: an array read item by item is the array, and anything else is itself", () => {
+test("property: streaming an array item by item gives the same result as parsing it whole", () => {
   const text = fc.oneof(
     fc.array(fc.jsonValue({ maxDepth: 2 }), { maxLength: 5 }).map((json) => JSON.stringify(json)),
     fc.jsonValue({ maxDepth: 1 }).map((json) => JSON.stringify(json)),
@@ -105,13 +105,14 @@ test("law: an array read item by item is the array, and anything else is itself"
   fc.assert(
     fc.property(text, (json) => {
       const items: ExactJson[] = [];
-      const read = readExactItems(json, (item, index) => {
+      const streamed = readExactItems(json, (item, index) => {
         expect(index).toBe(items.length);
         items.push(item);
       });
-      const whole = readExactJson(json);
-      const given = read.ok && Array.isArray(read.value) ? { ok: true, value: items } : read;
-      expect(given).toEqual(whole);
+      const expected = readExactJson(json);
+      const actual =
+        streamed.ok && Array.isArray(streamed.value) ? { ok: true, value: items } : streamed;
+      expect(actual).toEqual(expected);
     }),
   );
 });

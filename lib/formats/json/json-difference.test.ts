@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { jsonDifferences } from "./json-difference.ts";
-import { valueAt } from "./json-pointer.ts";
+import { findJsonDifferences } from "./json-difference.ts";
+import { getAtPointer } from "./json-pointer.ts";
 
-const rows = [
+const cases = [
   ['{"a":1}', '{"a":1}', []],
   ['{"a":1}', '{"a":2}', ["/a: 1 → 2"]],
   ["[1,2]", "[1,3,4]", ["/1: 2 → 3", "/2: undefined → 4"]],
@@ -16,32 +16,32 @@ const rows = [
   ['"a"', "null", [': "a" → null']],
 ] as const;
 
-describe("differences", () => {
-  test.for(rows)("%s and %s", ([before, after, expected]) => {
-    const found = jsonDifferences(JSON.parse(before), JSON.parse(after));
-    expect(found.map((each) => `${each.pointer}: ${each.before} → ${each.after}`)).toEqual(
+describe("findJsonDifferences", () => {
+  test.for(cases)("lists the differences between %s and %s", ([before, after, expected]) => {
+    const differences = findJsonDifferences(JSON.parse(before), JSON.parse(after));
+    expect(differences.map((each) => `${each.pointer}: ${each.before} → ${each.after}`)).toEqual(
       expected,
     );
   });
 
-  test("law: none exactly when the texts are equal, and each pointer leads to its values", () => {
+  test("property: finds no differences exactly when the texts are equal, and each pointer resolves to its values", () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (before, after) => {
         const [left, right] = [before, after].map((each) => JSON.parse(JSON.stringify(each)));
-        const found = jsonDifferences(left, right);
-        expect(found.length === 0).toBe(JSON.stringify(left) === JSON.stringify(right));
-        for (const each of found.filter(({ pointer }) => pointer !== "")) {
-          const stands = [left, right].map((document) =>
-            JSON.stringify(valueAt(document, each.pointer)),
+        const differences = findJsonDifferences(left, right);
+        expect(differences.length === 0).toBe(JSON.stringify(left) === JSON.stringify(right));
+        for (const each of differences.filter(({ pointer }) => pointer !== "")) {
+          const values = [left, right].map((document) =>
+            JSON.stringify(getAtPointer(document, each.pointer)),
           );
-          expect([each.before, each.after].includes(stands[0])).toBe(true);
+          expect([each.before, each.after].includes(values[0])).toBe(true);
         }
       }),
     );
   });
 });
 
-describe("pointers", () => {
+describe("getAtPointer", () => {
   test.for([
     ["", '{"a":{"b/c":[10,20]}}'],
     ["/a/b~1c/1", "20"],
@@ -49,8 +49,8 @@ describe("pointers", () => {
     ["/a/b~1c/2", undefined],
     ["a", undefined],
     ["/constructor", undefined],
-  ] as const)("%s", ([pointer, expected]) => {
-    expect(JSON.stringify(valueAt({ a: { "b/c": [10, 20] } }, pointer))).toBe(expected);
+  ] as const)('resolves the pointer "%s" in a nested document', ([pointer, expected]) => {
+    expect(JSON.stringify(getAtPointer({ a: { "b/c": [10, 20] } }, pointer))).toBe(expected);
   });
 
   test.for([
@@ -60,11 +60,8 @@ describe("pointers", () => {
     ["/none/0", undefined],
     ["/constructor", undefined],
     ["/", 2],
-  ] as const)(
-    "%s leads to what stands there, and to nothing that every object has",
-    ([pointer, expected]) => {
-      const document = { "~/": 1, "": 2, text: "abc", none: null };
-      expect(valueAt(document, pointer)).toBe(expected);
-    },
-  );
+  ] as const)("resolves %s through own properties only", ([pointer, expected]) => {
+    const document = { "~/": 1, "": 2, text: "abc", none: null };
+    expect(getAtPointer(document, pointer)).toBe(expected);
+  });
 });

@@ -2,7 +2,7 @@
  * Returns the value that an RFC 6901 pointer names, or `undefined` when there is none. The empty pointer
  * names the whole document.
  */
-export function valueAt(document: unknown, pointer: string): unknown {
+export function getAtPointer(document: unknown, pointer: string): unknown {
   if (pointer === "") return document;
   if (!pointer.startsWith("/")) return undefined;
   let value = document;
@@ -15,6 +15,6 @@ export function valueAt(document: unknown, pointer: string): unknown {
 }
 
 /** Escapes a key for use as one step of a pointer. */
-export function escapeToken(key: string): string {
+export function escapePointerToken(key: string): string {
   return key.replaceAll("~", "~0").replaceAll("/", "~1");
 }

@@ -3,35 +3,37 @@ import { expect, test } from "vitest";
 import { type ExactJson, readExactJson } from "./exact-json.ts";
 import { parsePlainJson, readPlainJson } from "./plain-json.ts";
 
-test("law: what JSON.stringify writes is read as JSON.parse reads it", () => {
-  const doubles = (_: string, value: unknown) =>
+test("property: parses the output of JSON.stringify to the same value as JSON.parse", () => {
+  const bigintToNumber = (_: string, value: unknown) =>
     typeof value === "bigint" ? Number(value) : value;
   fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const text = JSON.stringify(value);
-      expect(JSON.stringify(parsePlainJson(text), doubles)).toBe(JSON.stringify(JSON.parse(text)));
+      expect(JSON.stringify(parsePlainJson(text), bigintToNumber)).toBe(
+        JSON.stringify(JSON.parse(text)),
+      );
     }),
     { numRuns: 500 },
   );
 });
 
-test("whole numbers beyond a double are kept, and no key is special", () => {
+test("keeps unsafe integers as bigints, and treats __proto__ as an ordinary key", () => {
   expect(parsePlainJson("[9007199254740991, 9007199254740993]")).toEqual([
     9007199254740991,
     9007199254740993n,
   ]);
-  const read = parsePlainJson('{"__proto__": {"a": 1}}');
-  expect(Object.keys(Object(read))).toEqual(["__proto__"]);
-  expect(Object(read).a).toBeUndefined();
+  const parsed = parsePlainJson('{"__proto__": {"a": 1}}');
+  expect(Object.keys(Object(parsed))).toEqual(["__proto__"]);
+  expect(Object(parsed).a).toBeUndefined();
 });
 
-test("a key that stands twice is refused where it stands", () => {
+test("rejects a duplicate key with its line and column", () => {
   expect(() => parsePlainJson('{"a": 1,\n "a": 2}')).toThrow(
     new SyntaxError('2:2: the key "a" appears twice'),
   );
 });
 
-/** What `JSON.parse` would lose or read otherwise: keys that stand twice, and numbers that are not safe. */
+/** Fields that `JSON.parse` would lose or misread: duplicate keys and unsafe numbers. */
 const fields = [
   '"a": 1, "a": 2',
   '"b": 1, "\\u0062": 2',
@@ -43,23 +45,23 @@ const fields = [
   '"g": [{"a": 1}, {"a": "\\ud800"}]',
 ];
 
-test("law: it is read and refused as by the exact reader", () => {
-  const plain = (value: ExactJson): unknown => {
+test("property: readPlainJson accepts and rejects the same texts as readExactJson", () => {
+  const toPlainValue = (value: ExactJson): unknown => {
     if (typeof value === "bigint")
       return Number.isSafeInteger(Number(value)) ? Number(value) : value;
-    if (Array.isArray(value)) return value.map(plain);
+    if (Array.isArray(value)) return value.map(toPlainValue);
     if (!(value instanceof Map)) return value;
-    return Object.fromEntries([...value].map(([key, item]) => [key, plain(item)]));
+    return Object.fromEntries([...value].map(([key, item]) => [key, toPlainValue(item)]));
   };
   fc.assert(
     fc.property(
       fc.uniqueArray(fc.constantFrom(...fields), { maxLength: 2 }),
       fc.json({ maxDepth: 3 }),
       fc.constantFrom("", "\uFEFF", " ", "["),
-      (some, other, before) => {
-        const text = `${before}[{${some.join(", ")}}, ${other}]`;
+      (chosenFields, other, prefix) => {
+        const text = `${prefix}[{${chosenFields.join(", ")}}, ${other}]`;
         const exact = readExactJson(text);
-        const expected = exact.ok ? { ok: true, value: plain(exact.value) } : exact;
+        const expected = exact.ok ? { ok: true, value: toPlainValue(exact.value) } : exact;
         expect(readPlainJson(text)).toStrictEqual(expected);
       },
     ),

@@ -1,6 +1,6 @@
-import { depthMax, type ExactJson, type JsonProblem, readExactJson } from "./exact-json.ts";
+import { type ExactJson, type JsonProblem, jsonDepthMax, readExactJson } from "./exact-json.ts";
 
-export type ReadPlainJson =
+export type PlainJsonResult =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly problem: JsonProblem };
 
@@ -8,26 +8,26 @@ export type ReadPlainJson =
  * Parses JSON into plain objects as strictly as `readExactJson`: a duplicate key is a problem, whereas
  * `JSON.parse` silently keeps the last. An integer too large for a double stays a bigint.
  */
-export function readPlainJson(text: string): ReadPlainJson {
-  const quick = parseNatively(text);
-  if (quick !== undefined) return { ok: true, value: quick };
-  const read = readExactJson(text);
-  return read.ok ? { ok: true, value: plain(read.value) } : read;
+export function readPlainJson(text: string): PlainJsonResult {
+  const nativeValue = parseNatively(text);
+  if (nativeValue !== undefined) return { ok: true, value: nativeValue };
+  const result = readExactJson(text);
+  return result.ok ? { ok: true, value: toPlainValue(result.value) } : result;
 }
 
 /** Parses like `readPlainJson`, but throws a SyntaxError that begins with line and column. */
 export function parsePlainJson(text: string): unknown {
-  const read = readPlainJson(text);
-  if (read.ok) return read.value;
-  const { line, column, message } = read.problem;
+  const result = readPlainJson(text);
+  if (result.ok) return result.value;
+  const { line, column, message } = result.problem;
   throw new SyntaxError(`${line}:${column}: ${message}`);
 }
 
-function plain(value: ExactJson): unknown {
+function toPlainValue(value: ExactJson): unknown {
   if (value instanceof Map) {
-    return Object.fromEntries([...value].map(([key, item]) => [key, plain(item)]));
+    return Object.fromEntries([...value].map(([key, item]) => [key, toPlainValue(item)]));
   }
-  if (Array.isArray(value)) return value.map(plain);
+  if (Array.isArray(value)) return value.map(toPlainValue);
   if (typeof value === "bigint" && Number.isSafeInteger(Number(value))) return Number(value);
   return value;
 }
@@ -36,39 +36,39 @@ function plain(value: ExactJson): unknown {
 function parseNatively(text: string): unknown {
   try {
     const value: unknown = JSON.parse(text);
-    return keysIn(value, 1) === keysWritten(text) ? value : undefined;
+    return countParsedKeys(value, 1) === countKeysInText(text) ? value : undefined;
   } catch {
     return undefined;
   }
 }
 
 /** Counts the keys of all nested objects. Returns NaN if a number may be inexact or nesting is too deep. */
-function keysIn(value: unknown, depth: number): number {
+function countParsedKeys(value: unknown, depth: number): number {
   if (typeof value === "number") {
     return Number.isSafeInteger(value) && !Object.is(value, -0) ? 0 : Number.NaN;
   }
   if (typeof value !== "object" || value === null) return 0;
-  if (depth > depthMax) return Number.NaN;
+  if (depth > jsonDepthMax) return Number.NaN;
   let keys = 0;
   if (Array.isArray(value)) {
-    for (const item of value) keys += keysIn(item, depth + 1);
+    for (const item of value) keys += countParsedKeys(item, depth + 1);
     return keys;
   }
-  for (const item of Object.values(value)) keys += 1 + keysIn(item, depth + 1);
+  for (const item of Object.values(value)) keys += 1 + countParsedKeys(item, depth + 1);
   return keys;
 }
 
 const [quote, backslash, colon] = [0x22, 0x5c, 0x3a];
 
 /** Counts the keys in valid JSON text, as the colons outside strings. */
-function keysWritten(text: string): number {
+function countKeysInText(text: string): number {
   let keys = 0;
-  let isInside = false;
-  for (let at = 0; at < text.length; at += 1) {
-    const unit = text.charCodeAt(at);
-    if (unit === quote) isInside = !isInside;
-    else if (isInside && unit === backslash) at += 1;
-    else if (!isInside && unit === colon) keys += 1;
+  let isInString = false;
+  for (let index = 0; index < text.length; index += 1) {
+    const codeUnit = text.charCodeAt(index);
+    if (codeUnit === quote) isInString = !isInString;
+    else if (isInString && codeUnit === backslash) index += 1;
+    else if (!isInString && codeUnit === colon) keys += 1;
   }
   return keys;
 }

@@ -1,6 +1,6 @@
 import type * as z from "zod";
 
-const problemsMax = 5;
+const listedProblemsMax = 5;
 
 /** A document does not match its schema. The message gives the JSON pointer of each problem. */
 export class SchemaMismatch extends Error {}
@@ -14,8 +14,9 @@ export function parseWith<Schema extends z.ZodType>(
   if (parsed.success) return parsed.data;
   const { issues } = parsed.error;
   const problems = issues
-    .slice(0, problemsMax)
+    .slice(0, listedProblemsMax)
     .map(({ path, message }) => `/${path.map(String).join("/")}: ${message}`);
-  if (issues.length > problemsMax) problems.push(`and ${issues.length - problemsMax} more`);
+  if (issues.length > listedProblemsMax)
+    problems.push(`and ${issues.length - listedProblemsMax} more`);
   throw new SchemaMismatch(problems.join("; "), { cause: parsed.error });
 }

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
 import { idSchema } from "./ledger-values.ts";
 
 /** The outcome of one event in a file. */
@@ -24,5 +24,5 @@ export const applicationsSchema = z.strictObject({
 export type Applications = z.output<typeof applicationsSchema>;
 
 export function encodeApplications(applications: Applications): string {
-  return canonicalText(z.encode(applicationsSchema, applications));
+  return toCanonicalJson(z.encode(applicationsSchema, applications));
 }

@@ -1,16 +1,16 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
-import { firstEventSchema, groupSchema } from "./events.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
+import { eventV1Schema, groupSchema } from "./events.ts";
 import {
   currencySchema,
-  firstPostingKindSchema,
   idSchema,
   instantSchema,
   memberAmountSchema,
+  postingKindV1Schema,
 } from "./ledger-values.ts";
 import { verificationSchema } from "./verification.ts";
 
-const step = {
+const stepFields = {
   title: z.string().min(1),
   /** The expected outcome. Any other outcome is reported. */
   expect: z.enum(["done", "waiting", "parked", "refused"]),
@@ -19,34 +19,38 @@ const step = {
 /** One action to try on a ledger. */
 export const stepSchema = z.union([
   /** Statements in one transaction, as the application or as the owner. */
-  z.strictObject({ ...step, role: z.enum(["app", "owner"]), sql: z.array(z.string()).min(1) }),
-  /** A query, whose rows become part of the outcome. */
-  z.strictObject({ ...step, query: z.string() }),
-  /** Lines that the program is asked to make a journal of. */
   z.strictObject({
-    ...step,
+    ...stepFields,
+    role: z.enum(["app", "owner"]),
+    sql: z.array(z.string()).min(1),
+  }),
+  /** A query, whose rows become part of the outcome. */
+  z.strictObject({ ...stepFields, query: z.string() }),
+  /** Postings from which the program is asked to build a journal. */
+  z.strictObject({
+    ...stepFields,
     lines: z.array(
-      memberAmountSchema.extend({ currency: currencySchema, kind: firstPostingKindSchema }),
+      memberAmountSchema.extend({ currency: currencySchema, kind: postingKindV1Schema }),
     ),
   }),
-  /** An event that the application records, and one that a messenger delivers at a moment. */
-  z.strictObject({ ...step, record: idSchema }),
-  z.strictObject({ ...step, deliver: idSchema, at: instantSchema }),
+  /** Record an event as the application, or deliver one at the given time. */
+  z.strictObject({ ...stepFields, record: idSchema }),
+  z.strictObject({ ...stepFields, deliver: idSchema, at: instantSchema }),
 ]);
 
 /** Steps to try in order, on a ledger that holds only these groups. */
 export const scriptSchema = z.strictObject({
   schema: z.literal("evenly.script/1"),
   groups: z.array(groupSchema),
-  events: z.array(firstEventSchema),
+  events: z.array(eventV1Schema),
   steps: z.array(stepSchema).min(1),
 });
 
 export const attemptSchema = z.strictObject({
   title: z.string(),
-  expected: step.expect,
-  outcome: step.expect,
-  /** Where a transaction was refused: the statement, counted from 1, or its end. */
+  expected: stepFields.expect,
+  outcome: stepFields.expect,
+  /** Where a transaction was rejected: the statement, counted from 1, or the commit. */
   at: z.string().nullable(),
   sqlstate: z.string().nullable(),
   /** The database's message if there is one, otherwise the program's. */
@@ -61,11 +65,11 @@ export const attemptsSchema = z.strictObject({
   verification: verificationSchema,
 });
 
-export type Step = z.output<typeof stepSchema>;
-export type Script = z.output<typeof scriptSchema>;
-export type Attempt = z.output<typeof attemptSchema>;
-export type Attempts = z.output<typeof attemptsSchema>;
+export type ScriptStep = z.output<typeof stepSchema>;
+export type AttemptScript = z.output<typeof scriptSchema>;
+export type StepAttempt = z.output<typeof attemptSchema>;
+export type AttemptsReport = z.output<typeof attemptsSchema>;
 
-export function encodeAttempts(attempts: Attempts): string {
-  return canonicalText(z.encode(attemptsSchema, attempts));
+export function encodeAttempts(attempts: AttemptsReport): string {
+  return toCanonicalJson(z.encode(attemptsSchema, attempts));
 }

@@ -1,13 +1,13 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
 import { currencySchema, dateSchema, idSchema, instantSchema } from "./ledger-values.ts";
-import { wholeSchema } from "./minor.ts";
+import { bigIntSchema } from "./minor.ts";
 
 export const balancesSchema = z.strictObject({
   schema: z.literal("evenly.balances/1"),
-  /** Only what happened until this day counts; null: everything. */
+  /** Only entries dated up to this day count. Null means all entries. */
   asOf: dateSchema.nullable(),
-  /** Only what the ledger had recorded until this moment counts; null: everything. */
+  /** Only entries recorded up to this time count. Null means all entries. */
   recordedUntil: instantSchema.nullable(),
   groups: z.array(
     z.strictObject({
@@ -19,7 +19,7 @@ export const balancesSchema = z.strictObject({
           name: z.string().nullable(),
           currency: currencySchema,
           /** Positive: the group owes the member. Negative: the member owes the group. */
-          minor: wholeSchema,
+          minor: bigIntSchema,
         }),
       ),
     }),
@@ -29,5 +29,5 @@ export const balancesSchema = z.strictObject({
 export type Balances = z.output<typeof balancesSchema>;
 
 export function encodeBalances(balances: Balances): string {
-  return canonicalText(z.encode(balancesSchema, balances));
+  return toCanonicalJson(z.encode(balancesSchema, balances));
 }

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
 import {
   currencySchema,
   dateSchema,
@@ -7,17 +7,17 @@ import {
   instantSchema,
   memberAmountSchema,
   moneySchema,
-  textMatching,
+  stringMatching,
 } from "./ledger-values.ts";
-import { wholeSchema } from "./minor.ts";
+import { bigIntSchema } from "./minor.ts";
 
-/** A name or title: one non-empty line. Lone surrogates are refused because they cannot be stored. */
-export const labelSchema = textMatching(
+/** A name or title: one non-empty line. Lone surrogates are rejected because they cannot be stored. */
+export const labelSchema = stringMatching(
   /^(?!\s)[^\p{Cc}\p{Cs}]{1,200}(?<!\s)$/u,
   "one line of 1 to 200 characters without leading or trailing spaces",
 );
 
-const percentSchema = textMatching(
+const percentSchema = stringMatching(
   /^(?:0|[1-9][0-9]{0,2})(?:\.[0-9]{1,6})?$/,
   'a percentage as text with at most six decimals, such as "33.3"',
 );
@@ -34,7 +34,7 @@ const exactSplit = z.strictObject({
 
 const sharesSplit = z.strictObject({
   mode: z.literal("shares"),
-  shares: z.array(z.strictObject({ member: idSchema, weight: wholeSchema })).min(1),
+  shares: z.array(z.strictObject({ member: idSchema, weight: bigIntSchema })).min(1),
 });
 
 const percentSplit = z.strictObject({
@@ -49,7 +49,7 @@ const adjustedSplit = z.strictObject({
 });
 
 /** A split in `evenly.events/1`, where the same members always get the remainder. */
-const firstSplitSchema = z.discriminatedUnion("mode", [
+const splitV1Schema = z.discriminatedUnion("mode", [
   equalSplit,
   exactSplit,
   sharesSplit,
@@ -58,24 +58,24 @@ const firstSplitSchema = z.discriminatedUnion("mode", [
 ]);
 
 /**
- * With this mark, members take turns at the remainder, chosen by the expense's id. A rebuilt ledger
- * recomputes its splits, so events without the mark must keep the older rule.
+ * With this field, the remainder rotates among the members, chosen by the expense's id. A rebuilt ledger recomputes
+ * its splits, so events without the field must keep the older rule.
  */
-const turns = { remainder: z.literal("in_turns").optional() };
+const remainderField = { remainder: z.literal("in_turns").optional() };
 
 /**
- * How a total is shared. All modes end in whole minor units that add up to the total. What does not divide
- * goes by turns where the split says so, and else by largest remainder, ties by member id.
+ * How a total is split. Every mode gives whole minor units that add up to the total. The remainder rotates among the
+ * members if the split says so, and is otherwise assigned by largest remainder, with ties broken by member id.
  */
 export const splitSchema = z.discriminatedUnion("mode", [
-  equalSplit.extend(turns),
+  equalSplit.extend(remainderField),
   exactSplit,
-  sharesSplit.extend(turns),
-  percentSplit.extend(turns),
-  adjustedSplit.extend(turns),
+  sharesSplit.extend(remainderField),
+  percentSplit.extend(remainderField),
+  adjustedSplit.extend(remainderField),
 ]);
 
-const fact = { id: idSchema, at: instantSchema, group: idSchema };
+const eventHeader = { id: idSchema, at: instantSchema, group: idSchema };
 
 const expenseContent = {
   date: dateSchema,
@@ -83,85 +83,85 @@ const expenseContent = {
   /** Negative for a refund, which reverses both the payments and the shares. */
   total: moneySchema,
   paidBy: z.array(memberAmountSchema).min(1),
-  split: firstSplitSchema,
+  split: splitV1Schema,
 };
 
 const versionSchema = z.int().min(1).max(1_000_000);
 
-const firstExpenseCreatedSchema = z.strictObject({
+const expenseCreatedV1Schema = z.strictObject({
   type: z.literal("expense.created"),
-  ...fact,
+  ...eventHeader,
   expense: idSchema,
   version: z.literal(1, { error: "1, because a new expense starts at version 1" }),
   ...expenseContent,
 });
 
-const firstExpenseAmendedSchema = z.strictObject({
+const expenseAmendedV1Schema = z.strictObject({
   type: z.literal("expense.amended"),
-  ...fact,
+  ...eventHeader,
   expense: idSchema,
-  /** The version this event makes; the one it replaces is the one before. */
+  /** The version that this event creates. It replaces the previous version. */
   version: versionSchema.min(2, { error: "2 or more: an amendment replaces a version" }),
   ...expenseContent,
 });
 
-export const expenseCreatedSchema = firstExpenseCreatedSchema.extend({ split: splitSchema });
-export const expenseAmendedSchema = firstExpenseAmendedSchema.extend({ split: splitSchema });
+export const expenseCreatedSchema = expenseCreatedV1Schema.extend({ split: splitSchema });
+export const expenseAmendedSchema = expenseAmendedV1Schema.extend({ split: splitSchema });
 
 export const expenseDeletedSchema = z.strictObject({
   type: z.literal("expense.deleted"),
-  ...fact,
+  ...eventHeader,
   expense: idSchema,
-  /** The version that is taken back: the current one. */
+  /** The version that is reversed, which must be the current one. */
   version: versionSchema,
 });
 
-const payment = { date: dateSchema, amount: moneySchema };
+const paymentFields = { date: dateSchema, amount: moneySchema };
 
 export const settlementRecordedSchema = z.strictObject({
   type: z.literal("settlement.recorded"),
-  ...fact,
+  ...eventHeader,
   settlement: idSchema,
   from: idSchema,
   to: idSchema,
-  ...payment,
+  ...paymentFields,
 });
 
 export const settlementReversedSchema = z.strictObject({
   type: z.literal("settlement.reversed"),
-  ...fact,
+  ...eventHeader,
   settlement: idSchema,
 });
 
 export const writeOffRecordedSchema = z.strictObject({
   type: z.literal("write_off.recorded"),
-  ...fact,
+  ...eventHeader,
   writeOff: idSchema,
   debtor: idSchema,
   creditor: idSchema,
-  ...payment,
+  ...paymentFields,
 });
 
 export const writeOffReversedSchema = z.strictObject({
   type: z.literal("write_off.reversed"),
-  ...fact,
+  ...eventHeader,
   writeOff: idSchema,
 });
 
 /**
- * `from` hands `amount` to `to` and gets its worth in another currency back, at a rate that they name. A debt
- * turns into one in the other currency in the same way: the debtor hands over what is owed.
+ * `from` gives `amount` to `to` and receives its value in another currency, at an agreed rate. A debt is converted to
+ * another currency in the same way, with the debtor giving the amount owed.
  */
 export const exchangeRecordedSchema = z.strictObject({
   type: z.literal("exchange.recorded"),
-  ...fact,
+  ...eventHeader,
   exchange: idSchema,
   from: idSchema,
   to: idSchema,
-  ...payment,
+  ...paymentFields,
   into: currencySchema,
   /** How many `into` one unit of the amount's currency buys: 2,000 JPY at 0.58 INR are 1,160.00 INR. */
-  rate: textMatching(
+  rate: stringMatching(
     /^(?=.*[1-9])\d{1,30}(?:\.\d{1,30})?$/,
     'a rate as a positive decimal in text, such as "0.58"',
   ),
@@ -169,14 +169,14 @@ export const exchangeRecordedSchema = z.strictObject({
 
 export const exchangeReversedSchema = z.strictObject({
   type: z.literal("exchange.reversed"),
-  ...fact,
+  ...eventHeader,
   exchange: idSchema,
 });
 
 /** The events of `evenly.events/1`. */
-export const firstEventSchema = z.discriminatedUnion("type", [
-  firstExpenseCreatedSchema,
-  firstExpenseAmendedSchema,
+export const eventV1Schema = z.discriminatedUnion("type", [
+  expenseCreatedV1Schema,
+  expenseAmendedV1Schema,
   expenseDeletedSchema,
   settlementRecordedSchema,
   settlementReversedSchema,
@@ -202,19 +202,19 @@ export const groupSchema = z.strictObject({
 });
 
 /**
- * Facts for the ledger, in the order in which they reach it. With `replay` the ledger takes its
- * clock from the events and its random bits from the seed, so that the same file makes the same
- * journals with the same ids; without it, from the machine.
+ * A file of events, in the order in which they reach the ledger. With `replay`, the ledger takes its clock from the
+ * events and its random bits from the seed, so the same file produces the same journals with the same ids. Without it,
+ * both come from the machine.
  */
-export const firstEventsSchema = z.strictObject({
+export const eventsV1Schema = z.strictObject({
   schema: z.literal("evenly.events/1"),
   replay: z.strictObject({ seed: z.string().min(1) }).optional(),
   groups: z.array(groupSchema),
-  events: z.array(firstEventSchema),
+  events: z.array(eventV1Schema),
 });
 
-/** Version 2 adds remainders in turns, exchanges, and reversed write-offs. */
-export const eventsSchema = firstEventsSchema.extend({
+/** Version 2 adds rotating remainders, exchanges, and reversed write-offs. */
+export const eventsSchema = eventsV1Schema.extend({
   schema: z.literal("evenly.events/2"),
   events: z.array(eventSchema),
 });
@@ -236,8 +236,8 @@ export type ExchangeRecorded = z.output<typeof exchangeRecordedSchema>;
 export type ExchangeReversed = z.output<typeof exchangeReversedSchema>;
 export type Event = z.output<typeof eventSchema>;
 export type Group = z.output<typeof groupSchema>;
-export type Events = z.output<typeof anyEventsSchema>;
+export type EventsFile = z.output<typeof anyEventsSchema>;
 
-export function encodeEvents(events: Events): string {
-  return canonicalText(z.encode(anyEventsSchema, events));
+export function encodeEvents(events: EventsFile): string {
+  return toCanonicalJson(z.encode(anyEventsSchema, events));
 }

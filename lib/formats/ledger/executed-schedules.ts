@@ -1,19 +1,19 @@
 import * as z from "zod";
 import { encodeWith } from "../json/encode-with.ts";
 
-const file = z.strictObject({
+const fileSchema = z.strictObject({
   path: z.string(),
   sha256: z.string().regex(/^[0-9a-f]{64}$/, "64 lowercase hex digits"),
 });
 
-const held = z.strictObject({ cell: z.string(), value: z.json() });
+const cellValueSchema = z.strictObject({ cell: z.string(), value: z.json() });
 
-/** Schedules of a model that were taken step by step on a PostgreSQL server, and what was seen there. */
+/** A model's schedules, executed step by step on a PostgreSQL server, with the states observed there. */
 export const executedSchedulesSchema = z.strictObject({
   schema: z.literal("evenly.schedules/1"),
-  scenario: file,
-  /** The result of the model, whose schedules these are. */
-  model: file,
+  scenario: fileSchema,
+  /** The model checker's result, from which the schedules come. */
+  model: fileSchema,
   schedules: z.array(
     z.strictObject({
       property: z.string(),
@@ -22,10 +22,10 @@ export const executedSchedulesSchema = z.strictObject({
         z.strictObject({
           operation: z.string(),
           step: z.int().positive(),
-          /** Operations that were made to try their next step before this one, and waited. */
+          /** The operations whose next step was started before this one, and blocked. */
           waiting: z.array(z.string()),
           /** The cells that the scenario has a query for, after the step. */
-          state: z.array(held),
+          state: z.array(cellValueSchema),
         }),
       ),
       /** The first difference between server and model, or `null`. */
@@ -40,7 +40,7 @@ export function encodeExecutedSchedules(executed: ExecutedSchedules): string {
   return encodeWith(executedSchedulesSchema, executed);
 }
 
-/** Reads a document's text. Throws a zod error that names the field. */
+/** Parses the document. Throws a Zod error that names the invalid field. */
 export function decodeExecutedSchedules(text: string): ExecutedSchedules {
   return executedSchedulesSchema.parse(JSON.parse(text));
 }

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
 import { dateSchema, idSchema, instantSchema } from "./ledger-values.ts";
 
 export const feedSchema = z.strictObject({
@@ -13,7 +13,7 @@ export const feedSchema = z.strictObject({
         z.strictObject({
           date: dateSchema,
           recordedAt: instantSchema,
-          /** The journals that the sentence describes: two for an amendment. */
+          /** The journals that the text describes: two for an amendment. */
           journals: z.array(idSchema).min(1),
           text: z.string(),
         }),
@@ -25,5 +25,5 @@ export const feedSchema = z.strictObject({
 export type Feed = z.output<typeof feedSchema>;
 
 export function encodeFeed(feed: Feed): string {
-  return canonicalText(z.encode(feedSchema, feed));
+  return toCanonicalJson(z.encode(feedSchema, feed));
 }

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
 import { idSchema } from "./ledger-values.ts";
 
 /**
@@ -18,9 +18,9 @@ export const headsSchema = z.strictObject({
   heads: z.array(headSchema),
 });
 
-export type Head = z.output<typeof headSchema>;
-export type Heads = z.output<typeof headsSchema>;
+export type ChainHead = z.output<typeof headSchema>;
+export type ChainHeads = z.output<typeof headsSchema>;
 
-export function encodeHeads(heads: Heads): string {
-  return canonicalText(z.encode(headsSchema, heads));
+export function encodeHeads(heads: ChainHeads): string {
+  return toCanonicalJson(z.encode(headsSchema, heads));
 }

@@ -1,20 +1,20 @@
 import * as z from "zod";
 import { minorSchema } from "./minor.ts";
 
-/** The small values that every document of the ledger is made of. */
+/** Schemas of the basic values that all ledger documents use. */
 
-/** Returns a schema for strings that match `form`, with `expected` as its error message. */
-export function textMatching(form: RegExp, expected: string) {
-  return z.string({ error: expected }).regex(form, { error: expected });
+/** Returns a schema for strings that match `pattern`, with `expected` as its error message. */
+export function stringMatching(pattern: RegExp, expected: string) {
+  return z.string({ error: expected }).regex(pattern, { error: expected });
 }
 
-/** A UUID of any version: the ledger makes version 7, others may have made the ids it is given. */
-export const idSchema = textMatching(
+/** A UUID of any version. The ledger generates version 7, but it also accepts ids from other sources. */
+export const idSchema = stringMatching(
   /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/,
   "a lowercase UUID",
 );
 
-/** A day of the calendar, `2026-10-03`. No zone: an expense happened on the day its people say. */
+/** A calendar date, `2026-10-03`. It has no time zone: an expense is dated as its members say. */
 export const dateSchema = z
   .string({ error: "a date in the format 2026-10-03" })
   .refine(isCalendarDate, { error: "a valid date in the format 2026-10-03" });
@@ -27,7 +27,7 @@ export const instantSchema = z
   });
 
 /** The shape of an ISO 4217 code. The ledger's table decides whether the currency exists. */
-export const currencySchema = textMatching(
+export const currencySchema = stringMatching(
   /^[A-Z]{3}$/,
   "an ISO 4217 code of three capital letters, such as JPY",
 );
@@ -35,7 +35,7 @@ export const currencySchema = textMatching(
 /** An amount with its currency: `{ "currency": "JPY", "minor": "48000" }`. */
 export const moneySchema = z.strictObject({ currency: currencySchema, minor: minorSchema });
 
-/** What a member gave, owes or is owed, in a currency that stands beside it. */
+/** An amount that a member paid, owes or is owed. The enclosing object gives the currency. */
 export const memberAmountSchema = z.strictObject({ member: idSchema, minor: minorSchema });
 
 /** How many decimals a currency has, so that a page can write amounts without a table of its own. */
@@ -44,7 +44,7 @@ export const currencyExponentSchema = z.strictObject({
   exponent: z.int().min(0).max(4),
 });
 
-/** The kinds of journal, in the order in which the ledger learned them. */
+/** The kinds of journal, in the order in which they were introduced. */
 export const journalKindSchema = z.enum([
   "EXPENSE",
   "EXPENSE_REVERSAL",
@@ -56,7 +56,7 @@ export const journalKindSchema = z.enum([
   "EXCHANGE_REVERSAL",
 ]);
 
-/** What a line of a journal is: who paid, who used, who settled, who let go, who changed money. */
+/** The role of a posting: one side of an expense, a settlement, a write-off or an exchange. */
 export const postingKindSchema = z.enum([
   "EXPENSE_PAID",
   "EXPENSE_SHARE",
@@ -68,13 +68,13 @@ export const postingKindSchema = z.enum([
   "EXCHANGE_TAKE",
 ]);
 
-/** The kinds that documents of version 1 know. */
-export const firstJournalKindSchema = journalKindSchema.exclude([
+/** The kinds that version 1 documents support. */
+export const journalKindV1Schema = journalKindSchema.exclude([
   "WRITE_OFF_REVERSAL",
   "EXCHANGE",
   "EXCHANGE_REVERSAL",
 ]);
-export const firstPostingKindSchema = postingKindSchema.exclude(["EXCHANGE_GIVE", "EXCHANGE_TAKE"]);
+export const postingKindV1Schema = postingKindSchema.exclude(["EXCHANGE_GIVE", "EXCHANGE_TAKE"]);
 
 export type Money = z.output<typeof moneySchema>;
 export type MemberAmount = z.output<typeof memberAmountSchema>;

@@ -1,19 +1,19 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
 import { currencySchema, dateSchema, idSchema } from "./ledger-values.ts";
-import { wholeSchema } from "./minor.ts";
+import { bigIntSchema } from "./minor.ts";
 
-const numberSchema = z.int().min(1);
+const entryNumberSchema = z.int().min(1);
 
 const partSchema = z.strictObject({
   member: idSchema,
   name: z.string(),
   currency: currencySchema,
-  /** Positive: the member gave to the group. Negative: the member used. */
-  minor: wholeSchema,
+  /** Positive: the member paid for the group. Negative: the member's share. */
+  minor: bigIntSchema,
 });
 
-/** What happened in each group, the newest first. */
+/** The log entries of each group, newest first. */
 export const logSchema = z.strictObject({
   schema: z.literal("evenly.log/1"),
   groups: z.array(
@@ -22,13 +22,13 @@ export const logSchema = z.strictObject({
       name: z.string(),
       entries: z.array(
         z.strictObject({
-          /** Counts within the group. */
-          number: numberSchema,
+          /** The entry's number within its group. */
+          number: entryNumberSchema,
           date: dateSchema,
           text: z.string(),
           parts: z.array(partSchema),
-          undoes: numberSchema.nullable(),
-          undoneBy: numberSchema.nullable(),
+          undoes: entryNumberSchema.nullable(),
+          undoneBy: entryNumberSchema.nullable(),
           stands: z.boolean(),
         }),
       ),
@@ -36,8 +36,8 @@ export const logSchema = z.strictObject({
   ),
 });
 
-/** What a member's balances are made of: in each currency entries that add up to it. */
-export const whySchema = z.strictObject({
+/** A member's balance in each currency, with the entries that add up to it. */
+export const balanceExplanationSchema = z.strictObject({
   schema: z.literal("evenly.why/1"),
   balances: z.array(
     partSchema.extend({
@@ -45,10 +45,10 @@ export const whySchema = z.strictObject({
       groupName: z.string(),
       parts: z.array(
         z.strictObject({
-          entry: numberSchema,
+          entry: entryNumberSchema,
           date: dateSchema,
           text: z.string(),
-          minor: wholeSchema,
+          minor: bigIntSchema,
         }),
       ),
     }),
@@ -56,9 +56,11 @@ export const whySchema = z.strictObject({
 });
 
 export function encodeLog(log: z.output<typeof logSchema>): string {
-  return canonicalText(z.encode(logSchema, log));
+  return toCanonicalJson(z.encode(logSchema, log));
 }
 
-export function encodeWhy(why: z.output<typeof whySchema>): string {
-  return canonicalText(z.encode(whySchema, why));
+export function encodeBalanceExplanation(
+  explanation: z.output<typeof balanceExplanationSchema>,
+): string {
+  return toCanonicalJson(z.encode(balanceExplanationSchema, explanation));
 }

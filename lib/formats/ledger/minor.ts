@@ -1,8 +1,8 @@
 import * as z from "zod";
 
 /**
- * An amount in minor units of its currency (ISO 4217): cents, yen, fils. Signed, whole and exact.
- * It fits an int64 and so does its negation, so that every journal can be reversed.
+ * An amount in minor units of its currency (ISO 4217): cents, yen, fils. It is a signed, exact integer. Both it and
+ * its negation fit an int64, so that every journal can be reversed.
  */
 export type Minor = bigint & { readonly __brand: "Minor" };
 
@@ -20,30 +20,30 @@ export function toMinor(value: bigint): Minor {
   throw new RangeError(`${value} minor units do not fit an int64 that can be negated`);
 }
 
-const wholeExpected =
+const integerExpected =
   'a whole number as text, such as "48000" or "-5" (a JSON number loses digits past 2^53)';
 
-/** The canonical text of a whole number: no plus sign, no leading zero, no -0, no grouping. */
-const wholeText = z
-  .string({ error: wholeExpected })
-  .regex(/^(?:0|-?[1-9][0-9]*)$/, { error: wholeExpected });
+/** The canonical text of an integer: no plus sign, no leading zero, no -0, no grouping. */
+const integerTextSchema = z
+  .string({ error: integerExpected })
+  .regex(/^(?:0|-?[1-9][0-9]*)$/, { error: integerExpected });
 
-/** A whole number of any size. JSON: decimal text. */
-export const wholeSchema = z.codec(wholeText, z.bigint(), {
+/** An integer of any size, encoded in JSON as a decimal string. */
+export const bigIntSchema = z.codec(integerTextSchema, z.bigint(), {
   decode: (text) => BigInt(text),
-  encode: (whole) => whole.toString(),
+  encode: (integer) => integer.toString(),
 });
 
-/** An amount in minor units. JSON: decimal text. */
+/** An amount in minor units, encoded in JSON as a decimal string. */
 export const minorSchema = z.codec(
-  wholeText,
+  integerTextSchema,
   z.custom<Minor>((value) => typeof value === "bigint" && isMinor(value), {
     error: `minor units between ${-MINOR_MAX} and ${MINOR_MAX}`,
   }),
   {
     decode: (text, context) => {
-      const whole = BigInt(text);
-      if (isMinor(whole)) return whole;
+      const integer = BigInt(text);
+      if (isMinor(integer)) return integer;
       context.issues.push({
         code: "custom",
         input: text,
@@ -59,11 +59,11 @@ export const minorSchema = z.codec(
  * Formats minor units with exactly `exponent` decimals, independent of locale: 116000 with exponent 2 is
  * `1160.00`.
  */
-export function decimalText(minor: bigint, exponent: bigint): string {
+export function formatDecimal(minor: bigint, exponent: bigint): string {
   const unit = 10n ** exponent;
-  const size = minor < 0n ? -minor : minor;
+  const magnitude = minor < 0n ? -minor : minor;
   const sign = minor < 0n ? "-" : "";
-  const whole = `${sign}${size / unit}`;
+  const integer = `${sign}${magnitude / unit}`;
   // A leading one keeps the zeros of the fraction.
-  return exponent === 0n ? whole : `${whole}.${String(unit + (size % unit)).slice(1)}`;
+  return exponent === 0n ? integer : `${integer}.${String(unit + (magnitude % unit)).slice(1)}`;
 }

@@ -1,16 +1,16 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
 import { currencySchema, dateSchema, idSchema } from "./ledger-values.ts";
-import { wholeSchema } from "./minor.ts";
+import { bigIntSchema } from "./minor.ts";
 
-/** Who gives how much to whom. */
+/** A transfer of an amount from one member to another. */
 export const transferSchema = z.strictObject({
   from: idSchema,
   fromName: z.string().nullable(),
   to: idSchema,
   toName: z.string().nullable(),
   currency: currencySchema,
-  minor: wholeSchema,
+  minor: bigIntSchema,
 });
 
 /** Actual payments between members: settlements that were not reversed, without write-offs. */
@@ -38,7 +38,7 @@ export const settleUpSchema = z.strictObject({
           currency: currencySchema,
           /** `exact`: no plan has fewer payments. `greedy`: too many people to try everything. */
           method: z.enum(["exact", "greedy"]),
-          /** People whose balances cancel out among themselves: one payment less than people each. */
+          /** Subgroups whose balances sum to zero. Each needs one payment fewer than it has members. */
           parts: z.array(
             z.strictObject({ members: z.array(idSchema), payments: z.array(transferSchema) }),
           ),
@@ -48,14 +48,14 @@ export const settleUpSchema = z.strictObject({
   ),
 });
 
-export type Transfer = z.output<typeof transferSchema>;
-export type Paid = z.output<typeof paidSchema>;
-export type SettleUp = z.output<typeof settleUpSchema>;
+export type MemberTransfer = z.output<typeof transferSchema>;
+export type PaidReport = z.output<typeof paidSchema>;
+export type SettleUpReport = z.output<typeof settleUpSchema>;
 
-export function encodePaid(paid: Paid): string {
-  return canonicalText(z.encode(paidSchema, paid));
+export function encodePaid(paid: PaidReport): string {
+  return toCanonicalJson(z.encode(paidSchema, paid));
 }
 
-export function encodeSettleUp(plans: SettleUp): string {
-  return canonicalText(z.encode(settleUpSchema, plans));
+export function encodeSettleUp(plans: SettleUpReport): string {
+  return toCanonicalJson(z.encode(settleUpSchema, plans));
 }

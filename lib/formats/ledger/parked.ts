@@ -1,17 +1,17 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
 import { idSchema, instantSchema } from "./ledger-values.ts";
 
-/** An event that the ledger could not take and a person has to look at. */
+/** An event that the ledger could not apply, and that needs manual attention. */
 export const parkedDetailSchema = z.strictObject({
   event: idSchema,
   group: idSchema,
-  /** What it is about, `expense:…`: later events about the same wait behind it. */
+  /** The entry that the event concerns, such as `expense:…`. Later events for the same subject wait behind it. */
   subject: z.string(),
   type: z.string(),
   reason: z.string(),
   since: instantSchema,
-  /** The event as it travelled, readable or not. */
+  /** The event's raw payload, even if it cannot be parsed as an event. */
   payload: z.json(),
 });
 
@@ -21,8 +21,8 @@ export const parkedSchema = z.strictObject({
 });
 
 export type ParkedEvent = z.output<typeof parkedDetailSchema>;
-export type Parked = z.output<typeof parkedSchema>;
+export type ParkedReport = z.output<typeof parkedSchema>;
 
-export function encodeParked(parked: Parked): string {
-  return canonicalText(z.encode(parkedSchema, parked));
+export function encodeParked(parked: ParkedReport): string {
+  return toCanonicalJson(z.encode(parkedSchema, parked));
 }

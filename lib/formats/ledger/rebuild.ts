@@ -1,33 +1,33 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
 import { currencySchema, idSchema } from "./ledger-values.ts";
-import { wholeSchema } from "./minor.ts";
+import { bigIntSchema } from "./minor.ts";
 
 /**
- * A row of the balances table that was not what its postings say. Null: there was no row before, or
- * there must be none after. Equal amounts: only the journal it is stamped with was wrong.
+ * A row of the balances table that disagreed with its postings. Null means that there was no row before, or must be
+ * none after. Equal amounts mean that only the row's last journal was wrong.
  */
 export const changedBalanceSchema = z.strictObject({
   group: idSchema,
   member: idSchema,
   currency: currencySchema,
-  before: wholeSchema.nullable(),
-  after: wholeSchema.nullable(),
+  before: bigIntSchema.nullable(),
+  after: bigIntSchema.nullable(),
   lastJournal: z.strictObject({ before: idSchema.nullable(), after: idSchema.nullable() }),
 });
 
 export const rebuildSchema = z.strictObject({
   schema: z.literal("evenly.rebuild/1"),
-  /** Groups whose balances were made again. */
+  /** The number of groups whose balances were recomputed. */
   groups: z.int().min(0),
-  /** Rows that the table holds for them now. */
+  /** The number of rows that the table now holds for them. */
   rows: z.int().min(0),
   changed: z.array(changedBalanceSchema),
 });
 
 export type ChangedBalance = z.output<typeof changedBalanceSchema>;
-export type Rebuild = z.output<typeof rebuildSchema>;
+export type RebuildReport = z.output<typeof rebuildSchema>;
 
-export function encodeRebuild(rebuild: Rebuild): string {
-  return canonicalText(z.encode(rebuildSchema, rebuild));
+export function encodeRebuild(rebuild: RebuildReport): string {
+  return toCanonicalJson(z.encode(rebuildSchema, rebuild));
 }

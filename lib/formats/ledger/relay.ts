@@ -1,17 +1,17 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
 
 const count = z.int().min(0);
 
-/** What a run of the relay did, in events. */
+/** The event counts of one relay run. */
 export const relaySchema = z.strictObject({
   schema: z.literal("evenly.relay/1"),
   /** Rows of the outbox that were read. */
   read: count,
   applied: count,
-  /** Dealt with before and skipped. */
+  /** Events that were skipped because they had already been processed. */
   known: count,
-  /** Still tried again when the run ended. */
+  /** Events that were still awaiting a retry when the run ended. */
   waiting: count,
   parked: count,
 });
@@ -19,5 +19,5 @@ export const relaySchema = z.strictObject({
 export type RelayReport = z.output<typeof relaySchema>;
 
 export function encodeRelay(report: RelayReport): string {
-  return canonicalText(z.encode(relaySchema, report));
+  return toCanonicalJson(z.encode(relaySchema, report));
 }

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
 
 const count = z.int().min(0);
 const milliseconds = z.number().min(0).nullable();
@@ -7,17 +7,17 @@ const milliseconds = z.number().min(0).nullable();
 /** How far the relay is behind and what holds it back, at one moment by the server's clock. */
 export const statusSchema = z.strictObject({
   schema: z.literal("evenly.status/1"),
-  /** Rows of the outbox that the ledger was not handed yet, and the age of the oldest. */
+  /** The number of undelivered outbox rows, and the age of the oldest. */
   undelivered: count,
   oldestMs: milliseconds,
-  /** Events that are tried again, and events that wait for a person. */
+  /** The numbers of events that await a retry, and of parked events. */
   waiting: count,
   parked: count,
   epoch: z.int().min(1),
-  /** The oldest transaction id that still runs, below which rows are handed over; and the next. */
+  /** The oldest running transaction id, below which rows are delivered, and the next transaction id. */
   oldestRunning: z.string(),
   next: z.string(),
-  /** Transactions with an id that still run, in any database of the cluster: the oldest first. */
+  /** The running transactions that have an id, in any database of the cluster, oldest first. */
   holders: z.array(
     z.strictObject({
       pid: z.int().nullable(),
@@ -33,8 +33,8 @@ export const statusSchema = z.strictObject({
   ),
 });
 
-export type Status = z.output<typeof statusSchema>;
+export type RelayStatus = z.output<typeof statusSchema>;
 
-export function encodeStatus(status: Status): string {
-  return canonicalText(z.encode(statusSchema, status));
+export function encodeStatus(status: RelayStatus): string {
+  return toCanonicalJson(z.encode(statusSchema, status));
 }

@@ -1,12 +1,12 @@
 import * as z from "zod";
-import { canonicalText } from "../json/canonical-json.ts";
+import { toCanonicalJson } from "../json/canonical-json.ts";
 import { headSchema } from "./heads.ts";
 import { idSchema, instantSchema } from "./ledger-values.ts";
-import { wholeSchema } from "./minor.ts";
+import { bigIntSchema } from "./minor.ts";
 
 /**
- * What a verification may have to report comes from a database that is wrong, so the fields are no
- * narrower than their columns: a forged currency must not stop the report that names it.
+ * Findings come from a database that may be corrupt, so these fields are no stricter than their columns: a forged
+ * currency must not break the report that names it.
  */
 const currency = z.string();
 const count = z.int().min(0);
@@ -16,13 +16,13 @@ export const unbalancedJournalSchema = z.strictObject({
   group: idSchema,
   journal: idSchema,
   currency,
-  sum: wholeSchema,
+  sum: bigIntSchema,
 });
 
 export const unbalancedGroupSchema = z.strictObject({
   group: idSchema,
   currency,
-  sum: wholeSchema,
+  sum: bigIntSchema,
 });
 
 /** Null: the table has no such row, or no posting explains the row. */
@@ -30,8 +30,8 @@ export const driftedBalanceSchema = z.strictObject({
   group: idSchema,
   member: idSchema,
   currency,
-  projected: wholeSchema.nullable(),
-  computed: wholeSchema.nullable(),
+  projected: bigIntSchema.nullable(),
+  computed: bigIntSchema.nullable(),
 });
 
 export const parkedEventSchema = z.strictObject({
@@ -42,7 +42,7 @@ export const parkedEventSchema = z.strictObject({
 });
 
 /** Deeper invariants, on which the four main checks rely. */
-export const deepSchema = z.strictObject({
+export const deepFindingsSchema = z.strictObject({
   /** The number of lines is not the one the journal declared when it was sealed. */
   unsealedJournals: z.array(
     z.strictObject({ group: idSchema, journal: idSchema, declared: count, found: count }),
@@ -56,7 +56,7 @@ export const deepSchema = z.strictObject({
       journalGroup: idSchema.nullable(),
     }),
   ),
-  /** A reversal that is not the exact negation of the one journal it takes back. */
+  /** A reversal that is not the exact negation of the journal that it reverses. */
   faultyReversals: z.array(
     z.strictObject({
       group: idSchema,
@@ -74,7 +74,7 @@ export const deepSchema = z.strictObject({
       versions: z.array(z.int()),
     }),
   ),
-  /** A balance with the right amount, stamped with a journal that did not move it last. */
+  /** A balance with the right amount, but whose last journal is not the one that last changed it. */
   misstampedBalances: z.array(
     z.strictObject({
       group: idSchema,
@@ -98,7 +98,10 @@ export const deepSchema = z.strictObject({
   ),
   /** Outbox rows that this database cannot have written: it was restored from another one. */
   futureEvents: z.array(z.strictObject({ group: idSchema, event: idSchema })),
-  /** Currencies whose decimals differ between the database and the program. Null: not there. */
+  /**
+   * Currencies whose decimals differ between the database and the program. Null means that the currency is missing on
+   * that side.
+   */
   exponentFaults: z.array(
     z.strictObject({
       currency,
@@ -110,10 +113,10 @@ export const deepSchema = z.strictObject({
   weakGuards: z.array(z.strictObject({ guard: z.string(), problem: z.string() })),
 });
 
-/** Heads that were kept outside, and those of them that the ledger does not have any more. */
+/** The number of externally stored chain heads, and those that the ledger no longer contains. */
 export const anchorSchema = z.strictObject({
   heads: count,
-  /** `found` is the digest that stands at that place now; null: the chain ends before it. */
+  /** `found` is the digest now at that position, or null if the chain ends before it. */
   lost: z.array(z.strictObject({ ...headSchema.shape, found: z.string().nullable() })),
 });
 
@@ -123,18 +126,18 @@ export const verificationSchema = z.strictObject({
   unbalancedGroups: z.array(unbalancedGroupSchema),
   driftedBalances: z.array(driftedBalanceSchema),
   parkedEvents: z.array(parkedEventSchema),
-  deep: deepSchema,
+  deep: deepFindingsSchema,
   /** Only when heads were given to compare with. */
   anchor: z.optional(anchorSchema),
   scanned: z.strictObject({ journals: count, postings: count, balances: count }),
 });
 
 export type Anchor = z.output<typeof anchorSchema>;
-export type DeepFindings = z.output<typeof deepSchema>;
+export type DeepFindings = z.output<typeof deepFindingsSchema>;
 export type Verification = z.output<typeof verificationSchema>;
 
 /** Returns how many findings a verification has; zero is clean. */
-export function findingCount(verification: Verification): number {
+export function countFindings(verification: Verification): number {
   const { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents } = verification;
   return [
     unbalancedJournals,
@@ -147,5 +150,5 @@ export function findingCount(verification: Verification): number {
 }
 
 export function encodeVerification(verification: Verification): string {
-  return canonicalText(z.encode(verificationSchema, verification));
+  return toCanonicalJson(z.encode(verificationSchema, verification));
 }

@@ -1,30 +1,30 @@
 import { describe, expect, test } from "vitest";
 import {
-  type Benchmark,
   type BenchmarkFigure,
+  type BenchmarkReport,
   decodeBenchmark,
   encodeBenchmark,
-  isMet,
+  isTargetMet,
 } from "./benchmark.ts";
-import { amountIn, amountText, targetText } from "./benchmark-texts.ts";
+import { formatMeasurement, formatTarget, formatWithUnit } from "./benchmark-format.ts";
 
-const words = { en: "one", ja: "一" };
-const around = (median: number) => ({ median, low: median / 2, high: median * 2 });
+const localizedText = { en: "one", ja: "一" };
+const spreadAround = (median: number) => ({ median, low: median / 2, high: median * 2 });
 
 const figure: BenchmarkFigure = {
   id: "language/fib",
   subject: "language",
-  title: words,
+  title: localizedText,
   unit: "ms",
   better: "less",
-  reference: words,
+  reference: localizedText,
   target: { of: "ratio", limit: 12 },
   outcome: {
     status: "measured",
     rounds: 5,
-    value: around(20),
-    reference: around(2),
-    ratio: around(10),
+    value: spreadAround(20),
+    reference: spreadAround(2),
+    ratio: spreadAround(10),
     met: true,
   },
 };
@@ -36,7 +36,7 @@ const missing: BenchmarkFigure = {
   outcome: { status: "unavailable", why: "no-server", detail: null },
 };
 
-const benchmark: Benchmark = {
+const benchmark: BenchmarkReport = {
   schema: "receipts.benchmark/1",
   volatile: true,
   startedOn: "2026-11-30T10:00:00.000Z",
@@ -60,15 +60,15 @@ const benchmark: Benchmark = {
     {
       id: "language/lines",
       subject: "language",
-      title: words,
-      along: words,
+      title: localizedText,
+      along: localizedText,
       unit: "ms",
       series: [
         {
-          title: words,
+          title: localizedText,
           points: [
-            { at: 10, value: around(1) },
-            { at: 100, value: around(10) },
+            { at: 10, value: spreadAround(1) },
+            { at: 100, value: spreadAround(10) },
           ],
           exponent: 1,
         },
@@ -77,49 +77,49 @@ const benchmark: Benchmark = {
   ],
 };
 
-/** The measurement with its first figure's outcome, or the figure itself, changed. */
+/** Returns the benchmark's JSON with a single figure, in which the given fields are replaced. */
 function withFigure(changed: Readonly<Record<string, unknown>>): string {
   return JSON.stringify({ ...benchmark, figures: [{ ...figure, ...changed }] });
 }
 
-test("a measurement is what its text says", () => {
+test("a benchmark report round-trips through its JSON text", () => {
   expect(decodeBenchmark(encodeBenchmark(benchmark))).toEqual(benchmark);
 });
 
 const { outcome } = figure;
-const refused: readonly (readonly [string, string, string])[] = [
+const invalidCases: readonly (readonly [string, string, string])[] = [
   [
-    "a missed target that is said to be met",
+    "a missed target that is marked as met",
     withFigure({ target: { of: "ratio", limit: 9 } }),
     "met",
   ],
   [
-    "a met target that is said to be missed",
+    "a met target that is marked as missed",
     withFigure({ outcome: { ...outcome, met: false } }),
     "met",
   ],
-  ["a verdict where nothing is wanted", withFigure({ target: null }), "met"],
+  ["a verdict without a target", withFigure({ target: null }), "met"],
   [
     "a median outside of its quartiles",
     withFigure({ outcome: { ...outcome, value: { median: 5, low: 6, high: 7 } } }),
     "in order",
   ],
-  ["a subject of its own", withFigure({ subject: "weather" }), "subject"],
+  ["an unknown subject", withFigure({ subject: "weather" }), "subject"],
+  ["a duplicate id", JSON.stringify({ ...benchmark, figures: [figure, figure] }), "id of its own"],
+  ["an unknown field", JSON.stringify({ ...benchmark, more: 1 }), "more"],
   [
-    "an id that stands twice",
-    JSON.stringify({ ...benchmark, figures: [figure, figure] }),
-    "id of its own",
+    "an unknown reason for a missing measurement",
+    withFigure({ outcome: { ...missing.outcome, why: "rain" } }),
+    "why",
   ],
-  ["one more field", JSON.stringify({ ...benchmark, more: 1 }), "more"],
-  ["a reason nobody knows", withFigure({ outcome: { ...missing.outcome, why: "rain" } }), "why"],
 ];
 
-test.each(refused)("%s is refused", (_, text, said) => {
-  expect(() => decodeBenchmark(text)).toThrow(said);
+test.each(invalidCases)("rejects a benchmark report with %s", (_, text, message) => {
+  expect(() => decodeBenchmark(text)).toThrow(message);
 });
 
-describe("a target", () => {
-  const measured = { value: around(20), reference: around(2), ratio: around(10) };
+describe("whether a benchmark target is met", () => {
+  const measured = { value: spreadAround(20), reference: spreadAround(2), ratio: spreadAround(10) };
   test.each([
     ["less", { of: "ratio", limit: 10 }, true],
     ["less", { of: "ratio", limit: 9.9 }, false],
@@ -131,8 +131,8 @@ describe("a target", () => {
     ["less", { of: "excess", limit: 18 }, true],
     ["less", { of: "excess", limit: 17 }, false],
     ["more", null, null],
-  ] as const)("%s is better, %j: %s", (better, target, met) => {
-    expect(isMet(measured, better, target)).toBe(met);
+  ] as const)("when %s is better, the target %j gives %s", (better, target, met) => {
+    expect(isTargetMet(measured, better, target)).toBe(met);
   });
 });
 
@@ -148,17 +148,19 @@ test.each([
   [1143, "1,143"],
   [119_000.4, "119,000"],
   [1_234_567, "1,234,567"],
-])("%d is written %s", (amount, text) => {
-  expect(amountText(amount)).toBe(text);
+])("formats the measurement %d as %s", (amount, text) => {
+  expect(formatMeasurement(amount)).toBe(text);
 });
 
-test("amounts and targets carry their unit, and say which way is wanted", () => {
-  expect(amountIn("ms", 128.4)).toBe("128 ms");
-  expect(targetText({ of: "value", limit: 75_000 }, { better: "more", unit: "per second" })).toBe(
+test("formats amounts and targets with their unit, and targets with their direction", () => {
+  expect(formatWithUnit("ms", 128.4)).toBe("128 ms");
+  expect(formatTarget({ of: "value", limit: 75_000 }, { better: "more", unit: "per second" })).toBe(
     "≥ 75,000 per second",
   );
-  expect(targetText({ of: "ratio", limit: 0.45 }, { better: "less", unit: "ms" })).toBe("≤ 0.45×");
-  expect(targetText({ of: "excess", limit: 150 }, { better: "less", unit: "ms" })).toBe(
+  expect(formatTarget({ of: "ratio", limit: 0.45 }, { better: "less", unit: "ms" })).toBe(
+    "≤ 0.45×",
+  );
+  expect(formatTarget({ of: "excess", limit: 150 }, { better: "less", unit: "ms" })).toBe(
     "≤ +150 ms",
   );
 });

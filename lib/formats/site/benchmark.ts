@@ -1,6 +1,6 @@
 import * as z from "zod";
 
-/** In this order they are measured and shown. */
+/** The benchmark subjects, in the order in which they are measured and shown. */
 export const benchmarkSubjects = [
   "language",
   "admission",
@@ -10,13 +10,13 @@ export const benchmarkSubjects = [
   "site",
 ] as const;
 
-const words = z.strictObject({ en: z.string().min(1), ja: z.string().min(1) });
+const localizedText = z.strictObject({ en: z.string().min(1), ja: z.string().min(1) });
 const id = z.string().regex(/^[a-z]+(\/[a-z0-9-]+)+$/, "a subject, then lower-case words");
 const amount = z.number().positive();
 const instant = z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/);
 const count = z.int().nonnegative();
 
-/** The middle of the rounds, and the quartiles: half of the rounds lie between `low` and `high`. */
+/** The median and quartiles of the rounds: half of the rounds lie between `low` and `high`. */
 const spreadSchema = z
   .strictObject({ median: amount, low: amount, high: amount })
   .refine(({ median, low, high }) => low <= median && median <= high, "low, median, high in order");
@@ -26,7 +26,7 @@ const targetSchema = z.strictObject({ of: z.enum(["ratio", "value", "excess"]), 
 
 const measuredSchema = z.strictObject({
   status: z.literal("measured"),
-  /** How often value and reference were measured, in turns. */
+  /** How many times the value and the reference were measured, alternating between them. */
   rounds: z.int().positive(),
   value: spreadSchema,
   reference: spreadSchema,
@@ -59,23 +59,23 @@ const figureSchema = z
   .strictObject({
     id,
     subject: z.enum(benchmarkSubjects),
-    title: words,
+    title: localizedText,
     unit: z.enum(["ms", "s", "kB", "MB", "per second", "operations", "runs"]),
     better: z.enum(["less", "more"]),
-    /** What was measured in the same rounds, to compare with. */
-    reference: words,
+    /** The baseline that was measured in the same rounds. */
+    reference: localizedText,
     target: targetSchema.nullable(),
     outcome: z.discriminatedUnion("status", [measuredSchema, absenceSchema]),
   })
   .refine(
     ({ outcome, better, target }) =>
-      outcome.status === "unavailable" || outcome.met === isMet(outcome, better, target),
+      outcome.status === "unavailable" || outcome.met === isTargetMet(outcome, better, target),
     { path: ["outcome", "met"], error: "what the median says of the target" },
   );
 
-/** How something grows: points of a line, measured at sizes that rise. */
+/** One line of a scaling curve, measured at increasing sizes. */
 const seriesSchema = z.strictObject({
-  title: words,
+  title: localizedText,
   points: z.array(z.strictObject({ at: amount, value: spreadSchema })).min(2),
   /** The slope on log-log axes: 1 is linear, 2 quadratic. */
   exponent: z.number(),
@@ -84,16 +84,16 @@ const seriesSchema = z.strictObject({
 const curveSchema = z.strictObject({
   id,
   subject: z.enum(benchmarkSubjects),
-  title: words,
+  title: localizedText,
   /** The label of the x axis. */
-  along: words,
+  along: localizedText,
   unit: z.enum(["ms", "s", "MB"]),
   series: z.array(seriesSchema).min(1),
 });
 
 /**
- * One run of `npm run bench`. A measurement: it has a clock and a machine, two runs differ, and nothing
- * that is audited may depend on it.
+ * The report of one `npm run bench`. It depends on the clock and the machine, so two runs differ, and nothing that is
+ * audited may depend on it.
  */
 export const benchmarkSchema = z.strictObject({
   schema: z.literal("receipts.benchmark/1"),
@@ -118,11 +118,11 @@ export const benchmarkSchema = z.strictObject({
   /** The requested number of rounds; slow parts run fewer. */
   rounds: z.int().positive(),
   quick: z.boolean(),
-  figures: z.array(figureSchema).refine(haveOwnIds, "every figure has an id of its own"),
-  curves: z.array(curveSchema).refine(haveOwnIds, "every curve has an id of its own"),
+  figures: z.array(figureSchema).refine(haveUniqueIds, "every figure has an id of its own"),
+  curves: z.array(curveSchema).refine(haveUniqueIds, "every curve has an id of its own"),
 });
 
-export type Benchmark = z.infer<typeof benchmarkSchema>;
+export type BenchmarkReport = z.infer<typeof benchmarkSchema>;
 export type BenchmarkSubject = (typeof benchmarkSubjects)[number];
 export type BenchmarkFigure = z.infer<typeof figureSchema>;
 export type BenchmarkCurve = z.infer<typeof curveSchema>;
@@ -132,17 +132,17 @@ export type BenchmarkTarget = z.infer<typeof targetSchema>;
 export type BenchmarkAbsence = z.infer<typeof absenceSchema>;
 
 /** Returns whether a median reaches its target; `null` when there is none. */
-export function isMet(
+export function isTargetMet(
   measured: Pick<BenchmarkMeasured, "value" | "reference" | "ratio">,
   better: "less" | "more",
   target: BenchmarkTarget | null,
 ): boolean | null {
   if (target === null) return null;
-  const median = wantedOf(measured, target.of);
+  const median = getTargetMetric(measured, target.of);
   return better === "less" ? median <= target.limit : median >= target.limit;
 }
 
-function wantedOf(
+function getTargetMetric(
   { value, reference, ratio }: Pick<BenchmarkMeasured, "value" | "reference" | "ratio">,
   of: BenchmarkTarget["of"],
 ): number {
@@ -157,7 +157,7 @@ function wantedOf(
 }
 
 /** Returns how many targets are met, how many are not, and how many could not be measured. */
-export function targetTally(figures: readonly BenchmarkFigure[]): {
+export function countTargets(figures: readonly BenchmarkFigure[]): {
   readonly met: number;
   readonly missed: number;
   readonly absent: number;
@@ -169,16 +169,16 @@ export function targetTally(figures: readonly BenchmarkFigure[]): {
   return { met: count(true), missed: count(false), absent };
 }
 
-/** Returns a measurement's text. Throws an error that names an invalid field. */
-export function encodeBenchmark(benchmark: Benchmark): string {
+/** Encodes a benchmark report. Throws an error that names an invalid field. */
+export function encodeBenchmark(benchmark: BenchmarkReport): string {
   return `${JSON.stringify(benchmarkSchema.parse(benchmark), null, 2)}\n`;
 }
 
-/** Reads a measurement's text. Throws an error that names the field. */
-export function decodeBenchmark(text: string): Benchmark {
+/** Parses a benchmark report. Throws an error that names an invalid field. */
+export function decodeBenchmark(text: string): BenchmarkReport {
   return benchmarkSchema.parse(JSON.parse(text));
 }
 
-function haveOwnIds(list: readonly { readonly id: string }[]): boolean {
+function haveUniqueIds(list: readonly { readonly id: string }[]): boolean {
   return new Set(list.map((each) => each.id)).size === list.length;
 }

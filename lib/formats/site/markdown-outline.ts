@@ -7,7 +7,7 @@ type Node = Root | Root["children"][number];
 /** A range of offsets in a Markdown text. */
 type Span = { readonly start: number; readonly end: number };
 
-export type Edit = Span & { readonly text: string };
+export type TextEdit = Span & { readonly text: string };
 
 type Heading = Span & {
   readonly depth: number;
@@ -17,35 +17,38 @@ type Heading = Span & {
   readonly anchor: string;
 };
 
-export type Link = Span & {
+export type MarkdownLink = Span & {
   readonly kind: "link" | "image" | "definition";
   readonly url: string;
   /** The Markdown between the square brackets. */
   readonly label: string;
 };
 
-export type Outline = { readonly headings: readonly Heading[]; readonly links: readonly Link[] };
+export type MarkdownOutline = {
+  readonly headings: readonly Heading[];
+  readonly links: readonly MarkdownLink[];
+};
 
 /** Finds the headings and links of a Markdown text. Anything inside code is ignored. */
-export function outlineOf(markdown: string): Outline {
+export function parseOutline(markdown: string): MarkdownOutline {
   const slugger = new GithubSlugger();
   const headings: Heading[] = [];
-  const links: Link[] = [];
+  const links: MarkdownLink[] = [];
   for (const node of descendants(fromMarkdown(markdown))) {
     if (node.type === "heading") {
       const text = [...descendants(node)]
         .map((part) => (part.type === "text" || part.type === "inlineCode" ? part.value : ""))
         .join("");
-      headings.push({ ...spanOf(node), depth: node.depth, text, anchor: slugger.slug(text) });
+      headings.push({ ...getSpan(node), depth: node.depth, text, anchor: slugger.slug(text) });
     } else if (node.type === "link") {
       const label = markdown.slice(
-        spanOf(node.children[0]).start,
-        spanOf(node.children.at(-1)).end,
+        getSpan(node.children[0]).start,
+        getSpan(node.children.at(-1)).end,
       );
-      links.push({ ...spanOf(node), kind: "link", url: node.url, label });
+      links.push({ ...getSpan(node), kind: "link", url: node.url, label });
     } else if (node.type === "image" || node.type === "definition") {
       const label = (node.type === "image" ? node.alt : node.label) ?? "";
-      links.push({ ...spanOf(node), kind: node.type, url: node.url, label });
+      links.push({ ...getSpan(node), kind: node.type, url: node.url, label });
     }
   }
   return { headings, links };
@@ -55,7 +58,7 @@ export function outlineOf(markdown: string): Outline {
  * Resolves a link on `page` to a repository-relative file and an anchor, which is empty if the link has none.
  * Returns undefined for an absolute URL.
  */
-export function linkTarget(
+export function resolveLinkTarget(
   page: string,
   url: string,
 ): { readonly file: string; readonly anchor: string } | undefined {
@@ -65,7 +68,7 @@ export function linkTarget(
 }
 
 /** Replaces ranges of a text. The ranges must not overlap. */
-export function applyEdits(text: string, edits: readonly Edit[]): string {
+export function applyEdits(text: string, edits: readonly TextEdit[]): string {
   return edits
     .toSorted((a, b) => b.start - a.start)
     .reduce(
@@ -79,6 +82,6 @@ function* descendants(node: Node): Generator<Node> {
   if ("children" in node) for (const child of node.children) yield* descendants(child);
 }
 
-function spanOf(node: Node | undefined): Span {
+function getSpan(node: Node | undefined): Span {
   return { start: node?.position?.start.offset ?? 0, end: node?.position?.end.offset ?? 0 };
 }

@@ -17,12 +17,12 @@ export function needsPostgres({ requires }: Pick<Run, "requires">): boolean {
 }
 
 /** Returns the package that an entry of `requires` names, if it names one. */
-export function npmRequirement(entry: string): NpmRequirement | undefined {
+export function parseNpmRequirement(entry: string): NpmRequirement | undefined {
   const [, name, version] = /^npm:((?:@\w[\w.-]*\/)?\w[\w.-]*)@(\d[\w.-]*)$/.exec(entry) ?? [];
   return name === undefined || version === undefined ? undefined : { name, version };
 }
 
 /** Returns the packages that a run requires. */
-export function npmRequirements({ requires }: Pick<Run, "requires">): readonly NpmRequirement[] {
-  return requires.flatMap((entry) => npmRequirement(entry) ?? []);
+export function getNpmRequirements({ requires }: Pick<Run, "requires">): readonly NpmRequirement[] {
+  return requires.flatMap((entry) => parseNpmRequirement(entry) ?? []);
 }

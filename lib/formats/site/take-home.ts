@@ -1,29 +1,29 @@
 import type { Run } from "../engine/manifest.ts";
 
-// What a reader takes home from the site: both programs as packages of npm, and for each run an archive
-// that runs it again. Pages print these lines, and archives repeat them.
+// The site's downloads: both programs as npm packages, and for each run a take-home archive that reruns it. Pages
+// print these commands, and archives repeat them.
 
-export const programsTakenHome = ["yichus", "evenly"] as const;
+export const downloadablePrograms = ["yichus", "evenly"] as const;
 
 /** The package that audits the whole site and repeats all runs, relative to the site's base. */
 export const siteAuditFile = "archives/site-audit.tgz";
 
 /** Without it, npm 12 and newer refuse to install an archive from a URL. */
-const allowUrls = "--allow-remote=root";
+const allowRemoteFlag = "--allow-remote=root";
 
 /** Returns the path of a program's package, relative to the site's base. */
-export function programFile(program: string, version: string): string {
-  return `programs/${packageFile(program, version)}`;
+export function getProgramPath(program: string, version: string): string {
+  return `programs/${getPackageFileName(program, version)}`;
 }
 
 /** Returns the name that `npm pack` gives a package's archive. */
-export function packageFile(name: string, version: string): string {
+export function getPackageFileName(name: string, version: string): string {
   return `${name.replace(/^@(.+)\//, "$1-")}-${version}.tgz`;
 }
 
 /** Finds a program's version in the names of the site's files. */
-export function programVersion(program: string, files: readonly string[]): string | undefined {
-  const [start, end] = programFile(program, "|").split("|");
+export function findProgramVersion(program: string, files: readonly string[]): string | undefined {
+  const [start, end] = getProgramPath(program, "|").split("|");
   if (start === undefined || end === undefined) return undefined;
   return files
     .find((file) => file.startsWith(start) && file.endsWith(end))
@@ -31,27 +31,27 @@ export function programVersion(program: string, files: readonly string[]): strin
 }
 
 /** Returns the path of a run's archive, relative to the site's base. */
-export function archiveFile({ id }: Pick<Run, "id">): string {
+export function getArchivePath({ id }: Pick<Run, "id">): string {
   return `archives/${id}.tgz`;
 }
 
-/** Returns the command that installs a program globally. `place` is the site's base URL, ending in a slash. */
-export function installLine(place: string, program: string, version: string): string {
-  return `npm install --global ${allowUrls} ${place}${programFile(program, version)}`;
+/** Returns the command that installs a program globally. `baseUrl` is the site's base URL, ending in a slash. */
+export function formatInstallCommand(baseUrl: string, program: string, version: string): string {
+  return `npm install --global ${allowRemoteFlag} ${baseUrl}${getProgramPath(program, version)}`;
 }
 
 /**
  * Returns the command that repeats a run with only Node and npm and compares the bytes. npx caches by URL,
  * so the archive's `digest` is part of the URL.
  */
-export function rerunLine(
-  place: string,
+export function formatRerunCommand(
+  baseUrl: string,
   run: Pick<Run, "id" | "command">,
   { version, digest }: { readonly version: string; readonly digest: string },
 ): string {
-  const program = `${place}${programFile(run.command[0], version)}`;
-  const archive = `${place}${archiveFile(run)}#${digest.slice(0, 8)}`;
-  return `npx --yes ${allowUrls} --package=${program} --package=${archive} rerun`;
+  const program = `${baseUrl}${getProgramPath(run.command[0], version)}`;
+  const archive = `${baseUrl}${getArchivePath(run)}#${digest.slice(0, 8)}`;
+  return `npx --yes ${allowRemoteFlag} --package=${program} --package=${archive} rerun`;
 }
 
 /**
@@ -59,11 +59,13 @@ export function rerunLine(
  * `packages` are the paths and digests of the programs and of `siteAuditFile`.
  */
 export function siteAuditCommand(
-  place: string,
+  baseUrl: string,
   packages: readonly { readonly file: string; readonly digest: string }[],
 ): string {
   const options = packages.map(
-    ({ file, digest }) => `  --package=${place}${file}#${digest.slice(0, 8)}`,
+    ({ file, digest }) => `  --package=${baseUrl}${file}#${digest.slice(0, 8)}`,
   );
-  return [`npx --yes ${allowUrls}`, ...options, `  site-audit ${place} --rerun`].join(" \\\n");
+  return [`npx --yes ${allowRemoteFlag}`, ...options, `  site-audit ${baseUrl} --rerun`].join(
+    " \\\n",
+  );
 }

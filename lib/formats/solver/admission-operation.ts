@@ -1,58 +1,61 @@
 import * as z from "zod/mini";
-import { count, integer } from "./solver-values.ts";
+import { countSchema, integerSchema } from "./solver-values.ts";
 
 // The schema of one operation in a result: its verdict, the reasons, and what would make it fit.
 
-/** A set of holders: how many, and which ones when they are few enough to be listed. */
-const holders = z.strictObject({ count, ids: z.optional(z.array(z.string())) });
+/**
+ * A set of holders, the admitted operations that reserve headroom: their number, and their ids if they are few enough
+ * to list.
+ */
+const holdersSchema = z.strictObject({ count: countSchema, ids: z.optional(z.array(z.string())) });
 
-export const boundWhySchema = z.strictObject({
+export const boundWhyTraceSchema = z.strictObject({
   bound: z.string(),
   key: z.string(),
-  limit: integer,
-  initial: integer,
-  /** What the holders leave, what the operation needs, and what is missing. */
-  headroom: integer,
-  need: integer,
-  shortfall: integer,
+  limit: integerSchema,
+  initial: integerSchema,
+  /** The headroom that the holders leave, the amount that the operation needs, and the difference. */
+  headroom: integerSchema,
+  need: integerSchema,
+  shortfall: integerSchema,
   /** The first `upTo` holders on that side of the key; `ids` when they are few. */
   heldBy: z.strictObject({
     side: z.enum(["debits", "credits"]),
-    upTo: count,
-    total: integer,
+    upTo: countSchema,
+    total: integerSchema,
     ids: z.optional(z.array(z.string())),
   }),
-  /** The fewest of them that already leave too little. */
-  smallest: holders,
-  /** The fewest of them without which there would be room; `null` when there would be none at all. */
-  repair: z.nullable(holders),
+  /** The smallest set of holders that already leaves too little headroom. */
+  smallest: holdersSchema,
+  /** The smallest set of holders whose removal would leave enough headroom, or `null` if no removal would. */
+  repair: z.nullable(holdersSchema),
   /** Changes that would make it fit: a higher initial balance (lower, for a cap), or a smaller amount. */
   admissibleIf: z.strictObject({
-    depositAtLeast: z.optional(integer),
-    withdrawalAtLeast: z.optional(integer),
-    amountAtMost: integer,
+    depositAtLeast: z.optional(integerSchema),
+    withdrawalAtLeast: z.optional(integerSchema),
+    amountAtMost: integerSchema,
   }),
 });
 
-export const propertyWhySchema = z.strictObject({
+export const propertyWhyTraceSchema = z.strictObject({
   property: z.string(),
-  component: count,
+  component: countSchema,
   /** The admitted operations of the component: with them, no order keeps the property. */
   with: z.array(z.string()),
   /** The smallest subset of `with` that already leaves no safe order. */
-  smallest: z.optional(holders),
+  smallest: z.optional(holdersSchema),
   /** The fewest of `with` to remove for a safe order; `null` if no removal helps. */
-  repair: z.optional(z.nullable(holders)),
+  repair: z.optional(z.nullable(holdersSchema)),
 });
 
-const operation = {
+const operationFields = {
   id: z.string(),
   operation: z.string(),
   input: z.json(),
   /** The number of earlier batches that left this carried operation out. */
-  age: z.optional(count),
+  age: z.optional(countSchema),
   footprint: z.array(z.string()),
-  effects: z.array(z.strictObject({ key: z.string(), delta: integer })),
+  effects: z.array(z.strictObject({ key: z.string(), delta: integerSchema })),
 };
 
 const path = z.enum(["escrow", "search"]);
@@ -63,8 +66,8 @@ const path = z.enum(["escrow", "search"]);
  * the rest of the batch, which is decided again, or the other admitted operations.
  */
 export const admittedIffSchema = z.strictObject({
-  amountAtLeast: z.nullable(integer),
-  amountAtMost: z.nullable(integer),
+  amountAtLeast: z.nullable(integerSchema),
+  amountAtMost: z.nullable(integerSchema),
   given: z.enum(["the batch", "the other admitted"]),
 });
 
@@ -79,49 +82,49 @@ const reason = z.union([
   z.templateLiteral(["initial state violates ", z.string()]),
 ]);
 
-const aboutInconclusive = {
+const inconclusiveDetails = {
   operation: z.optional(z.string()),
   key: z.optional(z.string()),
   keys: z.optional(z.array(z.string())),
   violated: z.optional(z.array(z.string())),
-  component: z.optional(count),
-  size: z.optional(count),
-  bound: z.optional(count),
+  component: z.optional(countSchema),
+  size: z.optional(countSchema),
+  bound: z.optional(countSchema),
 };
 
 const decidedSchemas = [
   z.strictObject({
-    ...operation,
+    ...operationFields,
     path,
     verdict: z.literal("admitted"),
     admittedIff: z.optional(admittedIffSchema),
   }),
   z.strictObject({
-    ...operation,
+    ...operationFields,
     path,
     verdict: z.literal("deferred"),
-    why: z.array(z.union([boundWhySchema, propertyWhySchema])).check(z.minLength(1)),
+    why: z.array(z.union([boundWhyTraceSchema, propertyWhyTraceSchema])).check(z.minLength(1)),
     admittedIff: z.optional(admittedIffSchema),
-    /** Whether it could be admitted alone once this write is made. */
+    /** Whether it could be admitted on its own after this write. */
     fitsAfterWrite: z.optional(z.boolean()),
   }),
 ] as const;
 
-const inconclusive = { ...operation, verdict: z.literal("inconclusive"), reason };
+const inconclusiveFields = { ...operationFields, verdict: z.literal("inconclusive"), reason };
 
 export const operationSchema = z.discriminatedUnion("verdict", [
   ...decidedSchemas,
-  z.strictObject({ ...inconclusive, about: z.strictObject(aboutInconclusive) }),
+  z.strictObject({ ...inconclusiveFields, about: z.strictObject(inconclusiveDetails) }),
 ]);
 
-export const newerOperationSchema = z.discriminatedUnion("verdict", [
+export const operationV2Schema = z.discriminatedUnion("verdict", [
   ...decidedSchemas,
-  /** The domain itself refuses the input, whatever the balances are. */
-  z.strictObject({ ...operation, verdict: z.literal("refused"), rule: z.string() }),
+  /** The spec itself rejects the input, whatever the balances are. */
+  z.strictObject({ ...operationFields, verdict: z.literal("refused"), rule: z.string() }),
   z.strictObject({
-    ...inconclusive,
+    ...inconclusiveFields,
     about: z.strictObject({
-      ...aboutInconclusive,
+      ...inconclusiveDetails,
       /** Keys of the state that are spelled almost like the unknown one. */
       near: z.optional(z.array(z.string())),
     }),

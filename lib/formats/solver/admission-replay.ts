@@ -1,19 +1,19 @@
 import * as z from "zod/mini";
-import { count, integer } from "./solver-values.ts";
+import { countSchema, integerSchema } from "./solver-values.ts";
 
 // The outcome of running the admitted operations through the real handlers.
 
-const drift = {
+const driftFields = {
   /** The operations that had run before, in that order. */
   after: z.array(z.string()),
   /** One-based; 0 is the state before the first operation. */
-  step: count,
+  step: countSchema,
   id: z.nullable(z.string()),
   operation: z.nullable(z.string()),
   key: z.string(),
-  /** `null` where the key should not exist, or does not. */
-  expected: z.nullable(integer),
-  got: z.nullable(integer),
+  /** `expected` is `null` if the key should not exist, and `got` if it does not. */
+  expected: z.nullable(integerSchema),
+  got: z.nullable(integerSchema),
   /** The source position of the step's last write, or of the handler if it wrote nothing. */
   position: z.nullable(
     z.strictObject({
@@ -26,21 +26,21 @@ const drift = {
 
 const driftOrders = ["start", "witness", "reverse", "debits first", "subset"] as const;
 
-export const driftSchema = z.strictObject({ order: z.enum(driftOrders), ...drift });
+export const driftSchema = z.strictObject({ order: z.enum(driftOrders), ...driftFields });
 
-const replayed = {
+const replayFields = {
   status: z.enum(["verified", "drift", "not run"]),
-  /** Whole orders of the admitted operations, and the steps of all of them. */
-  orders: count,
-  steps: count,
+  /** The number of complete orders of the admitted operations that were replayed, and their total steps. */
+  orders: countSchema,
+  steps: countSchema,
   /** Small groups of operations that share keys, run through the handlers from each of their subsets. */
-  subsets: z.strictObject({ groups: count, of: count, steps: count }),
+  subsets: z.strictObject({ groups: countSchema, of: countSchema, steps: countSchema }),
 };
 
-export const replaySchema = z.strictObject({ ...replayed, drift: z.nullable(driftSchema) });
+export const replaySchema = z.strictObject({ ...replayFields, drift: z.nullable(driftSchema) });
 
-export const newerReplaySchema = z.strictObject({
-  ...replayed,
-  /** `refused`: an operation that its domain refuses was run from the start, and changed something. */
-  drift: z.nullable(z.strictObject({ order: z.enum([...driftOrders, "refused"]), ...drift })),
+export const replayV2Schema = z.strictObject({
+  ...replayFields,
+  /** `refused`: an operation that the spec rejects was run on the initial state, and changed something. */
+  drift: z.nullable(z.strictObject({ order: z.enum([...driftOrders, "refused"]), ...driftFields })),
 });

@@ -3,18 +3,18 @@ import { expect, test } from "vitest";
 import { encodeWith } from "../json/encode-with.ts";
 import { anyAdmissionSchema, decodeAdmission } from "./admission.ts";
 import { operationSchema } from "./admission-operation.ts";
-import { admissionText, encodeAdmission } from "./admission-text.ts";
+import { encodeAdmission, streamAdmissionJson } from "./encode-admission.ts";
 
 const accepted = ["escrow/admission.json", "parity/admission-parity.json"].map((path) =>
   readFileSync(new URL(`../../../accepted/admission/${path}`, import.meta.url), "utf8"),
 );
 
-test.for(accepted)("an accepted admission is its own one text", (text) => {
+test.for(accepted)("an accepted admission result round-trips to the same text", (text) => {
   expect(encodeAdmission(decodeAdmission(text))).toBe(text);
 });
 
 test.for([0, 1, 511, 512, 513, 2000])(
-  "in pieces, %i operations are what the schema writes",
+  "streaming a result with %i operations gives the same text as encoding it with the schema",
   (count) => {
     const admission = decodeAdmission(accepted[0] ?? "");
     const [key] = admission.keys;
@@ -26,11 +26,11 @@ test.for([0, 1, 511, 512, 513, 2000])(
           : Array.from({ length: count }, () => key ?? admission.keys[0]).flatMap(
               (each) => each ?? [],
             ),
-      operations: Array.from({ length: count }, (_, at) => ({
-        ...admission.operations[at % admission.operations.length],
-        id: `\\n  "operations": [],${at}`,
+      operations: Array.from({ length: count }, (_, index) => ({
+        ...admission.operations[index % admission.operations.length],
+        id: `\\n  "operations": [],${index}`,
       })).flatMap((each) => operationSchema.parse(each)),
     };
-    expect([...admissionText(many)].join("")).toBe(encodeWith(anyAdmissionSchema, many));
+    expect([...streamAdmissionJson(many)].join("")).toBe(encodeWith(anyAdmissionSchema, many));
   },
 );

@@ -1,43 +1,46 @@
 import * as z from "zod/mini";
-import { withoutMark } from "../text/byte-order-mark.ts";
+import { stripByteOrderMark } from "../text/byte-order-mark.ts";
 import {
   type admittedIffSchema,
-  type boundWhySchema,
-  newerOperationSchema,
+  type boundWhyTraceSchema,
   operationSchema,
-  type propertyWhySchema,
+  operationV2Schema,
+  type propertyWhyTraceSchema,
 } from "./admission-operation.ts";
-import { newerReplaySchema, replaySchema } from "./admission-replay.ts";
-import { count, file, integer } from "./solver-values.ts";
-import "../json/zod-words.ts";
+import { replaySchema, replayV2Schema } from "./admission-replay.ts";
+import { countSchema, inputFileSchema, integerSchema } from "./solver-values.ts";
+import "../json/zod-messages.ts";
 
-const held = z.strictObject({ id: z.string(), amount: integer });
+const reservationSchema = z.strictObject({ id: z.string(), amount: integerSchema });
 
-const bound = z.strictObject({
+const boundSchema = z.strictObject({
   name: z.string(),
   kind: z.enum(["at_least", "at_most"]),
-  limit: integer,
+  limit: integerSchema,
 });
 
 export const keySchema = z.strictObject({
   key: z.string(),
-  /** For a sum that is bounded like a key, and called after its bound: the keys that it adds up. */
+  /** For a sum that is bounded like a key and named after its bound: the keys that it adds up. */
   sumOf: z.optional(z.array(z.string())),
-  initial: integer,
-  final: integer,
+  initial: integerSchema,
+  final: integerSchema,
   /** The lowest and the highest balance that any order of the admitted operations can lead to. */
-  interval: z.strictObject({ low: integer, high: integer }),
-  bounds: z.array(bound),
+  interval: z.strictObject({ low: integerSchema, high: integerSchema }),
+  bounds: z.array(boundSchema),
   /**
    * The range of initial balances for which all decidable operations together keep this key's bounds in
    * every order; `null` for an unlimited side.
    */
   independentIff: z.optional(
-    z.strictObject({ initialAtLeast: z.nullable(integer), initialAtMost: z.nullable(integer) }),
+    z.strictObject({
+      initialAtLeast: z.nullable(integerSchema),
+      initialAtMost: z.nullable(integerSchema),
+    }),
   ),
   /** Admitted operations that lower or raise the balance, in arrival order. */
-  debits: z.array(held),
-  credits: z.array(held),
+  debits: z.array(reservationSchema),
+  credits: z.array(reservationSchema),
 });
 
 export const componentSchema = z.strictObject({
@@ -49,61 +52,67 @@ export const componentSchema = z.strictObject({
   searched: z.boolean(),
   admitted: z.array(z.string()),
   order: z.array(z.string()),
-  /** How many of all orders of the admitted ones keep the properties; `null` when none was admitted. */
-  safeOrders: z.nullable(integer),
-  allOrders: z.nullable(integer),
+  /**
+   * The number of orders of the admitted operations that keep the properties, and of all orders. `null` if none was
+   * admitted.
+   */
+  safeOrders: z.nullable(integerSchema),
+  allOrders: z.nullable(integerSchema),
 });
 
 /**
- * `table`: all subsets were looked at. `sorted prefix`: the smallest fit and the next one does not.
- * `bound`: no more than `size` is possible, and less may be.
+ * The largest admissible set and its proof. `table`: all subsets were checked. `sorted prefix`: the smallest
+ * operations fit and the next one does not. `bound`: `size` is an upper bound, and the true maximum may be lower.
  */
-const best = z.strictObject({ size: count, proof: z.enum(["table", "sorted prefix", "bound"]) });
-
-export const priceSchema = z.strictObject({
-  admitted: count,
-  bestAnyOrder: best,
-  arrivalSerial: count,
-  bestFixedOrder: best,
+const bestSizeSchema = z.strictObject({
+  size: countSchema,
+  proof: z.enum(["table", "sorted prefix", "bound"]),
 });
 
-const before = {
-  sources: z.array(file),
-  batch: file,
-  /** The operations that earlier batches had left out; they stand before those of the batch. */
-  carried: z.optional(file),
-  searchBound: count,
-  /** How the set was chosen: in arrival order, or as large as one can be. */
+export const priceSchema = z.strictObject({
+  admitted: countSchema,
+  bestAnyOrder: bestSizeSchema,
+  arrivalSerial: countSchema,
+  bestFixedOrder: bestSizeSchema,
+});
+
+const leadingFields = {
+  sources: z.array(inputFileSchema),
+  batch: inputFileSchema,
+  /** The operations that earlier batches deferred. They come before those of the batch. */
+  carried: z.optional(inputFileSchema),
+  searchBound: countSchema,
+  /** How the admitted set was chosen: greedily in arrival order, or as large as possible. */
   mode: z.enum(["greedy", "maximum"]),
   keys: z.array(keySchema),
 };
 
-const after = {
+const trailingFields = {
   components: z.array(componentSchema),
   admitted: z.array(z.string()),
-  /** `any` when no admitted operation was searched for; else the order that the write has to follow. */
+  /** `any` if no admitted operation needed a search; otherwise the order that the write must follow. */
   order: z.union([z.literal("any"), z.array(z.string())]),
   /** Carried operations that `starvingAge` or more batches have now left out. */
   starving: z.optional(z.array(z.string())),
   /** Writes needed: one by one, and as one set. */
-  rounds: z.strictObject({ serial: count, escrow: count }),
+  rounds: z.strictObject({ serial: countSchema, escrow: countSchema }),
   /** `null` when nothing was decided. */
   price: z.nullable(priceSchema),
 };
 
 export const admissionSchema = z.strictObject({
   schema: z.literal("yichus.admission/1"),
-  ...before,
+  ...leadingFields,
   operations: z.array(operationSchema),
-  ...after,
+  ...trailingFields,
   replay: replaySchema,
 });
 
 /** Version 2, used only when a result needs a field that version 1 lacks. */
-export const newerAdmissionSchema = z.strictObject({
+export const admissionV2Schema = z.strictObject({
   schema: z.literal("yichus.admission/2"),
-  /** The state that it was decided on, where one was given; `keys` are then those that the batch touches. */
-  state: z.optional(z.strictObject({ ...file.shape, keys: count })),
+  /** The state that the batch was decided on, if one was given. `keys` then lists only the keys that the batch touches. */
+  state: z.optional(z.strictObject({ ...inputFileSchema.shape, keys: countSchema })),
   /** Operations were declared as data alone, so there was no handler to replay. */
   handlers: z.optional(z.literal("none")),
   /** The decimal places of the user's amounts. All numbers in the result are in whole units. */
@@ -112,33 +121,33 @@ export const newerAdmissionSchema = z.strictObject({
   database: z.optional(
     z.strictObject({ committed: z.boolean(), alreadyApplied: z.array(z.string()) }),
   ),
-  ...before,
-  operations: z.array(newerOperationSchema),
-  ...after,
-  replay: newerReplaySchema,
+  ...leadingFields,
+  operations: z.array(operationV2Schema),
+  ...trailingFields,
+  replay: replayV2Schema,
 });
 
 /** A result of either version. */
-export type Admission = Omit<z.infer<typeof newerAdmissionSchema>, "schema"> & {
+export type Admission = Omit<z.infer<typeof admissionV2Schema>, "schema"> & {
   readonly schema: `yichus.admission/${1 | 2}`;
 };
 
 export const anyAdmissionSchema: z.ZodMiniType<Admission, Admission> = z.discriminatedUnion(
   "schema",
-  [admissionSchema, newerAdmissionSchema],
+  [admissionSchema, admissionV2Schema],
 );
 
 export type AdmissionKey = z.infer<typeof keySchema>;
-export type AdmissionOperation = z.infer<typeof newerOperationSchema>;
+export type AdmissionOperation = z.infer<typeof operationV2Schema>;
 export type AdmissionComponent = z.infer<typeof componentSchema>;
 export type AdmissionPrice = z.infer<typeof priceSchema>;
-export type AdmissionReplay = z.infer<typeof newerReplaySchema>;
-export type Drift = NonNullable<AdmissionReplay["drift"]>;
-export type BoundWhy = z.infer<typeof boundWhySchema>;
-export type PropertyWhy = z.infer<typeof propertyWhySchema>;
+export type AdmissionReplay = z.infer<typeof replayV2Schema>;
+export type ModelDrift = NonNullable<AdmissionReplay["drift"]>;
+export type BoundWhyTrace = z.infer<typeof boundWhyTraceSchema>;
+export type PropertyWhyTrace = z.infer<typeof propertyWhyTraceSchema>;
 export type AdmittedIff = z.infer<typeof admittedIffSchema>;
 
-/** Reads an admission's text. Throws a zod error that names the field. */
+/** Parses an admission result. Throws a Zod error that names the invalid field. */
 export function decodeAdmission(text: string): Admission {
-  return anyAdmissionSchema.parse(JSON.parse(withoutMark(text)));
+  return anyAdmissionSchema.parse(JSON.parse(stripByteOrderMark(text)));
 }

@@ -4,7 +4,7 @@ import { decodeBatch } from "./batch.ts";
 const transfer = (id: string): string =>
   `{"id": "${id}", "operation": "transfer", "input": {"amount": 1}}`;
 
-test("integers beyond 2^53 arrive whole, in any field order", () => {
+test("decodes integers beyond 2^53 exactly, in any field order", () => {
   const decoded = decodeBatch(
     '[{"input": {"amount": 9007199254740993}, "operation": "transfer", "id": "10"}]',
   );
@@ -27,8 +27,8 @@ test("operations are decoded in arrival order", () => {
   ]);
 });
 
-describe("refusals", () => {
-  const rows = [
+describe("decodeBatch rejects an invalid batch", () => {
+  const cases = [
     ["[", "json at 1:2: expected a value, found end of input"],
     // A syntax error takes precedence over earlier problems.
     ["[3, ", "json at 1:5: expected a value, found end of input"],
@@ -52,13 +52,13 @@ describe("refusals", () => {
       'unknown field /0/a~1b~0c: unknown field "a/b~c"; an operation has id, operation and input',
     ],
   ] as const;
-  for (const [text, expected] of rows) {
+  for (const [text, expected] of cases) {
     test(expected, () => {
       const decoded = decodeBatch(text);
       if (decoded.ok) throw new Error("accepted");
       const { code, pointer, position, message } = decoded.problem;
-      const at = position === undefined ? pointer : `at ${position.line}:${position.column}`;
-      expect(`${code} ${at}: ${message}`).toBe(expected);
+      const location = position === undefined ? pointer : `at ${position.line}:${position.column}`;
+      expect(`${code} ${location}: ${message}`).toBe(expected);
     });
   }
 });

@@ -1,6 +1,6 @@
 import { type ExactJson, isJsonArray, readExactItems } from "../json/exact-json.ts";
-import { escapeToken } from "../json/json-pointer.ts";
-import { inMessage } from "../text/message-text.ts";
+import { escapePointerToken } from "../json/json-pointer.ts";
+import { quoteInput } from "../text/quote-input.ts";
 
 /** One operation of a batch, read without loss. */
 export type BatchOperation = {
@@ -18,9 +18,9 @@ export const starvingAge = 3;
 export type BatchProblem = {
   /** `json` means a syntax error. */
   readonly code: "json" | "wrong type" | "missing field" | "unknown field" | "duplicate id";
-  /** RFC 6901, into the batch. */
+  /** An RFC 6901 pointer into the batch. */
   readonly pointer: string;
-  /** One-based, for `json` alone. */
+  /** The one-based position of a syntax error. Only set for `json`. */
   readonly position: { readonly line: number; readonly column: number } | undefined;
   readonly message: string;
 };
@@ -29,7 +29,7 @@ export type DecodedBatch =
   | { readonly ok: true; readonly operations: readonly BatchOperation[] }
   | { readonly ok: false; readonly problem: BatchProblem };
 
-/** Reads a batch's text; the first problem refuses the whole. */
+/** Parses a batch. The first problem rejects the whole batch. */
 export function decodeBatch(text: string): DecodedBatch {
   const operations: BatchOperation[] = [];
   const problem = readBatch(text, (operation) => operations.push(operation));
@@ -37,32 +37,32 @@ export function decodeBatch(text: string): DecodedBatch {
 }
 
 /**
- * Passes each operation to `take` and keeps none in memory. Returns the first problem, which invalidates
- * the operations passed so far. A syntax error takes precedence over other problems.
+ * Passes each operation to `onOperation` and keeps none in memory. Returns the first problem, which invalidates the
+ * operations passed so far. A syntax error takes precedence over other problems.
  */
 export function readBatch(
   text: string,
-  take: (operation: BatchOperation, index: number) => void,
+  onOperation: (operation: BatchOperation, index: number) => void,
 ): BatchProblem | undefined {
-  const decode = operationDecoder("");
+  const decode = createOperationDecoder("");
   let problem: BatchProblem | undefined;
-  const read = readExactItems(text, (item, index) => {
+  const parsed = readExactItems(text, (item, index) => {
     if (problem !== undefined) return;
     const decoded = decode(item, index);
-    if ("id" in decoded) take(decoded, index);
+    if ("id" in decoded) onOperation(decoded, index);
     else problem = decoded;
   });
-  if (!read.ok) {
-    const { message, line, column } = read.problem;
+  if (!parsed.ok) {
+    const { message, line, column } = parsed.problem;
     return { code: "json", pointer: "", position: { line, column }, message };
   }
-  return problem ?? (isJsonArray(read.value) ? undefined : notOperations(read.value, ""));
+  return problem ?? (isJsonArray(parsed.value) ? undefined : notArrayProblem(parsed.value, ""));
 }
 
-/** Reads operations that lie at `pointer` in a document. */
+/** Decodes the operations at `pointer` in a document. */
 export function decodeOperations(json: ExactJson, pointer: string): DecodedBatch {
-  if (!isJsonArray(json)) return { ok: false, problem: notOperations(json, pointer) };
-  const decode = operationDecoder(pointer);
+  if (!isJsonArray(json)) return { ok: false, problem: notArrayProblem(json, pointer) };
+  const decode = createOperationDecoder(pointer);
   const operations: BatchOperation[] = [];
   for (const [index, item] of json.entries()) {
     const decoded = decode(item, index);
@@ -72,25 +72,29 @@ export function decodeOperations(json: ExactJson, pointer: string): DecodedBatch
   return { ok: true, operations };
 }
 
-function notOperations(json: ExactJson, pointer: string): BatchProblem {
-  return problem("wrong type", pointer, `expected an array of operations, found ${nameOf(json)}`);
+function notArrayProblem(json: ExactJson, pointer: string): BatchProblem {
+  return createProblem(
+    "wrong type",
+    pointer,
+    `expected an array of operations, found ${describeJsonType(json)}`,
+  );
 }
 
 /** Returns a decoder for the items of one list, which also rejects repeated ids. */
-function operationDecoder(
+function createOperationDecoder(
   pointer: string,
 ): (item: ExactJson, index: number) => BatchOperation | BatchProblem {
-  const first = new Map<string, number>();
+  const firstIndexById = new Map<string, number>();
   return (item, index) => {
     const decoded = decodeOperation(item, `${pointer}/${index}`);
     if (!("id" in decoded)) return decoded;
-    const earlier = first.get(decoded.id);
+    const earlier = firstIndexById.get(decoded.id);
     if (earlier === undefined) {
-      first.set(decoded.id, index);
+      firstIndexById.set(decoded.id, index);
       return decoded;
     }
-    const message = `the id ${inMessage(decoded.id)} is already used by operation ${earlier}`;
-    return problem("duplicate id", `${pointer}/${index}/id`, message);
+    const message = `the id ${quoteInput(decoded.id)} is already used by operation ${earlier}`;
+    return createProblem("duplicate id", `${pointer}/${index}/id`, message);
   };
 }
 
@@ -98,23 +102,27 @@ const fields = ["id", "operation", "input"] as const;
 
 function decodeOperation(item: ExactJson, pointer: string): BatchOperation | BatchProblem {
   if (!(item instanceof Map)) {
-    const message = `expected an object with id, operation and input, found ${nameOf(item)}`;
-    return problem("wrong type", pointer, message);
+    const message = `expected an object with id, operation and input, found ${describeJsonType(item)}`;
+    return createProblem("wrong type", pointer, message);
   }
   for (const key of item.keys()) {
     if (key === "id" || key === "operation" || key === "input") continue;
-    const message = `unknown field ${inMessage(key)}; an operation has id, operation and input`;
-    return problem("unknown field", `${pointer}/${escapeToken(key)}`, message);
+    const message = `unknown field ${quoteInput(key)}; an operation has id, operation and input`;
+    return createProblem("unknown field", `${pointer}/${escapePointerToken(key)}`, message);
   }
   const id = item.get("id");
   const operation = item.get("operation");
   const input = item.get("input");
   if (id === undefined || operation === undefined || input === undefined) {
     const missing = fields.find((field) => !item.has(field));
-    return problem("missing field", `${pointer}/${missing}`, `the operation has no ${missing}`);
+    return createProblem(
+      "missing field",
+      `${pointer}/${missing}`,
+      `the operation has no ${missing}`,
+    );
   }
-  if (!isName(id)) return notAName(`${pointer}/id`, id);
-  if (!isName(operation)) return notAName(`${pointer}/operation`, operation);
+  if (!isName(id)) return notNameProblem(`${pointer}/id`, id);
+  if (!isName(operation)) return notNameProblem(`${pointer}/operation`, operation);
   return { id, operation, input };
 }
 
@@ -122,13 +130,13 @@ function isName(value: ExactJson): value is string {
   return typeof value === "string" && value !== "";
 }
 
-function notAName(pointer: string, value: ExactJson): BatchProblem {
-  const found = value === "" ? "an empty string" : nameOf(value);
-  return problem("wrong type", pointer, `expected a non-empty string, found ${found}`);
+function notNameProblem(pointer: string, value: ExactJson): BatchProblem {
+  const actual = value === "" ? "an empty string" : describeJsonType(value);
+  return createProblem("wrong type", pointer, `expected a non-empty string, found ${actual}`);
 }
 
 /** Names the kind of a JSON value for a message. */
-function nameOf(value: ExactJson): string {
+function describeJsonType(value: ExactJson): string {
   if (value === null) return "null";
   if (isJsonArray(value)) return "an array";
   if (value instanceof Map) return "an object";
@@ -137,6 +145,6 @@ function nameOf(value: ExactJson): string {
   return "a number";
 }
 
-function problem(code: BatchProblem["code"], pointer: string, message: string): BatchProblem {
+function createProblem(code: BatchProblem["code"], pointer: string, message: string): BatchProblem {
   return { code, pointer, position: undefined, message };
 }

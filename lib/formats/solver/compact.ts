@@ -3,12 +3,12 @@ import {
   type Admission,
   type AdmissionKey,
   type AdmissionOperation,
-  newerAdmissionSchema,
+  admissionV2Schema,
 } from "./admission.ts";
-import type { AdmissionInParts } from "./admission-text.ts";
-import { count, integer } from "./solver-values.ts";
+import type { LazyAdmission } from "./encode-admission.ts";
+import { countSchema, integerSchema } from "./solver-values.ts";
 
-const whole = newerAdmissionSchema.shape;
+const fullShape = admissionV2Schema.shape;
 
 /**
  * A result about as long as its batch: the verdicts and the numbers behind them. It omits inputs, and the
@@ -16,28 +16,28 @@ const whole = newerAdmissionSchema.shape;
  */
 export const compactSchema = z.strictObject({
   schema: z.literal("yichus.compact/1"),
-  state: whole.state,
-  handlers: whole.handlers,
-  scale: whole.scale,
-  database: whole.database,
-  sources: whole.sources,
-  batch: whole.batch,
-  carried: whole.carried,
-  searchBound: whole.searchBound,
-  mode: whole.mode,
+  state: fullShape.state,
+  handlers: fullShape.handlers,
+  scale: fullShape.scale,
+  database: fullShape.database,
+  sources: fullShape.sources,
+  batch: fullShape.batch,
+  carried: fullShape.carried,
+  searchBound: fullShape.searchBound,
+  mode: fullShape.mode,
   /** Name, kind and limit of each distinct bound. */
-  bounds: z.array(z.tuple([z.string(), z.enum(["at_least", "at_most"]), integer])),
+  bounds: z.array(z.tuple([z.string(), z.enum(["at_least", "at_most"]), integerSchema])),
   /** Name, initial balance, indexes into `bounds` and, for a sum, the indexes of its keys. */
   keys: z.array(
     z.union([
-      z.tuple([z.string(), integer, z.array(count)]),
-      z.tuple([z.string(), integer, z.array(count), z.array(count)]),
+      z.tuple([z.string(), integerSchema, z.array(countSchema)]),
+      z.tuple([z.string(), integerSchema, z.array(countSchema), z.array(countSchema)]),
     ]),
   ),
-  components: whole.components,
-  order: whole.order,
-  price: whole.price,
-  replay: whole.replay,
+  components: fullShape.components,
+  order: fullShape.order,
+  price: fullShape.price,
+  replay: fullShape.replay,
   /**
    * Id, verdict, then pairs of key index and change. The verdict is 1 for admitted, 0 for left out by a
    * bound, and otherwise the entry of the full result.
@@ -45,20 +45,20 @@ export const compactSchema = z.strictObject({
   operations: z.array(
     z.tuple(
       [z.string(), z.union([z.literal(0), z.literal(1), z.json()])],
-      z.union([count, integer]),
+      z.union([countSchema, integerSchema]),
     ),
   ),
 });
 
-export type Compact = z.infer<typeof compactSchema>;
+export type CompactAdmission = z.infer<typeof compactSchema>;
 
-/** Yields the compact form in pieces, one operation per line. */
-export function* compactText(admission: AdmissionInParts): Generator<string> {
+/** Yields the compact form in chunks, one operation per line. */
+export function* streamCompactJson(admission: LazyAdmission): Generator<string> {
   const { state, handlers, scale, sources, batch, carried, searchBound, mode } = admission;
   const { database, components, order, price, replay } = admission;
-  const { bounds, keys } = numbered(admission.keys);
-  const places = new Map(keys.map(([key], place) => [key, place]));
-  const before = {
+  const { bounds, keys } = indexBounds(admission.keys);
+  const keyIndexes = new Map(keys.map(([key], index) => [key, index]));
+  const leadingFields = {
     schema: "yichus.compact/1",
     state,
     handlers,
@@ -69,55 +69,58 @@ export function* compactText(admission: AdmissionInParts): Generator<string> {
     carried,
   };
   const rest = { searchBound, mode, bounds, keys, components, order, price, replay };
-  yield `${JSON.stringify({ ...before, ...rest }).slice(0, -1)},"operations":[`;
+  yield `${JSON.stringify({ ...leadingFields, ...rest }).slice(0, -1)},"operations":[`;
   let separator = "\n";
   for (const operation of admission.operations) {
-    const changes = operation.effects.flatMap(({ key, delta }) => [places.get(key) ?? 0, delta]);
-    yield separator + JSON.stringify([operation.id, verdictOf(operation), ...changes]);
+    const changes = operation.effects.flatMap(({ key, delta }) => [
+      keyIndexes.get(key) ?? 0,
+      delta,
+    ]);
+    yield separator + JSON.stringify([operation.id, toCompactVerdict(operation), ...changes]);
     separator = ",\n";
   }
   yield "\n]}\n";
 }
 
-function verdictOf(operation: AdmissionOperation): unknown {
+function toCompactVerdict(operation: AdmissionOperation): unknown {
   if (operation.verdict === "admitted" && operation.path === "escrow") return 1;
   const isByBound =
     operation.verdict === "deferred" &&
     operation.path === "escrow" &&
     operation.why.every((why) => "bound" in why);
   if (isByBound) return 0;
-  const { input: _, ...said } = operation;
-  return said;
+  const { input: _, ...withoutInput } = operation;
+  return withoutInput;
 }
 
 /** Lists each distinct bound once, and lets keys refer to bounds by index. */
-function numbered(keys: Iterable<AdmissionKey>): Pick<Compact, "bounds" | "keys"> {
-  const bounds: Compact["bounds"] = [];
-  const numbers = new Map<string, number>();
-  const places = new Map<string, number>();
-  const short: Compact["keys"] = [];
-  for (const { key, initial, bounds: own, sumOf } of keys) {
-    const limits = own.map(({ name, kind, limit }) => {
-      const said = JSON.stringify([name, kind, limit]);
-      const known = numbers.get(said) ?? bounds.push([name, kind, limit]) - 1;
-      numbers.set(said, known);
-      return known;
+function indexBounds(keys: Iterable<AdmissionKey>): Pick<CompactAdmission, "bounds" | "keys"> {
+  const bounds: CompactAdmission["bounds"] = [];
+  const boundIndexes = new Map<string, number>();
+  const keyIndexes = new Map<string, number>();
+  const compactKeys: CompactAdmission["keys"] = [];
+  for (const { key, initial, bounds: keyBounds, sumOf } of keys) {
+    const limits = keyBounds.map(({ name, kind, limit }) => {
+      const boundKey = JSON.stringify([name, kind, limit]);
+      const boundIndex = boundIndexes.get(boundKey) ?? bounds.push([name, kind, limit]) - 1;
+      boundIndexes.set(boundKey, boundIndex);
+      return boundIndex;
     });
-    places.set(key, short.length);
-    const parts = sumOf?.map((part) => places.get(part) ?? 0);
-    short.push(parts === undefined ? [key, initial, limits] : [key, initial, limits, parts]);
+    keyIndexes.set(key, compactKeys.length);
+    const parts = sumOf?.map((part) => keyIndexes.get(part) ?? 0);
+    compactKeys.push(parts === undefined ? [key, initial, limits] : [key, initial, limits, parts]);
   }
-  return { bounds, keys: short };
+  return { bounds, keys: compactKeys };
 }
 
 /** Expands a compact result. Inputs are null, and operations left out by a bound have an empty `why`. */
-export function expanded(compact: Compact): Admission {
+export function expandCompact(compact: CompactAdmission): Admission {
   const { schema: _, bounds, keys, operations, ...others } = compact;
   const names = keys.map(([key]) => key);
   const full = operations.map(([id, verdict, ...changes]): AdmissionOperation => {
     const effects: { key: string; delta: string }[] = [];
-    for (let at = 0; at < changes.length; at += 2) {
-      effects.push({ key: names[Number(changes[at])] ?? "", delta: String(changes[at + 1]) });
+    for (let index = 0; index < changes.length; index += 2) {
+      effects.push({ key: names[Number(changes[index])] ?? "", delta: String(changes[index + 1]) });
     }
     if (verdict !== 0 && verdict !== 1)
       return { ...(verdict as object), input: null } as AdmissionOperation;
@@ -131,7 +134,7 @@ export function expanded(compact: Compact): Admission {
   return {
     schema: "yichus.admission/2",
     ...others,
-    keys: keysWith(admitted, { bounds, keys, names }),
+    keys: rebuildKeys(admitted, { bounds, keys, names }),
     operations: full,
     admitted: admitted.map(({ id }) => id),
     rounds: { serial: admitted.length, escrow: Math.min(admitted.length, 1) },
@@ -139,13 +142,17 @@ export function expanded(compact: Compact): Admission {
 }
 
 /** Rebuilds the keys with the debits and credits of the admitted operations. */
-function keysWith(
+function rebuildKeys(
   admitted: readonly AdmissionOperation[],
-  { bounds, keys, names }: Pick<Compact, "bounds" | "keys"> & { readonly names: readonly string[] },
+  {
+    bounds,
+    keys,
+    names,
+  }: Pick<CompactAdmission, "bounds" | "keys"> & { readonly names: readonly string[] },
 ): AdmissionKey[] {
   const full = keys.map(([key, initial, limits, parts]): AdmissionKey => {
-    const own = limits.flatMap((at) => {
-      const [name = "", kind = "at_least", limit = "0"] = bounds[at] ?? [];
+    const keyBounds = limits.flatMap((index) => {
+      const [name = "", kind = "at_least", limit = "0"] = bounds[index] ?? [];
       return [{ name, kind, limit } as const];
     });
     const sumOf = parts?.map((part) => names[part] ?? "");
@@ -155,7 +162,7 @@ function keysWith(
       initial,
       final: initial,
       interval: { low: initial, high: initial },
-      bounds: own,
+      bounds: keyBounds,
       debits: [],
       credits: [],
     };
@@ -163,11 +170,11 @@ function keysWith(
   const byName = new Map(full.map((key) => [key.key, key]));
   for (const { id, effects } of admitted) {
     for (const { key, delta } of effects) {
-      const held = byName.get(key);
-      if (held === undefined) continue;
-      const side = delta.startsWith("-") ? held.debits : held.credits;
+      const entry = byName.get(key);
+      if (entry === undefined) continue;
+      const side = delta.startsWith("-") ? entry.debits : entry.credits;
       side.push({ id, amount: delta.replace("-", "") });
-      held.final = String(BigInt(held.final) + BigInt(delta));
+      entry.final = String(BigInt(entry.final) + BigInt(delta));
     }
   }
   return full;

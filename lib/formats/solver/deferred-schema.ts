@@ -1,8 +1,8 @@
 import * as z from "zod";
 
 /**
- * The file that `yichus admit --carry` reads and writes, for readers of its JSON Schema. The program
- * itself reads it without loss, by `deferred.ts`: numbers of an input may be of any size.
+ * The file that `yichus admit --carry` reads and writes, described for its published JSON Schema. The program itself
+ * parses it losslessly in `deferred.ts`, because numbers in an input may be of any size.
  */
 const operations = z.array(
   z.strictObject({
@@ -22,15 +22,15 @@ export const deferredSchema = z.strictObject({
 const digest = z.string().regex(/^[0-9a-f]{64}$/);
 
 /** Version 2 ties the queue to a state. */
-export const deferredOfStateSchema = z.strictObject({
+export const deferredV2Schema = z.strictObject({
   schema: z.literal("yichus.deferred/2"),
-  /** `next`: the state that the last write has left. `spent`: the one that it started from. */
+  /** `next`: the state after the last write. `spent`: the state before it. */
   state: z.union([z.strictObject({ next: digest }), z.strictObject({ spent: digest })]),
   operations,
 });
 
 /** Version 3, which the program writes, also records the admitted ids. */
-export const deferredWithIdsSchema = z.strictObject({
+export const deferredV3Schema = z.strictObject({
   schema: z.literal("yichus.deferred/3"),
   state: z.strictObject({ next: digest.optional(), spent: digest.optional() }).optional(),
   /** The number of batches that were decided with this queue. */

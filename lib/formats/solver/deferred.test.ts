@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { ExactJson } from "../json/exact-json.ts";
 import { decodeDeferred, encodeDeferred } from "./deferred.ts";
-import { deferredSchema, deferredWithIdsSchema } from "./deferred-schema.ts";
+import { deferredSchema, deferredV3Schema } from "./deferred-schema.ts";
 
 const input = new Map<string, ExactJson>([
   ["10", 9007199254740993n],
@@ -9,7 +9,7 @@ const input = new Map<string, ExactJson>([
   ["__proto__", new Map()],
 ]);
 
-test("what is written is read again, nothing lost", () => {
+test("a queue of deferred operations round-trips without loss", () => {
   const operations = [
     { id: "t1", operation: "transfer", input, age: 1 },
     { id: "é\n", operation: "transfer", input: [], age: 12 },
@@ -54,7 +54,7 @@ test("a queue with a history is read back unchanged and matches its published sc
   const history = { batches: 2, scale: 2, admitted: ["t1", "row 2"] };
   const text = encodeDeferred([], { ...history, state });
   expect(decodeDeferred(text)).toEqual({ ok: true, operations: [], state, history });
-  expect(deferredWithIdsSchema.safeParse(JSON.parse(text)).error).toBeUndefined();
+  expect(deferredV3Schema.safeParse(JSON.parse(text)).error).toBeUndefined();
 });
 
 test.for([
@@ -78,6 +78,6 @@ test.for([
     '{"schema": "yichus.deferred/1", "operations": [{"id": "", "operation": "b", "input": 1, "age": 1}]}',
     "/operations/0/id",
   ],
-] as const)("%s is refused", ([text, pointer]) => {
+] as const)("rejects the invalid queue file %s", ([text, pointer]) => {
   expect(decodeDeferred(text)).toMatchObject({ ok: false, problem: { pointer } });
 });

@@ -1,11 +1,16 @@
-import { type ExactJson, exactJsonText, isJsonArray, readExactJson } from "../json/exact-json.ts";
+import {
+  type ExactJson,
+  isJsonArray,
+  readExactJson,
+  stringifyExactJson,
+} from "../json/exact-json.ts";
 import { type BatchOperation, type BatchProblem, decodeOperations } from "./batch.ts";
 
 /**
  * Operations that were left out of a write and wait for the next batch, in the order they arrived. A queue
  * file lists the operations as in a batch, each with its `age`.
  */
-export type Deferred = BatchOperation & {
+export type DeferredOperation = BatchOperation & {
   /** The number of batches that have left it out. */
   readonly age: number;
 };
@@ -29,7 +34,7 @@ export type QueueHistory = {
 export type DecodedDeferred =
   | {
       readonly ok: true;
-      readonly operations: readonly Deferred[];
+      readonly operations: readonly DeferredOperation[];
       readonly state?: QueueState | undefined;
       readonly history?: QueueHistory | undefined;
     }
@@ -46,7 +51,7 @@ const countMax = 1_000_000_000n;
 
 /** Returns the queue's text: in schema version 3 if it has a history, and otherwise in version 1. */
 export function encodeDeferred(
-  operations: readonly Deferred[],
+  operations: readonly DeferredOperation[],
   history?: QueueHistory & { readonly state?: QueueState | undefined },
 ): string {
   const items = operations.map(
@@ -68,39 +73,40 @@ export function encodeDeferred(
   ];
   const file = new Map<string, ExactJson>();
   for (const [name, value] of fields) if (value !== undefined) file.set(name, value);
-  return `${exactJsonText(file)}\n`;
+  return `${stringifyExactJson(file)}\n`;
 }
 
-/** Reads the file's text; the first problem refuses the whole. */
+/** Parses a queue file. The first problem rejects the whole file. */
 export function decodeDeferred(text: string): DecodedDeferred {
-  const read = readExactJson(text);
-  if (!read.ok) {
-    const { message, line, column } = read.problem;
+  const parsed = readExactJson(text);
+  if (!parsed.ok) {
+    const { message, line, column } = parsed.problem;
     return {
       ok: false,
       problem: { code: "json", pointer: "", position: { line, column }, message },
     };
   }
-  const file: ReadonlyMap<string, ExactJson> = read.value instanceof Map ? read.value : new Map();
+  const file: ReadonlyMap<string, ExactJson> =
+    parsed.value instanceof Map ? parsed.value : new Map();
   const schema = file.get("schema");
   const fields = fieldsBySchema.get(schema);
   if (fields === undefined) {
-    return refuse("/schema", "expected an object whose schema is yichus.deferred/1, /2 or /3");
+    return failure("/schema", "expected an object whose schema is yichus.deferred/1, /2 or /3");
   }
   const extra = [...file.keys()].find((key) => !fields.includes(key));
-  if (extra !== undefined) return refuse("", `unknown field ${JSON.stringify(extra)}`);
+  if (extra !== undefined) return failure("", `unknown field ${JSON.stringify(extra)}`);
   const decoded = decodeItems(file.get("operations") ?? []);
   if (!decoded.ok || schema === "yichus.deferred/1") return decoded;
-  const state = queueStateIn(file.get("state"));
+  const state = parseQueueState(file.get("state"));
   if (state === undefined && (file.has("state") || schema === "yichus.deferred/2")) {
-    return refuse("/state", "expected the digest of a state as `next` or `spent`");
+    return failure("/state", "expected the digest of a state as `next` or `spent`");
   }
   return schema === "yichus.deferred/2"
     ? { ...decoded, state }
     : withHistory({ ...decoded, state }, file);
 }
 
-function queueStateIn(json: ExactJson | undefined): QueueState | undefined {
+function parseQueueState(json: ExactJson | undefined): QueueState | undefined {
   if (!(json instanceof Map) || json.size === 0) return undefined;
   const isValid = [...json].every(
     ([name, digest]) => (name === "next" || name === "spent") && typeof digest === "string",
@@ -113,10 +119,10 @@ function withHistory(
   file: ReadonlyMap<string, ExactJson>,
 ): DecodedDeferred {
   const [batches, scale, ids = null] = ["batches", "scale", "admitted"].map((it) => file.get(it));
-  if (!isCount(batches)) return refuse("/batches", "expected the number of decided batches");
-  if (!isCount(scale)) return refuse("/scale", "expected a number of decimal places");
+  if (!isCount(batches)) return failure("/batches", "expected the number of decided batches");
+  if (!isCount(scale)) return failure("/scale", "expected a number of decimal places");
   if (!isJsonArray(ids) || !ids.every((id) => typeof id === "string")) {
-    return refuse("/admitted", "expected an array of ids");
+    return failure("/admitted", "expected an array of ids");
   }
   return { ...queue, history: { batches: Number(batches), scale: Number(scale), admitted: ids } };
 }
@@ -128,11 +134,11 @@ function isCount(json: ExactJson | undefined): json is bigint {
 function decodeItems(items: ExactJson): DecodedDeferred {
   const ages: number[] = [];
   const operations: ExactJson[] = [];
-  for (const [at, item] of (isJsonArray(items) ? items : []).entries()) {
+  for (const [index, item] of (isJsonArray(items) ? items : []).entries()) {
     const age = item instanceof Map ? item.get("age") : undefined;
     if (!(item instanceof Map) || !isCount(age) || age === 0n) {
-      return refuse(
-        `/operations/${at}/age`,
+      return failure(
+        `/operations/${index}/age`,
         "expected the number of batches that deferred the operation",
       );
     }
@@ -143,10 +149,13 @@ function decodeItems(items: ExactJson): DecodedDeferred {
   if (!decoded.ok) return decoded;
   return {
     ok: true,
-    operations: decoded.operations.map((operation, at) => ({ ...operation, age: ages[at] ?? 1 })),
+    operations: decoded.operations.map((operation, index) => ({
+      ...operation,
+      age: ages[index] ?? 1,
+    })),
   };
 }
 
-function refuse(pointer: string, message: string): DecodedDeferred {
+function failure(pointer: string, message: string): DecodedDeferred {
   return { ok: false, problem: { code: "wrong type", pointer, position: undefined, message } };
 }

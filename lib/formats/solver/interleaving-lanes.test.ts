@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import type { InterleavingStep } from "./interleaving.ts";
-import { lanesOf } from "./interleaving-lanes.ts";
+import { buildLanes } from "./interleaving-lanes.ts";
 
 function step(
-  given: Partial<InterleavingStep> & { operation: string; n: string },
+  overrides: Partial<InterleavingStep> & { operation: string; n: string },
 ): InterleavingStep {
-  const { n, ...rest } = given;
+  const { n, ...rest } = overrides;
   return {
     step: 1,
     reads: [],
@@ -18,8 +18,8 @@ function step(
   };
 }
 
-test("a lane an operation, a column a step; what changed, who waited, where a property turned", () => {
-  const lanes = lanesOf(
+test("lays out a lane per operation and a column per step, marking changed cells, waits and property changes", () => {
+  const lanes = buildLanes(
     [
       step({ operation: "a", n: "0", holds: ["even"] }),
       step({ operation: "b", n: "1", preempts: "a", writes: [{ cell: "n", value: "1" }] }),
@@ -37,7 +37,7 @@ test("a lane an operation, a column a step; what changed, who waited, where a pr
     ["b", [1, "step", 1, "a"], [2, "waits", undefined, undefined]],
     ["c"],
   ]);
-  expect(lanes.states.map(([held]) => [held?.value, held?.changed])).toEqual([
+  expect(lanes.states.map(([cell]) => [cell?.value, cell?.changed])).toEqual([
     ["0", false],
     ["0", false],
     ["1", true],

@@ -1,10 +1,10 @@
-import type { HeldValue, InterleavingStep } from "./interleaving.ts";
+import type { CellValue, InterleavingStep } from "./interleaving.ts";
 
 /**
- * A schedule as it is drawn: time runs to the right, one column a step, one lane an operation. Pure
- * data, so that a page can draw it at build and scrub through it later.
+ * The layout of a schedule: time runs to the right, with one column per step and one lane per operation. It is plain
+ * data, so that a page can draw it at build time and scrub through it later.
  */
-export type Lanes = {
+export type ScheduleLanes = {
   /** The operations in the order of the scenario; those that take no step have a lane as well. */
   readonly lanes: readonly Lane[];
   /** All cells before the first step, and after each. */
@@ -30,15 +30,15 @@ export type LaneMark = {
   /** For a step: its number among those of its operation, and the operation that it interrupts. */
   readonly number: number | undefined;
   readonly preempts: string | undefined;
-  readonly reads: readonly HeldValue[];
-  readonly writes: readonly HeldValue[];
+  readonly reads: readonly CellValue[];
+  readonly writes: readonly CellValue[];
 };
 
-/** What a cell holds, and whether the step before changed it. */
-export type LaneValue = HeldValue & { readonly changed: boolean };
+/** A cell's value, and whether the preceding step changed it. */
+export type LaneValue = CellValue & { readonly changed: boolean };
 
 /** Lays out a schedule. `operations` are all ids of the scenario, `properties` all names. */
-export function lanesOf(
+export function buildLanes(
   steps: readonly InterleavingStep[],
   {
     operations,
@@ -47,22 +47,26 @@ export function lanesOf(
   }: {
     readonly operations: readonly string[];
     readonly properties: readonly string[];
-    readonly initial: readonly HeldValue[];
+    readonly initial: readonly CellValue[];
   },
-): Lanes {
+): ScheduleLanes {
   const states = [initial, ...steps.map(({ state }) => state)];
   return {
-    lanes: operations.map((operation) => ({ operation, marks: marksOf(operation, steps) })),
-    states: states.map((state, at) => state.map((held) => valueIn(held, states[at - 1]))),
+    lanes: operations.map((operation) => ({ operation, marks: buildMarks(operation, steps) })),
+    states: states.map((state, index) =>
+      state.map((cellValue) => toLaneValue(cellValue, states[index - 1])),
+    ),
     properties: properties.map((name) => {
       const holds = steps.map((step) => step.holds.includes(name));
-      const turns = holds.flatMap((is, at) => (at > 0 && is !== holds[at - 1] ? [at] : []));
+      const turns = holds.flatMap((isTrue, index) =>
+        index > 0 && isTrue !== holds[index - 1] ? [index] : [],
+      );
       return { name, holds, turns };
     }),
   };
 }
 
-function marksOf(operation: string, steps: readonly InterleavingStep[]): readonly LaneMark[] {
+function buildMarks(operation: string, steps: readonly InterleavingStep[]): readonly LaneMark[] {
   return steps.flatMap((step, column): readonly LaneMark[] => {
     if (step.operation === operation) {
       const { reads, writes, preempts } = step;
@@ -77,9 +81,9 @@ function marksOf(operation: string, steps: readonly InterleavingStep[]): readonl
   });
 }
 
-function valueIn(held: HeldValue, before: readonly HeldValue[] | undefined): LaneValue {
-  const earlier = before?.find(({ cell }) => cell === held.cell);
+function toLaneValue(cellValue: CellValue, before: readonly CellValue[] | undefined): LaneValue {
+  const earlier = before?.find(({ cell }) => cell === cellValue.cell);
   const changed =
-    earlier !== undefined && JSON.stringify(earlier.value) !== JSON.stringify(held.value);
-  return { ...held, changed };
+    earlier !== undefined && JSON.stringify(earlier.value) !== JSON.stringify(cellValue.value);
+  return { ...cellValue, changed };
 }

@@ -1,36 +1,36 @@
 import * as z from "zod/mini";
 import { encodeWith } from "../json/encode-with.ts";
-import { withoutMark } from "../text/byte-order-mark.ts";
-import { bigCount, count, file } from "./solver-values.ts";
-import "../json/zod-words.ts";
+import { stripByteOrderMark } from "../text/byte-order-mark.ts";
+import { bigCountSchema, countSchema, inputFileSchema } from "./solver-values.ts";
+import "../json/zod-messages.ts";
 
-/** What a cell holds; integers are decimal text. */
-const held = z.strictObject({ cell: z.string(), value: z.json() });
+/** A cell's value. Integers are decimal strings. */
+const cellValueSchema = z.strictObject({ cell: z.string(), value: z.json() });
 
 export const stepSchema = z.strictObject({
-  /** The id of the operation that steps, and the number of the step among its own, from 1. */
+  /** The id of the operation that takes the step, and the step's number within that operation, from 1. */
   operation: z.string(),
   step: z.int().check(z.positive()),
-  /** In the order in which the step does it. A value is what was read, or is left there. */
-  reads: z.array(held),
-  writes: z.array(held),
+  /** The cells in the order in which the step accesses them, with the value read or written. */
+  reads: z.array(cellValueSchema),
+  writes: z.array(cellValueSchema),
   /** The operation that this step interrupts although it could have continued, or `null`. */
   preempts: z.nullable(z.string()),
   /** Operations that have to wait before this step. */
   waiting: z.array(z.string()),
   /** All cells after the step. */
-  state: z.array(held),
+  state: z.array(cellValueSchema),
   /** The properties whose condition is true after the step, whether or not it is required then. */
   holds: z.array(z.string()),
 });
 
 export const scheduleSchema = z.strictObject({
   property: z.string(),
-  /** Whether it breaks an always or reaches a sometimes. */
+  /** Whether it violates an `always` property or witnesses a `sometimes` property. */
   shows: z.enum(["violation", "witness"]),
   /** True when no schedule that shows this has fewer preemptions, or as many and fewer steps. */
   fewest: z.boolean(),
-  preemptions: count,
+  preemptions: countSchema,
   steps: z.array(stepSchema),
 });
 
@@ -39,7 +39,7 @@ export const propertySchema = z.strictObject({
   expect: z.enum(["always", "sometimes"]),
   moment: z.enum(["every step", "end"]),
   verdict: z.enum(["holds", "violated", "inconclusive"]),
-  /** Why, where the verdict alone does not say it. */
+  /** The reason for the verdict, if it needs one. */
   reason: z.nullable(z.string()),
   /** The cells that it reads. */
   cells: z.array(z.string()),
@@ -47,15 +47,15 @@ export const propertySchema = z.strictObject({
    * The number of complete interleavings that break an `always` or reach a `sometimes`; `null` if
    * exploration was incomplete.
    */
-  interleavings: z.nullable(bigCount),
-  /** The place in `schedules` of the one that shows it. */
-  schedule: z.nullable(count),
+  interleavings: z.nullable(bigCountSchema),
+  /** The index in `schedules` of its counterexample or witness. */
+  schedule: z.nullable(countSchema),
 });
 
 export const interleavingSchema = z.strictObject({
   schema: z.literal("yichus.interleaving/1"),
-  sources: z.array(file),
-  scenario: file,
+  sources: z.array(inputFileSchema),
+  scenario: inputFileSchema,
   operations: z.array(
     z.strictObject({
       id: z.string(),
@@ -64,25 +64,28 @@ export const interleavingSchema = z.strictObject({
       /** The cells that it was seen to touch. */
       cells: z.array(z.string()),
       /** Operations of different components share no cell and no property. */
-      component: count,
+      component: countSchema,
     }),
   ),
-  initial: z.array(held),
+  initial: z.array(cellValueSchema),
   properties: z.array(propertySchema),
   /** `null` when a property was reported before anything was explored, or one schedule was replayed. */
   explored: z.nullable(
     z.strictObject({
       /** States that differ only in which operation has which steps left count once. */
-      states: count,
+      states: countSchema,
       /** Steps taken to find them. */
-      steps: count,
-      /** Whole interleavings that they stand for; `null` when the bound stopped it. */
-      interleavings: z.nullable(bigCount),
-      /** The most steps that are taken. */
-      bound: count,
+      steps: countSchema,
+      /**
+       * The number of complete interleavings that the states represent, or `null` if the bound stopped the
+       * exploration.
+       */
+      interleavings: z.nullable(bigCountSchema),
+      /** The maximum number of steps to explore. */
+      bound: countSchema,
       reduction: z.strictObject({
-        components: count,
-        /** Equal operations, which are told apart in counts only. */
+        components: countSchema,
+        /** Groups of identical operations, which are distinguished only when counting. */
         symmetric: z.array(z.array(z.string())),
       }),
     }),
@@ -92,17 +95,17 @@ export const interleavingSchema = z.strictObject({
   schedules: z.array(scheduleSchema),
 });
 
-export type Interleaving = z.infer<typeof interleavingSchema>;
+export type InterleavingResult = z.infer<typeof interleavingSchema>;
 export type InterleavingProperty = z.infer<typeof propertySchema>;
 export type InterleavingSchedule = z.infer<typeof scheduleSchema>;
 export type InterleavingStep = z.infer<typeof stepSchema>;
-export type HeldValue = z.infer<typeof held>;
+export type CellValue = z.infer<typeof cellValueSchema>;
 
-export function encodeInterleaving(interleaving: Interleaving): string {
+export function encodeInterleaving(interleaving: InterleavingResult): string {
   return encodeWith(interleavingSchema, interleaving);
 }
 
-/** Reads a result's text. Throws a zod error that names the field. */
-export function decodeInterleaving(text: string): Interleaving {
-  return interleavingSchema.parse(JSON.parse(withoutMark(text)));
+/** Parses a result. Throws a Zod error that names the invalid field. */
+export function decodeInterleaving(text: string): InterleavingResult {
+  return interleavingSchema.parse(JSON.parse(stripByteOrderMark(text)));
 }

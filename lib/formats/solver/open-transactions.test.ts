@@ -1,5 +1,9 @@
 import { expect, test } from "vitest";
-import { openTransactions, secondConnection, type TakenStep } from "./open-transactions.ts";
+import {
+  findConnectionConflict,
+  listOpenTransactions,
+  type ScheduleStepRef,
+} from "./open-transactions.ts";
 import type { ScenarioDatabase } from "./scenario.ts";
 
 const database: ScenarioDatabase = {
@@ -9,27 +13,27 @@ const database: ScenarioDatabase = {
     long: [["begin", "insert 1"], ["commit"]],
     two: [["insert 2"], ["insert 3"]],
     once: [["BEGIN", "savepoint a", "rollback to a", "insert 4", "Commit;"]],
-    // What is taken back to a savepoint leaves the transaction open.
+    // A rollback to a savepoint leaves the transaction open.
     saved: [["begin", "savepoint a", "rollback to a"], ["commit"]],
     undone: [["start transaction"], ["ROLLBACK"]],
-    // A word that only looks like an end.
+    // Identifiers that only resemble COMMIT or END.
     named: [["begin"], ["update committed set ended = true"], ["end"]],
   },
   observe: {},
 };
 
-/** `a.b!c` is a, then b while c waits; the steps of each are numbered as they come. */
-function scheduleOf(text: string): readonly TakenStep[] {
-  const taken = new Map<string, number>();
+/** Parses a schedule: `a.b!c` is a, then b while c waits. Each operation's steps are numbered in order. */
+function parseSchedule(text: string): readonly ScheduleStepRef[] {
+  const stepCounts = new Map<string, number>();
   return text.split(".").map((part) => {
     const [operation = "", ...waiting] = part.split("!");
-    const step = (taken.get(operation) ?? 0) + 1;
-    taken.set(operation, step);
+    const step = (stepCounts.get(operation) ?? 0) + 1;
+    stepCounts.set(operation, step);
     return { operation, step, waiting };
   });
 }
 
-const rows: readonly (readonly [string, string])[] = [
+const cases: readonly (readonly [string, string])[] = [
   ["long.long", "one"],
   ["long.long.two.two", "one"],
   ["two.long.long.two", "one"],
@@ -48,15 +52,15 @@ const rows: readonly (readonly [string, string])[] = [
   ["long.long!two", "2 two during long"],
 ];
 
-test.each(rows)("%s: %s", (schedule, expected) => {
-  const needed = secondConnection(scheduleOf(schedule), database);
-  const told =
+test.each(cases)("connections needed for the schedule %s: %s", (schedule, expected) => {
+  const needed = findConnectionConflict(parseSchedule(schedule), database);
+  const actual =
     needed === undefined ? "one" : `${needed.step} ${needed.operation} during ${needed.open}`;
-  expect(told).toBe(expected);
+  expect(actual).toBe(expected);
 });
 
-test("whose transactions are open is known after each step", () => {
-  const open = openTransactions(scheduleOf("long.undone.long.once.undone"), database);
+test("lists the operations with an open transaction after each step", () => {
+  const open = listOpenTransactions(parseSchedule("long.undone.long.once.undone"), database);
   expect(open.map((ids) => [...ids].join())).toEqual([
     "long",
     "long,undone",

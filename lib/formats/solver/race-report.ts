@@ -15,6 +15,6 @@ export type ReportedPass = {
   /** The class of the verdict's mark. */
   readonly kind: "good" | "bad" | "unknown";
   readonly verdict: string;
-  /** The simplest failing order, if the pass has one. */
+  /** The simplest failing interleaving, if the pass has one. */
   readonly failure: readonly number[] | undefined;
 };

@@ -1,51 +1,51 @@
-import type { Race, RaceAnswer, RaceEnd, RaceLevel, RaceStatement, RaceValue } from "./race.ts";
+import type { Race, RaceEnd, RaceLevel, RaceResponse, RaceStatement, RaceValue } from "./race.ts";
 
-/** How many orders go on from a node. */
-export type OrdersLeft = {
+/** The number of interleavings that continue from a node. */
+export type InterleavingCounts = {
   readonly all: bigint;
-  /** Those that end with a rule broken, or with somebody who waits for ever. */
+  /** Those that end with a broken rule, or with a transaction that waits forever. */
   readonly broken: bigint;
 };
 
-/** Counts, for each node, the orders that go on from it. */
-export function ordersLeft({ nodes }: Pick<Race, "nodes">): readonly OrdersLeft[] {
-  const left: OrdersLeft[] = [];
+/** Counts, for each node, the interleavings that continue from it. */
+export function countInterleavings({ nodes }: Pick<Race, "nodes">): readonly InterleavingCounts[] {
+  const counts: InterleavingCounts[] = [];
   for (const node of nodes) {
     if (!Array.isArray(node)) {
-      left.push({ all: 1n, broken: isBroken(node) ? 1n : 0n });
+      counts.push({ all: 1n, broken: isBroken(node) ? 1n : 0n });
       continue;
     }
     let [all, broken] = [0n, 0n];
     for (const [, , , , next] of node) {
       // Each node is listed after its successors.
-      const on = at(left, next);
-      all += on.all;
-      broken += on.broken;
+      const successor = getOrThrow(counts, next);
+      all += successor.all;
+      broken += successor.broken;
     }
-    left.push({ all, broken });
+    counts.push({ all, broken });
   }
-  return left;
+  return counts;
 }
 
-/** Returns whether an order ends with a broken rule or a transaction that waits forever. */
+/** Returns whether an interleaving ends with a broken rule or a transaction that waits forever. */
 export function isBroken({ broken, ends }: RaceEnd): boolean {
   return broken.length > 0 || ends.includes("waits");
 }
 
 /** Returns a level's explorations: its own, and the one with overlapping autocommit writes if it has that. */
-export function passesOf(level: RaceLevel): readonly RaceLevel[] {
+export function getPasses(level: RaceLevel): readonly RaceLevel[] {
   return level.overlap === undefined ? [level] : [level, { level: level.level, ...level.overlap }];
 }
 
-/** A turn with its indexes resolved. */
-export type WalkedTurn = {
+/** A step with its indexes resolved. */
+export type ResolvedStep = {
   /** The index of the transaction. */
   readonly who: number;
   readonly statement: RaceStatement;
-  readonly answers: readonly { readonly who: number; readonly answer: RaceAnswer }[];
-  /** Whether it waits for a lock, and has no answer yet. */
+  readonly answers: readonly { readonly who: number; readonly answer: RaceResponse }[];
+  /** Whether the statement waits for a lock, and has no response yet. */
   readonly waits: boolean;
-  /** The tables after it, as a connection outside reads them. */
+  /** The tables after the step, as an outside connection reads them. */
   readonly committed: readonly CommittedTable[];
   readonly next: number;
 };
@@ -56,46 +56,58 @@ export type CommittedTable = {
   readonly rows: readonly (readonly RaceValue[])[];
 };
 
-/** Returns the turns that are possible at a node; none at an end. */
-export function turnsAt(race: Race, node: number): readonly WalkedTurn[] {
-  const turns = at(race.nodes, node);
-  if (!Array.isArray(turns)) return [];
-  return turns.map(([who, statement, answers, committed, next]) => {
-    const replies = at(race.answers, answers).map(([whose, answer]) => ({ who: whose, answer }));
+/** Returns the steps that are possible at a node, or none at a terminal node. */
+export function getStepsAt(race: Race, node: number): readonly ResolvedStep[] {
+  const steps = getOrThrow(race.nodes, node);
+  if (!Array.isArray(steps)) return [];
+  return steps.map(([participantIndex, statement, answers, committed, next]) => {
+    const replies = getOrThrow(race.answers, answers).map(([responder, answer]) => ({
+      who: responder,
+      answer,
+    }));
     return {
-      who,
-      statement: at(race.statements, statement),
+      who: participantIndex,
+      statement: getOrThrow(race.statements, statement),
       answers: replies,
-      waits: !replies.some((one) => one.who === who),
-      committed: committedTables(race, committed),
+      waits: !replies.some((item) => item.who === participantIndex),
+      committed: getCommittedTables(race, committed),
       next,
     };
   });
 }
 
 /** Returns all tables in one of the states that the document lists. */
-export function committedTables(race: Race, state: number): readonly CommittedTable[] {
-  const contents = at(race.committed, state);
-  return race.tables.map((table, n) => ({ ...table, rows: at(race.contents, at(contents, n)) }));
+export function getCommittedTables(race: Race, state: number): readonly CommittedTable[] {
+  const contents = getOrThrow(race.committed, state);
+  return race.tables.map((table, index) => ({
+    ...table,
+    rows: getOrThrow(race.contents, getOrThrow(contents, index)),
+  }));
 }
 
-/** Returns the turns that transactions take when they go in this order. Throws when one of them can't go. */
-export function walk(race: Race, start: number, order: readonly number[]): readonly WalkedTurn[] {
-  const turns: WalkedTurn[] = [];
+/** Returns the steps of an interleaving, given as transaction indexes. Throws if a transaction cannot take its step. */
+export function walkInterleaving(
+  race: Race,
+  start: number,
+  interleaving: readonly number[],
+): readonly ResolvedStep[] {
+  const steps: ResolvedStep[] = [];
   let node = start;
-  for (const who of order) {
-    const turn = turnsAt(race, node).find((one) => one.who === who);
-    if (turn === undefined) {
-      throw new Error(`${race.transactions[who]} can't go after ${turns.length} turns`);
+  for (const participantIndex of interleaving) {
+    const step = getStepsAt(race, node).find((item) => item.who === participantIndex);
+    if (step === undefined) {
+      throw new Error(
+        `${race.transactions[participantIndex]} can't go after ${steps.length} turns`,
+      );
     }
-    turns.push(turn);
-    node = turn.next;
+    steps.push(step);
+    node = step.next;
   }
-  return turns;
+  return steps;
 }
 
-function at<Item>(list: readonly Item[], place: number): Item {
-  const item = list[place];
-  if (item === undefined) throw new Error(`the document has nothing at ${place}`);
+function getOrThrow<Item>(list: readonly Item[], index: number): Item {
+  const item = list[index];
+  if (item === undefined) throw new Error(`the document has nothing at ${index}`);
   return item;
 }

@@ -3,9 +3,9 @@ import { encodeWith } from "../json/encode-with.ts";
 
 const typeSchema = z.strictObject({
   name: z.string(),
-  /** As it is declared, with as much as the package exports. */
+  /** The declaration, showing as much as the package exports. */
   declaration: z.string(),
-  /** What the comment above it says, with its line breaks. */
+  /** The text of the comment above it, with its line breaks. */
   about: z.string(),
 });
 
@@ -17,7 +17,7 @@ const valueSchema = z.strictObject({
   about: z.string(),
 });
 
-/** What `yichus doc` says of packages: what each exports, in the order of its source. */
+/** The output of `yichus doc`: the exports of each package, in source order. */
 export const referenceSchema = z.strictObject({
   schema: z.literal("yichus.reference/1"),
   packages: z.array(

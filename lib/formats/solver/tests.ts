@@ -1,32 +1,32 @@
 import * as z from "zod/mini";
 import { encodeWith } from "../json/encode-with.ts";
-import { count } from "./solver-values.ts";
+import { countSchema } from "./solver-values.ts";
 
 const failureSchema = z.strictObject({
-  /** The names of the suites around the assertion, from the outside. */
+  /** The names of the suites around the assertion, outermost first. */
   suites: z.array(z.string()),
   message: z.string(),
 });
 
 /** Suites are listed depth first. */
 const suiteSchema = z.strictObject({
-  depth: count,
+  depth: countSchema,
   name: z.string(),
   /** Assertions in it at any depth. */
-  passed: count,
-  failed: count,
+  passed: countSchema,
+  failed: countSchema,
 });
 
-/** What `yichus test` found, in code-unit order of the packages. */
+/** The results of `yichus test`, with the packages in code-unit order. */
 export const testsSchema = z.strictObject({
   schema: z.literal("yichus.tests/1"),
-  passed: count,
-  failed: count,
+  passed: countSchema,
+  failed: countSchema,
   packages: z.array(
     z.strictObject({
       package: z.string(),
-      passed: count,
-      failed: count,
+      passed: countSchema,
+      failed: countSchema,
       suites: z.array(suiteSchema),
       failures: z.array(failureSchema),
     }),
@@ -35,8 +35,8 @@ export const testsSchema = z.strictObject({
   untested: z.array(z.string()),
 });
 
-export type Tests = z.output<typeof testsSchema>;
+export type TestsReport = z.output<typeof testsSchema>;
 
-export function encodeTests(tests: Tests): string {
+export function encodeTests(tests: TestsReport): string {
   return encodeWith(testsSchema, tests);
 }

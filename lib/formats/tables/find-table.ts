@@ -1,13 +1,13 @@
-import { type Separator, splitRows } from "./split-rows.ts";
+import { type CellSeparator, splitRows } from "./split-rows.ts";
 
-/** A table as it stands in a file. */
-export type FoundTable = {
-  readonly separator: Separator;
-  /** Without spaces around its words, and without the empty columns at its end. */
+/** A table parsed from a file. */
+export type ParsedTable = {
+  readonly separator: CellSeparator;
+  /** The header cells, trimmed and without trailing empty columns. */
   readonly heading: readonly string[];
-  /** The row of the heading, which counts from 1. */
+  /** The header's row number, counted from 1. */
   readonly row: number;
-  /** Below the heading, without rows that are empty. Cells past the heading are cut where they are empty. */
+  /** The non-empty rows below the header. Empty cells beyond the header's width are dropped. */
   readonly rows: readonly TableRow[];
 };
 
@@ -15,88 +15,95 @@ export type TableRow = { readonly row: number; readonly cells: readonly string[]
 
 export type TableProblem =
   | { readonly code: "empty" }
-  /** No row is a heading; `found` is the one that was probably meant as one. */
+  /** No row is a header. `found` is the row that was probably meant as one. */
   | { readonly code: "heading"; readonly row: number; readonly found: readonly string[] }
-  /** A quote is not closed, or stands in a bare cell. */
+  /** A quote is not closed, or appears in an unquoted cell. */
   | { readonly code: "quote"; readonly row: number }
-  /** This row is one too many. */
+  /** This row exceeds the row limit. */
   | { readonly code: "length"; readonly row: number };
 
-/** How many rows may stand above a heading: titles, notes, the line that tells a spreadsheet the separator. */
-const aboveMax = 20;
+/** The maximum number of rows above a header: titles, notes, or the line that tells a spreadsheet the separator. */
+const rowsAboveHeaderMax = 20;
 
-const separators = [",", ";", "\t"] as const satisfies readonly Separator[];
+const separators = [",", ";", "\t"] as const satisfies readonly CellSeparator[];
 
 /**
- * Finds the table in a text as people save one: its cells are separated by commas, semicolons or tabs, and
- * titles may stand above the heading, which `isHeading` knows by its cells, or by the row that comes next.
+ * Finds the table in a text whose cells are separated by commas, semicolons or tabs. Titles may precede the header,
+ * which `isHeader` recognizes by its cells or by the next row.
  */
 export function findTable(
   text: string,
-  isHeading: (cells: readonly string[], next: readonly string[]) => boolean,
+  isHeader: (cells: readonly string[], next: readonly string[]) => boolean,
 ):
-  | { readonly ok: true; readonly value: FoundTable }
+  | { readonly ok: true; readonly value: ParsedTable }
   | { readonly ok: false; readonly problem: TableProblem } {
-  const found = findHeading(text, isHeading);
-  return "heading" in found
-    ? tableAt(text, found.separator, found.row - 1)
-    : { ok: false, problem: found };
+  const header = findHeader(text, isHeader);
+  return "heading" in header
+    ? readTable(text, header.separator, header.row - 1)
+    : { ok: false, problem: header };
 }
 
-/** Finds only the heading, for callers that read the rows one by one. */
-export function findHeading(
+/** Finds only the header, for callers that read the rows one by one. */
+export function findHeader(
   text: string,
-  isHeading: (cells: readonly string[], next: readonly string[]) => boolean,
-): Pick<FoundTable, "separator" | "heading" | "row"> | TableProblem {
+  isHeader: (cells: readonly string[], next: readonly string[]) => boolean,
+): Pick<ParsedTable, "separator" | "heading" | "row"> | TableProblem {
   for (const separator of separators) {
-    const above = splitRows(text, separator, aboveMax + 1);
-    const rows = (above.ok ? above.value : []).map(headingOf);
-    const at = rows.findIndex((cells, index) => {
+    const above = splitRows(text, separator, rowsAboveHeaderMax + 1);
+    const rows = (above.ok ? above.value : []).map(trimHeader);
+    const headerIndex = rows.findIndex((cells, index) => {
       const next = rows.slice(index + 1).find((below) => below.length > 0);
-      return isHeading(cells, next ?? []);
+      return isHeader(cells, next ?? []);
     });
-    if (at !== -1) return { separator, heading: rows[at] ?? [], row: at + 1 };
+    if (headerIndex !== -1)
+      return { separator, heading: rows[headerIndex] ?? [], row: headerIndex + 1 };
   }
-  return withoutHeading(text);
+  return diagnoseMissingHeader(text);
 }
 
-function tableAt(text: string, separator: Separator, at: number): ReturnType<typeof findTable> {
+function readTable(
+  text: string,
+  separator: CellSeparator,
+  headerIndex: number,
+): ReturnType<typeof findTable> {
   const split = splitRows(text, separator);
   if (!split.ok) return split;
-  const heading = headingOf(split.value[at] ?? []);
+  const heading = trimHeader(split.value[headerIndex] ?? []);
   const rows = split.value.flatMap((cells, index) => {
-    if (index <= at || cells.every((cell) => cell.trim() === "")) return [];
-    return [{ row: index + 1, cells: withoutEmptyEnd(cells, heading.length) }];
+    if (index <= headerIndex || cells.every((cell) => cell.trim() === "")) return [];
+    return [{ row: index + 1, cells: dropTrailingEmptyCells(cells, heading.length) }];
   });
-  return { ok: true, value: { separator, heading, row: at + 1, rows } };
+  return { ok: true, value: { separator, heading, row: headerIndex + 1, rows } };
 }
 
-function headingOf(cells: readonly string[]): readonly string[] {
-  return withoutEmptyEnd(
+function trimHeader(cells: readonly string[]): readonly string[] {
+  return dropTrailingEmptyCells(
     cells.map((cell) => cell.trim()),
     0,
   );
 }
 
 /** Drops empty trailing cells: spreadsheets write a separator for each column that was ever used. */
-function withoutEmptyEnd(cells: readonly string[], least: number): readonly string[] {
+function dropTrailingEmptyCells(cells: readonly string[], minLength: number): readonly string[] {
   const last = cells.findLastIndex((cell) => cell.trim() !== "");
-  return cells.slice(0, Math.max(last + 1, least));
+  return cells.slice(0, Math.max(last + 1, minLength));
 }
 
-/** Reports the row that is most likely meant as the heading: the first with several cells, if any. */
-function withoutHeading(text: string): TableProblem {
+/** Reports the row that is most likely meant as the header: the first with several cells, if any. */
+function diagnoseMissingHeader(text: string): TableProblem {
   const candidates = separators.flatMap((separator) => {
-    const split = splitRows(text, separator, aboveMax + 1);
+    const split = splitRows(text, separator, rowsAboveHeaderMax + 1);
     const rows = split.ok ? split.value : [];
-    const at = rows.findIndex((cells) => headingOf(cells).length > 1);
-    return at === -1 ? [] : [{ row: at + 1, found: headingOf(rows[at] ?? []) }];
+    const headerIndex = rows.findIndex((cells) => trimHeader(cells).length > 1);
+    return headerIndex === -1
+      ? []
+      : [{ row: headerIndex + 1, found: trimHeader(rows[headerIndex] ?? []) }];
   });
   const [best] = candidates.sort((a, b) => a.row - b.row || b.found.length - a.found.length);
   if (best !== undefined) return { code: "heading", ...best };
-  const split = splitRows(text, ",", aboveMax + 1);
+  const split = splitRows(text, ",", rowsAboveHeaderMax + 1);
   if (!split.ok) return split.problem;
-  const at = split.value.findIndex((cells) => headingOf(cells).length > 0);
-  const found = split.value[at];
-  return found === undefined ? { code: "empty" } : { code: "heading", row: at + 1, found };
+  const headerIndex = split.value.findIndex((cells) => trimHeader(cells).length > 0);
+  const found = split.value[headerIndex];
+  return found === undefined ? { code: "empty" } : { code: "heading", row: headerIndex + 1, found };
 }

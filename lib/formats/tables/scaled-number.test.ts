@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { scaledNumber, scaledText } from "./scaled-number.ts";
+import { formatScaledNumber, parseScaledNumber } from "./scaled-number.ts";
 
 test.each([
   ["12,50", 2, 1250n],
@@ -17,8 +17,8 @@ test.each([
   ["1,234,567", 3, 1234567000n],
   ["0,125", 3, 125n],
   ["90071992547409931.01", 2, 9007199254740993101n],
-])("%s at scale %i is %s units", (text, scale, units) => {
-  expect(scaledNumber(text, { scale })).toEqual({ ok: true, units });
+])("parses %s at scale %i as %s units", (text, scale, units) => {
+  expect(parseScaledNumber(text, { scale })).toEqual({ ok: true, units });
 });
 
 test.each([
@@ -28,22 +28,28 @@ test.each([
   ["12,5", 0, { code: "decimals", plain: "12.5" }],
   ["1,23,4", 2, { code: "malformed" }],
   ["", 2, { code: "malformed" }],
-])("%j at scale %i is refused", (text, scale, problem) => {
-  expect(scaledNumber(text, { scale })).toEqual({ ok: false, ...problem });
+])("rejects %j at scale %i", (text, scale, problem) => {
+  expect(parseScaledNumber(text, { scale })).toEqual({ ok: false, ...problem });
 });
 
 test("a known decimal mark takes precedence over the scale", () => {
-  expect(scaledNumber("12.000", { scale: 0, point: "." })).toEqual({ ok: true, units: 12n });
-  expect(scaledNumber("1.200", { scale: 3, point: "," })).toEqual({ ok: true, units: 1200000n });
-  expect(scaledNumber("1.234", { scale: 2, point: "." })).toMatchObject({ code: "decimals" });
+  expect(parseScaledNumber("12.000", { scale: 0, point: "." })).toEqual({ ok: true, units: 12n });
+  expect(parseScaledNumber("1.200", { scale: 3, point: "," })).toEqual({
+    ok: true,
+    units: 1200000n,
+  });
+  expect(parseScaledNumber("1.234", { scale: 2, point: "." })).toMatchObject({ code: "decimals" });
 });
 
 test("a written number is read back unchanged at every scale and with every mark", () => {
   const units = fc.oneof(fc.bigInt(-999_999n, 999_999n), fc.bigInt(-(10n ** 30n), 10n ** 30n));
   const format = fc.record({ scale: fc.nat(6), point: fc.constantFrom(".", ",", undefined) });
   fc.assert(
-    fc.property(units, format, (value, used) => {
-      expect(scaledNumber(scaledText(value, used), used)).toEqual({ ok: true, units: value });
+    fc.property(units, format, (value, numberFormat) => {
+      expect(parseScaledNumber(formatScaledNumber(value, numberFormat), numberFormat)).toEqual({
+        ok: true,
+        units: value,
+      });
     }),
     { numRuns: 500 },
   );

@@ -1,53 +1,57 @@
-import { type Point, plainNumber } from "./plain-number.ts";
+import { type DecimalMark, normalizeNumber } from "./normalize-number.ts";
 
 export type NumberFormat = {
   /** The number of decimal places in one unit: a declared scale, or a currency's exponent. */
   readonly scale: number;
-  /** The decimal mark, if it was declared or inferred with `pointOf`. */
-  readonly point?: Point | undefined;
+  /** The decimal mark, if it was declared or inferred with `inferDecimalMark`. */
+  readonly point?: DecimalMark | undefined;
 };
 
 /** The two readings of a number such as `1,200`, in plain form: `1.2` and `1200`. */
-export type Readings = readonly [decimal: string, grouped: string];
+export type NumberReadings = readonly [decimal: string, grouped: string];
 
-export type ScaledNumber =
+export type ScaledNumberResult =
   /** `units` is the number times 10 to the power of the scale. */
   | { readonly ok: true; readonly units: bigint }
   | { readonly ok: false; readonly code: "malformed" }
   /** The number has more decimal places than the scale. `plain` is its exact value. */
   | { readonly ok: false; readonly code: "decimals"; readonly plain: string }
-  | { readonly ok: false; readonly code: "ambiguous"; readonly readings: Readings };
+  | { readonly ok: false; readonly code: "ambiguous"; readonly readings: NumberReadings };
 
 /**
- * Reads a number as people write it (`12,50`, `1.234,56`, `1 234.5`, `1,00,000`, `(5.00)`, `１２`) into whole
- * units, and never rounds.
+ * Parses a number as people write it (`12,50`, `1.234,56`, `1 234.5`, `1,00,000`, `(5.00)`, `１２`) into whole units,
+ * and never rounds.
  *
- * Only one separator before exactly three digits has two readings. `point` settles it. Otherwise, below a
- * scale of 3 the separator groups thousands. From a scale of 3, `1.200` is the plain form of 1.2, and `1,200` is
+ * Only a single separator before exactly three digits has two readings, and `point` resolves it. Without `point`, the
+ * separator groups thousands below a scale of 3. From a scale of 3, `1.200` is the plain form of 1.2, and `1,200` is
  * ambiguous.
  */
-export function scaledNumber(text: string, { scale, point }: NumberFormat): ScaledNumber {
-  const readings = point === undefined ? readingsOf(text) : undefined;
+export function parseScaledNumber(
+  text: string,
+  { scale, point }: NumberFormat,
+): ScaledNumberResult {
+  const readings = point === undefined ? getAmbiguousReadings(text) : undefined;
   if (readings !== undefined && scale >= 3 && text.normalize("NFKC").includes(",")) {
     return { ok: false, code: "ambiguous", readings };
   }
-  const plain = readings === undefined ? plainNumber(text, point) : readings[scale >= 3 ? 0 : 1];
+  const plain =
+    readings === undefined ? normalizeNumber(text, point) : readings[scale >= 3 ? 0 : 1];
   if (plain === undefined) return { ok: false, code: "malformed" };
-  const [whole = "", fraction = ""] = plain.split(".");
+  const [integerPart = "", fraction = ""] = plain.split(".");
   if (/[1-9]/.test(fraction.slice(scale))) return { ok: false, code: "decimals", plain };
-  return { ok: true, units: BigInt(whole + fraction.slice(0, scale).padEnd(scale, "0")) };
+  return { ok: true, units: BigInt(integerPart + fraction.slice(0, scale).padEnd(scale, "0")) };
 }
 
 /** Returns both readings if the number's value depends on the decimal mark. */
-export function readingsOf(text: string): Readings | undefined {
-  const [one, other] = [plainNumber(text, "."), plainNumber(text, ",")];
-  if (one === undefined || other === undefined || one === other) return undefined;
-  const [decimal, grouped] = one.includes(".") ? [one, other] : [other, one];
+export function getAmbiguousReadings(text: string): NumberReadings | undefined {
+  const [withDot, withComma] = [normalizeNumber(text, "."), normalizeNumber(text, ",")];
+  if (withDot === undefined || withComma === undefined || withDot === withComma) return undefined;
+  const [decimal, grouped] = withDot.includes(".") ? [withDot, withComma] : [withComma, withDot];
   return [decimal.replace(/\.?0+$/, ""), grouped];
 }
 
 /** Writes whole units with exactly `scale` decimal places and no grouping. */
-export function scaledText(units: bigint, { scale, point = "." }: NumberFormat): string {
+export function formatScaledNumber(units: bigint, { scale, point = "." }: NumberFormat): string {
   if (scale === 0) return String(units);
   const digits = String(units < 0n ? -units : units).padStart(scale + 1, "0");
   return `${units < 0n ? "-" : ""}${digits.slice(0, -scale)}${point}${digits.slice(-scale)}`;

@@ -1,9 +1,9 @@
-/** How many rows a file may have, the heading included. */
+/** The maximum number of rows in a file, including the header. */
 export const rowsMax = 50_000;
 
-export type Separator = "," | ";" | "\t";
+export type CellSeparator = "," | ";" | "\t";
 
-export type SplitRows =
+export type SplitRowsResult =
   | { readonly ok: true; readonly value: readonly (readonly string[])[] }
   | {
       readonly ok: false;
@@ -11,47 +11,50 @@ export type SplitRows =
     };
 
 /**
- * Splits text into rows of cells by RFC 4180, with any line ending and optional spaces around quotes.
- * Reports the first row (from 1) that has a misplaced quote or exceeds `rowsMax`. Stops after `most` rows,
- * if given.
+ * Splits text into rows of cells by RFC 4180, with any line ending and optional spaces around quotes. Reports the
+ * first row (from 1) that has a misplaced quote or exceeds `maxRows`. Stops after `limit` rows, if given.
  */
-export function splitRows(text: string, separator: Separator = ",", most?: number): SplitRows {
+export function splitRows(
+  text: string,
+  separator: CellSeparator = ",",
+  limit?: number,
+): SplitRowsResult {
   const rows: (readonly string[])[] = [];
-  let at = text.startsWith("\ufeff") ? 1 : 0;
-  while (rows.length !== most && at < text.length) {
-    if (rows.length === rowsMax) return refused("length", rowsMax + 1);
-    const found = rowAt(text, at, separator);
-    if (found === undefined) return refused("quote", rows.length + 1);
-    rows.push(found.cells);
-    at = found.next;
+  let offset = text.startsWith("\ufeff") ? 1 : 0;
+  while (rows.length !== limit && offset < text.length) {
+    if (rows.length === rowsMax) return failure("length", rowsMax + 1);
+    const match = readRow(text, offset, separator);
+    if (match === undefined) return failure("quote", rows.length + 1);
+    rows.push(match.cells);
+    offset = match.next;
   }
   return { ok: true, value: rows };
 }
 
 /** Reads the row at `start`. Returns undefined if a quote is misplaced or unclosed. */
-export function rowAt(
+export function readRow(
   text: string,
   start: number,
-  separator: Separator,
-  trims = false,
+  separator: CellSeparator,
+  trimCells = false,
 ): { readonly cells: readonly string[]; readonly next: number } | undefined {
   const cells: string[] = [];
-  for (let at = start; ; ) {
-    const found = cellAt(text, at, formsOf[separator]);
-    if (found === undefined) return undefined;
-    cells.push(trims && !found.isQuoted ? found.cell.trim() : found.cell);
-    at = found.next;
-    if (found.end !== separator) return { cells, next: at };
+  for (let offset = start; ; ) {
+    const match = readCell(text, offset, patternsBySeparator[separator]);
+    if (match === undefined) return undefined;
+    cells.push(trimCells && !match.isQuoted ? match.cell.trim() : match.cell);
+    offset = match.next;
+    if (match.end !== separator) return { cells, next: offset };
   }
 }
 
-function refused(code: "quote" | "length", row: number): SplitRows {
+function failure(code: "quote" | "length", row: number): SplitRowsResult {
   return { ok: false, problem: { code, row } };
 }
 
-type Forms = { readonly end: RegExp; readonly bare: RegExp; readonly blanks: RegExp };
+type CellPatterns = { readonly end: RegExp; readonly bare: RegExp; readonly blanks: RegExp };
 
-const formsOf: Readonly<Record<Separator, Forms>> = {
+const patternsBySeparator: Readonly<Record<CellSeparator, CellPatterns>> = {
   ",": { end: /,|\r\n|\r|\n|$/y, bare: /[^",\r\n]*/y, blanks: /[ \t]*/y },
   ";": { end: /;|\r\n|\r|\n|$/y, bare: /[^";\r\n]*/y, blanks: /[ \t]*/y },
   "\t": { end: /\t|\r\n|\r|\n|$/y, bare: /[^"\t\r\n]*/y, blanks: / */y },
@@ -60,41 +63,45 @@ const formsOf: Readonly<Record<Separator, Forms>> = {
 type Cell = {
   readonly cell: string;
   readonly isQuoted: boolean;
-  /** The separator, a line's end, or nothing at the end of the text. */
+  /** The separator or line ending after the cell, or an empty string at the end of the text. */
   readonly end: string;
   readonly next: number;
 };
 
-/** Reads the cell that begins here; undefined where its quotes are not in place. */
-function cellAt(text: string, at: number, { end, bare, blanks }: Forms): Cell | undefined {
-  const start = endOf(blanks, text, at);
+/** Reads the cell at `offset`. Returns undefined if a quote is misplaced or unclosed. */
+function readCell(
+  text: string,
+  offset: number,
+  { end, bare, blanks }: CellPatterns,
+): Cell | undefined {
+  const start = findMatchEnd(blanks, text, offset);
   const isQuoted = text[start] === '"';
-  const stop = isQuoted ? quotedEnd(text, start) : endOf(bare, text, at);
+  const stop = isQuoted ? findQuotedEnd(text, start) : findMatchEnd(bare, text, offset);
   if (stop > text.length) return undefined;
-  end.lastIndex = isQuoted ? endOf(blanks, text, stop) : stop;
-  const found = end.exec(text);
-  if (found === null) return undefined;
+  end.lastIndex = isQuoted ? findMatchEnd(blanks, text, stop) : stop;
+  const match = end.exec(text);
+  if (match === null) return undefined;
   const cell = isQuoted
     ? text.slice(start + 1, stop - 1).replaceAll('""', '"')
-    : text.slice(at, stop);
-  return { cell, isQuoted, end: found[0], next: found.index + found[0].length };
+    : text.slice(offset, stop);
+  return { cell, isQuoted, end: match[0], next: match.index + match[0].length };
 }
 
 /**
  * Returns the offset after the closing quote, or one past the end. A regular expression would overflow the
  * stack on a long cell.
  */
-function quotedEnd(text: string, start: number): number {
-  for (let at = start + 1; ; at += 2) {
-    const quote = text.indexOf('"', at);
+function findQuotedEnd(text: string, start: number): number {
+  for (let offset = start + 1; ; offset += 2) {
+    const quote = text.indexOf('"', offset);
     if (quote === -1) return text.length + 1;
     if (text[quote + 1] !== '"') return quote + 1;
-    at = quote;
+    offset = quote;
   }
 }
 
-function endOf(form: RegExp, text: string, start: number): number {
-  form.lastIndex = start;
-  form.exec(text);
-  return form.lastIndex;
+function findMatchEnd(pattern: RegExp, text: string, start: number): number {
+  pattern.lastIndex = start;
+  pattern.exec(text);
+  return pattern.lastIndex;
 }

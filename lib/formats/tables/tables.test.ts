@@ -1,66 +1,69 @@
 import { describe, expect, test } from "vitest";
+import { decodeText } from "./decode-text.ts";
 import { findTable } from "./find-table.ts";
-import { dayOrderOf, isUnclearDay, plainDay } from "./plain-day.ts";
-import { plainNumber, pointOf } from "./plain-number.ts";
-import { savedText } from "./saved-text.ts";
+import { inferDayOrder, isAmbiguousDate, normalizeDate } from "./normalize-date.ts";
+import { inferDecimalMark, normalizeNumber } from "./normalize-number.ts";
 import { rowsMax, splitRows } from "./split-rows.ts";
 
-describe("a text as people save it", () => {
+describe("decodeText", () => {
   const text = 'Name,Cost\n"Åsa – café",7.20\n';
   const utf16 = (order: "le" | "be") => {
-    const octets = Buffer.from(text, "utf16le");
-    return order === "le" ? octets : octets.swap16();
+    const bytes = Buffer.from(text, "utf16le");
+    return order === "le" ? bytes : bytes.swap16();
   };
   const western = Buffer.from(text.replace("–", "\x96"), "latin1");
   test.each([
     ["UTF-8", Buffer.from(text)],
-    ["UTF-8 with a mark", Buffer.from(`\ufeff${text}`)],
+    ["UTF-8 with a byte order mark", Buffer.from(`\ufeff${text}`)],
     ["UTF-16", Buffer.concat([Buffer.of(0xff, 0xfe), utf16("le")])],
-    ["UTF-16, the larger half first", Buffer.concat([Buffer.of(0xfe, 0xff), utf16("be")])],
-    ["UTF-16 without a mark", utf16("le")],
-  ])("%s", (_name, octets) => {
-    expect(savedText(octets)).toEqual({ ok: true, text });
+    ["big-endian UTF-16", Buffer.concat([Buffer.of(0xfe, 0xff), utf16("be")])],
+    ["UTF-16 without a byte order mark", utf16("le")],
+  ])("decodes %s", (_name, bytes) => {
+    expect(decodeText(bytes)).toEqual({ ok: true, text });
   });
 
-  test("a western code page is read, and said to be taken for one", () => {
-    expect(savedText(western)).toEqual({ ok: true, text, taken: "Windows-1252" });
-    expect(savedText(western, "windows-1252")).toEqual({ ok: true, text });
+  test("decodes Windows-1252, and reports that the encoding was guessed", () => {
+    expect(decodeText(western)).toEqual({ ok: true, text, guessedEncoding: "Windows-1252" });
+    expect(decodeText(western, "windows-1252")).toEqual({ ok: true, text });
   });
 
   test.each([
     ["Polish", "windows-1250", [0xa3, 0xf3, 0x64, 0x9f], "Łódź"],
     ["Russian", "windows-1251", [0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2], "Привет"],
     ["Japanese", "shift_jis", [0x93, 0x8c, 0x8b, 0x9e], "東京"],
-  ])("%s is not guessed, and read where its encoding is named", (_name, encoding, word, read) => {
-    const octets = Uint8Array.from([...Buffer.from("a,b\n"), ...word]);
-    const why =
-      "line 2 is not valid UTF-8 and the encoding could not be detected; save the file as UTF-8 or specify its encoding";
-    expect(savedText(octets)).toEqual({ ok: false, why });
-    expect(savedText(octets, encoding)).toEqual({ ok: true, text: `a,b\n${read}` });
-  });
+  ])(
+    "rejects %s text in a legacy code page unless its encoding is specified",
+    (_name, encoding, wordBytes, expected) => {
+      const bytes = Uint8Array.from([...Buffer.from("a,b\n"), ...wordBytes]);
+      const reason =
+        "line 2 is not valid UTF-8 and the encoding could not be detected; save the file as UTF-8 or specify its encoding";
+      expect(decodeText(bytes)).toEqual({ ok: false, reason });
+      expect(decodeText(bytes, encoding)).toEqual({ ok: true, text: `a,b\n${expected}` });
+    },
+  );
 
-  test("one odd octet in UTF-8 does not make every letter another one", () => {
-    expect(savedText(Buffer.concat([Buffer.from("Åsa\n"), Buffer.of(0xe9)]))).toMatchObject({
-      why: expect.stringMatching(/^line 2 is not valid UTF-8/),
+  test("rejects UTF-8 with one invalid byte instead of decoding it as another encoding", () => {
+    expect(decodeText(Buffer.concat([Buffer.from("Åsa\n"), Buffer.of(0xe9)]))).toMatchObject({
+      reason: expect.stringMatching(/^line 2 is not valid UTF-8/),
     });
-    expect(savedText(Buffer.of(0xe9), "utf-8")).toMatchObject({ why: "it is not valid utf-8" });
-    expect(savedText(Buffer.of(0xe9), "klingon")).toMatchObject({ ok: false });
+    expect(decodeText(Buffer.of(0xe9), "utf-8")).toMatchObject({ reason: "it is not valid utf-8" });
+    expect(decodeText(Buffer.of(0xe9), "klingon")).toMatchObject({ ok: false });
   });
 });
 
-describe("rows", () => {
-  test.each(['a,"b', 'a"b"', '"a"b'])("%j is no row", (text) => {
+describe("splitRows", () => {
+  test.each(['a,"b', 'a"b"', '"a"b'])("rejects %j for a misplaced quote", (text) => {
     expect(splitRows(`a\n${text}`)).toEqual({ ok: false, problem: { code: "quote", row: 2 } });
   });
 
-  test("end as on any system, and may have spaces around quotes", () => {
+  test("accepts any line ending, and spaces around quotes", () => {
     expect(splitRows('a, "b, c" ,d\re\r\nf\n')).toEqual({
       ok: true,
       value: [["a", "b, c", "d"], ["e"], ["f"]],
     });
   });
 
-  test("cells are of any length, and rows have a number", () => {
+  test("accepts very long cells, and rejects more rows than the limit", () => {
     const cell = `${"a".repeat(5e6)}""`;
     expect(splitRows(`"${cell}",b`)).toEqual({ ok: true, value: [[cell.slice(0, -1), "b"]] });
     expect(splitRows("a\n".repeat(rowsMax))).toMatchObject({ ok: true });
@@ -69,19 +72,19 @@ describe("rows", () => {
   });
 });
 
-describe("a table in a file", () => {
+describe("findTable", () => {
   const isHeading = ([first]: readonly string[]) => first === "Name";
   const heading = ["Name", "Cost"];
   test.each([
-    ["as it is", "Name,Cost\nAnn,7.20\n", 1],
-    ["semicolons, and empty columns", "Name;Cost;;\nAnn;7,20;;\n;;;\n", 1],
-    ["tabs", "Name\tCost\r\nAnn\t7,20\r\n", 1],
-    ["below titles", 'Flat\n"Made, today"\n\nName , Cost\n\nAnn,7.20', 4],
-    ["below the separator", "sep=;\nName;Cost\nAnn;7,20", 2],
-  ])("%s", (_name, text, row) => {
-    const found = findTable(text, isHeading);
-    expect(found).toMatchObject({ ok: true, value: { heading, row } });
-    const cells = found.ok ? found.value.rows.map((each) => each.cells) : [];
+    ["a plain comma-separated table", "Name,Cost\nAnn,7.20\n", 1],
+    ["a table with semicolons and empty columns", "Name;Cost;;\nAnn;7,20;;\n;;;\n", 1],
+    ["a tab-separated table", "Name\tCost\r\nAnn\t7,20\r\n", 1],
+    ["a table below title rows", 'Flat\n"Made, today"\n\nName , Cost\n\nAnn,7.20', 4],
+    ["a table below a sep= line", "sep=;\nName;Cost\nAnn;7,20", 2],
+  ])("finds %s", (_name, text, row) => {
+    const result = findTable(text, isHeading);
+    expect(result).toMatchObject({ ok: true, value: { heading, row } });
+    const cells = result.ok ? result.value.rows.map((each) => each.cells) : [];
     expect(cells).toEqual([["Ann", expect.stringMatching(/^7[.,]20$/)]]);
   });
 
@@ -90,12 +93,12 @@ describe("a table in a file", () => {
     ["\n , \n", { code: "empty" }],
     ["\nA,B\n1,2", { code: "heading", row: 2, found: ["A", "B"] }],
     ['Name,"Cost', { code: "quote", row: 1 }],
-  ])("%j has none", (text, problem) => {
+  ])("reports why %j contains no table", (text, problem) => {
     expect(findTable(text, isHeading)).toEqual({ ok: false, problem });
   });
 });
 
-describe("numbers", () => {
+describe("normalizeNumber", () => {
   test.each([
     ["7,20", "7.20"],
     ["1,200.00", "1200.00"],
@@ -113,8 +116,8 @@ describe("numbers", () => {
     ["1.205E+03", "1205"],
     ["12e-3", "0.012"],
     ["0,125", "0.125"],
-  ])("%s is %s", (text, plain) => {
-    expect(plainNumber(text)).toBe(plain);
+  ])("normalizes %s to %s", (text, expected) => {
+    expect(normalizeNumber(text)).toBe(expected);
   });
 
   test.each([
@@ -129,26 +132,24 @@ describe("numbers", () => {
     "10²",
     "1.23457E+11",
     "9".repeat(101),
-  ])("%j is none", (text) => {
-    expect([plainNumber(text), plainNumber(text, "."), plainNumber(text, ",")]).toEqual([
-      undefined,
-      undefined,
-      undefined,
-    ]);
+  ])("rejects %j with any decimal mark", (text) => {
+    expect([normalizeNumber(text), normalizeNumber(text, "."), normalizeNumber(text, ",")]).toEqual(
+      [undefined, undefined, undefined],
+    );
   });
 
-  test("1,200 is what the others tell", () => {
-    expect(plainNumber("1,200")).toBeUndefined();
-    expect(plainNumber("1,200", ".")).toBe("1200");
-    expect(pointOf(["1,200", "7.20"])).toBe(".");
-    expect(plainNumber("1,200", ",")).toBe("1.200");
-    expect(pointOf(["1,200", "7,20"])).toBe(",");
-    expect(pointOf(["1,200", "7"])).toBeUndefined();
-    expect(pointOf(["7.20", "7,20"])).toBe("both");
+  test("resolves 1,200 by the decimal mark inferred from the other numbers", () => {
+    expect(normalizeNumber("1,200")).toBeUndefined();
+    expect(normalizeNumber("1,200", ".")).toBe("1200");
+    expect(inferDecimalMark(["1,200", "7.20"])).toBe(".");
+    expect(normalizeNumber("1,200", ",")).toBe("1.200");
+    expect(inferDecimalMark(["1,200", "7,20"])).toBe(",");
+    expect(inferDecimalMark(["1,200", "7"])).toBeUndefined();
+    expect(inferDecimalMark(["7.20", "7,20"])).toBe("both");
   });
 });
 
-describe("days", () => {
+describe("normalizeDate", () => {
   test.each([
     "2026-10-03",
     "2026/10/3",
@@ -161,28 +162,31 @@ describe("days", () => {
     "2026-10-03T18:22:10Z",
     "2026-10-03 00:00:00",
     "46298",
-  ])("%s is a day", (text) => {
-    expect(plainDay(text)).toBe("2026-10-03");
+  ])("normalizes %s to 2026-10-03", (text) => {
+    expect(normalizeDate(text)).toBe("2026-10-03");
   });
 
   test.each(["", "2026-02-30", "31/04/2026", "13/13/2026", "3 Okt 2026", "soon", "12"])(
-    "%j is none",
+    "rejects %j in either day order",
     (text) => {
-      expect([plainDay(text, "day"), plainDay(text, "month")]).toEqual([undefined, undefined]);
-      expect(isUnclearDay(text)).toBe(false);
+      expect([normalizeDate(text, "day"), normalizeDate(text, "month")]).toEqual([
+        undefined,
+        undefined,
+      ]);
+      expect(isAmbiguousDate(text)).toBe(false);
     },
   );
 
-  test("10/4/2026 is what the others tell", () => {
-    expect(isUnclearDay("10/4/2026")).toBe(true);
-    expect(dayOrderOf(["10/4/2026", "10/13/2026"])).toBe("month");
-    expect(dayOrderOf(["10/4/2026", "13/10/2026"])).toBe("day");
-    expect(dayOrderOf(["10/13/2026", "13/10/2026"])).toBe("both");
-    expect(dayOrderOf(["10/4/2026", "5/5/2026"])).toBeUndefined();
-    expect([plainDay("10/4/2026", "month"), plainDay("10/4/2026", "day")]).toEqual([
+  test("resolves 10/4/2026 by the day order inferred from the other dates", () => {
+    expect(isAmbiguousDate("10/4/2026")).toBe(true);
+    expect(inferDayOrder(["10/4/2026", "10/13/2026"])).toBe("month");
+    expect(inferDayOrder(["10/4/2026", "13/10/2026"])).toBe("day");
+    expect(inferDayOrder(["10/13/2026", "13/10/2026"])).toBe("both");
+    expect(inferDayOrder(["10/4/2026", "5/5/2026"])).toBeUndefined();
+    expect([normalizeDate("10/4/2026", "month"), normalizeDate("10/4/2026", "day")]).toEqual([
       "2026-10-04",
       "2026-04-10",
     ]);
-    expect(plainDay("5/5/2026")).toBe("2026-05-05");
+    expect(normalizeDate("5/5/2026")).toBe("2026-05-05");
   });
 });

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 import { existsSync } from "node:fs";
 
-// npm starts this where the repository itself is the package: for `npx` in a checkout, which runs the sources
-// as they are now, and where it was installed from git, which has a bundle in their place.
+// The entry point when the repository itself is the package. With `npx` in a checkout it runs the current sources.
+// After an install from git it runs the bundle, which replaces them.
 const source = new URL("../../../solver/yichus.mjs", import.meta.url);
 const bundle = new URL("../../../build/from-git/yichus.mjs", import.meta.url);
 await import((existsSync(source) ? source : bundle).href);

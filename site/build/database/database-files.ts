@@ -13,10 +13,11 @@ import { cached } from "../cache.ts";
 
 const moduleName = "receipts:database-files";
 const eventsModuleName = "receipts:ledger-events";
-const programOf = (name: string) => fileURLToPath(new URL(`../../../${name}`, import.meta.url));
-const emptyCluster = programOf("scripts/programs/print-empty-cluster.ts");
-const standStill = programOf("scripts/programs/stand-still.ts");
-const ledgerCluster = programOf("ledger/print-ledger-cluster.ts");
+const resolveFromRoot = (name: string) =>
+  fileURLToPath(new URL(`../../../${name}`, import.meta.url));
+const emptyCluster = resolveFromRoot("scripts/programs/print-empty-cluster.ts");
+const freezeClock = resolveFromRoot("scripts/programs/freeze-clock.ts");
+const ledgerCluster = resolveFromRoot("ledger/print-ledger-cluster.ts");
 const enginePackage = path.resolve("node_modules/@electric-sql/pglite");
 
 /**
@@ -29,7 +30,7 @@ const enginePackage = path.resolve("node_modules/@electric-sql/pglite");
  * `receipts:ledger-events`, which does not need them.
  */
 export function databaseFiles({ events }: { readonly events: string }): AstroIntegration {
-  let made: Promise<Made> | undefined;
+  let built: Promise<BuiltFiles> | undefined;
   return {
     name: "database-files",
     hooks: {
@@ -37,17 +38,17 @@ export function databaseFiles({ events }: { readonly events: string }): AstroInt
         if (command !== "build" && command !== "dev") return;
         addWatchFile(path.resolve(events));
         const address = `${config.base.replace(/\/*$/, "/")}database/`;
-        made = undefined;
+        built = undefined;
         const makeOnce = () => {
-          made ??= make(events, address);
-          return made;
+          built ??= buildFiles(events, address);
+          return built;
         };
         if (command === "build") await makeOnce();
         const plugins = () => [
-          fileList(makeOnce),
+          createFileListPlugin(makeOnce),
           eventsFile(events),
-          withoutOwnFiles(),
-          servedFrom(makeOnce, address),
+          stripEngineFileUrls(),
+          serveInDev(makeOnce, address),
         ];
         updateConfig({
           vite: {
@@ -58,11 +59,11 @@ export function databaseFiles({ events }: { readonly events: string }): AstroInt
         });
       },
       "astro:build:done": async ({ dir }) => {
-        if (made === undefined) return;
-        const folder = path.join(fileURLToPath(dir), "database");
-        await mkdir(folder, { recursive: true });
-        for (const [name, bytes] of (await made).contents)
-          await writeFile(path.join(folder, name), bytes);
+        if (built === undefined) return;
+        const directory = path.join(fileURLToPath(dir), "database");
+        await mkdir(directory, { recursive: true });
+        for (const [name, bytes] of (await built).contents)
+          await writeFile(path.join(directory, name), bytes);
       },
     },
   };
@@ -73,53 +74,53 @@ type Files = DatabaseFiles & { readonly ledger: DatabaseFile };
 /** The gzipped files by name. */
 type Contents = ReadonlyMap<string, Buffer>;
 
-type Made = { readonly files: Files; readonly contents: Contents };
+type BuiltFiles = { readonly files: Files; readonly contents: Contents };
 
 /**
- * Makes the files, for pages that find them below `address`. Each is named after its content, since another
- * processor may pack it into other bytes. The names avoid `.gz`: some hosts declare such files as encoded, and
- * browsers then inflate them.
+ * Builds the files that pages load from `baseUrl`. Each is named after its uncompressed content, since gzip output may
+ * differ between processors. The names avoid `.gz`: some hosts declare such files as encoded, and browsers then
+ * inflate them.
  */
-async function make(events: string, address: string): Promise<Made> {
+async function buildFiles(events: string, baseUrl: string): Promise<BuiltFiles> {
   const contents = new Map<string, Buffer>();
-  const packed = async (kind: string, bytes: Buffer): Promise<DatabaseFile> => {
+  const pack = async (kind: string, bytes: Buffer): Promise<DatabaseFile> => {
     const digest = createHash("sha256").update(bytes).digest("hex");
-    const small = await cached(["gzip 7", digest], () => promisify(gzip)(bytes, { level: 7 }));
+    const compressed = await cached(["gzip 7", digest], () => promisify(gzip)(bytes, { level: 7 }));
     const name = `${kind}-${digest.slice(0, 12)}.packed`;
-    contents.set(name, small);
-    return { address: `${address}${name}`, bytes: small.length, inflated: bytes.length };
+    contents.set(name, compressed);
+    return { address: `${baseUrl}${name}`, bytes: compressed.length, inflated: bytes.length };
   };
-  const cluster = await printedBy([emptyCluster]);
-  const sources = [events, standStill, ...globSync("{ledger,lib/formats}/**/*.ts").sort()];
+  const cluster = await runNode([emptyCluster]);
+  const sources = [events, freezeClock, ...globSync("{ledger,lib/formats}/**/*.ts").sort()];
   const [engine, bundle, image, ledger] = await Promise.all([
-    engineFile("pglite.wasm").then((bytes) => packed("engine.wasm", bytes)),
-    engineFile("pglite.data").then((bytes) => packed("engine.data", bytes)),
-    packed("cluster.tar", cluster),
+    readEngineFile("pglite.wasm").then((bytes) => pack("engine.wasm", bytes)),
+    readEngineFile("pglite.data").then((bytes) => pack("engine.data", bytes)),
+    pack("cluster.tar", cluster),
     cached([cluster, ...sources.map((name) => readFileSync(name))], () =>
-      printedBy(["--liftoff-only", "--import", standStill, ledgerCluster, events], cluster),
-    ).then((bytes) => packed("ledger.tar", bytes)),
+      runNode(["--liftoff-only", "--import", freezeClock, ledgerCluster, events], cluster),
+    ).then((bytes) => pack("ledger.tar", bytes)),
   ]);
   return { files: { engine, bundle, image, ledger }, contents };
 }
 
-function engineFile(name: string): Promise<Buffer> {
+function readEngineFile(name: string): Promise<Buffer> {
   return readFile(path.join(enginePackage, "dist", name));
 }
 
 /** Runs Node with these bytes as input, and returns its output. */
-async function printedBy(program: readonly string[], given: Buffer = Buffer.of()): Promise<Buffer> {
+async function runNode(program: readonly string[], input: Buffer = Buffer.of()): Promise<Buffer> {
   const running = promisify(execFile)(process.execPath, program, {
     encoding: "buffer",
     // NODE_OPTIONS carries the TypeScript loader, where Node needs one.
     env: { TZ: "UTC", NODE_OPTIONS: process.env["NODE_OPTIONS"] },
     maxBuffer: 64 * 1024 * 1024,
   });
-  running.child.stdin?.end(given);
+  running.child.stdin?.end(input);
   return (await running).stdout;
 }
 
 /** Provides the module `receipts:database-files`. */
-function fileList(makeOnce: () => Promise<Made>): Plugin {
+function createFileListPlugin(makeOnce: () => Promise<BuiltFiles>): Plugin {
   return virtualModule(moduleName, async () => {
     const { ledger, ...files } = (await makeOnce()).files;
     return `export const databaseFiles = ${JSON.stringify(files)};
@@ -142,7 +143,7 @@ function virtualModule(name: string, generate: () => string | Promise<string>): 
   };
 }
 
-function withoutOwnFiles(): Plugin {
+function stripEngineFileUrls(): Plugin {
   const reference = /new URL\("(?:\.\/)?(?:pglite|initdb)\.(?:wasm|data)",\s*import\.meta\.url\)/g;
   return {
     name: "engine-without-own-files",
@@ -155,7 +156,7 @@ function withoutOwnFiles(): Plugin {
 }
 
 /** Serves the files during `astro dev`. */
-function servedFrom(makeOnce: () => Promise<Made>, address: string): Plugin {
+function serveInDev(makeOnce: () => Promise<BuiltFiles>, address: string): Plugin {
   return {
     name: "database-files-in-dev",
     configureServer: ({ middlewares }) => {

@@ -1,28 +1,28 @@
-import type { PlannedRun } from "../rerun/rerun-plan.ts";
+import type { RerunnableRun } from "../rerun/rerun-plan.ts";
 
 /** The interface of the published `audit.js`. A test checks the file against these types. */
 export type AuditModule = {
-  readonly addressPlace: (address: string, stopped: AbortSignal) => AuditPlace;
-  readonly audit: (place: AuditPlace, options: AuditOptions) => Promise<AuditReport>;
-  auditText(report: AuditReport): string;
-  readonly manifestRows: (bytes: Uint8Array) => readonly ManifestRow[];
+  readonly addressPlace: (url: string, signal: AbortSignal) => PublishedSite;
+  readonly audit: (site: PublishedSite, options: AuditOptions) => Promise<AuditModuleReport>;
+  auditText(report: AuditModuleReport): string;
+  readonly manifestRows: (bytes: Uint8Array) => readonly AuditedRun[];
 };
 
-export type AuditPlace = {
+export type PublishedSite = {
   readonly address: string;
   readonly read: (name: string) => Promise<Uint8Array<ArrayBuffer> | undefined>;
 };
 
 type AuditOptions = {
   readonly skip?: (name: string) => boolean;
-  readonly onFile?: (name: string, of: number) => void;
-  /** The digest that the manifest must have. */
+  readonly onFile?: (name: string, total: number) => void;
+  /** The expected digest of the manifest. */
   readonly manifest?: string;
-  /** The digest that `execution.json` must have, which holds pages too. */
+  /** The expected digest of `execution.json`, which also covers the HTML pages. */
   readonly execution?: string;
 };
 
-export type AuditReport = {
+export type AuditModuleReport = {
   status: 0 | 1 | 2;
   place: string;
   runs: number;
@@ -36,7 +36,7 @@ export type AuditReport = {
   notChecked: { gap: string; sentence: string }[];
 };
 
-/** `kind` is one of those that the program's `--help` names; a later program may have more. */
+/** A problem that the audit found. The program's `--help` lists the values of `kind`, and a later version may add more. */
 export type AuditProblem = { kind: string; name: string; sentence: string };
 
-export type ManifestRow = PlannedRun & { readonly requires: readonly string[] };
+export type AuditedRun = RerunnableRun & { readonly requires: readonly string[] };

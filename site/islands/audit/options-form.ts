@@ -1,39 +1,39 @@
 import { databaseFiles } from "receipts:database-files";
-import { auditWords } from "../../i18n/audit-words.ts";
-import { megabytes, sizeOf } from "../database/files.ts";
+import { auditMessages } from "../../i18n/audit-words.ts";
+import { formatMegabytes, getDownloadSize } from "../database/files.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { element } from "../widget/elements.ts";
 import { checkbox, field, textInput } from "../widget/fields.ts";
-import type { CheckOptions } from "./check.ts";
-import { forgedFile } from "./forged-file.ts";
-import type { EditField } from "./own-edit.ts";
+import type { InputEditor } from "./input-editor.ts";
+import type { BrowserAuditOptions } from "./run-checks.ts";
+import { getTamperedFile } from "./tampered-file.ts";
 
-const words = auditWords[pageLanguage];
+const messages = auditMessages[pageLanguage];
 
-/** Creates the audit's folded options. `read` returns undefined, and shows why, if a digest is malformed. */
-export function optionsForm(edit: EditField) {
+/** Creates the audit's collapsible options. If a digest is malformed, `read` shows the error and returns undefined. */
+export function createOptionsForm(edit: InputEditor) {
   const [pages, database] = [checkbox(true), checkbox(false)];
   const [manifest, execution] = [textInput(), textInput()];
-  const size = megabytes(sizeOf(databaseFiles));
+  const size = formatMegabytes(getDownloadSize(databaseFiles));
   const host = element(
     "details",
     { class: "options", spellcheck: "false" },
-    element("summary", "", words.choices),
-    element("label", "choice", pages, ` ${words.withPages}`),
-    element("label", "choice", database, ` ${words.withDatabase(size)}`),
-    field(words.manifestDigest, manifest),
-    field(words.executionDigest, execution),
+    element("summary", "", messages.options),
+    element("label", "choice", pages, ` ${messages.withPages}`),
+    element("label", "choice", database, ` ${messages.withDatabase(size)}`),
+    field(messages.manifestDigest, manifest),
+    field(messages.executionDigest, execution),
     edit.element,
   );
-  const read = (): CheckOptions | undefined => {
+  const read = (): BrowserAuditOptions | undefined => {
     if (![manifest, execution].every(validateDigest)) return undefined;
     return {
       withPages: pages.checked,
       withDatabase: database.checked,
-      manifest: digestIn(manifest),
-      execution: digestIn(execution),
-      edit: edit.edit(),
-      forged: forgedFile(),
+      manifest: readDigest(manifest),
+      execution: readDigest(execution),
+      edit: edit.getEdit(),
+      tampered: getTamperedFile(),
     };
   };
   const includeDatabase = (): void => {
@@ -42,12 +42,12 @@ export function optionsForm(edit: EditField) {
   return { host, read, includeDatabase, databaseSize: size };
 }
 
-function digestIn(input: HTMLInputElement): string | undefined {
+function readDigest(input: HTMLInputElement): string | undefined {
   return input.value.trim().toLowerCase() || undefined;
 }
 
 function validateDigest(input: HTMLInputElement): boolean {
-  const isValid = /^(?:[0-9a-f]{64})?$/.test(digestIn(input) ?? "");
-  input.setCustomValidity(isValid ? "" : words.digestWrong);
+  const isValid = /^(?:[0-9a-f]{64})?$/.test(readDigest(input) ?? "");
+  input.setCustomValidity(isValid ? "" : messages.invalidDigest);
   return input.reportValidity();
 }

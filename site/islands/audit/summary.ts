@@ -1,62 +1,71 @@
-import type { AuditWords } from "../../i18n/audit-words.ts";
+import type { AuditMessages } from "../../i18n/audit-words.ts";
 import type { RerunResult } from "../rerun/rerun.ts";
 import type { AuditModule } from "./audit-module.ts";
-import type { Checked } from "./check.ts";
-import { isSkipped, type Mark, type RunVerdict, worst } from "./rows.ts";
+import type { BrowserAuditResult } from "./run-checks.ts";
+import { type AuditMark, getWorstMark, isSkipped, type RerunVerdict } from "./verdicts.ts";
 
-/** Returns the verdict over everything, and the sentences that give its reasons. */
-export function summaryOf(
-  checked: Checked,
+/** Returns the overall verdict and the messages that explain it. */
+export function summarizeAudit(
+  audit: BrowserAuditResult,
   isStopped: boolean,
-  words: AuditWords,
-): { readonly mark: Mark; readonly sentences: readonly string[] } {
-  const { report, files, runs } = checked;
+  messages: AuditMessages,
+): { readonly mark: AuditMark; readonly sentences: readonly string[] } {
+  const { report, files, runs } = audit;
   const marks = [
     ...[...files.values()].filter(({ read, problems }) => read + problems.length > 0),
     ...runs.values(),
   ];
-  const count = (mark: Mark) => [...runs.values()].filter((run) => run.mark === mark).length;
+  const count = (mark: AuditMark) => [...runs.values()].filter((run) => run.mark === mark).length;
   const skipped = [...runs.values()].filter(isSkipped).length;
   const unavailable = count("unavailable") - skipped;
-  const wrong = report.problems.length;
-  const sentences = [
-    wrong === 0 ? words.allFilesGood(report.files) : words.filesWrong(wrong),
-    words.runsGood(count("good"), runs.size),
-    ...(count("bad") > 0 ? [words.runsBad(count("bad"))] : []),
-    ...(count("unknown") > 0 ? [words.runsUnknown(count("unknown"))] : []),
-    ...(count("edited") > 0 ? [words.runsEdited(count("edited"))] : []),
-    ...(skipped > 0 ? [words.runsSkipped(skipped)] : []),
-    ...(unavailable > 0 ? [words.runsUnavailable(unavailable)] : []),
-    ...(isStopped ? [words.stopped] : []),
+  const problemCount = report.problems.length;
+  const reasons = [
+    problemCount === 0 ? messages.allFilesGood(report.files) : messages.fileProblems(problemCount),
+    messages.runsGood(count("good"), runs.size),
+    ...(count("bad") > 0 ? [messages.runsBad(count("bad"))] : []),
+    ...(count("unknown") > 0 ? [messages.runsUnknown(count("unknown"))] : []),
+    ...(count("edited") > 0 ? [messages.runsEdited(count("edited"))] : []),
+    ...(skipped > 0 ? [messages.runsSkipped(skipped)] : []),
+    ...(unavailable > 0 ? [messages.runsUnavailable(unavailable)] : []),
+    ...(isStopped ? [messages.stopped] : []),
   ];
   const mark = isStopped
-    ? worst([...marks.map((it) => it.mark), "unknown"])
-    : worst(marks.map((it) => it.mark));
-  return { mark, sentences };
+    ? getWorstMark([...marks.map((entry) => entry.mark), "unknown"])
+    : getWorstMark(marks.map((entry) => entry.mark));
+  return { mark, sentences: reasons };
 }
 
 /** Formats the report as text: the audit program's output, then each rerun's verdict. */
-export function reportText(checked: Checked, module: AuditModule, agent: string): string {
-  const width = Math.max(0, ...checked.rows.map(({ id }) => id.length));
-  const lines = [...checked.runs].map(
-    ([id, verdict]) => `${id.padEnd(width)}  ${verdict.mark}${reason(verdict)}`,
+export function formatReportText(
+  audit: BrowserAuditResult,
+  module: AuditModule,
+  userAgent: string,
+): string {
+  const width = Math.max(0, ...audit.manifestRuns.map(({ id }) => id.length));
+  const lines = [...audit.runs].map(
+    ([id, verdict]) => `${id.padEnd(width)}  ${verdict.mark}${formatReason(verdict)}`,
   );
-  return `${module.auditText(checked.report)}\nRerun in ${agent}:\n${lines.join("\n")}\n`;
+  return `${module.auditText(audit.report)}\nRerun in ${userAgent}:\n${lines.join("\n")}\n`;
 }
 
 /** Formats the report as JSON. */
-export function reportJson(checked: Checked, agent: string): string {
-  const runs = [...checked.runs].map(([id, verdict]) => ({
+export function formatReportJson(audit: BrowserAuditResult, userAgent: string): string {
+  const runs = [...audit.runs].map(([id, verdict]) => ({
     id,
     verdict: verdict.mark,
     ...("needs" in verdict ? { needs: verdict.needs } : {}),
     ...("result" in verdict ? { result: verdict.result } : {}),
   }));
-  const document = { schema: "receipts.browser-audit/1", agent, files: checked.report, runs };
+  const document = {
+    schema: "receipts.browser-audit/1",
+    agent: userAgent,
+    files: audit.report,
+    runs,
+  };
   return `${JSON.stringify(document, null, 2)}\n`;
 }
 
-function reason(verdict: RunVerdict): string {
+function formatReason(verdict: RerunVerdict): string {
   switch (verdict.mark) {
     case "good":
       return "";
@@ -65,23 +74,23 @@ function reason(verdict: RunVerdict): string {
         ? ": skipped, the database was not included"
         : `: needs a ${verdict.needs} that is not available in a browser`;
     case "unknown":
-      return verdict.otherInputs.length > 0
-        ? `: the host serves a different ${verdict.otherInputs.join(", ")}`
-        : `: ${why(verdict.result)}`;
+      return verdict.mismatchedInputs.length > 0
+        ? `: the host serves a different ${verdict.mismatchedInputs.join(", ")}`
+        : `: ${formatRerunResult(verdict.result)}`;
     case "bad":
     case "edited":
-      return `: ${why(verdict.result)}`;
+      return `: ${formatRerunResult(verdict.result)}`;
   }
 }
 
-function why(result: RerunResult): string {
+function formatRerunResult(result: RerunResult): string {
   if (result.tag === "unknown") return result.reason.tag;
   const { comparisons, missing, exitCode } = result.report;
-  const here = comparisons.map((comparison) => {
+  const details = comparisons.map((comparison) => {
     const { name } = comparison;
     return comparison.verdict === "good"
       ? `${name} as served`
       : `${name} sha256 ${comparison.here}, served ${comparison.deployed}, first difference at byte ${comparison.offset}`;
   });
-  return [`exit ${exitCode}`, ...here, ...missing.map((name) => `no ${name}`)].join("; ");
+  return [`exit ${exitCode}`, ...details, ...missing.map((name) => `no ${name}`)].join("; ");
 }

@@ -1,81 +1,98 @@
-import { auditWords } from "../../i18n/audit-words.ts";
+import { auditMessages } from "../../i18n/audit-words.ts";
 import { runLink } from "../../i18n/links.ts";
-import { mark } from "../../markup/markup.ts";
+import { verdictBadge } from "../../markup/markup.ts";
 import { columnHead, scrollAttributes, table } from "../../views/table.ts";
-import { resultLines } from "../rerun/rerun-lines.ts";
-import { planOf } from "../rerun/rerun-plan.ts";
-import { pageLanguage, partOf } from "../widget/define.ts";
-import { type Content, element, fill, line } from "../widget/elements.ts";
-import type { AuditProblem, ManifestRow } from "./audit-module.ts";
-import { type FileGroup, isSkipped, type RunVerdict, type ServedFiles } from "./rows.ts";
+import { createRerunPlan } from "../rerun/rerun-plan.ts";
+import { describeRerunResult } from "../rerun/result-lines.ts";
+import { pageLanguage, queryRequired } from "../widget/define.ts";
+import { type Content, element, line, setContent } from "../widget/elements.ts";
+import type { AuditedRun, AuditProblem } from "./audit-module.ts";
+import {
+  type FileGroup,
+  isSkipped,
+  type RerunVerdict,
+  type ServedFilesResult,
+} from "./verdicts.ts";
 
-const words = auditWords[pageLanguage];
+const messages = auditMessages[pageLanguage];
 
 /** Creates a table with a row for each group of files and each run. The caller fills it in as results arrive. */
-export function auditTable(titles: Readonly<Record<string, string>>) {
+export function createAuditTable(titles: Readonly<Record<string, string>>) {
   const cells = new Map<string, Readonly<Record<"why" | "files" | "run", HTMLElement>>>();
   const addRow = (key: string, name: Content, runText: string) => {
-    const why = element("div", "why");
-    const [files, run] = [element("td", "", words.waiting), element("td", "", runText)];
-    cells.set(key, { why, files, run });
-    const head = element("th", { scope: "row" }, name, why);
+    const reasonsCell = element("div", "why");
+    const [files, run] = [element("td", "", messages.waiting), element("td", "", runText)];
+    cells.set(key, { why: reasonsCell, files, run });
+    const head = element("th", { scope: "row" }, name, reasonsCell);
     return element("tr", { "data-row": key }, head, files, run);
   };
   return {
-    start: (rows: readonly ManifestRow[], groups: readonly FileGroup[]) =>
-      framed([
-        groups.map((group) => addRow(group, words.groups[group], words.noRun)),
-        rows.map(({ id }) => addRow(id, runName(id, titles[id]), words.waiting)),
+    start: (rows: readonly AuditedRun[], groups: readonly FileGroup[]) =>
+      createScrollableTable([
+        groups.map((group) => addRow(group, messages.groups[group], messages.noRun)),
+        rows.map(({ id }) => addRow(id, createRunLabel(id, titles[id]), messages.waiting)),
       ]),
-    showFiles(files: ReadonlyMap<string, ServedFiles>): void {
+    showFiles(files: ReadonlyMap<string, ServedFilesResult>): void {
       for (const [key, { mark: verdict, read, problems }] of files) {
-        const to = cells.get(key);
-        if (to === undefined) continue;
-        fill(to.files, mark(verdict, words.marks[verdict]), ` ${words.files(read)}`);
-        to.why.append(...problems.map(problemLine));
+        const rowCells = cells.get(key);
+        if (rowCells === undefined) continue;
+        setContent(
+          rowCells.files,
+          verdictBadge(verdict, messages.marks[verdict]),
+          ` ${messages.files(read)}`,
+        );
+        rowCells.why.append(...problems.map(createProblemLine));
       }
     },
-    showRun(run: ManifestRow, verdict: RunVerdict): void {
-      const to = cells.get(run.id);
-      if (to === undefined) return;
-      fill(
-        to.run,
-        mark(verdict.mark, isSkipped(verdict) ? words.skipped : words.marks[verdict.mark]),
+    showRun(run: AuditedRun, verdict: RerunVerdict): void {
+      const rowCells = cells.get(run.id);
+      if (rowCells === undefined) return;
+      setContent(
+        rowCells.run,
+        verdictBadge(
+          verdict.mark,
+          isSkipped(verdict) ? messages.skipped : messages.marks[verdict.mark],
+        ),
       );
-      if ("needs" in verdict) to.run.append(element("span", "needs", words.needs[verdict.needs]));
-      to.why.append(...reasons(run, verdict).map(line));
+      if ("needs" in verdict)
+        rowCells.run.append(element("span", "needs", messages.needs[verdict.needs]));
+      rowCells.why.append(...getReasons(run, verdict).map(line));
     },
   };
 }
 
-function framed(rows: Content): HTMLElement {
-  const head = [words.what, words.served, words.repeated].map(columnHead);
-  const empty = table({ class: "runs checked", caption: words.caption, head, rows: [] });
-  const frame = element("div", scrollAttributes(words.caption, "scroll wide"), empty);
-  fill(partOf(frame, "tbody"), rows);
+function createScrollableTable(rows: Content): HTMLElement {
+  const head = [messages.itemColumn, messages.publishedColumn, messages.rerunColumn].map(
+    columnHead,
+  );
+  const empty = table({ class: "runs checked", caption: messages.caption, head, rows: [] });
+  const frame = element("div", scrollAttributes(messages.caption, "scroll wide"), empty);
+  setContent(queryRequired(frame, "tbody"), rows);
   return frame;
 }
 
-function runName(id: string, title = id): HTMLElement {
+function createRunLabel(id: string, title = id): HTMLElement {
   const link = element("a", { href: runLink(pageLanguage, id) }, title);
   return element("div", "", link, element("br", ""), element("code", "", id));
 }
 
-function problemLine({ kind, name, sentence }: AuditProblem): HTMLElement {
-  const kinds: Readonly<Record<string, string>> = words.kinds;
-  const what = element("b", "", `${kinds[kind] ?? kind}: ${name}`);
-  return line([what, " ", element("span", { lang: "en" }, sentence)]);
+function createProblemLine({ kind, name, sentence }: AuditProblem): HTMLElement {
+  const kinds: Readonly<Record<string, string>> = messages.kinds;
+  const heading = element("b", "", `${kinds[kind] ?? kind}: ${name}`);
+  return line([heading, " ", element("span", { lang: "en" }, sentence)]);
 }
 
-function reasons(run: ManifestRow, verdict: RunVerdict): readonly Content[] {
+function getReasons(run: AuditedRun, verdict: RerunVerdict): readonly Content[] {
   if (verdict.mark === "good" || verdict.mark === "unavailable") return [];
-  if (verdict.mark === "unknown" && verdict.otherInputs.length > 0) {
-    return [words.otherInputs(verdict.otherInputs.join(", "))];
+  if (verdict.mark === "unknown" && verdict.mismatchedInputs.length > 0) {
+    return [messages.inputsDiffer(verdict.mismatchedInputs.join(", "))];
   }
   const edits =
     verdict.mark === "edited"
-      ? [words.editedBy(verdict.path), ...(verdict.isSame ? [words.editedSame] : [])]
+      ? [messages.editedBy(verdict.path), ...(verdict.isSame ? [messages.editedSame] : [])]
       : [];
-  const lines = resultLines(planOf(run, ""), verdict.result).filter((it) => it.verdict !== "good");
+  const lines = describeRerunResult(createRerunPlan(run, ""), verdict.result).filter(
+    (entry) => entry.verdict !== "good",
+  );
   return [...edits, ...lines.map(({ content }) => content)];
 }

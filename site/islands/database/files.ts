@@ -1,12 +1,12 @@
-/** A file of the database as it is published: gzipped. */
+/** A published database file, which is gzipped. */
 export type DatabaseFile = {
   readonly address: string;
-  /** Counted in gzipped bytes. */
+  /** The gzipped size. */
   readonly bytes: number;
   readonly inflated: number;
 };
 
-/** The engine compiled to WebAssembly, what it needs around it, and a cluster as initdb makes one. */
+/** The PostgreSQL engine compiled to WebAssembly, its support files, and a cluster as initdb creates it. */
 export type DatabaseFiles = {
   readonly engine: DatabaseFile;
   readonly bundle: DatabaseFile;
@@ -20,11 +20,11 @@ export type DatabaseFiles = {
 export type LoadedFiles = Readonly<Record<keyof DatabaseFiles, Blob>>;
 
 /** Returns the size of the download in bytes. */
-export function sizeOf({ engine, bundle, image }: DatabaseFiles): number {
+export function getDownloadSize({ engine, bundle, image }: DatabaseFiles): number {
   return engine.bytes + bundle.bytes + image.bytes;
 }
 
 /** Formats bytes in millions: `6.3 MB`. */
-export function megabytes(bytes: number): string {
+export function formatMegabytes(bytes: number): string {
   return `${(bytes / 1_000_000).toFixed(1)} MB`;
 }

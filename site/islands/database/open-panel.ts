@@ -1,48 +1,59 @@
-import { openWords } from "../../i18n/open-words.ts";
+import { openDatabaseMessages } from "../../i18n/open-words.ts";
 import { pageLanguage } from "../widget/define.ts";
-import { buttonRow, element, fill } from "../widget/elements.ts";
-import { failureOf, failureText } from "../widget/failure.ts";
-import { insecureReason } from "../widget/secure-origin.ts";
-import { createTask, progressMeter } from "../widget/task.ts";
-import { type DatabaseFiles, megabytes, sizeOf } from "./files.ts";
-import type { Stage } from "./messages.ts";
-import { isLoading, type Opening } from "./opening.ts";
+import { buttonRow, element, setContent } from "../widget/elements.ts";
+import { formatFailure, toTaskFailure } from "../widget/failure.ts";
+import { getInsecureContextMessage } from "../widget/secure-origin.ts";
+import { createProgressMeter, createTask } from "../widget/task.ts";
+import { type DatabaseFiles, formatMegabytes, getDownloadSize } from "./files.ts";
+import type { DatabaseStage } from "./messages.ts";
+import { isLoading, type OpenDatabaseOptions } from "./open-options.ts";
 
-const words = openWords[pageLanguage];
+const messages = openDatabaseMessages[pageLanguage];
 
 /**
  * Creates a button that calls `open`, with a warning about the download's size, a progress bar, a stop button
  * and, if opening fails, the reason.
  */
-export function openPanel(
+export function createOpenPanel(
   files: DatabaseFiles,
   label: (size: string) => string,
-  open: (opening: Opening) => Promise<void>,
+  open: (options: OpenDatabaseOptions) => Promise<void>,
 ): HTMLElement {
-  const size = megabytes(sizeOf(files));
+  const size = formatMegabytes(getDownloadSize(files));
   const status = element("p", { class: "result", role: "status" });
-  const meter = progressMeter(words.progress);
-  const { go, stop } = createTask(label(size), async (stopped) => {
-    const refused = insecureReason();
-    if (refused !== undefined) return fill(status, refused);
-    let reached: Stage | undefined;
-    const onStage = (stage: Stage) => {
+  const meter = createProgressMeter(messages.progress);
+  const { startButton, stopButton } = createTask(label(size), async (signal) => {
+    const insecureMessage = getInsecureContextMessage();
+    if (insecureMessage !== undefined) return setContent(status, insecureMessage);
+    let lastStage: DatabaseStage | undefined;
+    const onStage = (stage: DatabaseStage) => {
       // A screen reader would otherwise repeat the status for every block of bytes.
-      if (stage.tag !== reached?.tag) fill(status, words[stage.tag]);
-      reached = stage;
+      if (stage.tag !== lastStage?.tag) setContent(status, messages[stage.tag]);
+      lastStage = stage;
       if (stage.tag !== "loading") return meter.show(0, 0);
       const { received, total } = stage;
-      meter.show(received, total, words.loaded(megabytes(received), megabytes(total)));
+      meter.show(
+        received,
+        total,
+        messages.loaded(formatMegabytes(received), formatMegabytes(total)),
+      );
     };
     try {
-      await open({ onStage, stopped });
-      fill(status);
-    } catch (problem) {
-      const tookTooLong = isLoading(reached) ? words.stalled : words.slow;
-      fill(status, failureText(failureOf(problem), { ...words, tookTooLong }));
+      await open({ onStage, stopped: signal });
+      setContent(status);
+    } catch (error) {
+      const tookTooLong = isLoading(lastStage) ? messages.stalled : messages.slow;
+      setContent(status, formatFailure(toTaskFailure(error), { ...messages, tookTooLong }));
     }
     meter.host.hidden = true;
   });
-  const warning = element("p", "narrow-only", words.weighs(size));
-  return element("div", "open-panel", warning, buttonRow(go, stop), meter.host, status);
+  const warning = element("p", "narrow-only", messages.downloadSize(size));
+  return element(
+    "div",
+    "open-panel",
+    warning,
+    buttonRow(startButton, stopButton),
+    meter.host,
+    status,
+  );
 }

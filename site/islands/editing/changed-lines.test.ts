@@ -1,26 +1,27 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { changedLines } from "./changed-lines.ts";
+import { diffLines } from "./changed-lines.ts";
 
-function applied(text: string, changes: ReturnType<typeof changedLines>): string {
+function applyChanges(text: string, changes: ReturnType<typeof diffLines>): string {
   return changes.reduceRight(
-    (all, { region, text: put }) => all.slice(0, region.start) + put + all.slice(region.end),
+    (result, { region, text: replacement }) =>
+      result.slice(0, region.start) + replacement + result.slice(region.end),
     text,
   );
 }
 
-test("a line that stays is not touched", () => {
-  expect(changedLines("a\nb  c\nd", "a\nb c\nd")).toEqual([
+test("leaves unchanged lines out of the changes", () => {
+  expect(diffLines("a\nb  c\nd", "a\nb c\nd")).toEqual([
     { region: { start: 2, end: 6 }, text: "b c" },
   ]);
-  expect(changedLines("a\n\n\nb", "a\n\nb")).toEqual([{ region: { start: 3, end: 4 }, text: "" }]);
+  expect(diffLines("a\n\n\nb", "a\n\nb")).toEqual([{ region: { start: 3, end: 4 }, text: "" }]);
 });
 
-test("the changes make the one text the other", () => {
+test("applying the changes to the old text produces the new text", () => {
   const text = fc.string({ unit: fc.constantFrom("a", "b", " ", "\n") });
   fc.assert(
     fc.property(text, text, (before, after) => {
-      expect(applied(before, changedLines(before, after))).toBe(after);
+      expect(applyChanges(before, diffLines(before, after))).toBe(after);
     }),
   );
 });

@@ -1,37 +1,44 @@
-import type { CodeEditor, Flaw } from "../../editor/open-editor.ts";
-import { editingWords } from "../../i18n/editing-words.ts";
-import type { Finding, Findings } from "../../workers/editor-messages.ts";
+import type { CodeEditor, EditorDiagnostic } from "../../editor/open-editor.ts";
+import { editingMessages } from "../../i18n/editing-words.ts";
+import type { EditorFinding, EditorFindings } from "../../workers/editor-messages.ts";
 import { pageLanguage } from "../widget/define.ts";
-import { button, type Content, element, fill, line } from "../widget/elements.ts";
+import { button, type Content, element, line, setContent } from "../widget/elements.ts";
 import { lazy } from "../widget/load.ts";
-import { fileTabs, type TabFile } from "./file-tabs.ts";
-import { type EditedSources, loadNames, typeAt } from "./name-questions.ts";
+import { createFileTabs, type TabFile } from "./file-tabs.ts";
+import { type EditedSources, fetchTypeAt, loadLanguageFeatures } from "./language-commands.ts";
 
-const words = editingWords[pageLanguage];
+const messages = editingMessages[pageLanguage];
 
-export type PanelOptions<Name extends string> = {
+export type EditorPanelOptions<Name extends string> = {
   readonly files: readonly TabFile<Name>[];
-  readonly textOf: (name: Name) => string;
+  readonly getText: (name: Name) => string;
   readonly onEdit: (name: Name, text: string) => void;
   readonly sources: EditedSources;
   /** Returns the file that a path in a message refers to. */
-  readonly fileOf: (path: string) => Name | undefined;
+  readonly findFile: (path: string) => Name | undefined;
 };
 
-export type EditorPanel<Name extends string> = ReturnType<typeof editorPanel<Name>>;
+export type EditorPanel<Name extends string> = ReturnType<typeof createEditorPanel<Name>>;
 
 /** Fills `host`, which needs an id, with tabs, an editor and a list of problems. The first `open` loads the editor. */
-export function editorPanel<Name extends string>(host: HTMLElement, options: PanelOptions<Name>) {
-  const { files, fileOf, textOf, sources } = options;
+export function createEditorPanel<Name extends string>(
+  host: HTMLElement,
+  options: EditorPanelOptions<Name>,
+) {
+  const { files, findFile, getText, sources } = options;
   let editor: CodeEditor | undefined;
-  const place = element("div", { class: "editor-place", id: `${host.id}-file`, role: "tabpanel" });
+  const tabPanel = element("div", {
+    class: "editor-place",
+    id: `${host.id}-file`,
+    role: "tabpanel",
+  });
   const list = element("div", "flaws");
-  const tabs = fileTabs(files, place, (name) => editor?.show(name));
-  fill(host, tabs.host, place, element("p", "keys", words.keys), list);
-  const named = (name: string) => files.find((file) => file.name === name);
-  const pathNamed = (name: string) => named(name)?.path ?? "";
-  const goTo = ({ path, region }: Pick<Finding, "path" | "region">): void => {
-    const name = fileOf(path);
+  const tabs = createFileTabs(files, tabPanel, (name) => editor?.show(name));
+  setContent(host, tabs.host, tabPanel, element("p", "keys", messages.shortcuts), list);
+  const findByName = (name: string) => files.find((file) => file.name === name);
+  const getPath = (name: string) => findByName(name)?.path ?? "";
+  const goTo = ({ path, region }: Pick<EditorFinding, "path" | "region">): void => {
+    const name = findFile(path);
     if (name === undefined) return;
     tabs.select(name);
     editor?.goTo(name, region);
@@ -39,22 +46,22 @@ export function editorPanel<Name extends string>(host: HTMLElement, options: Pan
   const load = lazy(async () => {
     const { openEditor } = await import("../../editor/open-editor.ts");
     host.hidden = false;
-    editor = openEditor(place, {
+    editor = openEditor(tabPanel, {
       files: files.map(({ name, path, title }) => ({
         name,
         language: path.endsWith(".json") ? "json" : "bosatsu",
         label: title ?? path,
-        text: textOf(name),
+        text: getText(name),
       })),
       onChange: (name, text) => {
-        const file = named(name);
+        const file = findByName(name);
         if (file !== undefined) options.onEdit(file.name, text);
       },
-      typeAt: (name, offset) => typeAt(sources, pathNamed(name), offset),
-      words,
+      typeAt: (name, offset) => fetchTypeAt(sources, getPath(name), offset),
+      messages,
     });
-    const panel = { sources, pathNamed, nameOf: fileOf, goTo };
-    void loadNames(editor, panel, words.names).catch(() => undefined);
+    const panel = { sources, getPath, getFileName: findFile, goTo };
+    void loadLanguageFeatures(editor, panel, messages.names).catch(() => undefined);
   });
   return {
     open: async () => {
@@ -70,36 +77,39 @@ export function editorPanel<Name extends string>(host: HTMLElement, options: Pan
     swap: tabs.swap,
     /** Reloads files from `textOf`, after the caller has changed them outside the editor. */
     refresh: (names: Iterable<Name>) => {
-      for (const name of names) editor?.replace(name, textOf(name));
+      for (const name of names) editor?.replace(name, getText(name));
     },
-    showFindings: (findings: Findings) => {
-      const flaws = findings.placed.flatMap((it): Flaw[] => {
-        const name = fileOf(it.path);
-        return name === undefined ? [] : [{ ...it, name }];
+    showFindings: (findings: EditorFindings) => {
+      const diagnostics = findings.located.flatMap((item): EditorDiagnostic[] => {
+        const name = findFile(item.path);
+        return name === undefined ? [] : [{ ...item, name }];
       });
-      editor?.setFlaws(flaws);
-      refill(list, findingList(findings, goTo));
+      editor?.setDiagnostics(diagnostics);
+      replaceFindings(list, createFindingList(findings, goTo));
     },
-    mark: (name: Name, at: { readonly line: number; readonly column: number }) => {
+    mark: (name: Name, position: { readonly line: number; readonly column: number }) => {
       tabs.select(name);
-      editor?.markPlace(name, at);
+      editor?.markPosition(name, position);
     },
     unmark: () => editor?.unmark(),
     focus: () => editor?.focus(),
   };
 }
 
-/** Replaces the list of problems. If a problem has the focus, the one that takes its place gets it. */
-function refill(list: HTMLElement, content: Content): void {
+/** Replaces the list of problems. If a problem has the focus, the focus moves to the one at the same position. */
+function replaceFindings(list: HTMLElement, content: Content): void {
   const buttons = () => [...list.querySelectorAll("button")];
-  const focused = buttons().findIndex((it) => it.matches(":focus"));
-  fill(list, content);
+  const focused = buttons().findIndex((item) => item.matches(":focus"));
+  setContent(list, content);
   if (focused !== -1) (buttons()[focused] ?? buttons().at(-1))?.focus({ preventScroll: true });
 }
 
-function findingList({ placed, printed }: Findings, goTo: (finding: Finding) => void): Content {
-  if (placed.length === 0) return line(printed === "" ? words.noFlaws : printed.trim());
-  const items = placed.map((finding) => {
+function createFindingList(
+  { located, printed }: EditorFindings,
+  goTo: (finding: EditorFinding) => void,
+): Content {
+  if (located.length === 0) return line(printed === "" ? messages.noProblems : printed.trim());
+  const items = located.map((finding) => {
     const hint = finding.hint && element("span", "soft", ` ${finding.hint}`);
     const label = [element("code", "", finding.path), ` ${finding.message}`, hint];
     return element(
@@ -108,5 +118,5 @@ function findingList({ placed, printed }: Findings, goTo: (finding: Finding) => 
       button(label, "", () => goTo(finding)),
     );
   });
-  return [line(words.flaws(placed.length)), element("ol", { lang: "en" }, items)];
+  return [line(messages.problemCount(located.length)), element("ol", { lang: "en" }, items)];
 }

@@ -1,22 +1,22 @@
-import { editingWords } from "../../i18n/editing-words.ts";
+import { editingMessages } from "../../i18n/editing-words.ts";
 import { pageLanguage } from "../widget/define.ts";
-import { insecureReason } from "../widget/secure-origin.ts";
+import { getInsecureContextMessage } from "../widget/secure-origin.ts";
 
-/** Writes a fragment into the address and copies the link. Returns the message for the reader. */
-export async function shareLink(fragment: string | undefined): Promise<string> {
-  const words = editingWords[pageLanguage];
-  if (fragment === undefined) return words.linkTooLong;
-  keepInAddress(fragment);
-  const address = location.href;
+/** Writes a fragment into the URL and copies the link. Returns the message for the reader. */
+export async function copyShareLink(fragment: string | undefined): Promise<string> {
+  const messages = editingMessages[pageLanguage];
+  if (fragment === undefined) return messages.linkTooLong;
+  saveToUrl(fragment);
+  const url = location.href;
   try {
-    await navigator.clipboard.writeText(address);
-    return words.copied;
+    await navigator.clipboard.writeText(url);
+    return messages.copied;
   } catch {
-    return `${insecureReason() ?? ""} ${words.linkHere(address)}`.trim();
+    return `${getInsecureContextMessage() ?? ""} ${messages.clipboardBlocked(url)}`.trim();
   }
 }
 
-/** Writes a widget's state into the address, unless it was too large to encode. */
-export function keepInAddress(fragment: string | undefined): void {
+/** Writes a widget's state into the URL, unless it was too large to encode. */
+export function saveToUrl(fragment: string | undefined): void {
   if (fragment !== undefined) history.replaceState(history.state, "", `#${fragment}`);
 }

@@ -6,17 +6,17 @@ export type InterleavingDemo = {
   readonly id: string;
   readonly title: string;
   readonly plan: RerunPlan;
-  /** The address of the result of running these schedules on a server, if there is one. */
+  /** The URL of the result of running these schedules on a server, if there is one. */
   readonly executed: string | undefined;
 };
 
-/** The texts of a demo by name: as they were fetched, and those that a reader has changed. */
+/** A demo's file contents by name: the published ones, and those that the reader has edited. */
 export type Drafts = {
   readonly deployed: ReadonlyMap<string, string>;
   readonly edited: Map<string, string>;
 };
 
-export function textOf({ deployed, edited }: Drafts, name: string): string {
+export function getDraftText({ deployed, edited }: Drafts, name: string): string {
   return edited.get(name) ?? deployed.get(name) ?? "";
 }
 
@@ -24,7 +24,7 @@ export function isScenario(name: string): boolean {
   return name.endsWith(".json");
 }
 
-/** Fetches the inputs of a demo. Rejects when one does not come. */
+/** Fetches a demo's inputs. Rejects if any of them cannot be fetched. */
 export async function fetchDrafts({ plan }: InterleavingDemo): Promise<Drafts> {
   const texts = plan.inputs.map(async ({ name, url }): Promise<[string, string]> => {
     return [name, await fetchText(url, { cache: "no-cache" })];

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { fragmentMax, textMax } from "../editing/fragment-fields.ts";
-import { packedText } from "../editing/packed-text.ts";
-import { type Demos, decodeLab, encodeLab } from "./lab-fragment.ts";
+import { compressText } from "../editing/compress-text.ts";
+import { fragmentLengthMax, sharedTextLengthMax } from "../editing/fragment-fields.ts";
+import { type DemoFiles, decodeLab, encodeLab } from "./lab-fragment.ts";
 
-const demos: Demos = new Map([
+const demos: DemoFiles = new Map([
   ["interleaving/lost-update", ["account.bosatsu", "apart.json"]],
   ["interleaving/outbox-by-id", ["outbox.bosatsu", "by-id.json"]],
 ]);
@@ -21,18 +21,18 @@ const state = fc.constantFrom(...demos.entries()).chain(([demo, files]) =>
   }),
 );
 
-test("what was written is read again", async () => {
+test("decoding an encoded lab state returns the same state", async () => {
   await fc.assert(
-    fc.asyncProperty(state, async (given) => {
-      const fragment = await encodeLab(given);
+    fc.asyncProperty(state, async (original) => {
+      const fragment = await encodeLab(original);
       expect(fragment).toMatch(/^i1:[\w:=&./-]+$/);
-      expect(await decodeLab(fragment ?? "", demos)).toEqual({ tag: "state", state: given });
+      expect(await decodeLab(fragment ?? "", demos)).toEqual({ tag: "state", state: original });
     }),
   );
 });
 
-test("a state that is too large has no fragment", async () => {
-  const texts = new Map([["apart.json", "a".repeat(textMax + 1)]]);
+test("returns no fragment for a state that is too large", async () => {
+  const texts = new Map([["apart.json", "a".repeat(sharedTextLengthMax + 1)]]);
   expect(await encodeLab({ demo: "interleaving/lost-update", step: 0, texts })).toBeUndefined();
 });
 
@@ -54,18 +54,18 @@ test.each([
   [`i1:${demo}&step=10000`, "malformed"],
   [`i1:${demo}&__proto__=1`, "malformed"],
   [`i1:${demo}&apart.json=<b>`, "malformed"],
-  [`i1:${demo}&apart.json=${"A".repeat(fragmentMax)}`, "too long"],
+  [`i1:${demo}&apart.json=${"A".repeat(fragmentLengthMax)}`, "too long"],
   [`i1:${demo}&step=0`, "state"],
-])("%s: %s", async (fragment, expected) => {
+])('decodes the fragment "%s" as %s', async (fragment, expected) => {
   const decoded = await decodeLab(fragment, demos);
   expect(decoded.tag === "refused" ? decoded.why : decoded.tag).toBe(expected);
 });
 
-test("a text that swells past the limit is refused, and a file of another demo", async () => {
-  const whole = await packedText("{}");
-  const bomb = await packedText("a".repeat(textMax + 1));
+test("rejects a text that decompresses beyond the limit, and a file of another demo", async () => {
+  const valid = await compressText("{}");
+  const bomb = await compressText("a".repeat(sharedTextLengthMax + 1));
   const outcome = async (field: string) => (await decodeLab(`i1:${demo}&${field}`, demos)).tag;
-  expect(await outcome(`apart.json=${whole}`)).toBe("state");
+  expect(await outcome(`apart.json=${valid}`)).toBe("state");
   expect(await outcome(`apart.json=${bomb}`)).toBe("refused");
-  expect(await outcome(`by-id.json=${whole}`)).toBe("refused");
+  expect(await outcome(`by-id.json=${valid}`)).toBe("refused");
 });

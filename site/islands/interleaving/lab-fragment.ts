@@ -1,5 +1,10 @@
-import { fieldsOf, fragmentOf, type Refusal, textMax } from "../editing/fragment-fields.ts";
-import { packedText, unpackedText } from "../editing/packed-text.ts";
+import { compressText, decompressText } from "../editing/compress-text.ts";
+import {
+  encodeFragmentFields,
+  type FragmentError,
+  parseFragmentFields,
+  sharedTextLengthMax,
+} from "../editing/fragment-fields.ts";
 
 /**
  * The state in a share link: `i1:demo=interleaving/lost-update&step=4&account.bosatsu=…`. Step 0 and unedited
@@ -9,17 +14,17 @@ export type LabLink = {
   readonly demo: string;
   /** The step of the result's first schedule; 0 is the initial state. */
   readonly step: number;
-  /** Edited texts by the name of their file. */
+  /** The edited texts, by file name. */
   readonly texts: ReadonlyMap<string, string>;
 };
 
 export type DecodedLab =
   | { readonly tag: "none" }
   | { readonly tag: "state"; readonly state: LabLink }
-  | { readonly tag: "refused"; readonly why: Refusal };
+  | { readonly tag: "refused"; readonly why: FragmentError };
 
-/** The demos that there are, with the names of their files. */
-export type Demos = ReadonlyMap<string, readonly string[]>;
+/** The available demos, each with its file names. */
+export type DemoFiles = ReadonlyMap<string, readonly string[]>;
 
 const format = "i1:";
 
@@ -28,31 +33,33 @@ export async function encodeLab({ demo, step, texts }: LabLink): Promise<string 
   const fields: (readonly [string, string])[] = [["demo", demo]];
   if (step > 0) fields.push(["step", String(step)]);
   for (const [name, text] of texts) {
-    if (text.length > textMax) return undefined;
-    fields.push([name, await packedText(text)]);
+    if (text.length > sharedTextLengthMax) return undefined;
+    fields.push([name, await compressText(text)]);
   }
-  return fragmentOf(format, fields);
+  return encodeFragmentFields(format, fields);
 }
 
-/** Parses an untrusted fragment. Refuses anything that `encodeLab` would not write for these demos. */
-export async function decodeLab(fragment: string, demos: Demos): Promise<DecodedLab> {
+/** Parses an untrusted fragment. Rejects anything that `encodeLab` would not write for these demos. */
+export async function decodeLab(fragment: string, demos: DemoFiles): Promise<DecodedLab> {
   const names = new Set(["demo", "step", ...[...demos.values()].flat()]);
-  const read = fieldsOf(fragment, format, (name) => names.has(name));
-  if (read.tag !== "fields") return read;
-  const state = await stateOf(read.fields, demos);
+  const parsed = parseFragmentFields(fragment, format, (name) => names.has(name));
+  if (parsed.tag !== "fields") return parsed;
+  const state = await parseLabState(parsed.fields, demos);
   return state === undefined ? { tag: "refused", why: "malformed" } : { tag: "state", state };
 }
 
-async function stateOf(
+async function parseLabState(
   fields: ReadonlyMap<string, string>,
-  demos: Demos,
+  demos: DemoFiles,
 ): Promise<LabLink | undefined> {
   const { demo = "", step = "0", ...others } = Object.fromEntries(fields);
   const files = demos.get(demo);
   if (files === undefined || !/^(?:0|[1-9]\d{0,3})$/.test(step)) return undefined;
   const texts = new Map<string, string>();
-  for (const [name, packed] of Object.entries(others)) {
-    const text = files.includes(name) ? await unpackedText(packed, textMax) : undefined;
+  for (const [name, compressed] of Object.entries(others)) {
+    const text = files.includes(name)
+      ? await decompressText(compressed, sharedTextLengthMax)
+      : undefined;
     if (text === undefined) return undefined;
     texts.set(name, text);
   }

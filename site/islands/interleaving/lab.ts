@@ -1,28 +1,28 @@
-import { editingWords } from "../../i18n/editing-words.ts";
-import { interleaveHereWords } from "../../i18n/interleave-here-words.ts";
-import { rerunWords } from "../../i18n/rerun-words.ts";
+import { editingMessages } from "../../i18n/editing-words.ts";
+import { interleavingWidgetMessages } from "../../i18n/interleave-here-words.ts";
+import { rerunMessages } from "../../i18n/rerun-words.ts";
 import type { EditorPanel } from "../editing/editor-panel.ts";
-import { type EditorWorker, editorWorker } from "../editing/editor-worker.ts";
-import { keepInAddress, shareLink } from "../editing/share-link.ts";
+import { createEditorWorker, type EditorWorker } from "../editing/editor-worker.ts";
+import { copyShareLink, saveToUrl } from "../editing/share-link.ts";
 import { pageLanguage } from "../widget/define.ts";
-import { button, buttonRow, element, fill, say } from "../widget/elements.ts";
-import { failureOf, failureText, messageOf } from "../widget/failure.ts";
+import { button, buttonRow, element, setContent, showStatus } from "../widget/elements.ts";
+import { formatFailure, getErrorMessage, toTaskFailure } from "../widget/failure.ts";
 import { createTask, type Task } from "../widget/task.ts";
 import { type Drafts, fetchDrafts, type InterleavingDemo } from "./demo.ts";
-import { showStep, stepped } from "./events.ts";
-import { labEditor } from "./lab-editor.ts";
+import { showStepEvent, stepChangedEvent } from "./events.ts";
+import { createLabEditor } from "./lab-editor.ts";
 import { decodeLab, encodeLab } from "./lab-fragment.ts";
 import { runDrafts } from "./run-drafts.ts";
-import "./scrub.ts";
+import "./scrubber-widget.ts";
 
-const words = interleaveHereWords[pageLanguage];
-const editing = editingWords[pageLanguage];
+const messages = interleavingWidgetMessages[pageLanguage];
+const editingText = editingMessages[pageLanguage];
 const limitMilliseconds = 60_000;
 
 export type Lab = {
-  /** Opens the sources of the demo that the chooser shows. */
+  /** Opens the sources of the selected demo. */
   readonly openChosen: () => Promise<void>;
-  /** Restores the state in the address, and runs it. */
+  /** Restores the state from the URL and runs it. */
   readonly followLink: () => Promise<void>;
 };
 
@@ -36,7 +36,7 @@ type LabPage = {
 
 type LabState = LabPage & {
   /** The worker that checks what the reader types. */
-  readonly helper: EditorWorker;
+  readonly worker: EditorWorker;
   readonly task: Task;
   readonly fields: HTMLElement;
   readonly buttons: HTMLElement;
@@ -52,25 +52,27 @@ type LabState = LabPage & {
 
 /** Creates the lab, in which a reader edits a scenario, runs it and steps through its schedule. */
 export function mountLab(page: LabPage): Lab {
-  const { host, status, chooser } = page;
-  const task = createTask(words.run, (stopped) => run(lab, stopped));
+  const { host, status, chooser: demoSelect } = page;
+  const task = createTask(messages.run, (signal) => run(lab, signal));
   const buttons = buttonRow(
-    [task.go, task.stop, button(words.reset, "reset", () => discardEdits(lab))],
-    button(editing.copyLink, "copy", async () => say(status, await shareLink(await linkOf(lab)))),
+    [task.startButton, task.stopButton, button(messages.reset, "reset", () => discardEdits(lab))],
+    button(editingText.copyLink, "copy", async () =>
+      showStatus(status, await copyShareLink(await encodeLink(lab))),
+    ),
   );
   const [fields, result] = [element("div", "fields"), element("div", "drawn")];
-  const lab: LabState = { ...page, helper: editorWorker(), task, fields, buttons, result };
-  fill(host, fields, status, result);
-  host.addEventListener(stepped, (event) => {
+  const lab: LabState = { ...page, worker: createEditorWorker(), task, fields, buttons, result };
+  setContent(host, fields, status, result);
+  host.addEventListener(stepChangedEvent, (event) => {
     event.preventDefault();
-    if (event instanceof CustomEvent) void keepStep(lab, Number(event.detail));
+    if (event instanceof CustomEvent) void saveStep(lab, Number(event.detail));
   });
   const openChosen = async (): Promise<void> => {
-    // The chooser keeps showing the demo that is running.
-    if (task.isRunning() && lab.opened !== undefined) chooser.value = lab.opened.demo.id;
-    else await open(lab, chooser.value, new Map());
+    // Keep the running demo selected.
+    if (task.isRunning() && lab.opened !== undefined) demoSelect.value = lab.opened.demo.id;
+    else await openDemo(lab, demoSelect.value, new Map());
   };
-  chooser.addEventListener("change", () => void openChosen());
+  demoSelect.addEventListener("change", () => void openChosen());
   return { openChosen, followLink: () => followLink(lab) };
 }
 
@@ -79,61 +81,65 @@ function discardEdits({ opened, status }: LabState): void {
   const { drafts, panel } = opened;
   drafts.edited.clear();
   panel.refresh(drafts.deployed.keys());
-  panel.showFindings({ placed: [], printed: "" });
-  say(status, words.ready);
+  panel.showFindings({ located: [], printed: "" });
+  showStatus(status, messages.ready);
 }
 
-async function linkOf({ opened }: LabState): Promise<string | undefined> {
+async function encodeLink({ opened }: LabState): Promise<string | undefined> {
   if (opened === undefined) return undefined;
   return encodeLab({ demo: opened.demo.id, step: opened.step, texts: opened.drafts.edited });
 }
 
-async function keepStep(lab: LabState, step: number): Promise<void> {
+async function saveStep(lab: LabState, step: number): Promise<void> {
   if (lab.opened !== undefined) lab.opened.step = step;
-  keepInAddress(await linkOf(lab));
+  saveToUrl(await encodeLink(lab));
 }
 
-/** Opens a demo, with `texts` in the place of its published files. Returns whether it is open. */
-async function open(lab: LabState, id: string, texts: ReadonlyMap<string, string>) {
-  const { demos, chooser, status, fields, buttons } = lab;
-  const demo = demos.find((each) => each.id === id);
+/** Opens a demo, with `texts` overriding its published files. Returns whether it opened. */
+async function openDemo(lab: LabState, id: string, texts: ReadonlyMap<string, string>) {
+  const { demos, chooser: demoSelect, status, fields, buttons } = lab;
+  const demo = demos.find((candidate) => candidate.id === id);
   if (demo === undefined || lab.task.isRunning()) return false;
-  chooser.value = id;
-  say(status, words.fetching);
+  demoSelect.value = id;
+  showStatus(status, messages.fetching);
   try {
     const drafts = await fetchDrafts(demo);
     // The reader has chosen another demo meanwhile.
-    if (chooser.value !== id) return false;
+    if (demoSelect.value !== id) return false;
     for (const [name, text] of texts) drafts.edited.set(name, text);
-    const { host, panel } = labEditor(drafts, lab.helper);
-    fill(fields, host);
+    const { host, panel } = createLabEditor(drafts, lab.worker);
+    setContent(fields, host);
     await panel.open();
     lab.opened = { demo, drafts, panel, step: 0 };
-  } catch (problem) {
-    say(status, words.unreachable(messageOf(problem)));
+  } catch (error) {
+    showStatus(status, messages.unreachable(getErrorMessage(error)));
     return false;
   }
-  fill(lab.result);
+  setContent(lab.result);
   if (!buttons.isConnected) fields.after(buttons);
-  say(status, words.ready);
+  showStatus(status, messages.ready);
   return true;
 }
 
-async function run(lab: LabState, stopped: AbortSignal): Promise<void> {
+async function run(lab: LabState, signal: AbortSignal): Promise<void> {
   const { opened, status, result } = lab;
   if (opened === undefined) return;
   const { demo, drafts } = opened;
-  const { stage, running } = rerunWords[pageLanguage];
-  const onStage = (name: string) => say(status, stage[name] ?? running);
-  say(status, words.running);
+  const { stage, running } = rerunMessages[pageLanguage];
+  const onStage = (name: string) => showStatus(status, stage[name] ?? running);
+  showStatus(status, messages.running);
   try {
-    const answer = await runDrafts(demo.plan, drafts, { limitMilliseconds, stopped, onStage });
-    // Loaded late: with the format's schema it is larger than all other scripts of the page.
-    const { drawAnswer } = await import("./draw-answer.ts");
-    await drawAnswer(answer, { words, status, result, demo, drafts });
-    await keepStep(lab, 0);
-  } catch (problem) {
-    say(status, failureText(failureOf(problem), words));
+    const response = await runDrafts(demo.plan, drafts, {
+      limitMilliseconds,
+      stopped: signal,
+      onStage,
+    });
+    // Load this lazily: with the format's schema, it is larger than all the page's other scripts together.
+    const { renderDraftsResult } = await import("./render-result.ts");
+    await renderDraftsResult(response, { messages, status, result, demo, drafts });
+    await saveStep(lab, 0);
+  } catch (error) {
+    showStatus(status, formatFailure(toTaskFailure(error), messages));
   }
 }
 
@@ -143,12 +149,12 @@ async function followLink(lab: LabState): Promise<void> {
   const decoded = await decodeLab(location.hash.slice(1), files);
   if (decoded.tag === "none") return;
   host.scrollIntoView();
-  if (decoded.tag === "refused") return say(status, editing.fragment[decoded.why]);
+  if (decoded.tag === "refused") return showStatus(status, editingText.fragment[decoded.why]);
   const { demo, step, texts } = decoded.state;
-  if (!(await open(lab, demo, texts))) return;
+  if (!(await openDemo(lab, demo, texts))) return;
   await lab.task.run();
   const figure = result.querySelector("figure.schedule");
   if (figure === null || step === 0) return;
-  figure.dispatchEvent(new CustomEvent(showStep, { detail: step }));
-  await keepStep(lab, step);
+  figure.dispatchEvent(new CustomEvent(showStepEvent, { detail: step }));
+  await saveStep(lab, step);
 }

@@ -1,56 +1,56 @@
-/** What changes a ledger, in a form that can be repeated on a new one with the same outcome. */
-export type Action =
-  /** The text of an events file: its ids and times are in it. */
+/** A change to the ledger that can be replayed on a new ledger with the same outcome. */
+export type LedgerAction =
+  /** `events` is the text of an events file, which includes the ids and timestamps. */
   | { readonly tag: "record"; readonly events: string }
-  /** The clock and the source of the journals' ids. */
+  /** `at` fixes the clock, and `seed` determines the journal ids. */
   | { readonly tag: "relay"; readonly at: string; readonly seed: string }
   | { readonly tag: "statements"; readonly as: "owner"; readonly sql: string }
   | { readonly tag: "rebuild" };
 
-/** Further actions still run, but are not saved. */
-export const ACTIONS_MAX = 500;
+/** Actions beyond this limit still run, but are not saved. */
+export const MAX_SAVED_ACTIONS = 500;
 
-const KEY = "ledger-live/1";
+const STORAGE_KEY = "ledger-live/1";
 
 /**
  * Returns the actions saved in this tab. The page saves actions, not database files: any engine version can
  * replay them in a second, and closing the tab cannot corrupt them. Session storage keeps tabs apart.
  */
-export function keptActions(): readonly Action[] {
+export function loadActions(): readonly LedgerAction[] {
   try {
-    return decodeActions(sessionStorage.getItem(KEY) ?? "[]");
+    return decodeActions(sessionStorage.getItem(STORAGE_KEY) ?? "[]");
   } catch {
     // The browser blocks storage.
     return [];
   }
 }
 
-export function keepActions(actions: readonly Action[]): void {
+export function saveActions(actions: readonly LedgerAction[]): void {
   try {
-    sessionStorage.setItem(KEY, JSON.stringify(actions.slice(0, ACTIONS_MAX)));
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify(actions.slice(0, MAX_SAVED_ACTIONS)));
   } catch {
     // Without storage the ledger still works until the reader leaves the page.
   }
 }
 
 /** Parses saved actions. Returns none if any of them is malformed. */
-export function decodeActions(text: string): readonly Action[] {
+export function decodeActions(text: string): readonly LedgerAction[] {
   let document: unknown;
   try {
     document = JSON.parse(text);
   } catch {
     return [];
   }
-  if (!Array.isArray(document) || document.length > ACTIONS_MAX) return [];
-  const actions = document.flatMap((it: unknown) => actionOf(it) ?? []);
+  if (!Array.isArray(document) || document.length > MAX_SAVED_ACTIONS) return [];
+  const actions = document.flatMap((item: unknown) => parseAction(item) ?? []);
   return actions.length === document.length ? actions : [];
 }
 
-function actionOf(value: unknown): Action | undefined {
+function parseAction(value: unknown): LedgerAction | undefined {
   const field = (name: string) => {
-    const found: unknown =
+    const fieldValue: unknown =
       typeof value === "object" && value !== null ? Reflect.get(value, name) : undefined;
-    return typeof found === "string" ? found : undefined;
+    return typeof fieldValue === "string" ? fieldValue : undefined;
   };
   const [events, at, seed, sql] = ["events", "at", "seed", "sql"].map(field);
   switch (field("tag")) {

@@ -1,59 +1,66 @@
-import { amountText, memberName } from "../../views/ledger-text.ts";
+import { formatLedgerAmount, getMemberName } from "../../views/ledger-text.ts";
 import { button, buttonRow, statusArea } from "../widget/elements.ts";
-import { type Choice, field, offer, select } from "../widget/fields.ts";
+import { field, type SelectOption, select, setOptions } from "../widget/fields.ts";
 import type { ExpenseForm } from "./expense-form.ts";
-import { fieldRow, formPart } from "./layout.ts";
+import { fieldRow, formSection } from "./layout.ts";
+import { ledgerTerms, messages } from "./messages.ts";
 import type { LedgerState } from "./state.ts";
-import { terms, words } from "./words.ts";
 
 /** Creates the form that amends or deletes an expense, or reverses a payment. */
-export function corrections(page: LedgerState, form: ExpenseForm): HTMLElement {
+export function createCorrectionsForm(page: LedgerState, form: ExpenseForm): HTMLElement {
   const result = statusArea();
   const expenses = select();
   const payments = select();
-  const expense = () => page.view().present.expenses.find((it) => it.expense === expenses.value);
-  page.onView(({ book, present }) => {
+  const getSelectedExpense = () =>
+    page.view().present.expenses.find((candidate) => candidate.expense === expenses.value);
+  page.onView(({ book: snapshot, present: current }) => {
     const amount = (minor: bigint, currency: string) =>
-      `${amountText(book, currency, minor)} ${currency}`;
-    const versions = present.expenses.map(({ expense: value, title, total, version }) => ({
+      `${formatLedgerAmount(snapshot, currency, minor)} ${currency}`;
+    const versions = current.expenses.map(({ expense: value, title, total, version }) => ({
       value,
-      text: words.version(terms.title(title), amount(total.minor, total.currency), version),
+      text: messages.version(
+        ledgerTerms.title(title),
+        amount(total.minor, total.currency),
+        version,
+      ),
     }));
-    offer(expenses, orNone(versions));
-    const nameOf = (member: string) => memberName(page.group(), member);
-    const standing = present.settlements.filter(({ reversed }) => !reversed);
-    const paid = standing.map(({ settlement: value, from, to, amount: { minor, currency } }) => ({
-      value,
-      text: words.paymentOf(nameOf(from), nameOf(to), amount(minor, currency)),
-    }));
-    offer(payments, orNone(paid));
+    setOptions(expenses, withPlaceholder(versions));
+    const resolveName = (member: string) => getMemberName(page.group(), member);
+    const unreversed = current.settlements.filter(({ reversed }) => !reversed);
+    const paymentOptions = unreversed.map(
+      ({ settlement: value, from, to, amount: { minor, currency } }) => ({
+        value,
+        text: messages.paymentLabel(resolveName(from), resolveName(to), amount(minor, currency)),
+      }),
+    );
+    setOptions(payments, withPlaceholder(paymentOptions));
   });
   const send = (event: object) => page.act(result, async () => (await page.record(event)).lines);
-  const load = button(words.load, "", () => {
-    const chosen = expense();
+  const loadButton = button(messages.load, "", () => {
+    const chosen = getSelectedExpense();
     if (chosen !== undefined) form.load(chosen);
   });
-  const remove = button(words.delete, "", () => {
-    const chosen = expense();
+  const deleteButton = button(messages.delete, "", () => {
+    const chosen = getSelectedExpense();
     if (chosen === undefined) return;
     const { expense: id, version } = chosen;
     void send({ type: "expense.deleted", expense: id, version });
   });
-  const takeBack = button(words.takeBack, "", () => {
+  const reverseButton = button(messages.reversePayment, "", () => {
     const settlement = payments.value;
     if (settlement === "") return;
     void send({ type: "settlement.reversed", settlement });
   });
-  return formPart(
-    words.correct,
-    fieldRow(field(words.which, expenses)),
-    buttonRow(load, remove),
-    fieldRow(field(words.payment, payments)),
-    buttonRow(takeBack),
+  return formSection(
+    messages.correct,
+    fieldRow(field(messages.expenseToChange, expenses)),
+    buttonRow(loadButton, deleteButton),
+    fieldRow(field(messages.payment, payments)),
+    buttonRow(reverseButton),
     result,
   );
 }
 
-function orNone(choices: readonly Choice[]): readonly Choice[] {
-  return choices.length > 0 ? choices : [{ value: "", text: words.none }];
+function withPlaceholder(choices: readonly SelectOption[]): readonly SelectOption[] {
+  return choices.length > 0 ? choices : [{ value: "", text: messages.none }];
 }

@@ -1,7 +1,13 @@
-import { firstEventsSchema } from "@receipts/formats/ledger/events.ts";
+import { eventsV1Schema } from "@receipts/formats/ledger/events.ts";
 import { expect, test } from "vitest";
 import { decodeActions } from "./actions.ts";
-import { type ExpenseDraft, eventsText, minorOf, newId, parseExpense } from "./events.ts";
+import {
+  type ExpenseDraft,
+  formatEventsFile,
+  newId,
+  parseExpense,
+  parseMinorUnits,
+} from "./events.ts";
 
 const currencies = [
   { currency: "JPY", exponent: 0 },
@@ -17,8 +23,8 @@ test.each([
   ["1e3", 0, undefined],
   ["", 0, undefined],
   ["１２", 0, undefined],
-])("%s with %i decimals", (text, exponent, minor) => {
-  expect(minorOf(text, exponent)).toBe(minor);
+])('parses the amount "%s" in a currency with %i decimals', (text, exponent, minor) => {
+  expect(parseMinorUnits(text, exponent)).toBe(minor);
 });
 
 const [asha, jonas] = [newId(), newId()];
@@ -34,18 +40,23 @@ const draft: ExpenseDraft = {
 };
 
 test.each(["equal", "exact", "shares", "percent", "adjustments"] as const)(
-  "a form that splits by %s makes an event that the ledger's format takes",
+  "a form with the split mode %s produces an event that matches the ledger's schema",
   (mode) => {
-    const told = parseExpense({ ...draft, mode }, currencies);
+    const expense = parseExpense({ ...draft, mode }, currencies);
     const group = { id: newId(), name: "Trip", members: [{ id: asha, name: "Asha" }] };
-    const fact = { id: newId(), at: "2026-10-06T09:00:00.000Z", group: group.id, expense: newId() };
-    const event = { type: "expense.created", ...fact, version: 1, ...told };
-    const read = firstEventsSchema.parse(JSON.parse(eventsText(group, [event])));
-    expect(read.events[0]).toMatchObject({ title: "Dinner", total: { minor: 12000n } });
+    const envelope = {
+      id: newId(),
+      at: "2026-10-06T09:00:00.000Z",
+      group: group.id,
+      expense: newId(),
+    };
+    const event = { type: "expense.created", ...envelope, version: 1, ...expense };
+    const parsed = eventsV1Schema.parse(JSON.parse(formatEventsFile(group, [event])));
+    expect(parsed.events[0]).toMatchObject({ title: "Dinner", total: { minor: 12000n } });
   },
 );
 
-test("what is no amount of the currency is named, with whose it is", () => {
+test("reports an invalid amount together with the member's name", () => {
   const [first, ...others] = draft.entries;
   const entries = first === undefined ? [] : [{ ...first, paid: "1.5" }, ...others];
   expect(parseExpense({ ...draft, entries }, currencies)).toEqual({
@@ -57,11 +68,15 @@ test("what is no amount of the currency is named, with whose it is", () => {
 });
 
 test.each([
-  ["nothing", "", 0],
-  ["no list", '{"tag":"rebuild"}', 0],
-  ["a step of another kind", '[{"tag":"rebuild"},{"tag":"drop"}]', 0],
-  ["a step without its part", '[{"tag":"relay","at":"x"}]', 0],
-  ["steps", '[{"tag":"rebuild"},{"tag":"statements","as":"owner","sql":"select 1"}]', 2],
-])("kept text that is %s", (_, text, count) => {
+  ["an empty string", "", 0],
+  ["a value that is not an array", '{"tag":"rebuild"}', 0],
+  ["an action of an unknown kind", '[{"tag":"rebuild"},{"tag":"drop"}]', 0],
+  ["an action with a missing field", '[{"tag":"relay","at":"x"}]', 0],
+  [
+    "two valid actions",
+    '[{"tag":"rebuild"},{"tag":"statements","as":"owner","sql":"select 1"}]',
+    2,
+  ],
+])("decodes saved actions, or none if any is malformed, given %s", (_, text, count) => {
   expect(decodeActions(text)).toHaveLength(count);
 });

@@ -1,5 +1,5 @@
-import type { Book } from "@receipts/formats/ledger/book.ts";
 import type { Split } from "@receipts/formats/ledger/events.ts";
+import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 
 /** One member's row of the form. The meaning of `part` depends on the split mode. */
 export type MemberEntry = {
@@ -35,7 +35,7 @@ export type ParsedExpense = {
   readonly split: unknown;
 };
 
-type Currencies = Book["currencies"];
+type Currencies = LedgerSnapshot["currencies"];
 
 /** Converts the form to an expense whose total is the sum of the payments. The ledger validates the split. */
 export function parseExpense(
@@ -43,25 +43,28 @@ export function parseExpense(
   currencies: Currencies,
 ): ParsedExpense | AmountProblem {
   const { currency, entries } = draft;
-  const amounts = amountsIn(currency, currencies);
+  const parseAmount = createAmountParser(currency, currencies);
   const paidBy: { member: string; minor: string }[] = [];
   let total = 0n;
   for (const { member, name, paid } of entries) {
     if (paid.trim() === "") continue;
-    const minor = amounts(name, paid);
+    const minor = parseAmount(name, paid);
     if (typeof minor !== "bigint") return minor;
     total += minor;
     paidBy.push({ member, minor: minor.toString() });
   }
-  const split = parseSplit(draft, amounts);
+  const split = parseSplit(draft, parseAmount);
   if ("exponent" in split) return split;
   const { date, title } = draft;
   return { date, title: title.trim(), total: { currency, minor: total.toString() }, paidBy, split };
 }
 
-type Amounts = (name: string, text: string) => bigint | AmountProblem;
+type AmountParser = (name: string, text: string) => bigint | AmountProblem;
 
-function parseSplit({ mode, entries }: ExpenseDraft, amounts: Amounts): object | AmountProblem {
+function parseSplit(
+  { mode, entries }: ExpenseDraft,
+  parseAmount: AmountParser,
+): object | AmountProblem {
   const sharing = entries.filter(({ shares }) => shares).map(({ member }) => member);
   const filled = entries.filter(({ part }) => part.trim() !== "");
   switch (mode) {
@@ -81,36 +84,37 @@ function parseSplit({ mode, entries }: ExpenseDraft, amounts: Amounts): object |
     case "adjustments": {
       const minors = filled.map(({ member, name, part }) => ({
         member,
-        minor: amounts(name, part),
+        minor: parseAmount(name, part),
       }));
-      const told: { member: string; minor: string }[] = [];
+      const memberAmounts: { member: string; minor: string }[] = [];
       for (const { member, minor } of minors) {
         if (typeof minor !== "bigint") return minor;
-        told.push({ member, minor: minor.toString() });
+        memberAmounts.push({ member, minor: minor.toString() });
       }
       return mode === "exact"
-        ? { mode, amounts: told }
-        : { mode, among: sharing, adjustments: told };
+        ? { mode, amounts: memberAmounts }
+        : { mode, among: sharing, adjustments: memberAmounts };
     }
   }
 }
 
-function amountsIn(currency: string, currencies: Currencies): Amounts {
-  const exponent = currencies.find((it) => it.currency === currency)?.exponent ?? 0;
-  return (name, text) => minorOf(text, exponent) ?? { name, text: text.trim(), currency, exponent };
+function createAmountParser(currency: string, currencies: Currencies): AmountParser {
+  const exponent = currencies.find((entry) => entry.currency === currency)?.exponent ?? 0;
+  return (name, text) =>
+    parseMinorUnits(text, exponent) ?? { name, text: text.trim(), currency, exponent };
 }
 
 /** Parses a decimal as minor units: `12.5` is 1250 with two decimals. Returns undefined for other text. */
-export function minorOf(text: string, exponent: number): bigint | undefined {
-  const found = /^(-?)(\d{1,18})(?:\.(\d+))?$/.exec(text.trim().replaceAll(/[,\s_]/g, ""));
-  if (found === null) return undefined;
-  const [, sign = "", whole = "", fraction = ""] = found;
+export function parseMinorUnits(text: string, exponent: number): bigint | undefined {
+  const match = /^(-?)(\d{1,18})(?:\.(\d+))?$/.exec(text.trim().replaceAll(/[,\s_]/g, ""));
+  if (match === null) return undefined;
+  const [, sign = "", integer = "", fraction = ""] = match;
   if (fraction.length > exponent) return undefined;
-  return BigInt(`${sign}${whole}${fraction.padEnd(exponent, "0")}`);
+  return BigInt(`${sign}${integer}${fraction.padEnd(exponent, "0")}`);
 }
 
 /** Returns an events file with one group and these events. */
-export function eventsText(group: object, events: readonly object[]): string {
+export function formatEventsFile(group: object, events: readonly object[]): string {
   return JSON.stringify({ schema: "evenly.events/1", groups: [group], events });
 }
 

@@ -1,27 +1,27 @@
-import type { BookGroup } from "@receipts/formats/ledger/book.ts";
 import type { Split } from "@receipts/formats/ledger/events.ts";
-import { decimalText } from "@receipts/formats/ledger/minor.ts";
+import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import type { SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
 import { columnHead, rowHead, table } from "../../views/table.ts";
-import { partOf } from "../widget/define.ts";
-import { button, buttonRow, element, fill, verdictLine } from "../widget/elements.ts";
-import { checkbox, dateInput, field, offer, select, textInput } from "../widget/fields.ts";
+import { queryRequired } from "../widget/define.ts";
+import { button, buttonRow, element, setContent, verdictLine } from "../widget/elements.ts";
+import { checkbox, dateInput, field, select, setOptions, textInput } from "../widget/fields.ts";
 import { type AmountProblem, type MemberEntry, newId, parseExpense } from "./events.ts";
-import { fieldRow, formPart } from "./layout.ts";
-import { actionArea, type LedgerState, type View } from "./state.ts";
-import { words } from "./words.ts";
+import { fieldRow, formSection } from "./layout.ts";
+import { messages } from "./messages.ts";
+import { createActionArea, type LedgerState, type LiveLedgerView } from "./state.ts";
 
-type PresentExpense = View["present"]["expenses"][number];
+type CurrentExpense = LiveLedgerView["present"]["expenses"][number];
 
 export type ExpenseForm = {
   readonly host: HTMLElement;
-  /** Fills the form with an expense; what is sent then amends it. */
-  readonly load: (expense: PresentExpense) => void;
+  /** Fills the form with an expense, so that submitting the form amends it. */
+  readonly load: (expense: CurrentExpense) => void;
 };
 
 const modes = ["equal", "exact", "shares", "percent", "adjustments"] as const;
 
 /** One member's row of the form. The meaning of `part` depends on the split mode. */
-type Row = {
+type MemberRow = {
   readonly member: string;
   readonly name: string;
   readonly paid: HTMLInputElement;
@@ -30,33 +30,34 @@ type Row = {
 };
 
 /** Creates the form that adds or amends an expense. */
-export function expenseForm(page: LedgerState): ExpenseForm {
+export function createExpenseForm(page: LedgerState): ExpenseForm {
   const title = textInput();
   const date = dateInput();
-  const currency = currencySelect(page);
-  const mode = select(modes.map((value) => ({ value, text: words.modes[value] })));
+  const currency = createCurrencySelect(page);
+  const mode = select(modes.map((value) => ({ value, text: messages.modes[value] })));
   const entries = element("div", "scroll");
-  const { result, action } = actionArea(page);
-  let rows: readonly Row[] = [];
-  let amended: PresentExpense | undefined;
+  const { result, action } = createActionArea(page);
+  let rows: readonly MemberRow[] = [];
+  let amended: CurrentExpense | undefined;
 
-  const modeNow = (): Split["mode"] => modes.find((it) => it === mode.value) ?? "equal";
-  const draw = () => drawRows(entries, rows, modeNow());
+  const getMode = (): Split["mode"] => modes.find((item) => item === mode.value) ?? "equal";
+  const draw = () => drawRows(entries, rows, getMode());
   mode.addEventListener("change", draw);
   page.onView(() => {
-    rows = rowsFor(page.group(), rows);
+    rows = syncMemberRows(page.group(), rows);
     draw();
   });
 
-  const send = action(words.add, () => submit());
-  const instead = button(words.instead, "", () => {
+  const submitButton = action(messages.add, () => submit());
+  const cancelAmendButton = button(messages.newExpense, "", () => {
     amend(undefined);
     title.focus();
   });
-  const amend = (expense: PresentExpense | undefined) => {
+  const amend = (expense: CurrentExpense | undefined) => {
     amended = expense;
-    send.textContent = expense === undefined ? words.add : words.amendTo(expense.version + 1);
-    instead.hidden = expense === undefined;
+    submitButton.textContent =
+      expense === undefined ? messages.add : messages.amendTo(expense.version + 1);
+    cancelAmendButton.hidden = expense === undefined;
   };
   amend(undefined);
 
@@ -65,38 +66,38 @@ export function expenseForm(page: LedgerState): ExpenseForm {
       title: title.value,
       date: date.value,
       currency: currency.value,
-      mode: modeNow(),
-      entries: rows.map(entryOf),
+      mode: getMode(),
+      entries: rows.map(toMemberEntry),
     };
     const parsed = parseExpense(draft, page.view().currencies);
-    if ("exponent" in parsed) return [problemLine(parsed)];
-    const about =
+    if ("exponent" in parsed) return [createAmountErrorLine(parsed)];
+    const eventHeader =
       amended === undefined
         ? { type: "expense.created", expense: newId(), version: 1 }
         : { type: "expense.amended", expense: amended.expense, version: amended.version + 1 };
-    const { lines, journals } = await page.record({ ...about, ...parsed });
+    const { lines, journals } = await page.record({ ...eventHeader, ...parsed });
     if (journals.length > 0) amend(undefined);
     return lines;
   };
 
-  const host = formPart(
-    words.expense,
+  const host = formSection(
+    messages.expense,
     fieldRow(
-      field(words.what, title),
-      field(words.when, date),
-      field(words.currency, currency),
-      field(words.mode, mode),
+      field(messages.description, title),
+      field(messages.date, date),
+      field(messages.currency, currency),
+      field(messages.mode, mode),
     ),
     entries,
-    buttonRow(send, instead),
+    buttonRow(submitButton, cancelAmendButton),
     result,
   );
-  const load = (expense: PresentExpense) => {
+  const load = (expense: CurrentExpense) => {
     title.value = expense.title;
     date.value = expense.date;
     currency.value = expense.total.currency;
     mode.value = expense.split.mode;
-    loadRows(rows, expense, exponentIn(page, expense.total.currency));
+    loadRows(rows, expense, getExponent(page, expense.total.currency));
     draw();
     amend(expense);
     title.focus();
@@ -104,80 +105,96 @@ export function expenseForm(page: LedgerState): ExpenseForm {
   return { host, load };
 }
 
-function rowsFor(group: BookGroup, before: readonly Row[]): readonly Row[] {
+function syncMemberRows(
+  group: SnapshotGroup,
+  previousRows: readonly MemberRow[],
+): readonly MemberRow[] {
   return group.members.map(({ member, name }) => {
-    const known = before.find((row) => row.member === member);
-    if (known !== undefined) return known;
+    const existing = previousRows.find((row) => row.member === member);
+    if (existing !== undefined) return existing;
     const shares = checkbox(true);
     return { member, name, paid: textInput("decimal"), shares, part: textInput("decimal") };
   });
 }
 
-function drawRows(place: HTMLElement, rows: readonly Row[], mode: Split["mode"]): void {
-  const columns = new Map<"paid" | "shares" | "part", string>([["paid", words.paid]]);
-  if (mode === "equal" || mode === "adjustments") columns.set("shares", words.parts.equal);
-  if (mode !== "equal") columns.set("part", words.parts[mode]);
-  const head = [words.member, ...columns.values()].map(columnHead);
+function drawRows(container: HTMLElement, rows: readonly MemberRow[], mode: Split["mode"]): void {
+  const columns = new Map<"paid" | "shares" | "part", string>([["paid", messages.paid]]);
+  if (mode === "equal" || mode === "adjustments") columns.set("shares", messages.parts.equal);
+  if (mode !== "equal") columns.set("part", messages.parts[mode]);
+  const head = [messages.member, ...columns.values()].map(columnHead);
   const body = rows.map((member) => {
     const cells = [...columns].map(([input, title]) => {
-      member[input].setAttribute("aria-label", words.of(member.name, title));
+      member[input].setAttribute("aria-label", messages.memberField(member.name, title));
       return element("td", "", member[input]);
     });
     return element("tr", "", rowHead(member.name), cells);
   });
-  fill(place, table({ class: "entries", label: words.expense, head, rows: [] }));
-  fill(partOf(place, "tbody"), body);
+  setContent(container, table({ class: "entries", label: messages.expense, head, rows: [] }));
+  setContent(queryRequired(container, "tbody"), body);
 }
 
-/** Creates a list that follows the ledger's currencies, with yen selected. */
-export function currencySelect(page: LedgerState): HTMLSelectElement {
+/** Creates a select that stays in sync with the ledger's currencies, with yen selected. */
+export function createCurrencySelect(page: LedgerState): HTMLSelectElement {
   const list = select();
   page.onView(({ currencies }) => {
     const choices = currencies.map(({ currency }) => ({ value: currency, text: currency }));
-    offer(list, choices);
+    setOptions(list, choices);
   });
   list.value = "JPY";
   return list;
 }
 
-function entryOf({ member, name, paid, shares, part }: Row): MemberEntry {
+function toMemberEntry({ member, name, paid, shares, part }: MemberRow): MemberEntry {
   return { member, name, paid: paid.value, shares: shares.checked, part: part.value };
 }
 
-function loadRows(rows: readonly Row[], { paidBy, split }: PresentExpense, exponent: bigint): void {
-  const written = (minor: bigint | undefined) =>
-    minor === undefined ? "" : decimalText(minor, exponent);
+function loadRows(
+  rows: readonly MemberRow[],
+  { paidBy, split }: CurrentExpense,
+  exponent: bigint,
+): void {
+  const formatMinor = (minor: bigint | undefined) =>
+    minor === undefined ? "" : formatDecimal(minor, exponent);
   for (const { member, paid, shares, part } of rows) {
-    paid.value = written(paidBy.find((it) => it.member === member)?.minor);
+    paid.value = formatMinor(paidBy.find((item) => item.member === member)?.minor);
     shares.checked = "among" in split ? split.among.includes(member) : true;
-    part.value = partText(split, member, written);
+    part.value = formatSplitPart(split, member, formatMinor);
   }
 }
 
-function partText(
+function formatSplitPart(
   split: Split,
   member: string,
-  written: (minor: bigint | undefined) => string,
+  formatMinor: (minor: bigint | undefined) => string,
 ): string {
   switch (split.mode) {
     case "equal":
       return "";
     case "exact":
-      return written(split.amounts.find((it) => it.member === member)?.minor);
+      return formatMinor(split.amounts.find((item) => item.member === member)?.minor);
     case "adjustments":
-      return written(split.adjustments.find((it) => it.member === member)?.minor);
+      return formatMinor(split.adjustments.find((item) => item.member === member)?.minor);
     case "shares":
-      return split.shares.find((it) => it.member === member)?.weight.toString() ?? "";
+      return split.shares.find((item) => item.member === member)?.weight.toString() ?? "";
     case "percent":
-      return split.percents.find((it) => it.member === member)?.percent ?? "";
+      return split.percents.find((item) => item.member === member)?.percent ?? "";
   }
 }
 
-export function exponentIn(page: LedgerState, currency: string): bigint {
-  const found = page.view().currencies.find((it) => it.currency === currency);
-  return BigInt(found?.exponent ?? 0);
+export function getExponent(page: LedgerState, currency: string): bigint {
+  const match = page.view().currencies.find((item) => item.currency === currency);
+  return BigInt(match?.exponent ?? 0);
 }
 
-export function problemLine({ name, text, currency, exponent }: AmountProblem): HTMLElement {
-  return verdictLine("bad", words.refused, words.noAmount(name, text, currency, exponent));
+export function createAmountErrorLine({
+  name,
+  text,
+  currency,
+  exponent,
+}: AmountProblem): HTMLElement {
+  return verdictLine(
+    "bad",
+    messages.refused,
+    messages.invalidAmount(name, text, currency, exponent),
+  );
 }

@@ -1,53 +1,60 @@
-import { element, fill, line, verdictLine } from "../widget/elements.ts";
-import { breakPart, tamperPart } from "./attacks.ts";
-import { consolePart } from "./console-part.ts";
-import { corrections } from "./corrections.ts";
-import { expenseForm } from "./expense-form.ts";
-import { foldedPart } from "./layout.ts";
-import { ledgerView } from "./ledger-view.ts";
-import type { Session } from "./session.ts";
-import { type LedgerState, ledgerState } from "./state.ts";
-import { storyPart } from "./story.ts";
-import { joining, relaying, transfers } from "./transfers.ts";
-import { undoPart } from "./undo-part.ts";
-import { words } from "./words.ts";
+import { element, line, setContent, verdictLine } from "../widget/elements.ts";
+import { createCorruptionSection, createTamperSection } from "./attacks.ts";
+import { createCorrectionsForm } from "./corrections.ts";
+import { createExpenseForm } from "./expense-form.ts";
+import { createTourSection } from "./guided-tour.ts";
+import { collapsibleSection } from "./layout.ts";
+import { createLedgerView } from "./ledger-view.ts";
+import { messages } from "./messages.ts";
+import type { LedgerSession } from "./session.ts";
+import { createConsoleSection } from "./sql-console.ts";
+import { createLedgerState, type LedgerState } from "./state.ts";
+import { createMemberForm, createRelayForm, createTransferForm } from "./transfers.ts";
+import { createUndoSection } from "./undo-section.ts";
 
 /** Fills `host` with the open ledger: the actions on one side, the tables on the other. */
-export async function openLedgerPage(session: Session, host: HTMLElement): Promise<void> {
-  const page = await ledgerState(session, host);
-  const opened = element("p", { tabindex: -1 }, words.opened);
-  const dropped = session.dropped ? line(words.dropped) : undefined;
-  const parts = [storyPart, recordPart, tamperPart, breakPart, consolePart, undoPart];
-  const actions = element("div", "doing", ...parts.map((part) => part(page)));
-  fill(
+export async function openLedgerPage(session: LedgerSession, host: HTMLElement): Promise<void> {
+  const page = await createLedgerState(session, host);
+  const opened = element("p", { tabindex: -1 }, messages.opened);
+  const dropped = session.dropped ? line(messages.replayFailed) : undefined;
+  const sections = [
+    createTourSection,
+    createRecordSection,
+    createTamperSection,
+    createCorruptionSection,
+    createConsoleSection,
+    createUndoSection,
+  ];
+  const actions = element("div", "doing", ...sections.map((createSection) => createSection(page)));
+  setContent(
     host,
-    element("div", "opened", opened, startLine(session), dropped),
-    element("div", "ledger-page", actions, ledgerView(page)),
+    element("div", "opened", opened, createStartLine(session), dropped),
+    element("div", "ledger-page", actions, createLedgerView(page)),
   );
-  // The button that was pressed is gone, and the focus with it.
+  // The button that had the focus has been removed.
   opened.focus();
 }
 
-function recordPart(page: LedgerState): HTMLElement {
-  const form = expenseForm(page);
-  return foldedPart(
-    words.record,
+function createRecordSection(page: LedgerState): HTMLElement {
+  const form = createExpenseForm(page);
+  return collapsibleSection(
+    messages.record,
     form.host,
-    corrections(page, form),
-    transfers(page),
-    joining(page),
-    relaying(page),
+    createCorrectionsForm(page, form),
+    createTransferForm(page),
+    createMemberForm(page),
+    createRelayForm(page),
   );
 }
 
-/** Reports whether the ledger started with the published bytes. */
-function startLine({ start }: Session): HTMLElement {
+/** Reports whether the ledger's initial state is byte-identical to the published snapshot. */
+function createStartLine({ start }: LedgerSession): HTMLElement {
   switch (start.tag) {
     case "same":
-      return verdictLine("good", words.equal, words.same(start.bytes));
+      return verdictLine("good", messages.equal, messages.same(start.bytes));
     case "other":
-      return verdictLine("bad", words.bad, words.other);
+      return verdictLine("bad", messages.bad, messages.other);
     case "unknown":
-      return line(words.unknown);
+      return line(messages.unknown);
   }
 }

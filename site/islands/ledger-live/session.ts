@@ -1,60 +1,60 @@
 import { ledgerFiles } from "receipts:database-files";
-import type { LedgerAnswers, LedgerProtocol } from "../../workers/live-ledger.messages.ts";
+import type { LedgerProtocol, LedgerResponses } from "../../workers/live-ledger.messages.ts";
 import type { DatabaseFiles, LoadedFiles } from "../database/files.ts";
-import { type Opening, openingOptions } from "../database/opening.ts";
-import { clientOf, type WorkerClient } from "../widget/ask-worker.ts";
-import { ACTIONS_MAX, type Action, keepActions, keptActions } from "./actions.ts";
+import { type OpenDatabaseOptions, toOpenCallOptions } from "../database/open-options.ts";
+import { createWorkerClient, type WorkerClient } from "../widget/worker-client.ts";
+import { type LedgerAction, loadActions, MAX_SAVED_ACTIONS, saveActions } from "./actions.ts";
 
-type Ledger = WorkerClient<LedgerProtocol>;
+type LedgerClient = WorkerClient<LedgerProtocol>;
 
-/** How long one statement of the console may take. Then its database is ended. */
-export const QUERY_MAX_MS = 10_000;
+/** The time limit for one console statement, after which the database is terminated. */
+export const QUERY_TIMEOUT_MS = 10_000;
 
-/** A ledger in this tab, with what was done to it since it started. */
-export type Session = {
-  /** Whether it began with the bytes that were deployed. */
+/** A ledger in this tab, with the actions performed on it since it started. */
+export type LedgerSession = {
+  /** Whether the initial state is byte-identical to the deployed snapshot. */
   readonly start:
     | { readonly tag: "same"; readonly bytes: number }
     | { readonly tag: "other" }
     | { readonly tag: "unknown" };
   /** Whether saved actions failed to replay and were discarded. */
   readonly dropped: boolean;
-  readonly actions: () => readonly Action[];
-  /** Asks without changing anything. */
-  readonly ask: Ledger["ask"];
+  readonly actions: () => readonly LedgerAction[];
+  /** Sends a request that changes nothing. */
+  readonly ask: LedgerClient["ask"];
   /** Runs an action, and saves it if it succeeds. */
-  readonly perform: <Tag extends Action["tag"]>(
-    action: Extract<Action, { readonly tag: Tag }>,
-  ) => Promise<LedgerAnswers[Tag]>;
-  /** Ends the database at once. Pending and later calls reject. */
+  readonly perform: <Tag extends LedgerAction["tag"]>(
+    action: Extract<LedgerAction, { readonly tag: Tag }>,
+  ) => Promise<LedgerResponses[Tag]>;
+  /** Terminates the database immediately. Pending and later calls reject. */
   readonly interrupt: () => void;
-  /** Repeats these steps on a new database, and goes on from there. */
-  readonly restart: (actions: readonly Action[]) => Promise<void>;
+  /** Replays these actions on a new database, and continues with that database. */
+  readonly restart: (actions: readonly LedgerAction[]) => Promise<void>;
 };
 
 /**
- * Opens the published ledger in a worker and replays this tab's saved actions. `deployed` is the published
- * book, if it could be fetched. Rejects with `NoAnswer`.
+ * Opens the published ledger in a worker and replays this tab's saved actions. `deployed` is the published snapshot,
+ * if it could be fetched. Rejects with `WorkerCallError`.
  */
 export async function openSession(
   deployed: Promise<string | undefined>,
-  opening: Opening,
-): Promise<Session> {
-  let actions = keptActions();
-  let { ledger, files } = await startLedger(ledgerFiles, opening);
-  const start = compared(await ledger.ask({ tag: "book" }), await deployed);
+  options: OpenDatabaseOptions,
+): Promise<LedgerSession> {
+  let actions = loadActions();
+  let { ledger, files } = await startLedger(ledgerFiles, options);
+  const start = compareWithDeployed(await ledger.ask({ tag: "book" }), await deployed);
   let dropped = false;
   try {
     for (const action of actions) await ledger.ask(action);
-    // Steps after which the ledger cannot be read would lock a reader out for good.
+    // Saved actions that make the ledger unreadable would otherwise lock the reader out permanently.
     await ledger.ask({ tag: "book" });
-  } catch (problem) {
-    if (opening.stopped.aborted) throw problem;
+  } catch (error) {
+    if (options.stopped.aborted) throw error;
     ledger.end();
     dropped = true;
     actions = [];
-    keepActions(actions);
-    ({ ledger, files } = await startLedger(files, opening));
+    saveActions(actions);
+    ({ ledger, files } = await startLedger(files, options));
   }
   return {
     start,
@@ -62,20 +62,20 @@ export async function openSession(
     actions: () => actions,
     ask: (call, options) => ledger.ask(call, options),
     perform: async (action) => {
-      const answer = await ledger.ask(action);
-      if (wentWell(answer) && actions.length < ACTIONS_MAX) {
+      const response = await ledger.ask(action);
+      if (isAccepted(response) && actions.length < MAX_SAVED_ACTIONS) {
         actions = [...actions, action];
-        keepActions(actions);
+        saveActions(actions);
       }
-      return answer;
+      return response;
     },
     interrupt: () => ledger.end(),
-    restart: async (repeated) => {
+    restart: async (actionsToReplay) => {
       ledger.end();
-      actions = repeated;
-      keepActions(actions);
-      const quietly = { onStage: () => undefined, stopped: new AbortController().signal };
-      ({ ledger, files } = await startLedger(files, quietly));
+      actions = actionsToReplay;
+      saveActions(actions);
+      const silentOptions = { onStage: () => undefined, stopped: new AbortController().signal };
+      ({ ledger, files } = await startLedger(files, silentOptions));
       for (const action of actions) await ledger.ask(action);
     },
   };
@@ -83,25 +83,28 @@ export async function openSession(
 
 async function startLedger(
   from: DatabaseFiles | LoadedFiles,
-  opening: Opening,
-): Promise<{ readonly ledger: Ledger; readonly files: LoadedFiles }> {
+  options: OpenDatabaseOptions,
+): Promise<{ readonly ledger: LedgerClient; readonly files: LoadedFiles }> {
   const worker = new Worker(new URL("../../workers/live-ledger.worker.ts", import.meta.url), {
     type: "module",
   });
-  const ledger = clientOf<LedgerProtocol>(worker, opening.stopped);
-  const files = await ledger.ask<"open">({ tag: "open", from }, openingOptions(opening));
+  const ledger = createWorkerClient<LedgerProtocol>(worker, options.stopped);
+  const files = await ledger.ask<"open">({ tag: "open", from }, toOpenCallOptions(options));
   return { ledger, files };
 }
 
-function compared(book: string, deployed: string | undefined): Session["start"] {
+function compareWithDeployed(
+  snapshot: string,
+  deployed: string | undefined,
+): LedgerSession["start"] {
   if (deployed === undefined) return { tag: "unknown" };
-  if (deployed !== book) return { tag: "other" };
-  return { tag: "same", bytes: new TextEncoder().encode(book).length };
+  if (deployed !== snapshot) return { tag: "other" };
+  return { tag: "same", bytes: new TextEncoder().encode(snapshot).length };
 }
 
-/** Returns whether an action was accepted. A refused action changes nothing and needs no replay. */
-function wentWell(answer: LedgerAnswers[Action["tag"]]): boolean {
-  if (!("ok" in answer)) return true;
-  if (!answer.ok) return false;
-  return !("value" in answer) || answer.value.every(({ outcome }) => outcome !== "refused");
+/** Returns whether an action was accepted. A rejected action changes nothing and needs no replay. */
+function isAccepted(response: LedgerResponses[LedgerAction["tag"]]): boolean {
+  if (!("ok" in response)) return true;
+  if (!response.ok) return false;
+  return !("value" in response) || response.value.every(({ outcome }) => outcome !== "refused");
 }

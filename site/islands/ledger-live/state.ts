@@ -1,73 +1,83 @@
-import type { BookGroup, BookJournal } from "@receipts/formats/ledger/book.ts";
+import type { SnapshotGroup, SnapshotJournal } from "@receipts/formats/ledger/snapshot.ts";
 import type { Attributes } from "../../markup/markup.ts";
-import type { LedgerAnswers } from "../../workers/live-ledger.messages.ts";
+import type { LedgerResponses } from "../../workers/live-ledger.messages.ts";
 import { pageLanguage } from "../widget/define.ts";
 import {
   button,
   type Content,
-  fill,
   line,
-  say,
+  setContent,
+  showStatus,
   statusArea,
   verdictLine,
 } from "../widget/elements.ts";
-import { failureOf, failureText, messageOf, NoAnswer } from "../widget/failure.ts";
-import { journalLink } from "./book-tables.ts";
-import { eventsText, newId } from "./events.ts";
-import { quoted } from "./layout.ts";
-import type { Session } from "./session.ts";
-import { terms, words } from "./words.ts";
+import {
+  formatFailure,
+  getErrorMessage,
+  toTaskFailure,
+  WorkerCallError,
+} from "../widget/failure.ts";
+import { formatEventsFile, newId } from "./events.ts";
+import { quotedMessage } from "./layout.ts";
+import { ledgerTerms, messages } from "./messages.ts";
+import type { LedgerSession } from "./session.ts";
+import { renderJournalLink } from "./snapshot-tables.ts";
 
-export type View = LedgerAnswers["view"];
+export type LiveLedgerView = LedgerResponses["view"];
 
 /** The state that all parts of the live ledger share. */
 export type LedgerState = {
-  readonly session: Session;
-  readonly view: () => View;
-  readonly group: () => BookGroup;
+  readonly session: LedgerSession;
+  readonly view: () => LiveLedgerView;
+  readonly group: () => SnapshotGroup;
   /**
    * Runs `work` and shows its outcome in `result`. Does nothing while other work is running. If the database
    * stops, reopens it and reports that.
    */
   readonly act: (result: HTMLElement, work: () => Promise<Content>) => Promise<void>;
   /** Reloads and redraws the ledger. Returns the new journals. */
-  readonly refresh: () => Promise<readonly BookJournal[]>;
+  readonly refresh: () => Promise<readonly SnapshotJournal[]>;
   /** Adds an id, a time and the group to an event, records it and returns the outcome. */
-  readonly record: (event: object) => Promise<Recorded>;
-  readonly relay: () => Promise<readonly BookJournal[]>;
+  readonly record: (event: object) => Promise<RecordResult>;
+  readonly relay: () => Promise<readonly SnapshotJournal[]>;
   /** Whether the relay delivers each event as soon as it is recorded. */
   readonly autoRelay: { value: boolean };
-  /** Called with each new view. */
-  readonly onView: (draw: (view: View, fresh: ReadonlySet<string>) => void) => void;
+  /** Registers a listener that is called with each new view. */
+  readonly onView: (
+    listener: (view: LiveLedgerView, newJournals: ReadonlySet<string>) => void,
+  ) => void;
 };
 
-export type Recorded = {
+export type RecordResult = {
   readonly lines: readonly HTMLElement[];
-  readonly journals: readonly BookJournal[];
+  readonly journals: readonly SnapshotJournal[];
 };
 
-export async function ledgerState(session: Session, host: HTMLElement): Promise<LedgerState> {
-  const drawings: ((view: View, fresh: ReadonlySet<string>) => void)[] = [];
-  const look = async (): Promise<View> => {
-    const { book, ...rest } = await session.ask({ tag: "view", language: pageLanguage });
+export async function createLedgerState(
+  session: LedgerSession,
+  host: HTMLElement,
+): Promise<LedgerState> {
+  const listeners: ((view: LiveLedgerView, newJournals: ReadonlySet<string>) => void)[] = [];
+  const fetchView = async (): Promise<LiveLedgerView> => {
+    const { book: snapshot, ...rest } = await session.ask({ tag: "view", language: pageLanguage });
     // A report may mention a currency that no row uses any more.
-    return { ...rest, book: { ...book, currencies: rest.currencies } };
+    return { ...rest, book: { ...snapshot, currencies: rest.currencies } };
   };
-  let view = await look();
+  let view = await fetchView();
   let busy = false;
 
-  const group = (): BookGroup => {
-    const [found] = view.book.groups;
-    if (found === undefined) throw new Error("the ledger has no group");
-    return found;
+  const group = (): SnapshotGroup => {
+    const [firstGroup] = view.book.groups;
+    if (firstGroup === undefined) throw new Error("the ledger has no group");
+    return firstGroup;
   };
   const refresh = async () => {
-    const known = new Set(group().journals.map(({ journal }) => journal));
-    view = await look();
-    const fresh = group().journals.filter(({ journal }) => !known.has(journal));
-    const names = new Set(fresh.map(({ journal }) => journal));
-    for (const draw of drawings) draw(view, names);
-    return fresh;
+    const knownIds = new Set(group().journals.map(({ journal }) => journal));
+    view = await fetchView();
+    const newJournals = group().journals.filter(({ journal }) => !knownIds.has(journal));
+    const newIds = new Set(newJournals.map(({ journal }) => journal));
+    for (const listener of listeners) listener(view, newIds);
+    return newJournals;
   };
   const relay = async () => {
     await session.perform({ tag: "relay", at: new Date().toISOString(), seed: newId() });
@@ -78,22 +88,22 @@ export async function ledgerState(session: Session, host: HTMLElement): Promise<
   return {
     ...shared,
     record: (event) => record(shared, event),
-    onView: (draw) => {
-      drawings.push(draw);
-      draw(view, new Set());
+    onView: (listener) => {
+      listeners.push(listener);
+      listener(view, new Set());
     },
     act: async (result, work) => {
       if (busy) return;
       busy = true;
       host.setAttribute("aria-busy", "true");
-      say(result, words.working);
+      showStatus(result, messages.working);
       try {
-        fill(result, await work());
-      } catch (problem) {
-        const outcome = await reopened(session, problem);
+        setContent(result, await work());
+      } catch (error) {
+        const outcome = await recoverFromError(session, error);
         await refresh().catch(() => undefined);
-        // Report last: a press is ignored until this work ends.
-        fill(result, outcome);
+        // Show the outcome last, because button presses are ignored until this work ends.
+        setContent(result, outcome);
       } finally {
         busy = false;
         host.removeAttribute("aria-busy");
@@ -102,65 +112,74 @@ export async function ledgerState(session: Session, host: HTMLElement): Promise<
   };
 }
 
-async function reopened(session: Session, problem: unknown): Promise<HTMLElement> {
-  if (!(problem instanceof NoAnswer)) {
-    return line(words.fault(messageOf(problem)));
+async function recoverFromError(session: LedgerSession, error: unknown): Promise<HTMLElement> {
+  if (!(error instanceof WorkerCallError)) {
+    return line(messages.unexpectedError(getErrorMessage(error)));
   }
-  const reasons = { stopped: words.byYou, tookTooLong: words.tooLong, broken: String };
-  const reasonOf = (thrown: unknown) => failureText(failureOf(thrown), reasons);
+  const reasons = {
+    stopped: messages.stoppedByReader,
+    tookTooLong: messages.timedOut,
+    broken: String,
+  };
+  const formatReason = (thrown: unknown) => formatFailure(toTaskFailure(thrown), reasons);
   try {
     await session.restart(session.actions());
-    return verdictLine("unknown", words.refused, words.gone(reasonOf(problem)));
-  } catch (again) {
-    return verdictLine("bad", words.bad, words.lost(reasonOf(again)));
+    return verdictLine(
+      "unknown",
+      messages.refused,
+      messages.databaseRestarted(formatReason(error)),
+    );
+  } catch (restartError) {
+    return verdictLine("bad", messages.bad, messages.databaseLost(formatReason(restartError)));
   }
 }
 
-type Shared = Pick<LedgerState, "session" | "group" | "refresh" | "relay" | "autoRelay">;
+type RecordContext = Pick<LedgerState, "session" | "group" | "refresh" | "relay" | "autoRelay">;
 
-async function record(page: Shared, event: object): Promise<Recorded> {
+async function record(page: RecordContext, event: object): Promise<RecordResult> {
   const { session, autoRelay } = page;
   const { group, name, members } = page.group();
-  const declared = {
+  const groupDeclaration = {
     id: group,
     name,
-    members: members.map(({ member, name: called }) => ({ id: member, name: called })),
+    members: members.map(({ member, name: memberName }) => ({ id: member, name: memberName })),
   };
-  const full = { id: newId(), at: new Date().toISOString(), group, ...event };
+  const fullEvent = { id: newId(), at: new Date().toISOString(), group, ...event };
   const recorded = await session.perform({
     tag: "record",
-    events: eventsText(declared, [full]),
+    events: formatEventsFile(groupDeclaration, [fullEvent]),
   });
-  if (!recorded.ok) return { lines: refusal(recorded.problem), journals: [] };
+  if (!recorded.ok) return { lines: createRejectionLines(recorded.problem), journals: [] };
   const [outcome] = recorded.value;
   if (outcome?.outcome === "refused") {
-    return { lines: refusal(outcome.message ?? ""), journals: [] };
+    return { lines: createRejectionLines(outcome.message ?? ""), journals: [] };
   }
-  if (outcome?.outcome === "replayed") return { lines: [line(words.known)], journals: [] };
+  if (outcome?.outcome === "replayed")
+    return { lines: [line(messages.duplicateEvent)], journals: [] };
   if (!autoRelay.value) {
     await page.refresh();
-    return { lines: [line(words.waits)], journals: [] };
+    return { lines: [line(messages.eventPending)], journals: [] };
   }
   const journals = await page.relay();
-  return { lines: journals.map(appendedLine), journals };
+  return { lines: journals.map(createAppendedLine), journals };
 }
 
-function refusal(message: string): readonly HTMLElement[] {
-  return [verdictLine("bad", words.refused, `${words.program} `), quoted(message)];
+function createRejectionLines(message: string): readonly HTMLElement[] {
+  return [verdictLine("bad", messages.refused, `${messages.program} `), quotedMessage(message)];
 }
 
-function appendedLine({ sequence, kind, title, postings }: BookJournal): HTMLElement {
-  const text = words.appended(
+function createAppendedLine({ sequence, kind, title, postings }: SnapshotJournal): HTMLElement {
+  const text = messages.appended(
     sequence,
-    terms.journals[kind],
-    terms.title(title ?? ""),
+    ledgerTerms.journals[kind],
+    ledgerTerms.title(title ?? ""),
     postings.length,
   );
-  return line([text, " ", journalLink(sequence, words.show)]);
+  return line([text, " ", renderJournalLink(sequence, messages.show)]);
 }
 
 /** Creates a status area, and a function that makes buttons whose outcome appears in it. */
-export function actionArea({ act }: LedgerState) {
+export function createActionArea({ act }: LedgerState) {
   const result = statusArea();
   const action = (label: string, work: () => Promise<Content>, attributes: Attributes = {}) =>
     button(label, attributes, () => act(result, work));

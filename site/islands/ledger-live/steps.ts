@@ -1,5 +1,5 @@
-/** The prepared story, in its order. */
-export const stepNames = [
+/** The steps of the guided tour, in order. */
+export const tourStepNames = [
   "spend",
   "amend",
   "remove",
@@ -14,4 +14,4 @@ export const stepNames = [
   "remains",
 ] as const;
 
-export type StepName = (typeof stepNames)[number];
+export type TourStepName = (typeof tourStepNames)[number];

@@ -1,93 +1,98 @@
 import { buttonRow, element, line, verdictLine } from "../widget/elements.ts";
-import { checkbox, dateInput, field, offer, select, textInput } from "../widget/fields.ts";
-import { eventsText, minorOf, newId } from "./events.ts";
-import { currencySelect, exponentIn, problemLine } from "./expense-form.ts";
-import { fieldRow, formPart } from "./layout.ts";
-import { actionArea, type LedgerState } from "./state.ts";
-import { words } from "./words.ts";
+import { checkbox, dateInput, field, select, setOptions, textInput } from "../widget/fields.ts";
+import { formatEventsFile, newId, parseMinorUnits } from "./events.ts";
+import { createAmountErrorLine, createCurrencySelect, getExponent } from "./expense-form.ts";
+import { fieldRow, formSection } from "./layout.ts";
+import { messages } from "./messages.ts";
+import { createActionArea, type LedgerState } from "./state.ts";
 
 /** Creates the form that records a payment or forgives a debt. */
-export function transfers(page: LedgerState): HTMLElement {
-  const [from, to, currency] = [select(), select(), currencySelect(page)];
+export function createTransferForm(page: LedgerState): HTMLElement {
+  const [from, to, currency] = [select(), select(), createCurrencySelect(page)];
   const amount = textInput("decimal");
   const date = dateInput();
-  const { result, action } = actionArea(page);
+  const { result, action } = createActionArea(page);
   page.onView(() => {
     const members = page.group().members.map(({ member, name }) => ({ value: member, text: name }));
-    offer(from, members);
-    offer(to, members);
+    setOptions(from, members);
+    setOptions(to, members);
   });
   to.selectedIndex = to.length - 1;
-  const send = (about: () => object) => async () => {
-    const typed = { name: words.amount, text: amount.value, currency: currency.value };
-    const exponent = Number(exponentIn(page, typed.currency));
-    const minor = minorOf(typed.text, exponent);
-    if (minor === undefined) return problemLine({ ...typed, exponent });
-    const sum = { currency: typed.currency, minor: minor.toString() };
-    return (await page.record({ ...about(), date: date.value, amount: sum })).lines;
+  const createSubmitHandler = (createEvent: () => object) => async () => {
+    const input = { name: messages.amount, text: amount.value, currency: currency.value };
+    const exponent = Number(getExponent(page, input.currency));
+    const minor = parseMinorUnits(input.text, exponent);
+    if (minor === undefined) return createAmountErrorLine({ ...input, exponent });
+    const money = { currency: input.currency, minor: minor.toString() };
+    return (await page.record({ ...createEvent(), date: date.value, amount: money })).lines;
   };
-  const pay = send(() => ({
+  const pay = createSubmitHandler(() => ({
     type: "settlement.recorded",
     settlement: newId(),
     from: from.value,
     to: to.value,
   }));
-  const letGo = send(() => ({
+  const writeOff = createSubmitHandler(() => ({
     type: "write_off.recorded",
     writeOff: newId(),
     debtor: from.value,
     creditor: to.value,
   }));
-  return formPart(
-    words.transfer,
+  return formSection(
+    messages.transfer,
     fieldRow(
-      field(words.from, from),
-      field(words.to, to),
-      field(words.amount, amount),
-      field(words.currency, currency),
-      field(words.when, date),
+      field(messages.from, from),
+      field(messages.to, to),
+      field(messages.amount, amount),
+      field(messages.currency, currency),
+      field(messages.date, date),
     ),
-    buttonRow(action(words.pay, pay), action(words.letGo, letGo)),
+    buttonRow(action(messages.pay, pay), action(messages.writeOff, writeOff)),
     result,
   );
 }
 
 /** Creates the form that adds a member. */
-export function joining(page: LedgerState): HTMLElement {
+export function createMemberForm(page: LedgerState): HTMLElement {
   const { session } = page;
   const name = textInput();
-  const { result, action } = actionArea(page);
+  const { result, action } = createActionArea(page);
   const join = async () => {
-    const { group, name: called } = page.group();
+    const { group, name: groupName } = page.group();
     const member = { id: newId(), name: name.value.trim() };
-    const events = eventsText({ id: group, name: called, members: [member] }, []);
+    const events = formatEventsFile({ id: group, name: groupName, members: [member] }, []);
     const recorded = await session.perform({ tag: "record", events });
-    if (!recorded.ok) return [verdictLine("bad", words.refused, recorded.problem)];
+    if (!recorded.ok) return [verdictLine("bad", messages.refused, recorded.problem)];
     name.value = "";
     await page.refresh();
-    return [line(words.joined(member.name))];
+    return [line(messages.joined(member.name))];
   };
-  return formPart(
-    words.newMember,
-    fieldRow(field(words.name, name)),
-    buttonRow(action(words.join, join)),
+  return formSection(
+    messages.newMember,
+    fieldRow(field(messages.name, name)),
+    buttonRow(action(messages.join, join)),
     result,
   );
 }
 
 /** Creates the switch for automatic delivery, and a button that delivers once. */
-export function relaying(page: LedgerState): HTMLElement {
+export function createRelayForm(page: LedgerState): HTMLElement {
   const { autoRelay } = page;
-  const { result, action } = actionArea(page);
+  const { result, action } = createActionArea(page);
   const box = checkbox(autoRelay.value);
-  const label = element("label", "check", box, " ", words.autoRelay);
+  const label = element("label", "check", box, " ", messages.autoRelay);
   box.addEventListener("change", () => {
     autoRelay.value = box.checked;
   });
-  const hand = async () => {
+  const deliver = async () => {
     const { undelivered } = page.view().status;
     await page.relay();
-    return [line(words.handed(undelivered))];
+    return [line(messages.deliveredCount(undelivered))];
   };
-  return formPart(words.relay, line(label), buttonRow(action(words.hand, hand)), result);
+  return formSection(
+    messages.relay,
+    line(label),
+    buttonRow(action(messages.deliver, deliver)),
+    result,
+  );
 }

@@ -1,81 +1,83 @@
-import type { Choices } from "../../views/race/orders.ts";
-import { racePart, racePartNames } from "../../views/race/race-parts.ts";
-import { clearestOrder, levelAt } from "../../views/race/shown-race.ts";
-import { shareLink } from "../editing/share-link.ts";
-import { pageLanguage, partOf } from "../widget/define.ts";
-import { fill } from "../widget/elements.ts";
-import { type Acts, canTake, perform, playerIn } from "./player.ts";
+import type { StepChoices } from "../../views/race/interleavings.ts";
+import { racePartNames, renderRacePart } from "../../views/race/race-parts.ts";
+import { getExampleInterleaving, getLevel } from "../../views/race/race-view.ts";
+import { copyShareLink } from "../editing/share-link.ts";
+import { pageLanguage, queryRequired } from "../widget/define.ts";
+import { setContent } from "../widget/elements.ts";
+import { areChoicesValid, type CommandHandlers, createPlayer, dispatchCommand } from "./player.ts";
 import { decodeRaceLink, encodeRaceLink } from "./race-link.ts";
-import { type Scene, scenesOf } from "./scenes.ts";
+import { loadRaceVariants, type RaceVariant } from "./variants.ts";
 
 export type RacePlayer = {
-  /** Does what a control says: `go 1`, `undo`, `again`, `level 2`, `order 7`, … */
-  readonly act: (what: string) => void;
+  /** Executes a control's command: `go 1`, `undo`, `again`, `level 2`, `order 7`, … */
+  readonly dispatch: (command: string) => void;
 };
 
-/** The pause between turns during playback. */
+/** The pause between steps during playback. */
 const stepMilliseconds = 420;
 
-/** Fetches the recorded answers and makes the rendered race playable. Rejects if the fetch fails. */
+/** Fetches the recorded results and makes the rendered race playable. Rejects if the fetch fails. */
 export async function playRace(host: HTMLElement): Promise<RacePlayer> {
-  const scenes = await scenesOf(host, pageLanguage);
-  const first = scenes.find(({ radio }) => radio.defaultChecked) ?? scenes[0];
+  const variants = await loadRaceVariants(host, pageLanguage);
+  const first = variants.find(({ radio }) => radio.defaultChecked) ?? variants[0];
   if (first === undefined) throw new Error("a race without a level");
-  const player = playerIn(host, first, (moment) =>
-    racePartNames.map((part) => [part, racePart(part, moment, "played")]),
+  const player = createPlayer(host, first, (playerState) =>
+    racePartNames.map((part) => [part, renderRacePart(part, playerState, "played")]),
   );
   let current = first;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
-  const status = partOf(host, "[data-part=says]");
-  const choose = (scene: Scene | undefined, choices?: Choices): void => {
-    if (scene === undefined) return;
-    scene.radio.checked = true;
-    current = scene;
-    player.open(scene.shown, scene.level, choices);
+  const status = queryRequired(host, "[data-part=says]");
+  const selectVariant = (variant: RaceVariant | undefined, choices?: StepChoices): void => {
+    if (variant === undefined) return;
+    variant.radio.checked = true;
+    current = variant;
+    player.open(variant.view, variant.level, choices);
   };
-  /** Shows the first `taken` turns at once, then plays the rest one by one. */
-  const takeAll = (choices: Choices, taken: number): void => {
-    player.show({ choices: choices.slice(0, taken) });
-    if (taken < choices.length) {
-      timer = setTimeout(() => takeAll(choices, taken + 1), stepMilliseconds);
+  /** Shows the first `shownCount` steps at once, then plays the rest one by one. */
+  const playSteps = (choices: StepChoices, shownCount: number): void => {
+    player.show({ choices: choices.slice(0, shownCount) });
+    if (shownCount < choices.length) {
+      timer = setTimeout(() => playSteps(choices, shownCount + 1), stepMilliseconds);
     }
   };
-  const follow = (): void => {
-    const read = decodeRaceLink(location.hash.slice(1));
-    if (read.tag === "none") return;
-    const link = read.tag === "link" ? read.link : undefined;
-    const scene = scenes.find(
-      (it) => it.run === link?.run && levelAt(it.shown.race, it.level).level === link.level,
+  const followLink = (): void => {
+    const decoded = decodeRaceLink(location.hash.slice(1));
+    if (decoded.tag === "none") return;
+    const link = decoded.tag === "link" ? decoded.link : undefined;
+    const variant = variants.find(
+      (candidate) =>
+        candidate.run === link?.run &&
+        getLevel(candidate.view.race, candidate.level).level === link.level,
     );
-    if (!link || !scene || !canTake(scene.shown, scene.level, link.choices)) {
-      fill(status, current.shown.words.badLink);
+    if (!link || !variant || !areChoicesValid(variant.view, variant.level, link.choices)) {
+      setContent(status, current.view.messages.badLink);
       return;
     }
-    choose(scene, link.choices);
+    selectVariant(variant, link.choices);
     host.scrollIntoView({ block: "start" });
   };
   const share = async (): Promise<void> => {
-    const { level } = levelAt(current.shown.race, current.level);
-    const { choices } = player.now().state;
-    fill(status, await shareLink(encodeRaceLink({ run: current.run, level, choices })));
+    const { level } = getLevel(current.view.race, current.level);
+    const { choices } = player.getState().state;
+    setContent(status, await copyShareLink(encodeRaceLink({ run: current.run, level, choices })));
   };
 
-  const acts: Acts = {
-    ...player.acts,
-    level: (at) => choose(scenes[Number(at)]),
+  const handlers: CommandHandlers = {
+    ...player.handlers,
+    level: (index) => selectVariant(variants[Number(index)]),
     clearest: () => {
-      const choices = clearestOrder(current.shown, current.level);
-      const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
-      takeAll(choices, isStill ? choices.length : 0);
+      const choices = getExampleInterleaving(current.view, current.level);
+      const prefersReducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
+      playSteps(choices, prefersReducedMotion ? choices.length : 0);
     },
     link: () => void share(),
-    follow,
+    follow: followLink,
   };
   return {
-    act: (what) => {
+    dispatch: (command) => {
       clearTimeout(timer);
-      perform(acts, what);
+      dispatchCommand(handlers, command);
     },
   };
 }

@@ -1,92 +1,97 @@
 import type { Markup } from "../../markup/markup.ts";
-import { type Choices, turnsOf } from "../../views/race/orders.ts";
+import { resolveSteps, type StepChoices } from "../../views/race/interleavings.ts";
 import {
-  levelAt,
-  type Moment,
-  momentOf,
+  getLevel,
+  getPlayerState,
+  type PlayerState,
   type RaceState,
-  type ShownRace,
-} from "../../views/race/shown-race.ts";
-import { partOf } from "../widget/define.ts";
-import { fill } from "../widget/elements.ts";
+  type RaceView,
+} from "../../views/race/race-view.ts";
+import { queryRequired } from "../widget/define.ts";
+import { setContent } from "../widget/elements.ts";
 
 /** The handlers of controls, by the first word of `data-does`. The second word is the argument. */
-export type Acts = Readonly<Record<string, (value: string) => void>>;
+export type CommandHandlers = Readonly<Record<string, (value: string) => void>>;
 
 /** The state of a race in a page. The site and the report of `yichus race` each add their own controls. */
-export type Player = {
-  readonly now: () => Moment;
+export type PlayerCore = {
+  readonly getState: () => PlayerState;
   readonly show: (next: Partial<RaceState>) => void;
-  /** Switches to a level, and forgets the orders that were tried. */
-  readonly open: (shown: ShownRace, level: number, choices?: Choices) => void;
-  readonly acts: Acts;
+  /** Switches to an isolation level, and forgets which interleavings were tried. */
+  readonly open: (view: RaceView, level: number, choices?: StepChoices) => void;
+  readonly handlers: CommandHandlers;
 };
 
 /** Renders the content of each `data-part` element. */
-export type Parts = (moment: Moment) => readonly (readonly [name: string, content: Markup])[];
+export type PartRenderer = (
+  playerState: PlayerState,
+) => readonly (readonly [name: string, content: Markup])[];
 
 /** Creates a player that redraws the parts of `host` after each change. */
-export function playerIn(
+export function createPlayer(
   host: HTMLElement,
-  first: { readonly shown: ShownRace; readonly level: number },
-  parts: Parts,
-): Player {
-  let { shown } = first;
-  let state: RaceState = { level: first.level, choices: [], tried: new Set(), isRevealed: false };
-  const now = (): Moment => momentOf(shown, state);
+  initial: { readonly view: RaceView; readonly level: number },
+  parts: PartRenderer,
+): PlayerCore {
+  let { view } = initial;
+  let state: RaceState = { level: initial.level, choices: [], tried: new Set(), isRevealed: false };
+  const getState = (): PlayerState => getPlayerState(view, state);
   const show = (next: Partial<RaceState>): void => {
-    state = withTried(shown, { ...state, ...next });
-    draw(host, parts(now()));
+    state = markTried(view, { ...state, ...next });
+    draw(host, parts(getState()));
   };
   return {
-    now,
+    getState,
     show,
     open: (race, level, choices = []) => {
-      shown = race;
+      view = race;
       show({ level, choices, tried: new Set() });
     },
-    acts: {
-      go: (who) => {
-        const choices = [...state.choices, Number(who)];
-        // Ignore a transaction that cannot move. Its button says why.
-        if (canTake(shown, state.level, choices)) show({ choices });
+    handlers: {
+      go: (participantIndex) => {
+        const choices = [...state.choices, Number(participantIndex)];
+        // Ignore a transaction that cannot take a step. Its button shows the reason.
+        if (areChoicesValid(view, state.level, choices)) show({ choices });
       },
       undo: () => show({ choices: state.choices.slice(0, -1) }),
       again: () => show({ choices: [] }),
-      order: (number) => show({ choices: now().orders.orderAt(BigInt(number)) }),
+      order: (number) => show({ choices: getState().interleavings.getAt(BigInt(number)) }),
       reveal: () => show({ isRevealed: true }),
     },
   };
 }
 
-/** Does what a control says: `go 1`, `undo`, `again`, `level 2`, `order 7`, … */
-export function perform(acts: Acts, what: string): void {
-  const [does = "", value = ""] = what.split(" ");
-  acts[does]?.(value);
+/** Executes a control's command: `go 1`, `undo`, `again`, `level 2`, `order 7`, … */
+export function dispatchCommand(handlers: CommandHandlers, command: string): void {
+  const [commandName = "", value = ""] = command.split(" ");
+  handlers[commandName]?.(value);
 }
 
-export function canTake({ race }: ShownRace, level: number, choices: Choices): boolean {
-  return turnsOf(race, levelAt(race, level).start, choices) !== undefined;
+export function areChoicesValid({ race }: RaceView, level: number, choices: StepChoices): boolean {
+  return resolveSteps(race, getLevel(race, level).start, choices) !== undefined;
 }
 
-/** Adds the current order to the tried ones if it is complete. */
-function withTried(shown: ShownRace, state: RaceState): RaceState {
-  const { next, orders } = momentOf(shown, state);
+/** Adds the current interleaving to the tried ones if it is complete. */
+function markTried(view: RaceView, state: RaceState): RaceState {
+  const { next, interleavings } = getPlayerState(view, state);
   if (next.length > 0) return state;
-  return { ...state, tried: new Set([...state.tried, orders.firstWith(state.choices)]) };
+  return {
+    ...state,
+    tried: new Set([...state.tried, interleavings.findFirstWithPrefix(state.choices)]),
+  };
 }
 
 /** Redraws the parts, and keeps the focus on the same control. */
-function draw(host: HTMLElement, parts: ReturnType<Parts>): void {
+function draw(host: HTMLElement, parts: ReturnType<PartRenderer>): void {
   const focused = host.contains(document.activeElement) ? document.activeElement : null;
-  const does = focused instanceof HTMLElement ? focused.dataset["does"] : undefined;
+  const focusedCommand = focused instanceof HTMLElement ? focused.dataset["does"] : undefined;
   for (const [name, content] of parts) {
-    const place = partOf(host, `[data-part=${name}]`);
+    const container = queryRequired(host, `[data-part=${name}]`);
     // Replacing a slider would interrupt a drag.
-    const slider = place.querySelector("input[type=range]");
-    if (slider === null || slider !== document.activeElement) fill(place, content);
+    const slider = container.querySelector("input[type=range]");
+    if (slider === null || slider !== document.activeElement) setContent(container, content);
   }
-  if (does !== undefined && focused?.isConnected === false) {
-    host.querySelector<HTMLElement>(`:is(button, input)[data-does="${does}"]`)?.focus();
+  if (focusedCommand !== undefined && focused?.isConnected === false) {
+    host.querySelector<HTMLElement>(`:is(button, input)[data-does="${focusedCommand}"]`)?.focus();
   }
 }

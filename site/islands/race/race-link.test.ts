@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { decodeRaceLink, encodeRaceLink } from "./race-link.ts";
 
-test("a link carries run, level and turns, and nothing is lost on the way", () => {
+test("a share link round-trips the run, the isolation level and the steps", () => {
   const link = { run: "race/last-ticket", level: "read committed", choices: [0, 1, 11, 0] };
   const fragment = encodeRaceLink(link);
   expect(fragment).toBe("r1:run=race/last-ticket&level=read-committed&turns=01b0");
@@ -17,7 +17,7 @@ test.each([
   ["r1:run=a&level=b&turns=0-1", "malformed"],
   ["r1:run=a&run=a&level=b", "malformed"],
   [`r1:run=a&level=b&turns=${"0".repeat(9000)}`, "too long"],
-])("%.40s: %s", (fragment, outcome) => {
-  const read = decodeRaceLink(fragment);
-  expect(read.tag === "refused" ? read.why : read.tag).toBe(outcome);
+])('decodes the fragment "%.40s" as %s', (fragment, outcome) => {
+  const decoded = decodeRaceLink(fragment);
+  expect(decoded.tag === "refused" ? decoded.why : decoded.tag).toBe(outcome);
 });

@@ -1,42 +1,46 @@
-import type { Choices } from "../../views/race/orders.ts";
-import { fieldsOf, fragmentOf, type Refusal } from "../editing/fragment-fields.ts";
+import type { StepChoices } from "../../views/race/interleavings.ts";
+import {
+  encodeFragmentFields,
+  type FragmentError,
+  parseFragmentFields,
+} from "../editing/fragment-fields.ts";
 
 /**
- * The state in a share link: `r1:run=race/last-ticket&level=read-committed&turns=0110`. Each turn is the
- * index of a transaction.
+ * The state in a share link: `r1:run=race/last-ticket&level=read-committed&turns=0110`. Each character of `turns` is
+ * the index of the transaction that takes that step.
  */
 export type RaceLink = {
   readonly run: string;
   readonly level: string;
-  readonly choices: Choices;
+  readonly choices: StepChoices;
 };
 
 export type DecodedRaceLink =
   | { readonly tag: "none" }
   | { readonly tag: "link"; readonly link: RaceLink }
-  | { readonly tag: "refused"; readonly why: Refusal };
+  | { readonly tag: "refused"; readonly why: FragmentError };
 
 const format = "r1:";
-const names: ReadonlySet<string> = new Set(["run", "level", "turns"]);
+const fieldNames: ReadonlySet<string> = new Set(["run", "level", "turns"]);
 
 /** Returns the fragment, or undefined if it would be too long for a link. */
 export function encodeRaceLink({ run, level, choices }: RaceLink): string | undefined {
   const fields = [
     ["run", run],
     ["level", level.replaceAll(" ", "-")],
-    ["turns", choices.map((who) => who.toString(36)).join("")],
+    ["turns", choices.map((participantIndex) => participantIndex.toString(36)).join("")],
   ] as const;
-  return fragmentOf(format, fields);
+  return encodeFragmentFields(format, fields);
 }
 
-/** Parses an untrusted fragment. The caller checks that the race allows the turns. */
+/** Parses an untrusted fragment. The caller checks that the race allows the steps. */
 export function decodeRaceLink(fragment: string): DecodedRaceLink {
-  const read = fieldsOf(fragment, format, (name) => names.has(name));
-  if (read.tag !== "fields") return read;
-  const { run, level, turns = "" } = Object.fromEntries(read.fields);
+  const parsed = parseFragmentFields(fragment, format, (name) => fieldNames.has(name));
+  if (parsed.tag !== "fields") return parsed;
+  const { run, level, turns = "" } = Object.fromEntries(parsed.fields);
   if (run === undefined || level === undefined || !/^[0-9a-z]*$/.test(turns)) {
     return { tag: "refused", why: "malformed" };
   }
-  const choices = [...turns].map((who) => Number.parseInt(who, 36));
+  const choices = [...turns].map((participantIndex) => Number.parseInt(participantIndex, 36));
   return { tag: "link", link: { run, level: level.replaceAll("-", " "), choices } };
 }

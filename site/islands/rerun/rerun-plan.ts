@@ -1,4 +1,4 @@
-/** What the page knows of a run that a browser can repeat. */
+/** The data that a page embeds for a run that a browser can repeat. */
 export type RerunPlan = {
   readonly worker: "solver" | "ledger";
   readonly args: readonly string[];
@@ -16,35 +16,35 @@ export type PlannedFile = {
   readonly sha256: string;
 };
 
-/** The part of a manifest's row that a rerun needs, with every digest there. */
-export type PlannedRun = {
+/** The fields of a manifest entry that a rerun needs, with all digests present. */
+export type RerunnableRun = {
   readonly id: string;
   readonly directory: string;
   readonly command: readonly string[];
   readonly exitCode: number;
-  readonly materials: readonly Digested[];
-  readonly products: readonly Digested[];
+  readonly materials: readonly NamedDigest[];
+  readonly products: readonly NamedDigest[];
   /** The output streams: `stdout`, `stderr`. */
-  readonly byproducts: readonly Digested[];
-  /** Which program of the page repeats it: `solver` or `ledger`. */
+  readonly byproducts: readonly NamedDigest[];
+  /** The worker that repeats the run: `solver` or `ledger`. */
   readonly worker?: string | undefined;
 };
 
-type Digested = { readonly name: string; readonly sha256: string };
+type NamedDigest = { readonly name: string; readonly sha256: string };
 
-/** Returns the command and file addresses for repeating a run of the site at `base`. */
-export function planOf(run: PlannedRun, base: string): RerunPlan {
-  const said = run.byproducts.map(({ name, sha256 }) => ({ name: `${name}.txt`, sha256 }));
+/** Returns the command and file URLs for repeating a run of the site at `base`. */
+export function createRerunPlan(run: RerunnableRun, base: string): RerunPlan {
+  const streams = run.byproducts.map(({ name, sha256 }) => ({ name: `${name}.txt`, sha256 }));
   return {
     worker: run.worker === "ledger" ? "ledger" : "solver",
     args: run.command.slice(1),
     exitCode: run.exitCode,
     inputs: run.materials.map(({ name, sha256 }) => ({
-      name: fromFolder(run.directory, name),
+      name: toRelativePath(run.directory, name),
       url: `${base}sources/${name}`,
       sha256,
     })),
-    products: [...run.products, ...said].map(({ name, sha256 }) => ({
+    products: [...run.products, ...streams].map(({ name, sha256 }) => ({
       name,
       url: `${base}artifacts/${run.id}/${name}`,
       sha256,
@@ -52,11 +52,13 @@ export function planOf(run: PlannedRun, base: string): RerunPlan {
   };
 }
 
-/** Returns `path` relative to `folder`. Both are given from the repository root. */
-export function fromFolder(folder: string, path: string): string {
-  const at = folder.split("/");
-  const to = path.split("/");
-  const differs = at.findIndex((part, index) => part !== to[index]);
-  const shared = differs === -1 ? at.length : differs;
-  return [...at.slice(shared).map(() => ".."), ...to.slice(shared)].join("/");
+/** Returns `path` relative to `directory`. Both arguments are relative to the repository root. */
+export function toRelativePath(directory: string, path: string): string {
+  const fromParts = directory.split("/");
+  const toParts = path.split("/");
+  const firstDifference = fromParts.findIndex((part, index) => part !== toParts[index]);
+  const commonLength = firstDifference === -1 ? fromParts.length : firstDifference;
+  return [...fromParts.slice(commonLength).map(() => ".."), ...toParts.slice(commonLength)].join(
+    "/",
+  );
 }

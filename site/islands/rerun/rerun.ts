@@ -1,19 +1,19 @@
-import type { Finished } from "@receipts/command-line/run-over-files.ts";
+import type { CommandResult } from "@receipts/command-line/run-in-memory.ts";
 import { sha256Hex } from "@receipts/formats/text/digest.ts";
-import { type Failure, failureOf, messageOf } from "../widget/failure.ts";
+import { getErrorMessage, type TaskFailure, toTaskFailure } from "../widget/failure.ts";
 import { fetchBytes } from "../widget/load.ts";
-import { type Comparison, compareBytes } from "./compare-bytes.ts";
+import { compareBytes, type FileComparison } from "./compare-bytes.ts";
 import type { PlannedFile, RerunPlan } from "./rerun-plan.ts";
 import { runInWorker } from "./run-in-worker.ts";
 
 /** The findings of a rerun that finished. */
 export type RerunReport = {
-  /** Files that the host does not serve as the build made them. */
+  /** The files whose served content differs from what the build produced. */
   readonly servedOtherwise: readonly { readonly file: PlannedFile; readonly sha256: string }[];
   readonly exitCode: number;
   readonly stderr: string;
-  readonly comparisons: readonly Comparison[];
-  /** Products of the deployed run that were not written here. */
+  readonly comparisons: readonly FileComparison[];
+  /** The outputs of the deployed run that the rerun did not write. */
   readonly missing: readonly string[];
 };
 
@@ -22,90 +22,90 @@ export type RerunResult =
   | { readonly tag: "unknown"; readonly reason: UnknownReason };
 
 export type UnknownReason =
-  | Failure
+  | TaskFailure
   | { readonly tag: "insecure" }
   | { readonly tag: "unreachable"; readonly message: string };
 
-export type RerunTools = {
+export type RerunOptions = {
   readonly limitMilliseconds: number;
   readonly onStage: (stage: string) => void;
   readonly stopped: AbortSignal;
-  /** Texts that a reader put in the place of inputs, by name. */
+  /** The reader's replacements for input files, by name. */
   readonly instead?: ReadonlyMap<string, string>;
-  /** Runs the command; in a new worker when left out. */
+  /** The function that runs the command. By default it runs in a new worker. */
   readonly run?: typeof runInWorker;
 };
 
 /** Runs the plan in a worker and compares the outputs. Returns failures as "unknown" instead of rejecting. */
-export async function rerun(plan: RerunPlan, tools: RerunTools): Promise<RerunResult> {
+export async function rerun(plan: RerunPlan, options: RerunOptions): Promise<RerunResult> {
   if (!globalThis.isSecureContext) return { tag: "unknown", reason: { tag: "insecure" } };
-  tools.onStage("fetching");
-  const fetched = await fetchAll([...plan.inputs, ...plan.products], tools.stopped);
+  options.onStage("fetching");
+  const fetched = await fetchAll([...plan.inputs, ...plan.products], options.stopped);
   if (fetched.tag !== "files") return { tag: "unknown", reason: fetched };
   const inputs = fetched.files.slice(0, plan.inputs.length);
-  const products = fetched.files.slice(plan.inputs.length);
-  tools.onStage("running");
+  const outputs = fetched.files.slice(plan.inputs.length);
+  options.onStage("running");
   try {
     const request = {
       args: plan.args,
       files: inputs.map(({ file, bytes }) => ({
         name: file.name,
-        text: tools.instead?.get(file.name) ?? decode(bytes),
+        text: options.instead?.get(file.name) ?? decode(bytes),
       })),
     };
-    const finished = await (tools.run ?? runInWorker)(plan.worker, request, tools);
-    tools.onStage("comparing");
-    return { tag: "report", report: await reportOn(finished, inputs, products) };
-  } catch (problem) {
-    return { tag: "unknown", reason: failureOf(problem) };
+    const result = await (options.run ?? runInWorker)(plan.worker, request, options);
+    options.onStage("comparing");
+    return { tag: "report", report: await buildReport(result, inputs, outputs) };
+  } catch (error) {
+    return { tag: "unknown", reason: toTaskFailure(error) };
   }
 }
 
-type Fetched = { readonly file: PlannedFile; readonly bytes: Uint8Array<ArrayBuffer> };
+type FetchedFile = { readonly file: PlannedFile; readonly bytes: Uint8Array<ArrayBuffer> };
 
 async function fetchAll(
   files: readonly PlannedFile[],
   signal: AbortSignal,
-): Promise<{ readonly tag: "files"; readonly files: readonly Fetched[] } | UnknownReason> {
+): Promise<{ readonly tag: "files"; readonly files: readonly FetchedFile[] } | UnknownReason> {
   try {
     return { tag: "files", files: await Promise.all(files.map((file) => fetchOne(file, signal))) };
-  } catch (problem) {
+  } catch (error) {
     if (signal.aborted) return { tag: "stopped" };
-    return { tag: "unreachable", message: messageOf(problem) };
+    return { tag: "unreachable", message: getErrorMessage(error) };
   }
 }
 
-async function fetchOne(file: PlannedFile, signal: AbortSignal): Promise<Fetched> {
+async function fetchOne(file: PlannedFile, signal: AbortSignal): Promise<FetchedFile> {
   return { file, bytes: await fetchBytes(file.url, { signal, cache: "no-cache" }) };
 }
 
-async function reportOn(
-  finished: Finished,
-  inputs: readonly Fetched[],
-  products: readonly Fetched[],
+async function buildReport(
+  result: CommandResult,
+  inputs: readonly FetchedFile[],
+  outputs: readonly FetchedFile[],
 ): Promise<RerunReport> {
   const digests = await Promise.all(
-    [...inputs, ...products].map(async ({ file, bytes }) => ({
+    [...inputs, ...outputs].map(async ({ file, bytes }) => ({
       file,
       sha256: await sha256Hex(bytes),
     })),
   );
-  const written = new Map([
-    ...finished.files.map(({ name, text }) => [name, text] as const),
-    ["stdout.txt", finished.stdout] as const,
-    ["stderr.txt", finished.stderr] as const,
+  const actualTexts = new Map([
+    ...result.files.map(({ name, text }) => [name, text] as const),
+    ["stdout.txt", result.stdout] as const,
+    ["stderr.txt", result.stderr] as const,
   ]);
-  const compared = products.filter(({ file }) => written.has(file.name));
+  const compared = outputs.filter(({ file }) => actualTexts.has(file.name));
   return {
     servedOtherwise: digests.filter(({ file, sha256 }) => sha256 !== file.sha256),
-    exitCode: finished.exitCode,
-    stderr: finished.stderr,
+    exitCode: result.exitCode,
+    stderr: result.stderr,
     comparisons: await Promise.all(
       compared.map(({ file, bytes }) =>
-        compareBytes(file.name, bytes, new TextEncoder().encode(written.get(file.name))),
+        compareBytes(file.name, bytes, new TextEncoder().encode(actualTexts.get(file.name))),
       ),
     ),
-    missing: products.map(({ file }) => file.name).filter((name) => !written.has(name)),
+    missing: outputs.map(({ file }) => file.name).filter((name) => !actualTexts.has(name)),
   };
 }
 

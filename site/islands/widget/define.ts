@@ -1,6 +1,6 @@
-import { languageOf } from "../../i18n/language.ts";
+import { parseLanguage } from "../../i18n/language.ts";
 
-export const pageLanguage = languageOf(document.documentElement.lang);
+export const pageLanguage = parseLanguage(document.documentElement.lang);
 
 /**
  * Defines a custom element that shows itself and calls `mount` when it enters the page. Elements that are
@@ -18,12 +18,12 @@ export function defineWidget(name: string, mount: (host: HTMLElement) => void): 
   );
 }
 
-/** Returns an element that the build put into a widget. Throws if it is missing. */
-export function partOf<Part extends HTMLElement = HTMLElement>(
+/** Returns an element that the build rendered inside a widget. Throws if it is missing. */
+export function queryRequired<ElementType extends HTMLElement = HTMLElement>(
   host: ParentNode,
   selector: string,
-): Part {
-  const part = host.querySelector<Part>(selector);
-  if (part === null) throw new Error(`the widget has no ${selector}`);
-  return part;
+): ElementType {
+  const match = host.querySelector<ElementType>(selector);
+  if (match === null) throw new Error(`the widget has no ${selector}`);
+  return match;
 }

@@ -1,40 +1,40 @@
-import { taskWords } from "../../i18n/task-words.ts";
+import { taskMessages } from "../../i18n/task-words.ts";
 import { pageLanguage } from "./define.ts";
 
-/** Why a task gave no result. */
-export type Failure =
+/** The reason why a task produced no result. */
+export type TaskFailure =
   | { readonly tag: "stopped" }
   | { readonly tag: "time"; readonly seconds: number }
   | { readonly tag: "broken"; readonly message: string };
 
 /** Thrown when a worker times out, is stopped or fails. */
-export class NoAnswer extends Error {
-  readonly failure: Failure;
+export class WorkerCallError extends Error {
+  readonly failure: TaskFailure;
 
-  constructor(failure: Failure) {
+  constructor(failure: TaskFailure) {
     super(failure.tag === "broken" ? failure.message : "");
     this.failure = failure;
   }
 }
 
-export function failureOf(problem: unknown): Failure {
-  if (problem instanceof NoAnswer) return problem.failure;
-  return { tag: "broken", message: messageOf(problem) };
+export function toTaskFailure(error: unknown): TaskFailure {
+  if (error instanceof WorkerCallError) return error.failure;
+  return { tag: "broken", message: getErrorMessage(error) };
 }
 
-export function messageOf(problem: unknown): string {
-  return problem instanceof Error ? problem.message : String(problem);
+export function getErrorMessage(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
 }
 
-type FailureWords = {
+type FailureMessages = {
   readonly stopped: string;
   readonly tookTooLong?: (seconds: number) => string;
   readonly broken: (message: string) => string;
 };
 
-/** Explains a failure to the reader, in the words of the widget. */
-export function failureText(failure: Failure, words: FailureWords): string {
-  const { stopped, tookTooLong, broken, noReason } = { ...taskWords[pageLanguage], ...words };
+/** Explains a failure to the reader, using the widget's own messages. */
+export function formatFailure(failure: TaskFailure, messages: FailureMessages): string {
+  const { stopped, tookTooLong, broken, noReason } = { ...taskMessages[pageLanguage], ...messages };
   if (failure.tag === "stopped") return stopped;
   return failure.tag === "time"
     ? tookTooLong(failure.seconds)

@@ -12,8 +12,8 @@ export function textInput(inputmode: "text" | "decimal" = "text"): HTMLInputElem
 /** Creates a date field set to today in the reader's time zone. */
 export function dateInput(): HTMLInputElement {
   const now = new Date();
-  const part = (number: number) => String(number).padStart(2, "0");
-  const value = `${now.getFullYear()}-${part(now.getMonth() + 1)}-${part(now.getDate())}`;
+  const pad = (number: number) => String(number).padStart(2, "0");
+  const value = `${now.getFullYear()}-${pad(now.getMonth() + 1)}-${pad(now.getDate())}`;
   return element("input", { type: "date", value });
 }
 
@@ -21,17 +21,17 @@ export function checkbox(checked: boolean): HTMLInputElement {
   return element("input", { type: "checkbox", checked });
 }
 
-export type Choice = { readonly value: string; readonly text: string };
+export type SelectOption = { readonly value: string; readonly text: string };
 
-export function select(choices: readonly Choice[] = []): HTMLSelectElement {
-  const made = element("select", "");
-  offer(made, choices);
-  return made;
+export function select(choices: readonly SelectOption[] = []): HTMLSelectElement {
+  const control = element("select", "");
+  setOptions(control, choices);
+  return control;
 }
 
-/** Replaces the options of a list, and keeps the selection if it is still among them. */
-export function offer(control: HTMLSelectElement, choices: readonly Choice[]): void {
-  const { value: before } = control;
+/** Replaces the options of a select, and keeps the selection if it is still among them. */
+export function setOptions(control: HTMLSelectElement, choices: readonly SelectOption[]): void {
+  const { value: previousValue } = control;
   control.replaceChildren(...choices.map(({ value, text }) => new Option(text, value)));
-  if (choices.some(({ value }) => value === before)) control.value = before;
+  if (choices.some(({ value }) => value === previousValue)) control.value = previousValue;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { lazy } from "./load.ts";
 
-test("callers share one load, and a failed load is tried again", async () => {
+test("lazy shares one load between concurrent callers and retries after a failure", async () => {
   let attempts = 0;
   const load = lazy(async () => {
     attempts += 1;

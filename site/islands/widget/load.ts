@@ -2,9 +2,9 @@
 export function lazy<Loaded>(load: () => Promise<Loaded>): () => Promise<Loaded> {
   let loading: Promise<Loaded> | undefined;
   return () => {
-    loading ??= load().catch((problem: unknown) => {
+    loading ??= load().catch((error: unknown) => {
       loading = undefined;
-      throw problem;
+      throw error;
     });
     return loading;
   };
@@ -21,7 +21,7 @@ export async function fetchText(url: string, options?: RequestInit): Promise<str
   return new TextDecoder().decode(await fetchBytes(url, options));
 }
 
-/** Fetches a file. Rejects with its address and the status if the host answers with an error. */
+/** Fetches a file. Rejects with its URL and the status if the server responds with an error. */
 export async function fetchBytes(
   url: string,
   options?: RequestInit,

@@ -1,40 +1,40 @@
-import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
-import { workbenchWords } from "../../i18n/workbench-words.ts";
-import { type Markup, mark } from "../../markup/markup.ts";
+import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
+import { workbenchMessages } from "../../i18n/workbench-words.ts";
+import { type Markup, verdictBadge } from "../../markup/markup.ts";
 import { compareBytes } from "../rerun/compare-bytes.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { fetchBytes } from "../widget/load.ts";
-import type { PlannedRun } from "./plan.ts";
-import type { Departure } from "./texts.ts";
+import type { WorkbenchRun } from "./plan.ts";
+import type { InputChange } from "./texts.ts";
 
-const words = workbenchWords[pageLanguage];
+const messages = workbenchMessages[pageLanguage];
 
-/** Compares a result with the published one and describes how they differ. An edited run is never called wrong. */
-export async function comparisonView(
+/** Compares a result with the published one and describes how they differ. An edited run is never reported as wrong. */
+export async function renderComparison(
   bytes: Uint8Array<ArrayBuffer>,
-  departures: readonly Departure[],
-  { product: { path, url } }: PlannedRun,
+  changes: readonly InputChange[],
+  { product: { path, url } }: WorkbenchRun,
 ): Promise<Markup> {
-  const edited = [mark("edited", words.edited), ` ${words.departs(departures)} `];
-  if (departures.includes("batch") || departures.includes("generated")) return edited;
+  const edited = [verdictBadge("edited", messages.edited), ` ${messages.changedInputs(changes)} `];
+  if (changes.includes("batch") || changes.includes("generated")) return edited;
   const deployed = await fetchBytes(url, { cache: "no-cache" });
-  if (departures.length > 0) return [edited, firstDifference(deployed, bytes)];
+  if (changes.length > 0) return [edited, describeFirstDifference(deployed, bytes)];
   const { verdict } = await compareBytes(path, deployed, bytes);
   return verdict === "good"
-    ? [mark("good", words.same), ` ${words.sameText(path, bytes.length)}`]
-    : [mark("bad", words.other), ` ${words.otherText(path)}`];
+    ? [verdictBadge("good", messages.same), ` ${messages.sameText(path, bytes.length)}`]
+    : [verdictBadge("bad", messages.other), ` ${messages.otherText(path)}`];
 }
 
 /** Describes the first difference, apart from the digests of the inputs. */
-function firstDifference(deployed: Uint8Array, here: Uint8Array): string {
-  const first = jsonDifferences(parsed(deployed), parsed(here)).find(
+function describeFirstDifference(deployed: Uint8Array, actual: Uint8Array): string {
+  const first = findJsonDifferences(parseJson(deployed), parseJson(actual)).find(
     ({ pointer }) => !/^\/(?:sources\/\d+|batch)\/sha256$/.test(pointer),
   );
-  if (first === undefined) return words.onlyDigests;
-  const short = (text = words.absent) => (text.length <= 60 ? text : `${text.slice(0, 60)}…`);
-  return words.firstDifference(first.pointer, short(first.before), short(first.after));
+  if (first === undefined) return messages.onlyDigests;
+  const truncate = (text = messages.absent) => (text.length <= 60 ? text : `${text.slice(0, 60)}…`);
+  return messages.firstDifference(first.pointer, truncate(first.before), truncate(first.after));
 }
 
-function parsed(bytes: Uint8Array): unknown {
+function parseJson(bytes: Uint8Array): unknown {
   return JSON.parse(new TextDecoder().decode(bytes));
 }

@@ -1,82 +1,90 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { fragmentMax, textMax } from "../editing/fragment-fields.ts";
-import { packedText } from "../editing/packed-text.ts";
+import { compressText } from "../editing/compress-text.ts";
+import { fragmentLengthMax, sharedTextLengthMax } from "../editing/fragment-fields.ts";
 import { decodeFragment, encodeFragment } from "./fragment.ts";
 import { preparedEdits } from "./prepared-edits.ts";
-import { ranges, type Shared, type Tab, tabs } from "./settings.ts";
+import {
+  type SharedWorkbenchState,
+  settingRanges,
+  type WorkbenchTab,
+  workbenchTabs,
+} from "./settings.ts";
 
-const untouched: Shared = {
+const defaultState: SharedWorkbenchState = {
   settings: { recipe: undefined, parity: false, searchBound: 8 },
   edit: undefined,
   texts: new Map(),
 };
 
-test("what is as published is an almost empty fragment, and one may be put down by hand", async () => {
-  expect(await encodeFragment(untouched)).toBe("w1:");
-  expect(await decodeFragment("w1:")).toEqual({ tag: "shared", shared: untouched });
+test("encodes the default state as a bare prefix, and decodes a hand-written fragment", async () => {
+  expect(await encodeFragment(defaultState)).toBe("w1:");
+  expect(await decodeFragment("w1:")).toEqual({ tag: "shared", shared: defaultState });
   expect(await decodeFragment("w1:n=24&hot=100&seed=7&parity=1")).toEqual({
     tag: "shared",
     shared: {
-      ...untouched,
+      ...defaultState,
       settings: { recipe: { count: 24, hotShare: 100, seed: 7 }, parity: true, searchBound: 8 },
     },
   });
 });
 
-const whole = ({ min, max }: { min: number; max: number }) => fc.integer({ min, max });
+const integerIn = ({ min, max }: { min: number; max: number }) => fc.integer({ min, max });
 
 const texts = fc
-  .uniqueArray(fc.tuple(fc.constantFrom(...tabs), fc.string({ unit: "grapheme" })), {
+  .uniqueArray(fc.tuple(fc.constantFrom(...workbenchTabs), fc.string({ unit: "grapheme" })), {
     selector: ([tab]) => tab,
     maxLength: 3,
   })
-  .map((pairs) => new Map<Tab, string>(pairs));
+  .map((pairs) => new Map<WorkbenchTab, string>(pairs));
 
 const recipe = fc.record({
-  count: whole(ranges.count),
-  hotShare: whole(ranges.hotShare),
-  seed: whole(ranges.seed),
+  count: integerIn(settingRanges.count),
+  hotShare: integerIn(settingRanges.hotShare),
+  seed: integerIn(settingRanges.seed),
 });
 
-const shared = fc.record({
+const sharedState = fc.record({
   settings: fc.record({
     recipe: fc.option(recipe, { nil: undefined }),
     parity: fc.boolean(),
-    searchBound: whole(ranges.searchBound),
+    searchBound: integerIn(settingRanges.searchBound),
   }),
   edit: fc.option(fc.constantFrom(...preparedEdits), { nil: undefined }),
   texts,
 });
 
-test("what was written is read again", async () => {
+test("decoding an encoded workbench state returns the same state", async () => {
   await fc.assert(
-    fc.asyncProperty(shared, async (given) => {
-      fc.pre(given.edit === undefined || !given.texts.has("handlers"));
-      const fragment = await encodeFragment(given);
-      const isOwnBatch = given.texts.has("batch");
-      const settings = isOwnBatch ? { ...given.settings, recipe: undefined } : given.settings;
+    fc.asyncProperty(sharedState, async (original) => {
+      fc.pre(original.edit === undefined || !original.texts.has("handlers"));
+      const fragment = await encodeFragment(original);
+      const isOwnBatch = original.texts.has("batch");
+      const settings = isOwnBatch ? { ...original.settings, recipe: undefined } : original.settings;
       expect(await decodeFragment(fragment ?? "")).toEqual({
         tag: "shared",
-        shared: { ...given, settings },
+        shared: { ...original, settings },
       });
       expect(fragment).toMatch(/^[\w:=&-]+$/);
     }),
   );
 });
 
-test("a state that is too large has no fragment", async () => {
-  const noise = Array.from({ length: 9000 }, (_, at) =>
-    String.fromCharCode(33 + ((at * at * 7 + at) % 90)),
+test("never returns a fragment longer than the limit for a very large state", async () => {
+  const noise = Array.from({ length: 9000 }, (_, index) =>
+    String.fromCharCode(33 + ((index * index * 7 + index) % 90)),
   );
-  for (const text of ["a".repeat(textMax + 1), noise.sort().join("") + noise.join("")]) {
-    const fragment = await encodeFragment({ ...untouched, texts: new Map([["spec", text]]) });
-    expect((fragment ?? "").length).toBeLessThanOrEqual(fragmentMax);
+  for (const text of [
+    "a".repeat(sharedTextLengthMax + 1),
+    noise.sort().join("") + noise.join(""),
+  ]) {
+    const fragment = await encodeFragment({ ...defaultState, texts: new Map([["spec", text]]) });
+    expect((fragment ?? "").length).toBeLessThanOrEqual(fragmentLengthMax);
   }
 });
 
-describe("whatever else stands there is refused, or is no fragment of ours", () => {
-  const rows: readonly (readonly [string, string])[] = [
+describe("decodeFragment with invalid or unrelated fragments", () => {
+  const cases: readonly (readonly [string, string])[] = [
     ["", "none"],
     ["run-it-here", "none"],
     ["w1", "none"],
@@ -98,24 +106,24 @@ describe("whatever else stands there is refused, or is no fragment of ours", () 
     ["w1:spec=<script>alert(1)</script>", "malformed"],
     ["w1:spec=%41", "malformed"],
     ["w1:spec=AAAA", "malformed"],
-    [`w1:spec=${"A".repeat(fragmentMax)}`, "too long"],
+    [`w1:spec=${"A".repeat(fragmentLengthMax)}`, "too long"],
   ];
-  test.each(rows)("%s", async (fragment, expected) => {
+  test.each(cases)('classifies the fragment "%s" as %s', async (fragment, expected) => {
     const decoded = await decodeFragment(fragment);
     expect(decoded.tag === "refused" ? decoded.why : decoded.tag).toBe(expected);
   });
 
-  test("a text that swells past the limit, one that is cut off, one that is no UTF-8", async () => {
-    const bomb = await packedText("a".repeat(textMax + 1));
+  test("rejects a text that decompresses beyond the limit, is truncated or is not UTF-8", async () => {
+    const bomb = await compressText("a".repeat(sharedTextLengthMax + 1));
     expect(bomb.length).toBeLessThan(1000);
-    const whole = await packedText("package A/B");
-    for (const text of [bomb, whole.slice(0, -4), "AQEA_v__"]) {
+    const valid = await compressText("package A/B");
+    for (const text of [bomb, valid.slice(0, -4), "AQEA_v__"]) {
       expect(await decodeFragment(`w1:spec=${text}`)).toEqual({ tag: "refused", why: "malformed" });
     }
-    expect((await decodeFragment(`w1:spec=${whole}`)).tag).toBe("shared");
+    expect((await decodeFragment(`w1:spec=${valid}`)).tag).toBe("shared");
   });
 
-  test("noise", async () => {
+  test("decodes or rejects arbitrary input without throwing", async () => {
     await fc.assert(
       fc.asyncProperty(fc.string({ unit: "binary" }), async (noise) => {
         const decoded = await decodeFragment(`w1:${noise}`);

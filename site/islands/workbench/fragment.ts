@@ -1,37 +1,42 @@
-import { fieldsOf, fragmentOf, type Refusal, textMax } from "../editing/fragment-fields.ts";
-import { packedText, unpackedText } from "../editing/packed-text.ts";
+import { compressText, decompressText } from "../editing/compress-text.ts";
+import {
+  encodeFragmentFields,
+  type FragmentError,
+  parseFragmentFields,
+  sharedTextLengthMax,
+} from "../editing/fragment-fields.ts";
 import { isPreparedEdit } from "./prepared-edits.ts";
 import {
-  ranges,
-  recipeDefault,
-  type Settings,
-  type Shared,
-  searchBoundDefault,
-  type Tab,
-  tabs,
-  wholeIn,
+  defaultRecipe,
+  defaultSearchBound,
+  parseIntegerInRange,
+  type SharedWorkbenchState,
+  settingRanges,
+  type WorkbenchSettings,
+  type WorkbenchTab,
+  workbenchTabs,
 } from "./settings.ts";
 
 /**
- * The state of the workbench as the fragment of an address, without `#`:
- * `w1:n=24&hot=100&seed=7&parity=1&bound=8&edit=credit-twice&spec=…`. Fields that are as published are
- * left out; edited texts are deflated, in base64url.
+ * The workbench state as a URL fragment, without the `#`:
+ * `w1:n=24&hot=100&seed=7&parity=1&bound=8&edit=credit-twice&spec=…`. Fields with their published value are omitted.
+ * Edited texts are deflated and encoded as base64url.
  */
 
 const format = "w1:";
 
-export type Decoded =
+export type DecodedWorkbenchLink =
   /** The fragment is empty or does not belong to this widget. */
   | { readonly tag: "none" }
-  | { readonly tag: "shared"; readonly shared: Shared }
-  | { readonly tag: "refused"; readonly why: Refusal };
+  | { readonly tag: "shared"; readonly shared: SharedWorkbenchState }
+  | { readonly tag: "refused"; readonly why: FragmentError };
 
 /** Returns the fragment, or undefined if it would be too long for a link. */
 export async function encodeFragment({
   settings,
   edit,
   texts,
-}: Shared): Promise<string | undefined> {
+}: SharedWorkbenchState): Promise<string | undefined> {
   const { recipe, parity, searchBound } = settings;
   const fields: (readonly [string, string])[] = [];
   if (recipe !== undefined && !texts.has("batch")) {
@@ -39,44 +44,46 @@ export async function encodeFragment({
     fields.push(["n", `${count}`], ["hot", `${hotShare}`], ["seed", `${seed}`]);
   }
   if (parity) fields.push(["parity", "1"]);
-  if (searchBound !== searchBoundDefault) fields.push(["bound", `${searchBound}`]);
+  if (searchBound !== defaultSearchBound) fields.push(["bound", `${searchBound}`]);
   if (edit !== undefined) fields.push(["edit", edit]);
-  for (const tab of tabs) {
+  for (const tab of workbenchTabs) {
     const text = texts.get(tab);
     if (text === undefined) continue;
-    if (text.length > textMax) return undefined;
-    fields.push([tab, await packedText(text)]);
+    if (text.length > sharedTextLengthMax) return undefined;
+    fields.push([tab, await compressText(text)]);
   }
-  return fragmentOf(format, fields);
+  return encodeFragmentFields(format, fields);
 }
 
-/** Parses an untrusted fragment. Refuses anything that `encodeFragment` would not write. */
-export async function decodeFragment(fragment: string): Promise<Decoded> {
-  const read = fieldsOf(fragment, format, (name) => known.has(name));
-  if (read.tag !== "fields") return read;
-  const shared = await sharedOf(read.fields);
+/** Parses an untrusted fragment. Rejects anything that `encodeFragment` would not write. */
+export async function decodeFragment(fragment: string): Promise<DecodedWorkbenchLink> {
+  const parsed = parseFragmentFields(fragment, format, (name) => knownFields.has(name));
+  if (parsed.tag !== "fields") return parsed;
+  const shared = await parseSharedState(parsed.fields);
   return shared === undefined ? { tag: "refused", why: "malformed" } : { tag: "shared", shared };
 }
 
-const known: ReadonlySet<string> = new Set([
+const knownFields: ReadonlySet<string> = new Set([
   "n",
   "hot",
   "seed",
   "parity",
   "bound",
   "edit",
-  ...tabs,
+  ...workbenchTabs,
 ]);
 
-async function sharedOf(fields: ReadonlyMap<string, string>): Promise<Shared | undefined> {
-  const settings = settingsOf(fields);
+async function parseSharedState(
+  fields: ReadonlyMap<string, string>,
+): Promise<SharedWorkbenchState | undefined> {
+  const settings = parseSettings(fields);
   const edit = fields.get("edit");
   if (settings === undefined || (edit !== undefined && !isPreparedEdit(edit))) return undefined;
-  const texts = new Map<Tab, string>();
-  for (const tab of tabs) {
-    const packed = fields.get(tab);
-    if (packed === undefined) continue;
-    const text = await unpackedText(packed, textMax);
+  const texts = new Map<WorkbenchTab, string>();
+  for (const tab of workbenchTabs) {
+    const compressed = fields.get(tab);
+    if (compressed === undefined) continue;
+    const text = await decompressText(compressed, sharedTextLengthMax);
     if (text === undefined) return undefined;
     texts.set(tab, text);
   }
@@ -84,16 +91,20 @@ async function sharedOf(fields: ReadonlyMap<string, string>): Promise<Shared | u
   return { settings, edit, texts };
 }
 
-function settingsOf(fields: ReadonlyMap<string, string>): Settings | undefined {
-  const number = (name: string, range: Parameters<typeof wholeIn>[1], missing: number) => {
+function parseSettings(fields: ReadonlyMap<string, string>): WorkbenchSettings | undefined {
+  const readInteger = (
+    name: string,
+    range: Parameters<typeof parseIntegerInRange>[1],
+    fallback: number,
+  ) => {
     const text = fields.get(name);
-    return text === undefined ? missing : wholeIn(text, range);
+    return text === undefined ? fallback : parseIntegerInRange(text, range);
   };
   const parity = fields.get("parity");
-  const count = number("n", ranges.count, recipeDefault.count);
-  const hotShare = number("hot", ranges.hotShare, recipeDefault.hotShare);
-  const seed = number("seed", ranges.seed, recipeDefault.seed);
-  const searchBound = number("bound", ranges.searchBound, searchBoundDefault);
+  const count = readInteger("n", settingRanges.count, defaultRecipe.count);
+  const hotShare = readInteger("hot", settingRanges.hotShare, defaultRecipe.hotShare);
+  const seed = readInteger("seed", settingRanges.seed, defaultRecipe.seed);
+  const searchBound = readInteger("bound", settingRanges.searchBound, defaultSearchBound);
   if (count === undefined || hotShare === undefined || seed === undefined) return undefined;
   if (searchBound === undefined || (parity !== undefined && parity !== "1")) return undefined;
   const isGenerated = ["n", "hot", "seed"].some((name) => fields.has(name));

@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { admit } from "yichus";
 import { countMax, generateBatch, seedMax } from "./generate-batch.ts";
-import { recipeDefault } from "./settings.ts";
+import { defaultRecipe } from "./settings.ts";
 
 const recipe = fc.record({
   count: fc.integer({ min: 0, max: 60 }),
@@ -13,18 +13,18 @@ const recipe = fc.record({
   seed: fc.integer({ min: 0, max: seedMax }),
 });
 
-const lines = (text: string) =>
+const transferLines = (text: string) =>
   text.split("\n").flatMap((line) => (line.startsWith("  ") ? [line.replace(/,$/, "")] : []));
 const isHot = (line: string) => line.includes('"D"');
 
-test("a recipe makes one text, which is a batch of so many transfers between different accounts", () => {
+test("a recipe deterministically generates the requested number of transfers between distinct accounts", () => {
   fc.assert(
-    fc.property(recipe, (given) => {
-      const text = generateBatch(given);
-      expect(generateBatch({ ...given })).toBe(text);
+    fc.property(recipe, (params) => {
+      const text = generateBatch(params);
+      expect(generateBatch({ ...params })).toBe(text);
       const decoded = decodeBatch(text);
-      expect(decoded.ok && decoded.operations.length).toBe(given.count);
-      for (const line of lines(text)) {
+      expect(decoded.ok && decoded.operations.length).toBe(params.count);
+      for (const line of transferLines(text)) {
         const { input } = JSON.parse(line);
         expect(input.source).not.toBe(input.target);
         expect(Number(input.amount)).toBeGreaterThan(0);
@@ -33,34 +33,39 @@ test("a recipe makes one text, which is a batch of so many transfers between dif
   );
 });
 
-test("more operations are added at the end, and a larger share only heats", () => {
+test("a larger count only appends transfers, and a larger hot share only reroutes transfers to the hot account", () => {
   fc.assert(
-    fc.property(recipe, fc.integer({ min: 0, max: 100 }), (given, other) => {
-      const here = lines(generateBatch(given));
+    fc.property(recipe, fc.integer({ min: 0, max: 100 }), (params, otherShare) => {
+      const baseline = transferLines(generateBatch(params));
       expect(
-        lines(generateBatch({ ...given, count: given.count + 5 })).slice(0, given.count),
-      ).toEqual(here);
-      const hotter = lines(generateBatch({ ...given, hotShare: Math.max(given.hotShare, other) }));
-      for (const [at, line] of here.entries()) {
-        if (isHot(line)) expect(hotter[at]).toBe(line);
-        else expect(hotter[at] === line || isHot(hotter[at] ?? "")).toBe(true);
+        transferLines(generateBatch({ ...params, count: params.count + 5 })).slice(0, params.count),
+      ).toEqual(baseline);
+      const hotter = transferLines(
+        generateBatch({ ...params, hotShare: Math.max(params.hotShare, otherShare) }),
+      );
+      for (const [index, line] of baseline.entries()) {
+        if (isHot(line)) expect(hotter[index]).toBe(line);
+        else expect(hotter[index] === line || isHot(hotter[index] ?? "")).toBe(true);
       }
     }),
   );
 });
 
-test("the ends of the share are none and all", () => {
-  const at = (hotShare: number) => lines(generateBatch({ count: 200, hotShare, seed: 3 }));
-  expect(at(0).filter(isHot)).toEqual([]);
-  expect(at(100).every(isHot)).toBe(true);
-  const half = at(50).filter(isHot).length;
+test("a hot share of 0, 50 or 100 sends no, about half or all transfers through the hot account", () => {
+  const linesWithShare = (hotShare: number) =>
+    transferLines(generateBatch({ count: 200, hotShare, seed: 3 }));
+  expect(linesWithShare(0).filter(isHot)).toEqual([]);
+  expect(linesWithShare(100).every(isHot)).toBe(true);
+  const half = linesWithShare(50).filter(isHot).length;
   expect(half).toBeGreaterThan(70);
   expect(half).toBeLessThan(130);
 });
 
-test("links that were shared keep their meaning: this seed makes these transfers", () => {
+test("a fixed seed generates fixed transfers, so that shared links stay valid", () => {
   expect(
-    lines(generateBatch({ count: 3, hotShare: 50, seed: 1 })).map((it) => JSON.parse(it).input),
+    transferLines(generateBatch({ count: 3, hotShare: 50, seed: 1 })).map(
+      (entry) => JSON.parse(entry).input,
+    ),
   ).toMatchInlineSnapshot(`
     [
       {
@@ -83,21 +88,21 @@ test("links that were shared keep their meaning: this seed makes these transfers
   expect(generateBatch({ count: countMax, hotShare: 50, seed: 1 }).length).toBeLessThan(1_000_000);
 });
 
-test("the further the slider of the page is moved, the more transfers D turns away", async () => {
+test("raising the hot share never reduces the number of transfers deferred by account D", async () => {
   const demo = new URL("../../../content/demos/admission/", import.meta.url);
   const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map(
     (path) => ({ path, text: readFileSync(new URL(path, demo), "utf8") }),
   );
-  const turnedAway: number[] = [];
+  const deferredCounts: number[] = [];
   for (let hotShare = 0; hotShare <= 100; hotShare += 5) {
-    const batch = { path: "batch.json", text: generateBatch({ ...recipeDefault, hotShare }) };
-    const answer = await admit({ sources, batch });
-    if (!answer.ok) throw new Error(answer.printed);
-    const { operations } = decodeAdmission(answer.document);
-    const reasons = operations.flatMap((it) => (it.verdict === "deferred" ? it.why : []));
-    turnedAway.push(reasons.filter((why) => "key" in why && why.key === "D").length);
+    const batch = { path: "batch.json", text: generateBatch({ ...defaultRecipe, hotShare }) };
+    const result = await admit({ sources, batch });
+    if (!result.ok) throw new Error(result.printed);
+    const { operations } = decodeAdmission(result.document);
+    const reasons = operations.flatMap((entry) => (entry.verdict === "deferred" ? entry.why : []));
+    deferredCounts.push(reasons.filter((reason) => "key" in reason && reason.key === "D").length);
   }
-  expect(turnedAway).toEqual(turnedAway.toSorted((a, b) => a - b));
-  expect(turnedAway[0]).toBe(0);
-  expect(turnedAway.at(-1)).toBeGreaterThan(5);
+  expect(deferredCounts).toEqual(deferredCounts.toSorted((a, b) => a - b));
+  expect(deferredCounts[0]).toBe(0);
+  expect(deferredCounts.at(-1)).toBeGreaterThan(5);
 });

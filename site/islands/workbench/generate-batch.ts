@@ -6,12 +6,12 @@ export type BatchRecipe = {
   readonly seed: number;
 };
 
-/** As many as fit into one write of the ledgers that this is compared with. */
+/** The number of transfers that fit into one write of the ledgers that this is compared with. */
 export const countMax = 8190;
 export const seedMax = 0xffff_ffff;
 
 const hotAccount = "D";
-const others = ["A", "B", "C"] as const;
+const coldAccounts = ["A", "B", "C"] as const;
 const amountMax = 40;
 
 /**
@@ -19,23 +19,25 @@ const amountMax = 40;
  * more transfers through the hot account and leaves the rest unchanged.
  */
 export function generateBatch({ count, hotShare, seed }: BatchRecipe): string {
-  const lines = Array.from({ length: count }, (_, at) => transferText(at, hotShare, seed));
+  const lines = Array.from({ length: count }, (_, index) => formatTransfer(index, hotShare, seed));
   return count === 0 ? "[]\n" : `[\n${lines.join(",\n")}\n]\n`;
 }
 
-function transferText(at: number, hotShare: number, seed: number): string {
-  const draw = (purpose: number, below: number) => mixed(seed, at, purpose) % below;
-  const isHot = draw(0, 100) < hotShare;
-  const amount = 1 + draw(1, amountMax);
-  const first = draw(2, others.length);
-  const second = isHot ? hotAccount : others[(first + 1 + draw(3, 2)) % others.length];
-  const ends = [others[first], second];
-  const [source, target] = draw(4, 2) === 0 ? ends : ends.toReversed();
-  return `  { "id": "t${at + 1}", "operation": "transfer", "input": { "source": "${source}", "target": "${target}", "amount": "${amount}" } }`;
+function formatTransfer(index: number, hotShare: number, seed: number): string {
+  const random = (stream: number, limit: number) => hashNumbers(seed, index, stream) % limit;
+  const isHot = random(0, 100) < hotShare;
+  const amount = 1 + random(1, amountMax);
+  const first = random(2, coldAccounts.length);
+  const second = isHot
+    ? hotAccount
+    : coldAccounts[(first + 1 + random(3, 2)) % coldAccounts.length];
+  const accounts = [coldAccounts[first], second];
+  const [source, target] = random(4, 2) === 0 ? accounts : accounts.toReversed();
+  return `  { "id": "t${index + 1}", "operation": "transfer", "input": { "source": "${source}", "target": "${target}", "amount": "${amount}" } }`;
 }
 
 /** Hashes numbers to 32 bits by applying MurmurHash3's finaliser (Austin Appleby) to each in turn. */
-function mixed(...numbers: readonly number[]): number {
+function hashNumbers(...numbers: readonly number[]): number {
   let hash = 0x9747_b28c;
   for (const number of numbers) {
     hash = Math.imul(hash ^ number, 0x9e37_79b1);

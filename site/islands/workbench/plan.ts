@@ -1,21 +1,21 @@
-import type { Tab } from "./settings.ts";
+import type { WorkbenchTab } from "./settings.ts";
 
-/** What the page knows of the two published runs that the workbench starts from. */
+/** The data that the page embeds for the two published runs that the workbench starts from. */
 export type WorkbenchPlan = {
-  readonly files: Readonly<Record<Tab, PlannedText>>;
-  readonly limits: PlannedRun;
-  readonly parity: PlannedRun;
+  readonly files: Readonly<Record<WorkbenchTab, FileReference>>;
+  readonly limits: WorkbenchRun;
+  readonly parity: WorkbenchRun;
 };
 
-type PlannedText = {
+type FileReference = {
   /** The path as it appears in the command. */
   readonly path: string;
   readonly url: string;
 };
 
-export type PlannedRun = {
-  /** In the order of the command: the result lists them so. */
-  readonly sources: readonly Tab[];
-  /** Where the deployed result is. */
-  readonly product: PlannedText;
+export type WorkbenchRun = {
+  /** The sources in command-line order, which is also their order in the result. */
+  readonly sources: readonly WorkbenchTab[];
+  /** The location of the deployed result. */
+  readonly product: FileReference;
 };

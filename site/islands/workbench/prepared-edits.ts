@@ -22,7 +22,7 @@ const replacements: Readonly<Record<PreparedEdit, readonly Replacement[]>> = {
 };
 
 /** Applies a prepared edit. Throws if the handlers no longer contain the text that it replaces. */
-export function editedHandlers(handlers: string, edit: PreparedEdit): string {
+export function applyPreparedEdit(handlers: string, edit: PreparedEdit): string {
   return replacements[edit].reduce((text, [from, to]) => {
     if (text.split(from).length !== 2)
       throw new Error(`"${from}" does not stand once in the handlers`);

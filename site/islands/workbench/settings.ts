@@ -1,37 +1,37 @@
 import { type BatchRecipe, countMax, seedMax } from "./generate-batch.ts";
 import type { PreparedEdit } from "./prepared-edits.ts";
 
-/** What the controls say: everything that a run is made from, besides edited texts. */
-export type Settings = {
-  /** The recipe of a generated batch; the published sample when there is none. */
+/** The values of the controls: every input of a run except the edited texts. */
+export type WorkbenchSettings = {
+  /** The recipe of a generated batch, or undefined for the published sample. */
   readonly recipe: BatchRecipe | undefined;
-  /** Whether the specification with the parity policy is taken. */
+  /** Whether to use the specification with the parity policy. */
   readonly parity: boolean;
   readonly searchBound: number;
 };
 
 /** The texts that a reader can change. */
-export const tabs = ["batch", "spec", "policy", "handlers", "ledger"] as const;
+export const workbenchTabs = ["batch", "spec", "policy", "handlers", "ledger"] as const;
 
-export type Tab = (typeof tabs)[number];
+export type WorkbenchTab = (typeof workbenchTabs)[number];
 
-/** Everything that a link carries. */
-export type Shared = {
-  readonly settings: Settings;
-  /** Set when the handlers are those of a prepared edit; they are not among `texts` then. */
+/** The state that a share link carries. */
+export type SharedWorkbenchState = {
+  readonly settings: WorkbenchSettings;
+  /** The prepared edit that produced the handlers, if any. The handlers are then omitted from `texts`. */
   readonly edit: PreparedEdit | undefined;
-  /** Edited texts by tab. An edited batch takes the place of any recipe. */
-  readonly texts: ReadonlyMap<Tab, string>;
+  /** The edited texts, by tab. An edited batch overrides any recipe. */
+  readonly texts: ReadonlyMap<WorkbenchTab, string>;
 };
 
-export const searchBoundDefault = 8;
-/** The solver refuses a larger one. */
+export const defaultSearchBound = 8;
+/** The solver rejects a larger search bound. */
 const searchBoundMax = 20;
 
-export const recipeDefault: BatchRecipe = { count: 24, hotShare: 50, seed: 1 };
+export const defaultRecipe: BatchRecipe = { count: 24, hotShare: 50, seed: 1 };
 
-/** The whole numbers that a control, or a field of a link, may have. */
-export const ranges = {
+/** The allowed integer range of each control and share link field. */
+export const settingRanges = {
   count: { min: 1, max: countMax },
   hotShare: { min: 0, max: 100 },
   seed: { min: 0, max: seedMax },
@@ -39,7 +39,7 @@ export const ranges = {
 } as const;
 
 /** Parses a whole number without sign or leading zeros. Returns undefined if it is malformed or out of range. */
-export function wholeIn(
+export function parseIntegerInRange(
   text: string,
   { min, max }: { readonly min: number; readonly max: number },
 ): number | undefined {

@@ -1,69 +1,80 @@
-import type { Text } from "../../workers/editor-messages.ts";
+import type { SourceText } from "../../workers/editor-messages.ts";
 import { fetchText } from "../widget/load.ts";
 import { generateBatch } from "./generate-batch.ts";
 import type { WorkbenchPlan } from "./plan.ts";
-import { editedHandlers, type PreparedEdit, preparedEdits } from "./prepared-edits.ts";
-import { type Settings, searchBoundDefault, type Tab, tabs } from "./settings.ts";
+import { applyPreparedEdit, type PreparedEdit, preparedEdits } from "./prepared-edits.ts";
+import {
+  defaultSearchBound,
+  type WorkbenchSettings,
+  type WorkbenchTab,
+  workbenchTabs,
+} from "./settings.ts";
 
-export type Texts = Readonly<Record<Tab, string>>;
+export type TabTexts = Readonly<Record<WorkbenchTab, string>>;
 
-/** What differs from the inputs of the published run. */
-export type Departure = Tab | "generated" | "search bound";
+/** One way in which the inputs differ from those of the published run. */
+export type InputChange = WorkbenchTab | "generated" | "search bound";
 
-export type Inputs = {
-  readonly sources: readonly Text[];
-  readonly batch: Text;
-  readonly departures: readonly Departure[];
+export type WorkbenchInputs = {
+  readonly sources: readonly SourceText[];
+  readonly batch: SourceText;
+  readonly changes: readonly InputChange[];
 };
 
 const generatedPath = "batch-generated.json";
 
-export async function fetchTexts({ files }: WorkbenchPlan): Promise<Texts> {
-  const fetched = tabs.map((tab) => fetchText(files[tab].url, { cache: "no-cache" }));
+export async function fetchTexts({ files }: WorkbenchPlan): Promise<TabTexts> {
+  const fetched = workbenchTabs.map((tab) => fetchText(files[tab].url, { cache: "no-cache" }));
   const [batch = "", spec = "", policy = "", handlers = "", ledger = ""] =
     await Promise.all(fetched);
   return { batch, spec, policy, handlers, ledger };
 }
 
-/** Returns the text of a tab before anyone edits it: what is published, or what the recipe makes. */
-export function unedited(tab: Tab, { recipe }: Settings, published: Texts): string {
+/** Returns a tab's text before any edit: the published text, or the batch that the recipe generates. */
+export function getOriginalText(
+  tab: WorkbenchTab,
+  { recipe }: WorkbenchSettings,
+  published: TabTexts,
+): string {
   return tab === "batch" && recipe !== undefined ? generateBatch(recipe) : published[tab];
 }
 
 /** Returns the inputs of a run, and how they differ from the published ones. */
-export function inputsOf(
+export function buildInputs(
   plan: WorkbenchPlan,
-  published: Texts,
-  settings: Settings,
-  edited: ReadonlyMap<Tab, string>,
-): Inputs {
+  published: TabTexts,
+  settings: WorkbenchSettings,
+  edited: ReadonlyMap<WorkbenchTab, string>,
+): WorkbenchInputs {
   const { sources } = settings.parity ? plan.parity : plan.limits;
   const isGenerated = settings.recipe !== undefined && !edited.has("batch");
-  const textOf = (tab: Tab): Text => ({
+  const getFile = (tab: WorkbenchTab): SourceText => ({
     path: tab === "batch" && isGenerated ? generatedPath : plan.files[tab].path,
-    text: edited.get(tab) ?? unedited(tab, settings, published),
+    text: edited.get(tab) ?? getOriginalText(tab, settings, published),
   });
-  const used: readonly Tab[] = ["batch", ...sources];
+  const used: readonly WorkbenchTab[] = ["batch", ...sources];
   return {
-    sources: sources.map(textOf),
-    batch: textOf("batch"),
-    departures: [
+    sources: sources.map(getFile),
+    batch: getFile("batch"),
+    changes: [
       ...used.filter((tab) => edited.has(tab)),
       ...(isGenerated ? (["generated"] as const) : []),
-      ...(settings.searchBound === searchBoundDefault ? [] : (["search bound"] as const)),
+      ...(settings.searchBound === defaultSearchBound ? [] : (["search bound"] as const)),
     ],
   };
 }
 
-/** Returns the tab that a path of a message belongs to. */
-export function tabOf(path: string, plan: WorkbenchPlan): Tab | undefined {
-  return path === generatedPath ? "batch" : tabs.find((tab) => plan.files[tab].path === path);
+/** Returns the tab for a path that appears in a diagnostic. */
+export function findTabForPath(path: string, plan: WorkbenchPlan): WorkbenchTab | undefined {
+  return path === generatedPath
+    ? "batch"
+    : workbenchTabs.find((tab) => plan.files[tab].path === path);
 }
 
-/** Returns the prepared edit that has led to these handlers, if one has. */
-export function editBehind(
+/** Returns the prepared edit that produces these handlers, if there is one. */
+export function findPreparedEdit(
   handlers: string | undefined,
-  published: Texts,
+  published: TabTexts,
 ): PreparedEdit | undefined {
-  return preparedEdits.find((edit) => handlers === editedHandlers(published.handlers, edit));
+  return preparedEdits.find((edit) => handlers === applyPreparedEdit(published.handlers, edit));
 }

@@ -1,38 +1,39 @@
-import { workbenchWords } from "../../i18n/workbench-words.ts";
-import { debounced } from "../editing/debounced.ts";
+import { workbenchMessages } from "../../i18n/workbench-words.ts";
+import { debounce } from "../editing/debounce.ts";
 import type { EditorWorker } from "../editing/editor-worker.ts";
-import { keepInAddress, shareLink } from "../editing/share-link.ts";
+import { copyShareLink, saveToUrl } from "../editing/share-link.ts";
 import { pageLanguage } from "../widget/define.ts";
-import { say } from "../widget/elements.ts";
-import { failureOf, failureText, messageOf } from "../widget/failure.ts";
+import { showStatus } from "../widget/elements.ts";
+import { formatFailure, getErrorMessage, toTaskFailure } from "../widget/failure.ts";
 import { bindTask } from "../widget/task.ts";
 import { decodeFragment, encodeFragment } from "./fragment.ts";
-import { editedHandlers, preparedEdits } from "./prepared-edits.ts";
-import { runOnce } from "./run.ts";
-import type { Shared, Tab } from "./settings.ts";
-import { type WorkbenchState, workbenchState } from "./state.ts";
-import { editBehind, inputsOf } from "./texts.ts";
+import { applyPreparedEdit, preparedEdits } from "./prepared-edits.ts";
+import { runAdmission } from "./run.ts";
+import type { SharedWorkbenchState, WorkbenchTab } from "./settings.ts";
+import { createWorkbenchState, type WorkbenchState } from "./state.ts";
+import { buildInputs, findPreparedEdit } from "./texts.ts";
 
-const words = workbenchWords[pageLanguage];
+const messages = workbenchMessages[pageLanguage];
 
 /** How often the solver runs before the first press. Browsers optimise code that they have seen run. */
-const warmUps = 4;
+const warmUpRuns = 4;
 
-/** Connects the controls of the admission workbench, then restores the state in the address. */
+/** Connects the controls of the admission workbench, then restores the state from the URL. */
 export function mountWorkbench(host: HTMLElement): void {
-  const check = debounced(async () => {
-    const findings = panel.isOpen() ? await checkInputs(state, state.helper) : undefined;
+  const check = debounce(async () => {
+    const findings = panel.isOpen() ? await checkInputs(state, state.checker) : undefined;
     if (findings !== undefined) panel.showFindings(findings);
   });
-  const state = workbenchState(host, check);
+  const state = createWorkbenchState(host, check);
   const { controls, panel, status, button, edited } = state;
-  const reportFailure = (problem: unknown) => say(status, failureText(failureOf(problem), words));
+  const reportFailure = (error: unknown) =>
+    showStatus(status, formatFailure(toTaskFailure(error), messages));
   const onPress = (name: string, work: () => Promise<void>) =>
     button(name).addEventListener("click", () => void work().catch(reportFailure));
-  const { run } = bindTask(button("run"), button("cancel"), async (stopped) => {
+  const { run } = bindTask(button("run"), button("cancel"), async (signal) => {
     const settings = controls.read();
-    if (settings === undefined) say(status, controls.explainInvalid());
-    else if (await runOnce(state, settings, stopped)) void linkOf(state).then(keepInAddress);
+    if (settings === undefined) showStatus(status, controls.explainInvalid());
+    else if (await runAdmission(state, settings, signal)) void encodeLink(state).then(saveToUrl);
   });
   controls.onBatchChange(() => {
     edited.delete("batch");
@@ -45,11 +46,14 @@ export function mountWorkbench(host: HTMLElement): void {
   });
   onPress("editor", () => showEditor(state, !panel.isOpen()).then(check));
   onPress("copy", async () => {
-    say(status, controls.read() ? await shareLink(await linkOf(state)) : controls.explainInvalid());
+    showStatus(
+      status,
+      controls.read() ? await copyShareLink(await encodeLink(state)) : controls.explainInvalid(),
+    );
   });
   for (const edit of preparedEdits) {
     onPress(edit, async () => {
-      edited.set("handlers", editedHandlers((await state.published()).handlers, edit));
+      edited.set("handlers", applyPreparedEdit((await state.published()).handlers, edit));
       refresh(state, ["handlers"]);
       await showEditor(state, true);
       panel.select("handlers");
@@ -66,22 +70,23 @@ export function mountWorkbench(host: HTMLElement): void {
   const followLink = async (): Promise<void> => {
     const decoded = await decodeFragment(location.hash.slice(1));
     if (decoded.tag === "none") return;
-    if (decoded.tag === "refused") return say(status, words.fragment[decoded.why]);
+    if (decoded.tag === "refused") return showStatus(status, messages.fragment[decoded.why]);
     await restore(state, decoded.shared);
     host.scrollIntoView({ block: "start" });
     await run();
   };
-  const follow = () => followLink().catch(reportFailure);
-  addEventListener("hashchange", follow);
+  const handleHashChange = () => followLink().catch(reportFailure);
+  addEventListener("hashchange", handleHashChange);
   refresh(state, []);
   // A failure of the warm-up happens again in the first run, which reports it.
-  void follow().then(() => warmUp(state).catch(() => undefined));
+  void handleHashChange().then(() => warmUp(state).catch(() => undefined));
 }
 
 /** Starts the solver ahead of time. A press in between waits for one call at most. */
 async function warmUp(state: WorkbenchState): Promise<void> {
   const settings = state.controls.read();
-  for (let turn = 0; turn < warmUps; turn += 1) await checkInputs(state, state.runner, settings);
+  for (let round = 0; round < warmUpRuns; round += 1)
+    await checkInputs(state, state.runner, settings);
 }
 
 async function checkInputs(
@@ -90,34 +95,45 @@ async function checkInputs(
   settings = state.controls.read(),
 ) {
   if (settings === undefined) return undefined;
-  const { sources, batch } = inputsOf(state.plan, await state.published(), settings, state.edited);
+  const { sources, batch } = buildInputs(
+    state.plan,
+    await state.published(),
+    settings,
+    state.edited,
+  );
   return worker.ask<"check">({ tag: "check", sources, batch });
 }
 
-async function linkOf({ controls, edited, published }: WorkbenchState) {
+async function encodeLink({ controls, edited, published }: WorkbenchState) {
   const settings = controls.read();
   const texts = new Map(edited);
-  const edit = editBehind(texts.get("handlers"), await published());
+  const edit = findPreparedEdit(texts.get("handlers"), await published());
   if (edit !== undefined) texts.delete("handlers");
   return settings && encodeFragment({ settings, edit, texts });
 }
 
-async function restore(state: WorkbenchState, { settings, edit, texts }: Shared): Promise<void> {
+async function restore(
+  state: WorkbenchState,
+  { settings, edit, texts }: SharedWorkbenchState,
+): Promise<void> {
   const { controls, edited, published } = state;
-  const before = [...edited.keys()];
+  const previouslyEdited = [...edited.keys()];
   controls.write(settings);
   edited.clear();
   for (const [tab, text] of texts) edited.set(tab, text);
   if (edit !== undefined)
-    edited.set("handlers", editedHandlers((await published()).handlers, edit));
-  refresh(state, ["batch", ...before, ...edited.keys()]);
+    edited.set("handlers", applyPreparedEdit((await published()).handlers, edit));
+  refresh(state, ["batch", ...previouslyEdited, ...edited.keys()]);
 }
 
-/** Shows the tab of the chosen specification, and the present text of the tabs that have changed. */
-function refresh({ panel, controls, edited }: WorkbenchState, changed: readonly Tab[]): void {
+/** Shows the tab of the selected specification, and reloads the text of the tabs that have changed. */
+function refresh(
+  { panel, controls, edited }: WorkbenchState,
+  changed: readonly WorkbenchTab[],
+): void {
   const settings = controls.read();
   controls.showOwnBatch(edited.has("batch"));
-  // A half-typed number makes no batch.
+  // A batch cannot be generated while a number is incomplete.
   panel.refresh(new Set(changed.filter((tab) => tab !== "batch" || settings !== undefined)));
   if (settings === undefined) return;
   if (settings.parity) panel.swap("policy", "spec");
@@ -129,10 +145,10 @@ async function showEditor({ panel, status, button, published }: WorkbenchState, 
     if (isShown) await published().then(panel.open);
     else panel.close();
     button("editor").setAttribute("aria-expanded", String(isShown));
-    button("editor").textContent = isShown ? words.closeEditor : words.openEditor;
+    button("editor").textContent = isShown ? messages.closeEditor : messages.openEditor;
     // The buttons, the verdict and the editor share this element, and fit on one screen.
     if (isShown) status.parentElement?.scrollIntoView({ block: "start" });
-  } catch (problem) {
-    say(status, words.editorBroken(messageOf(problem)));
+  } catch (error) {
+    showStatus(status, messages.editorBroken(getErrorMessage(error)));
   }
 }

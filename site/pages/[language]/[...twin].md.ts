@@ -1,10 +1,10 @@
 import type { APIRoute } from "astro";
-import { twinsIn } from "../../docs/twins.ts";
+import { listMarkdownVersions } from "../../docs/markdown-versions.ts";
 import { languages } from "../../i18n/language.ts";
 
 export async function getStaticPaths() {
   const routes = languages.map(async (language) =>
-    (await twinsIn(language)).map(({ path, text }) => ({
+    (await listMarkdownVersions(language)).map(({ path, text }) => ({
       params: { language, twin: path },
       props: { text },
     })),
@@ -12,6 +12,6 @@ export async function getStaticPaths() {
   return (await Promise.all(routes)).flat();
 }
 
-/** Serves the Markdown twin of a documentation page. */
+/** Serves the Markdown version of a documentation page. */
 export const GET: APIRoute<{ text: string }> = ({ props }) =>
   new Response(props.text, { headers: { "content-type": "text/markdown; charset=utf-8" } });

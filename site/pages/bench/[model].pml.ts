@@ -1,8 +1,8 @@
 import type { APIContext } from "astro";
-import { spinModels } from "../../data/benchmark.ts";
+import { loadSpinModels } from "../../data/benchmark.ts";
 
 export function getStaticPaths() {
-  return spinModels().map(({ name, text }) => ({
+  return loadSpinModels().map(({ name, text }) => ({
     params: { model: name.replace(/\.pml$/, "") },
     props: { text },
   }));

@@ -1,12 +1,14 @@
 import type { APIContext } from "astro";
-import { hardUses, hardUseText } from "../../data/hard-use.ts";
+import { readStressTestText, stressTestKinds } from "../../data/stress-tests.ts";
 
 export function getStaticPaths() {
-  return hardUses.map((use) => ({ params: { use } }));
+  return stressTestKinds.map((kind) => ({ params: { use: kind } }));
 }
 
 /** Serves the checked-in file unchanged. The audit does not cover it. */
 export function GET({ params }: APIContext): Response {
-  const use = hardUses.find((each) => each === params["use"]);
-  return use === undefined ? new Response(null, { status: 404 }) : new Response(hardUseText(use));
+  const kind = stressTestKinds.find((candidate) => candidate === params["use"]);
+  return kind === undefined
+    ? new Response(null, { status: 404 })
+    : new Response(readStressTestText(kind));
 }

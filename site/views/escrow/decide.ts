@@ -1,7 +1,7 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 
 /** An account with its balance before the batch, and the limits that hold at every moment. */
-export type Account = {
+export type EscrowAccount = {
   readonly name: string;
   readonly initial: number;
   readonly least: number;
@@ -16,28 +16,28 @@ export type Transfer = {
   readonly amount: number;
 };
 
-/** A transfer and whether it can run in any order with those that were taken before it. */
-export type Decided = Transfer & {
-  /** The limit that it could break: by how much, and on which side. */
-  readonly breaks?: {
+/** A transfer, and whether it is safe in any order with the transfers admitted before it. */
+export type TransferDecision = Transfer & {
+  /** The limit that the transfer could violate: on which side, and by how much. */
+  readonly violation?: {
     readonly account: string;
     readonly side: "low" | "high";
     readonly by: number;
   };
 };
 
-export function batchOf({ keys, operations }: Pick<Admission, "keys" | "operations">): {
-  readonly accounts: readonly Account[];
+export function extractBatch({ keys, operations }: Pick<Admission, "keys" | "operations">): {
+  readonly accounts: readonly EscrowAccount[];
   readonly transfers: readonly Transfer[];
 } {
-  const accounts = keys.map(({ key, initial, bounds }): Account => {
-    const limit = (kind: string) => bounds.find((it) => it.kind === kind)?.limit;
-    const most = limit("at_most");
+  const accounts = keys.map(({ key, initial, bounds }): EscrowAccount => {
+    const limit = (kind: string) => bounds.find((candidate) => candidate.kind === kind)?.limit;
+    const max = limit("at_most");
     return {
       name: key,
       initial: Number(initial),
       least: Number(limit("at_least") ?? Number.NEGATIVE_INFINITY),
-      most: most === undefined ? undefined : Number(most),
+      most: max === undefined ? undefined : Number(max),
     };
   });
   const transfers = operations.map(({ id, effects }): Transfer => {
@@ -50,40 +50,48 @@ export function batchOf({ keys, operations }: Pick<Admission, "keys" | "operatio
 }
 
 /**
- * Admits each transfer in turn if it keeps the limits in the worst order. The build checks this small version
+ * Admits each transfer in turn if the limits hold in the worst-case order. The build checks this simplified version
  * against the solver.
  */
-export function decide(
-  accounts: readonly Account[],
+export function decideTransfers(
+  accounts: readonly EscrowAccount[],
   transfers: readonly Transfer[],
-): readonly Decided[] {
-  const out = new Map<string, number>();
-  const into = new Map<string, number>();
-  return transfers.map((transfer): Decided => {
+): readonly TransferDecision[] {
+  const debits = new Map<string, number>();
+  const credits = new Map<string, number>();
+  return transfers.map((transfer): TransferDecision => {
     const { from, to, amount } = transfer;
-    const [source, target] = [from, to].map((name) => accounts.find((it) => it.name === name));
+    const [source, target] = [from, to].map((name) =>
+      accounts.find((candidate) => candidate.name === name),
+    );
     if (source === undefined || target === undefined)
       throw new Error(`no account ${from} or ${to}`);
-    const sent = (out.get(from) ?? 0) + amount;
-    const arrived = (into.get(to) ?? 0) + amount;
-    const short = source.least - (source.initial - sent);
-    if (short > 0) return { ...transfer, breaks: { account: from, side: "low", by: short } };
-    const over = target.initial + arrived - (target.most ?? Number.POSITIVE_INFINITY);
-    if (over > 0) return { ...transfer, breaks: { account: to, side: "high", by: over } };
-    out.set(from, sent);
-    into.set(to, arrived);
+    const sent = (debits.get(from) ?? 0) + amount;
+    const received = (credits.get(to) ?? 0) + amount;
+    const shortfall = source.least - (source.initial - sent);
+    if (shortfall > 0)
+      return { ...transfer, violation: { account: from, side: "low", by: shortfall } };
+    const excess = target.initial + received - (target.most ?? Number.POSITIVE_INFINITY);
+    if (excess > 0) return { ...transfer, violation: { account: to, side: "high", by: excess } };
+    debits.set(from, sent);
+    credits.set(to, received);
     return transfer;
   });
 }
 
 /**
- * Returns an order in which a refused transfer breaks its limit: after the admitted transfers that push the
- * same way.
+ * Returns an order in which a deferred transfer violates its limit: after the admitted transfers that move the balance
+ * in the same direction.
  */
-export function breakingOrder(decided: readonly Decided[], forced: Decided): readonly Transfer[] {
-  const { breaks } = forced;
+export function findViolatingOrder(
+  decisions: readonly TransferDecision[],
+  forced: TransferDecision,
+): readonly Transfer[] {
+  const { violation } = forced;
   const pushesSameLimit = ({ from, to }: Transfer) =>
-    (breaks?.side === "low" ? from : to) === breaks?.account;
-  const before = decided.filter((it) => it.breaks === undefined && pushesSameLimit(it));
+    (violation?.side === "low" ? from : to) === violation?.account;
+  const before = decisions.filter(
+    (candidate) => candidate.violation === undefined && pushesSameLimit(candidate),
+  );
   return [...before, forced];
 }

@@ -3,29 +3,36 @@ import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
 import { admit } from "yichus";
 import { languages } from "../../i18n/language.ts";
-import { htmlOf } from "../../markup/html.ts";
-import { batchOf, breakingOrder, decide, type Transfer } from "./decide.ts";
-import { pictureOf, saysOf, verdictOf } from "./no-lock-parts.ts";
+import { renderHtml } from "../../markup/html.ts";
+import { decideTransfers, extractBatch, findViolatingOrder, type Transfer } from "./decide.ts";
+import {
+  renderEscrowChart,
+  renderEscrowStatus,
+  renderTransferVerdict,
+} from "./lock-free-figure.ts";
 
 const sources = new URL("../../../content/demos/admission/", import.meta.url);
-const textOf = (name: string) => readFileSync(new URL(name, sources), "utf8");
+const readSource = (name: string) => readFileSync(new URL(name, sources), "utf8");
 const program = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map(
   (path) => ({
     path,
-    text: textOf(path),
+    text: readSource(path),
   }),
 );
 const accepted = new URL("../../../accepted/admission/escrow/admission.json", import.meta.url);
 const admission = admissionSchema.parse(JSON.parse(readFileSync(accepted, "utf8")));
-const { accounts, transfers } = batchOf(admission);
+const { accounts, transfers } = extractBatch(admission);
 
-/** The sample with every amount moved, in ways that fall on both sides of each limit. */
-const moved: readonly (readonly Transfer[])[] = Array.from({ length: 12 }, (_, step) =>
-  transfers.map((it, at) => ({ ...it, amount: 5 + ((it.amount + step * (at + 3) * 5) % 120) })),
+/** Variants of the sample batch, with amounts that fall on both sides of each limit. */
+const variedBatches: readonly (readonly Transfer[])[] = Array.from({ length: 12 }, (_, step) =>
+  transfers.map((transfer, index) => ({
+    ...transfer,
+    amount: 5 + ((transfer.amount + step * (index + 3) * 5) % 120),
+  })),
 );
 
-test("what the page decides by itself is what the solver decides", async () => {
-  for (const batch of [transfers, ...moved]) {
+test("the page's simplified algorithm admits the same transfers as the solver", async () => {
+  for (const batch of [transfers, ...variedBatches]) {
     const operations = batch.map(({ id, from, to, amount }) => ({
       id,
       operation: "transfer",
@@ -33,22 +40,24 @@ test("what the page decides by itself is what the solver decides", async () => {
     }));
     const result = await admit({ sources: program, batch: operations, explain: false });
     if (!result.ok) throw new Error(result.printed);
-    const fitting = decide(accounts, batch).filter(({ breaks }) => breaks === undefined);
-    expect(result.admitted).toEqual(fitting.map(({ id }) => id));
+    const admitted = decideTransfers(accounts, batch).filter(
+      ({ violation }) => violation === undefined,
+    );
+    expect(result.admitted).toEqual(admitted.map(({ id }) => id));
   }
 });
 
-test("a refused transfer that is forced in breaks its limit, in the order that is told", () => {
+test("forcing a deferred transfer violates its limit in the order that the page shows", () => {
   expect.hasAssertions();
-  for (const batch of [transfers, ...moved]) {
-    const decided = decide(accounts, batch);
-    for (const forced of decided.filter(({ breaks }) => breaks !== undefined)) {
+  for (const batch of [transfers, ...variedBatches]) {
+    const decisions = decideTransfers(accounts, batch);
+    for (const forced of decisions.filter(({ violation }) => violation !== undefined)) {
       const balances = new Map(accounts.map(({ name, initial }) => [name, initial]));
-      for (const { from, to, amount } of breakingOrder(decided, forced)) {
+      for (const { from, to, amount } of findViolatingOrder(decisions, forced)) {
         balances.set(from, (balances.get(from) ?? 0) - amount);
         balances.set(to, (balances.get(to) ?? 0) + amount);
       }
-      const account = accounts.find(({ name }) => name === forced.breaks?.account);
+      const account = accounts.find(({ name }) => name === forced.violation?.account);
       const balance = balances.get(account?.name ?? "") ?? 0;
       const isBroken = balance < (account?.least ?? 0) || balance > (account?.most ?? balance);
       expect(isBroken, `${forced.id} leaves ${balance}`).toBe(true);
@@ -56,15 +65,15 @@ test("a refused transfer that is forced in breaks its limit, in the order that i
   }
 });
 
-describe.each(languages)("%s", (language) => {
-  test("the fact counts what the run admitted, and a forced transfer turns it red", () => {
+describe.each(languages)("the lock-free admission figure in %s", (language) => {
+  test("shows the number of admitted transfers, and a failure once a deferred transfer is forced", () => {
     const batch = { language, accounts, transfers, forced: undefined };
     const { length } = admission.admitted;
-    expect(htmlOf(saysOf(batch))).toContain(String(length));
-    const refused = admission.operations.find(({ verdict }) => verdict !== "admitted")?.id ?? "";
-    expect(htmlOf(verdictOf(batch, refused))).toContain("data-force");
-    const forced = { ...batch, forced: refused };
-    expect(htmlOf(saysOf(forced))).toContain("mark bad");
-    expect(htmlOf(pictureOf(forced))).toContain("now bad");
+    expect(renderHtml(renderEscrowStatus(batch))).toContain(String(length));
+    const deferredId = admission.operations.find(({ verdict }) => verdict !== "admitted")?.id ?? "";
+    expect(renderHtml(renderTransferVerdict(batch, deferredId))).toContain("data-force");
+    const forced = { ...batch, forced: deferredId };
+    expect(renderHtml(renderEscrowStatus(forced))).toContain("mark bad");
+    expect(renderHtml(renderEscrowChart(forced))).toContain("now bad");
   });
 });

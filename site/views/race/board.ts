@@ -1,104 +1,126 @@
-import { committedTables } from "@receipts/formats/solver/race-walk.ts";
+import { getCommittedTables } from "@receipts/formats/solver/race-walk.ts";
 import { element, type Markup } from "../../markup/markup.ts";
+import { getMaxStepsFrom, type PlayerState, type RaceView } from "./race-view.ts";
 import {
-  type Box,
-  courseOf,
-  type Drawn,
-  type Standing,
-  standings,
-  valuesIn,
-  wordsFor,
-} from "./course.ts";
-import { longestFrom, type Moment, type ShownRace } from "./shown-race.ts";
+  buildTimeline,
+  formatWatchedValues,
+  getParticipantStatuses,
+  getStatementLabel,
+  type ParticipantStatus,
+  type StepBox,
+  type TimelineStep,
+} from "./timeline.ts";
 
-/** Whether the picture is interactive or static. */
-export type Use = "played" | "read";
+/** Whether the player is interactive ("played") or static ("read"). */
+export type RenderMode = "played" | "read";
 
-/** With more columns than this, a word needs smaller letters to stay whole. */
-const columnsMax = 12;
+/** With more columns than this, the font must shrink so that words do not break. */
+const fullSizeColumnsMax = 12;
 
 /**
- * Renders the players, and beside them a column for each turn: what each did, and below it what others see.
- * The turns to come are empty columns, so that nothing moves when they fill.
+ * Renders the participants and, beside them, a column for each step: what each participant did, and below it the
+ * committed values. Future steps are empty columns, so that the layout does not shift as they fill.
  */
-export function boardOf(moment: Moment, use: Use): Markup {
-  const { shown } = moment;
-  const { words, names, watched } = shown;
-  const drawn = courseOf(moment);
-  const standing = standings(moment);
-  const columns = longestFrom(shown, moment.start);
-  const ahead = columns - drawn.length;
+export function renderBoard(playerState: PlayerState, mode: RenderMode): Markup {
+  const { view } = playerState;
+  const { messages, names, watched } = view;
+  const steps = buildTimeline(playerState);
+  const statuses = getParticipantStatuses(playerState);
+  const columns = getMaxStepsFrom(view, playerState.start);
+  const remaining = columns - steps.length;
   return [
     element(
       "div",
       {
         class: "players",
         role: "group",
-        "aria-label": use === "played" ? words.players : undefined,
+        "aria-label": mode === "played" ? messages.players : undefined,
       },
-      standing.map((it, who) => player(moment, it, who, use)),
+      statuses.map((participantStatus, participantIndex) =>
+        renderParticipant(playerState, participantStatus, participantIndex, mode),
+      ),
       element(
         "p",
         { class: "watched" },
-        element("b", {}, words.committed),
+        element("b", {}, messages.committed),
         " ",
-        watched.map(({ label }) => label).join(words.comma),
+        watched.map(({ label }) => label).join(messages.comma),
       ),
     ),
     element(
       "ol",
-      { class: columns > columnsMax ? "turns many" : "turns", "aria-label": words.turns },
-      drawn.map((turn, at) => turnColumn(turn, names, { words, isLast: at === drawn.length - 1 })),
-      Array.from({ length: ahead }, (_, at) =>
-        aheadColumn(moment, at === 0 && use === "played" ? standing : [], drawn.length + at === 0),
+      {
+        class: columns > fullSizeColumnsMax ? "turns many" : "turns",
+        "aria-label": messages.steps,
+      },
+      steps.map((step, index) =>
+        renderStepColumn(step, names, { messages, isLast: index === steps.length - 1 }),
+      ),
+      Array.from({ length: remaining }, (_, index) =>
+        renderFutureColumn(
+          playerState,
+          index === 0 && mode === "played" ? statuses : [],
+          steps.length + index === 0,
+        ),
       ),
     ),
   ];
 }
 
-function player({ shown, state }: Moment, standing: Standing, who: number, use: Use): Markup {
-  const { words, names } = shown;
-  const name = element("b", {}, names[who]);
-  const does = `go ${who}`;
-  if (standing.tag === "next") {
-    const { statement } = standing.turn;
-    const says = [
+function renderParticipant(
+  { view, state }: PlayerState,
+  status: ParticipantStatus,
+  participantIndex: number,
+  mode: RenderMode,
+): Markup {
+  const { messages, names } = view;
+  const name = element("b", {}, names[participantIndex]);
+  const command = `go ${participantIndex}`;
+  if (status.tag === "next") {
+    const { statement } = status.step;
+    const content = [
       name,
-      `${words.afterName}${wordsFor(shown, statement).next}`,
+      `${messages.afterName}${getStatementLabel(view, statement).next}`,
       " ",
       element("code", {}, statement.text),
     ];
-    return use === "played"
-      ? element("button", { type: "button", class: "go", "data-does": does }, says)
-      : element("p", { class: "go" }, says);
+    return mode === "played"
+      ? element("button", { type: "button", class: "go", "data-does": command }, content)
+      : element("p", { class: "go" }, content);
   }
-  const told = { waits: words.waiting, refused: words.wasRefused, done: words.isDone };
-  const says = [name, `${words.afterName}${told[standing.tag]}`];
+  const statusLabels = {
+    waits: messages.waiting,
+    refused: messages.wasAborted,
+    done: messages.isDone,
+  };
+  const content = [name, `${messages.afterName}${statusLabels[status.tag]}`];
   // A disabled button stays in place, so that it keeps the focus.
-  return use === "played" && state.choices.length > 0
+  return mode === "played" && state.choices.length > 0
     ? element(
         "button",
-        { type: "button", class: "go", "data-does": does, "aria-disabled": "true" },
-        says,
+        { type: "button", class: "go", "data-does": command, "aria-disabled": "true" },
+        content,
       )
-    : element("p", { class: "go" }, says);
+    : element("p", { class: "go" }, content);
 }
 
-function turnColumn(
-  { boxes, values, isChanged, isLate }: Drawn,
+function renderStepColumn(
+  { boxes, values, isChanged, isPointOfNoReturn }: TimelineStep,
   names: readonly string[],
-  { words, isLast }: { readonly words: ShownRace["words"]; readonly isLast: boolean },
+  { messages, isLast }: { readonly messages: RaceView["messages"]; readonly isLast: boolean },
 ): Markup {
   return element(
     "li",
-    { class: ["turn", ...(isLast ? ["now"] : []), ...(isLate ? ["late"] : [])].join(" ") },
-    boxes.map((box, who) => boxIn(box, names[who] ?? "")),
-    isLate ? element("span", { class: "too-late" }, words.late) : undefined,
-    valuesBelow(values, isChanged),
+    {
+      class: ["turn", ...(isLast ? ["now"] : []), ...(isPointOfNoReturn ? ["late"] : [])].join(" "),
+    },
+    boxes.map((box, participantIndex) => renderLaneBox(box, names[participantIndex] ?? "")),
+    isPointOfNoReturn ? element("span", { class: "too-late" }, messages.late) : undefined,
+    renderWatchedValues(values, isChanged),
   );
 }
 
-function boxIn(box: Box | undefined, name: string): Markup {
+function renderLaneBox(box: StepBox | undefined, name: string): Markup {
   if (box === undefined) return element("span", { class: "lane" });
   return element(
     "span",
@@ -107,12 +129,12 @@ function boxIn(box: Box | undefined, name: string): Markup {
       "span",
       { class: `box ${box.kind}` },
       element("span", { class: "visually-hidden" }, `${name}: `),
-      box.says,
+      box.text,
     ),
   );
 }
 
-function valuesBelow(values: readonly string[], isChanged: boolean): Markup {
+function renderWatchedValues(values: readonly string[], isChanged: boolean): Markup {
   const isNegative = values.some((value) => value.startsWith("\u2212"));
   return element(
     "span",
@@ -125,25 +147,39 @@ function valuesBelow(values: readonly string[], isChanged: boolean): Markup {
   );
 }
 
-/** Renders an empty column for a future turn. The next one previews the possible moves. */
-function aheadColumn(moment: Moment, standing: readonly Standing[], isFirst: boolean): Markup {
-  const { shown } = moment;
-  const ghost = (it: Standing | undefined, who: number): Markup =>
-    it?.tag === "next"
+/** Renders an empty column for a future step. The next one previews the possible moves. */
+function renderFutureColumn(
+  playerState: PlayerState,
+  statuses: readonly ParticipantStatus[],
+  isFirst: boolean,
+): Markup {
+  const { view } = playerState;
+  const renderPreview = (
+    participantStatus: ParticipantStatus | undefined,
+    participantIndex: number,
+  ): Markup =>
+    participantStatus?.tag === "next"
       ? element(
           "span",
-          { class: "box ghost", "data-does": `go ${who}` },
-          `${wordsFor(shown, it.turn.statement).next}?`,
+          { class: "box ghost", "data-does": `go ${participantIndex}` },
+          `${getStatementLabel(view, participantStatus.step.statement).next}?`,
         )
       : undefined;
   return element(
     "li",
     { class: "turn ahead", "aria-hidden": "true" },
-    shown.race.transactions.map((_, who) =>
-      element("span", { class: "lane" }, ghost(standing[who], who)),
+    view.race.transactions.map((_, participantIndex) =>
+      element(
+        "span",
+        { class: "lane" },
+        renderPreview(statuses[participantIndex], participantIndex),
+      ),
     ),
     isFirst
-      ? valuesBelow(valuesIn(shown.watched, committedTables(shown.race, shown.race.initial)), false)
+      ? renderWatchedValues(
+          formatWatchedValues(view.watched, getCommittedTables(view.race, view.race.initial)),
+          false,
+        )
       : undefined,
   );
 }

@@ -1,21 +1,25 @@
 import { element, type Markup } from "../../markup/markup.ts";
-import { leftAt, type Moment } from "./shown-race.ts";
+import { getRemainingCounts, type PlayerState } from "./race-view.ts";
 
 /** Renders the buttons below the board. */
-export function controlsOf({ shown, state, start }: Moment): Markup {
-  const { words } = shown;
-  const canFail = leftAt(shown, start).broken > 0n;
+export function renderControls({ view, state, start }: PlayerState): Markup {
+  const { messages } = view;
+  const canFail = getRemainingCounts(view, start).broken > 0n;
   const isStart = state.choices.length === 0;
   return [
-    control("clearest", canFail ? words.clearest : words.example),
-    control("undo", words.undo, isStart),
-    control("again", words.again, isStart),
-    control("link", words.link),
+    renderControl("clearest", canFail ? messages.showFailure : messages.example),
+    renderControl("undo", messages.undo, isStart),
+    renderControl("again", messages.startOver, isStart),
+    renderControl("link", messages.link),
   ];
 }
 
 /** Renders a button. `aria-disabled` lets a disabled one keep the focus. */
-export function control(does: string, label: string, isOff = false): Markup {
-  const attributes = { type: "button", "data-does": does, "aria-disabled": isOff && "true" };
+export function renderControl(command: string, label: string, isDisabled = false): Markup {
+  const attributes = {
+    type: "button",
+    "data-does": command,
+    "aria-disabled": isDisabled && "true",
+  };
   return element("button", attributes, label);
 }

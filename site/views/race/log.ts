@@ -1,26 +1,26 @@
-import type { RaceAnswer, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
+import type { RaceResponse, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
 import { element, type Markup } from "../../markup/markup.ts";
-import type { Moment } from "./shown-race.ts";
+import type { PlayerState } from "./race-view.ts";
 
-/** Renders every statement as it was sent, and every answer as it came, in the order of the turns. */
-export function logOf({ shown, turns }: Moment, varies = "…"): Markup {
-  const { words, race } = shown;
-  if (turns.length === 0) return element("p", {}, words.nothingSent);
-  const name = (who: number) => race.transactions[who] ?? "";
+/** Renders every statement as sent and every response as received, in step order. */
+export function renderLog({ view, steps }: PlayerState, placeholder = "…"): Markup {
+  const { messages, race } = view;
+  if (steps.length === 0) return element("p", {}, messages.nothingSent);
+  const name = (participantIndex: number) => race.transactions[participantIndex] ?? "";
   return element(
     "ol",
     {},
-    turns.map(({ who, statement, answers, waits }) =>
+    steps.map(({ who: participantIndex, statement, answers, waits }) =>
       element(
         "li",
         {},
-        element("kbd", {}, `${name(who)}> ${statementText(statement, varies)}`),
-        waits ? element("i", {}, words.waits) : undefined,
-        answers.map((it) =>
+        element("kbd", {}, `${name(participantIndex)}> ${formatStatement(statement, placeholder)}`),
+        waits ? element("i", {}, messages.waits) : undefined,
+        answers.map((entry) =>
           element(
             "samp",
             {},
-            `${it.who === who ? "" : `${name(it.who)}: `}${answerText(it.answer, varies)}`,
+            `${entry.who === participantIndex ? "" : `${name(entry.who)}: `}${formatResponse(entry.answer, placeholder)}`,
           ),
         ),
       ),
@@ -28,28 +28,31 @@ export function logOf({ shown, turns }: Moment, varies = "…"): Markup {
   );
 }
 
-function statementText({ begin, text, parameters = [] }: RaceStatement, varies: string): string {
+function formatStatement(
+  { begin, text, parameters = [] }: RaceStatement,
+  placeholder: string,
+): string {
   const values =
     parameters.length === 0
       ? ""
-      : `  [${parameters.map((it) => valueText(it, varies)).join(", ")}]`;
+      : `  [${parameters.map((entry) => formatRaceValue(entry, placeholder)).join(", ")}]`;
   return `${begin === undefined ? "" : `${begin}; `}${text};${values}`;
 }
 
-function answerText(answer: RaceAnswer, varies: string): string {
-  if ("refused" in answer) {
-    const { refused, constraint } = answer;
+function formatResponse(response: RaceResponse, placeholder: string): string {
+  if ("refused" in response) {
+    const { refused, constraint } = response;
     return `ERROR ${refused}${constraint === undefined ? "" : ` (${constraint})`}`;
   }
-  const { done, columns = [], rows } = answer;
+  const { done, columns = [], rows } = response;
   if (rows === undefined) return done;
-  const read = rows.map((row) =>
-    columns.map((column, at) => `${column} = ${valueText(row[at], varies)}`),
+  const rowTexts = rows.map((row) =>
+    columns.map((column, index) => `${column} = ${formatRaceValue(row[index], placeholder)}`),
   );
-  return [done, ...read.map((row) => row.join(", "))].join("; ");
+  return [done, ...rowTexts.map((row) => row.join(", "))].join("; ");
 }
 
-export function valueText(value: RaceValue | undefined, varies: string): string {
+export function formatRaceValue(value: RaceValue | undefined, placeholder: string): string {
   if (value === null || value === undefined) return "null";
-  return typeof value === "string" ? value : varies;
+  return typeof value === "string" ? value : placeholder;
 }

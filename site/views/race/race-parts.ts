@@ -1,29 +1,29 @@
 import type { Markup } from "../../markup/markup.ts";
-import { boardOf, type Use } from "./board.ts";
-import { controlsOf } from "./controls.ts";
-import { logOf } from "./log.ts";
-import { factOf, saysOf } from "./sentences.ts";
-import type { Moment } from "./shown-race.ts";
-import { waysOf } from "./ways.ts";
+import { type RenderMode, renderBoard } from "./board.ts";
+import { renderControls } from "./controls.ts";
+import { renderLog } from "./log.ts";
+import { renderOverview } from "./overview.ts";
+import type { PlayerState } from "./race-view.ts";
+import { renderHeadline, renderRaceStatus } from "./status-text.ts";
 
-/** The parts of a race that change as it goes on, in the order of the page. */
+/** The parts of the player that change during a race, in page order. */
 export const racePartNames = ["fact", "board", "says", "controls", "ways", "log"] as const;
 
 export type RacePart = (typeof racePartNames)[number];
 
-export function racePart(part: RacePart, moment: Moment, use: Use): Markup {
+export function renderRacePart(part: RacePart, playerState: PlayerState, mode: RenderMode): Markup {
   switch (part) {
     case "fact":
-      return factOf(moment, use);
+      return renderHeadline(playerState, mode);
     case "board":
-      return boardOf(moment, use);
+      return renderBoard(playerState, mode);
     case "says":
-      return saysOf(moment);
+      return renderRaceStatus(playerState);
     case "controls":
-      return controlsOf(moment);
+      return renderControls(playerState);
     case "ways":
-      return waysOf(moment, use);
+      return renderOverview(playerState, mode);
     case "log":
-      return logOf(moment);
+      return renderLog(playerState);
   }
 }

@@ -1,79 +1,93 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
-import { turnsAt } from "@receipts/formats/solver/race-walk.ts";
+import { getStepsAt } from "@receipts/formats/solver/race-walk.ts";
 import { describe, expect, test } from "vitest";
 import { languages } from "../../i18n/language.ts";
-import { htmlOf } from "../../markup/html.ts";
-import { courseOf, standings } from "./course.ts";
-import { type Choices, turnsOf } from "./orders.ts";
-import { racePart, racePartNames } from "./race-parts.ts";
-import { clearestOrder, type Moment, momentOf } from "./shown-race.ts";
-import { shownRace } from "./site-race.ts";
+import { renderHtml } from "../../markup/html.ts";
+import { resolveSteps, type StepChoices } from "./interleavings.ts";
+import { racePartNames, renderRacePart } from "./race-parts.ts";
+import { getExampleInterleaving, getPlayerState, type PlayerState } from "./race-view.ts";
+import { createRaceView } from "./site-race.ts";
+import { buildTimeline, getParticipantStatuses } from "./timeline.ts";
 
-const folder = new URL("../../../lib/formats/solver/golden/races/", import.meta.url);
-const races = readdirSync(folder).map((file) => ({
+const directory = new URL("../../../lib/formats/solver/golden/races/", import.meta.url);
+const races = readdirSync(directory).map((file) => ({
   run: `race/${file.replace(".json", "")}`,
-  race: decodeRace(readFileSync(new URL(file, folder), "utf8")),
+  race: decodeRace(readFileSync(new URL(file, directory), "utf8")),
 }));
 
-function raceOf(name: string): Race {
-  const found = races.find(({ run }) => run === `race/${name}`);
-  if (found === undefined) throw new Error(`no ${name}`);
-  return found.race;
+function getRace(name: string): Race {
+  const match = races.find(({ run }) => run === `race/${name}`);
+  if (match === undefined) throw new Error(`no ${name}`);
+  return match.race;
 }
 
-function momentIn(name: string, choices: Choices, level = 0): Moment {
-  const shown = shownRace(raceOf(name), { language: "en", run: `race/${name}`, document: "#" });
-  return momentOf(shown, { level, choices, tried: new Set(), isRevealed: false });
+function play(name: string, choices: StepChoices, level = 0): PlayerState {
+  const view = createRaceView(getRace(name), {
+    language: "en",
+    run: `race/${name}`,
+    document: "#",
+  });
+  return getPlayerState(view, { level, choices, tried: new Set(), isRevealed: false });
 }
 
-function textOf(moment: Moment, part: (typeof racePartNames)[number]): string {
-  return htmlOf(racePart(part, moment, "played"))
+function renderText(playerState: PlayerState, part: (typeof racePartNames)[number]): string {
+  return renderHtml(renderRacePart(part, playerState, "played"))
     .replace(/<[^>]*>/g, "")
     .trim();
 }
 
-/** Every whole order, found by taking each turn that is possible. */
-function taken(race: Race, node: number): readonly Choices[] {
-  const turns = turnsAt(race, node);
-  if (turns.length === 0) return [[]];
-  return turns.flatMap(({ who, next }) => taken(race, next).map((rest) => [who, ...rest]));
+/** Lists every complete interleaving by trying each possible step. */
+function enumerateInterleavings(race: Race, node: number): readonly StepChoices[] {
+  const steps = getStepsAt(race, node);
+  if (steps.length === 0) return [[]];
+  return steps.flatMap(({ who: participantIndex, next }) =>
+    enumerateInterleavings(race, next).map((rest) => [participantIndex, ...rest]),
+  );
 }
 
-test.for(races)("$run: orders are numbered as they are when each is taken", ({ race, run }) => {
-  const shown = shownRace(race, { language: "en", run, document: "#" });
+test.for(races)("$run: interleaving numbers match a depth-first enumeration", ({ race, run }) => {
+  const view = createRaceView(race, { language: "en", run, document: "#" });
   for (const [level, { start }] of race.levels.entries()) {
-    const { orders } = momentOf(shown, { level, choices: [], tried: new Set(), isRevealed: false });
-    for (const [number, order] of taken(race, start).entries()) {
-      expect(orders.orderAt(BigInt(number))).toEqual(order);
-      expect(orders.firstWith(order)).toBe(BigInt(number));
+    const { interleavings } = getPlayerState(view, {
+      level,
+      choices: [],
+      tried: new Set(),
+      isRevealed: false,
+    });
+    for (const [number, interleaving] of enumerateInterleavings(race, start).entries()) {
+      expect(interleavings.getAt(BigInt(number))).toEqual(interleaving);
+      expect(interleavings.findFirstWithPrefix(interleaving)).toBe(BigInt(number));
     }
   }
 });
 
-test("nobody can be chosen who waits, is done or is not there", () => {
-  const race = raceOf("last-ticket");
+test("rejects choosing a transaction that is blocked, finished or nonexistent", () => {
+  const race = getRace("last-ticket");
   const start = race.levels[0]?.start ?? 0;
-  expect(turnsOf(race, start, [0, 0, 1, 1])).toHaveLength(4);
-  expect(turnsOf(race, start, [0, 0, 1, 1, 1])).toBeUndefined();
-  expect(turnsOf(race, start, [0, 0, 0, 0, 0])).toBeUndefined();
-  expect(turnsOf(race, start, [2])).toBeUndefined();
+  expect(resolveSteps(race, start, [0, 0, 1, 1])).toHaveLength(4);
+  expect(resolveSteps(race, start, [0, 0, 1, 1, 1])).toBeUndefined();
+  expect(resolveSteps(race, start, [0, 0, 0, 0, 0])).toBeUndefined();
+  expect(resolveSteps(race, start, [2])).toBeUndefined();
 });
 
-describe("the last ticket", () => {
-  test("both look, and from there it is too late", () => {
-    const moment = momentIn("last-ticket", [0, 1]);
-    expect(courseOf(moment).map(({ isLate }) => isLate)).toEqual([false, true]);
-    expect(textOf(moment, "says")).toMatch(
+describe("the last-ticket race", () => {
+  test("marks the second read as the point after which every interleaving fails", () => {
+    const playerState = play("last-ticket", [0, 1]);
+    expect(buildTimeline(playerState).map(({ isPointOfNoReturn }) => isPointOfNoReturn)).toEqual([
+      false,
+      true,
+    ]);
+    expect(renderText(playerState, "says")).toMatch(
       /^Too late\. All \d+ remaining interleavings sell the ticket twice\.$/,
     );
   });
 
-  test("one that waits is answered in the turn that lets it go on", () => {
-    const moment = momentIn("last-ticket", [0, 1, 0, 1, 0]);
-    expect(standings(moment).map(({ tag }) => tag)).toEqual(["next", "waits"]);
-    const boxes = courseOf(momentIn("last-ticket", [0, 1, 0, 1, 0, 0])).map(({ boxes: both }) =>
-      both.map((box) => box?.says),
+  test("shows a blocked statement's result in the step that unblocks it", () => {
+    const playerState = play("last-ticket", [0, 1, 0, 1, 0]);
+    expect(getParticipantStatuses(playerState).map(({ tag }) => tag)).toEqual(["next", "waits"]);
+    const boxes = buildTimeline(play("last-ticket", [0, 1, 0, 1, 0, 0])).map(
+      ({ boxes: stepBoxes }) => stepBoxes.map((box) => box?.text),
     );
     expect(boxes).toEqual([
       ["sees 1", undefined],
@@ -85,48 +99,55 @@ describe("the last ticket", () => {
     ]);
   });
 
-  test("what others see changes with a commit, and with nothing else", () => {
-    const drawn = courseOf(momentIn("last-ticket", [0, 0, 0, 0, 1, 1, 1, 1]));
-    expect(drawn.map(({ values }) => values.join(" "))).toEqual([
+  test("changes the committed values only on a commit", () => {
+    const rendered = buildTimeline(play("last-ticket", [0, 0, 0, 0, 1, 1, 1, 1]));
+    expect(rendered.map(({ values }) => values.join(" "))).toEqual([
       ...["1 –", "1 –", "1 –"],
       ...["0 ana", "0 ana", "0 ana", "0 ana", "0 ana"],
     ]);
-    expect(drawn.filter(({ isChanged }) => isChanged)).toHaveLength(1);
+    expect(rendered.filter(({ isChanged }) => isChanged)).toHaveLength(1);
   });
 
-  test("the end says what came of it, and who got an error", () => {
-    const [committed, repeatable] = raceOf("last-ticket").levels;
-    const clearest = committed?.outcomes[0]?.clearest ?? [];
-    expect(textOf(momentIn("last-ticket", clearest), "says")).toBe(
+  test("reports the outcome at the end, and which transaction was aborted", () => {
+    const [committed, repeatable] = getRace("last-ticket").levels;
+    const simplest = committed?.outcomes[0]?.clearest ?? [];
+    expect(renderText(play("last-ticket", simplest), "says")).toBe(
       "Sold twice. PostgreSQL reported no error.",
     );
-    const refused = repeatable?.outcomes[0]?.clearest ?? [];
-    expect(textOf(momentIn("last-ticket", refused, 1), "says")).toMatch(
+    const aborted = repeatable?.outcomes[0]?.clearest ?? [];
+    expect(renderText(play("last-ticket", aborted, 1), "says")).toMatch(
       /^Sold once\. Ana was aborted: serialization failure \(40001\)\.$/,
     );
   });
 
-  test("the fact counts the orders of the level", () => {
-    expect(textOf(momentIn("last-ticket", []), "fact")).toBe(
+  test("the headline counts the failing interleavings of the selected isolation level", () => {
+    expect(renderText(play("last-ticket", []), "fact")).toBe(
       "22 of the 24 interleavings sell the ticket twice. Find the 2 that don’t.",
     );
-    expect(textOf(momentIn("last-ticket", [], 1), "fact")).toBe(
+    expect(renderText(play("last-ticket", [], 1), "fact")).toBe(
       "None of the 24 interleavings sells the ticket twice. In 22 of them, PostgreSQL aborts a transaction instead.",
     );
   });
 });
 
-test("a box shows a value that looks like a replacement pattern as it is", () => {
-  const race = decodeRace(JSON.stringify(raceOf("last-ticket")).replaceAll('[["1"]]', '[["$$&"]]'));
-  const shown = shownRace(race, { language: "en", run: "race/last-ticket", document: "#" });
-  const moment = momentOf(shown, { level: 0, choices: [0], tried: new Set(), isRevealed: false });
-  expect(courseOf(moment)[0]?.boxes[0]?.says).toBe("sees $&");
+test('a step box shows a value such as "$&" literally, not as a replacement pattern', () => {
+  const race = decodeRace(
+    JSON.stringify(getRace("last-ticket")).replaceAll('[["1"]]', '[["$$&"]]'),
+  );
+  const view = createRaceView(race, { language: "en", run: "race/last-ticket", document: "#" });
+  const playerState = getPlayerState(view, {
+    level: 0,
+    choices: [0],
+    tried: new Set(),
+    isRevealed: false,
+  });
+  expect(buildTimeline(playerState)[0]?.boxes[0]?.text).toBe("sees $&");
 });
 
-test("where a lock mends the race, the order to see is one in which somebody waits for it", () => {
-  const { shown } = momentIn("last-ticket-for-update", []);
-  const waiting = courseOf(momentIn("last-ticket-for-update", clearestOrder(shown, 0)));
-  expect(waiting.map(({ boxes }) => boxes.map((box) => box?.says)).slice(0, 4)).toEqual([
+test("when a lock fixes the race, the example interleaving has a transaction wait for that lock", () => {
+  const { view } = play("last-ticket-for-update", []);
+  const waiting = buildTimeline(play("last-ticket-for-update", getExampleInterleaving(view, 0)));
+  expect(waiting.map(({ boxes }) => boxes.map((box) => box?.text)).slice(0, 4)).toEqual([
     ["sees 1", undefined],
     [undefined, "blocked"],
     ["takes one", "blocked"],
@@ -135,23 +156,23 @@ test("where a lock mends the race, the order to see is one in which somebody wai
 });
 
 test.for(races)(
-  "$run is drawn at every node, in each language, also without a story",
+  "$run renders without missing text in each language, with or without its own labels",
   ({ race, run }) => {
     for (const language of languages) {
       for (const name of [run, "race/nobody-wrote-of-this"]) {
-        const shown = shownRace(race, { language, run: name, document: "#" });
+        const view = createRaceView(race, { language, run: name, document: "#" });
         for (const [level, { outcomes }] of race.levels.entries()) {
-          for (const { clearest } of outcomes) {
-            for (const upTo of [0, 1, clearest.length]) {
-              const choices = clearest.slice(0, upTo);
-              const moment = momentOf(shown, {
+          for (const { clearest: simplest } of outcomes) {
+            for (const upTo of [0, 1, simplest.length]) {
+              const choices = simplest.slice(0, upTo);
+              const playerState = getPlayerState(view, {
                 level,
                 choices,
                 tried: new Set(),
                 isRevealed: true,
               });
-              const drawn = racePartNames.map((part) => textOf(moment, part)).join(" ");
-              expect(drawn).not.toMatch(/undefined|#|NaN/);
+              const rendered = racePartNames.map((part) => renderText(playerState, part)).join(" ");
+              expect(rendered).not.toMatch(/undefined|#|NaN/);
             }
           }
         }

@@ -1,39 +1,45 @@
 import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
-import { findHeading, type TableProblem } from "@receipts/formats/tables/find-table.ts";
-import { inMessage } from "@receipts/formats/text/message-text.ts";
+import { findHeader, type TableProblem } from "@receipts/formats/tables/find-table.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";
 import {
-  shapeOf,
+  createValueTypes,
+  getTypeShape,
   type ValueTypes,
   type Variant,
-  valueTypes,
 } from "../../bosatsu/evaluate/value-types.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
-import { type NumberStyle, readCell } from "../../program/cells.ts";
-import { type FaultError, sourcesFault } from "../../program/fault.ts";
-import { plainName } from "../../program/plain-name.ts";
-import { amountsByOperation } from "../layout/amounts.ts";
-import type { Layout } from "../layout/layout.ts";
-import { type Header, isBlank, misplacedQuote, numberStyle, rowsOf } from "../layout/rows.ts";
-import { textOf } from "../program/ask.ts";
-import { structOf } from "../program/plain-input.ts";
-import type { Program } from "../program/program.ts";
+import { createInputError, type InputError } from "../../program/input-error.ts";
+import { normalizeName } from "../../program/normalize-name.ts";
+import { type NumberStyle, readCell } from "../../program/table-cells.ts";
+import { findAmountFieldsByOperation } from "../layout/amounts.ts";
+import type { FileLayout } from "../layout/layout.ts";
+import {
+  createQuoteError,
+  createRowIterator,
+  inferNumberStyle,
+  isBlank,
+  type TableHeader,
+} from "../layout/rows.ts";
+import { asKeyString } from "../program/build-problem.ts";
+import { getStruct } from "../program/flat-input.ts";
+import type { AdmissionProgram } from "../program/program.ts";
 import type { BatchReader } from "../program/requests.ts";
-import { totalRows } from "./total-rows.ts";
+import { createTotalRowDetector } from "./total-rows.ts";
 
-export type BatchOptions = Layout & {
+export type BatchOptions = FileLayout & {
   /** The number of this batch in a queue, from 1. It keeps the ids of rows without one distinct. */
   readonly batchNumber?: number | undefined;
-  /** Refuses a row without an id, instead of naming it by its number. */
+  /** Rejects a row without an id, instead of naming it by its row number. */
   readonly requiresIds?: boolean | undefined;
 };
 
-type Inputs = ReadonlyMap<string, Variant>;
-type Fault = (why: string, hint?: string) => FaultError;
+type InputStructs = ReadonlyMap<string, Variant>;
+type RowErrorFactory = (reason: string, hint?: string) => InputError;
 
 /** A column that is read, and the field that it fills in one operation, if any. */
 type Column = {
-  readonly at: number;
+  readonly index: number;
   readonly name: string;
   readonly field: Variant["fields"][number] | undefined;
   readonly style: NumberStyle;
@@ -44,47 +50,58 @@ type Column = {
  * number, and `operation` is optional when there is only one handler.
  */
 export function readTableBatch(
-  program: Program,
+  program: AdmissionProgram,
   source: Source,
-  take: Parameters<BatchReader>[1],
+  onOperation: Parameters<BatchReader>[1],
   options: BatchOptions,
 ): undefined {
   const { path, text } = source;
-  const types = valueTypes(program.packages, program.evaluation);
-  const inputs = inputsOf(program, types);
-  const header = findHeading(text, (cells) => isHeading(cells, inputs));
-  if (!("heading" in header)) throw notFound(path, header, inputs);
-  const names = namesOf(path, header, { inputs, ignored: options.ignoreColumn ?? [] });
-  const rows = rowsOf(source, header);
+  const types = createValueTypes(program.packages, program.evaluation);
+  const inputs = getInputStructs(program, types);
+  const header = findHeader(text, (cells) => isHeaderRow(cells, inputs));
+  if (!("heading" in header)) throw createHeaderError(path, header, inputs);
+  const names = normalizeColumnNames(path, header, { inputs, ignored: options.ignoreColumn ?? [] });
+  const rows = createRowIterator(source, header);
   const fields = [...inputs.values()].flatMap((struct) => struct.fields);
-  const placesOf = (tags: readonly string[]): readonly number[] =>
-    names.flatMap((name, at) =>
-      fields.some((it) => plainName(it.name) === name && tags.includes(shapeOf(it.type, types).tag))
-        ? [at]
+  const findColumnsOfType = (tags: readonly string[]): readonly number[] =>
+    names.flatMap((name, index) =>
+      fields.some(
+        (field) =>
+          normalizeName(field.name) === name && tags.includes(getTypeShape(field.type, types).tag),
+      )
+        ? [index]
         : [],
     );
-  const numeric = placesOf(["Int", "Float64"]);
-  const style = numberStyle(rows, numeric, { ...options, separator: header.separator });
-  const columns = columnsByOperation(program, { header, names, inputs, style, options });
-  const [idAt, operationAt] = [names.indexOf("id"), names.indexOf("operation")];
-  const totals = totalRows(path, rows, { numeric, textual: placesOf(["String"]), style });
-  const rowOf = new Map<string, number>();
+  const numeric = findColumnsOfType(["Int", "Float64"]);
+  const style = inferNumberStyle(rows, numeric, { ...options, separator: header.separator });
+  const columns = mapColumnsByOperation(program, { header, names, inputs, style, options });
+  const [idColumn, operationColumn] = [names.indexOf("id"), names.indexOf("operation")];
+  const totals = createTotalRowDetector(path, rows, {
+    numeric,
+    textual: findColumnsOfType(["String"]),
+    style,
+  });
+  const rowById = new Map<string, number>();
   rows((cells, row) => {
-    const fault: Fault = (why, hint) => sourcesFault(`${path}: row ${row}: ${why}.`, hint);
+    const rowError: RowErrorFactory = (reason, hint) =>
+      createInputError(`${path}: row ${row}: ${reason}.`, hint);
     totals.check(cells, row);
-    const id = cells[idAt]?.trim() || idOf(row, options, fault);
-    const earlier = rowOf.get(id);
-    if (earlier !== undefined) {
-      throw fault(`the id ${inMessage(id)} is already used in row ${earlier}`);
+    const id = cells[idColumn]?.trim() || getDefaultId(row, options, rowError);
+    const earlierRow = rowById.get(id);
+    if (earlierRow !== undefined) {
+      throw rowError(`the id ${quoteInput(id)} is already used in row ${earlierRow}`);
     }
-    rowOf.set(id, row);
-    const operation = operationOf(cells[operationAt]?.trim() ?? "", inputs, fault);
-    const { input, blank } = inputOf(cells, columns.get(operation) ?? [], { types, fault });
+    rowById.set(id, row);
+    const operation = resolveOperation(cells[operationColumn]?.trim() ?? "", inputs, rowError);
+    const { input, blank } = buildInput(cells, columns.get(operation) ?? [], {
+      types,
+      fault: rowError,
+    });
     if (blank !== undefined && hasEmptyKey(program, { operation, input, types })) {
-      throw fault(`the column ${inMessage(blank)} is empty`, "A key must not be empty.");
+      throw rowError(`the column ${quoteInput(blank)} is empty`, "A key must not be empty.");
     }
-    take({ id, operation, input }, (pointer, message, hint) =>
-      fault(`${pointer.replace(/^\/(?:input\/?)?/, "") || "input"}: ${message}`, hint),
+    onOperation({ id, operation, input }, (pointer, message, hint) =>
+      rowError(`${pointer.replace(/^\/(?:input\/?)?/, "") || "input"}: ${message}`, hint),
     );
   });
   totals.checkLast();
@@ -92,34 +109,34 @@ export function readTableBatch(
 }
 
 /** Returns the structs that handlers take, by handler. */
-function inputsOf(program: Program, types: ValueTypes): Inputs {
+function getInputStructs(program: AdmissionProgram, types: ValueTypes): InputStructs {
   return new Map(
     [...program.handlers].flatMap(([name, { input }]) => {
-      const struct = structOf(input, types);
+      const struct = getStruct(input, types);
       return struct === undefined ? [] : [[name, struct] as const];
     }),
   );
 }
 
 /** Returns whether the cells name every required field of some operation. */
-function isHeading(cells: readonly string[], inputs: Inputs): boolean {
-  const names = new Set(cells.map(plainName));
+function isHeaderRow(cells: readonly string[], inputs: InputStructs): boolean {
+  const names = new Set(cells.map(normalizeName));
   return [...inputs.values()].some(({ fields }) =>
-    fields.every((field) => field.default !== undefined || names.has(plainName(field.name))),
+    fields.every((field) => field.default !== undefined || names.has(normalizeName(field.name))),
   );
 }
 
-function notFound(path: string, problem: TableProblem, inputs: Inputs): FaultError {
-  if (problem.code === "quote") return misplacedQuote(path, problem.row);
+function createHeaderError(path: string, problem: TableProblem, inputs: InputStructs): InputError {
+  if (problem.code === "quote") return createQuoteError(path, problem.row);
   const { row = 1, found = [] } = problem.code === "heading" ? problem : {};
-  const named = found.map((cell) => inMessage(cell.slice(0, 60))).join(", ");
-  return sourcesFault(
-    `${path}: row ${row}: the file looks like CSV, but no header row matches the fields of an operation; it starts with ${named}.`,
-    `A batch is a JSON array, or CSV with one column per field: ${fieldsText(inputs)}.`,
+  const quotedCells = found.map((cell) => quoteInput(cell.slice(0, 60))).join(", ");
+  return createInputError(
+    `${path}: row ${row}: the file looks like CSV, but no header row matches the fields of an operation; it starts with ${quotedCells}.`,
+    `A batch is a JSON array, or CSV with one column per field: ${formatFields(inputs)}.`,
   );
 }
 
-function fieldsText(inputs: Inputs): string {
+function formatFields(inputs: InputStructs): string {
   const all = Array.from(inputs, ([name, { fields }]) => {
     return `${name} has ${fields.map((field) => field.name).join(", ")}`;
   });
@@ -130,112 +147,131 @@ function fieldsText(inputs: Inputs): string {
  * Returns the normalized column names, with undefined for an ignored column. An unknown column is an error,
  * because it may be a misspelled optional field.
  */
-function namesOf(
+function normalizeColumnNames(
   path: string,
-  { heading, row }: Header,
-  { inputs, ignored }: { readonly inputs: Inputs; readonly ignored: readonly string[] },
+  { heading, row }: TableHeader,
+  { inputs, ignored }: { readonly inputs: InputStructs; readonly ignored: readonly string[] },
 ): readonly (string | undefined)[] {
-  const skipped = new Set(ignored.map(plainName));
+  const skipped = new Set(ignored.map(normalizeName));
   const fields = [...inputs.values()].flatMap((struct) => struct.fields);
-  const known = new Set(["", "id", "operation", ...fields.map(({ name }) => plainName(name))]);
+  const known = new Set(["", "id", "operation", ...fields.map(({ name }) => normalizeName(name))]);
   const isIgnored = (name: string): boolean =>
     skipped.has(name) || (skipped.has("*") && (name === "" || !known.has(name)));
-  const names = heading.map(plainName).map((name) => (isIgnored(name) ? undefined : name));
-  const unknown = heading.filter((_, at) => !known.has(names[at] ?? "")).map(inMessage);
+  const names = heading.map(normalizeName).map((name) => (isIgnored(name) ? undefined : name));
+  const unknown = heading.filter((_, index) => !known.has(names[index] ?? "")).map(quoteInput);
   if (unknown.length > 0) {
-    throw sourcesFault(
+    throw createInputError(
       `${path}: row ${row}: no operation has a field ${unknown.join(" or ")}.`,
-      `Pass --ignore-column ${unknown.length === 1 ? unknown[0] : '"*"'}, or use a field's name: ${fieldsText(inputs)}.`,
+      `Pass --ignore-column ${unknown.length === 1 ? unknown[0] : '"*"'}, or use a field's name: ${formatFields(inputs)}.`,
     );
   }
-  const repeated = heading.find((_, at) => Boolean(names[at]) && names.indexOf(names[at]) < at);
+  const repeated = heading.find(
+    (_, index) => Boolean(names[index]) && names.indexOf(names[index]) < index,
+  );
   if (repeated !== undefined) {
-    throw sourcesFault(`${path}: row ${row}: the column ${inMessage(repeated)} appears twice.`);
+    throw createInputError(
+      `${path}: row ${row}: the column ${quoteInput(repeated)} appears twice.`,
+    );
   }
   return names;
 }
 
-function columnsByOperation(
-  program: Program,
+function mapColumnsByOperation(
+  program: AdmissionProgram,
   table: {
-    readonly header: Header;
+    readonly header: TableHeader;
     readonly names: readonly (string | undefined)[];
-    readonly inputs: Inputs;
+    readonly inputs: InputStructs;
     readonly style: Omit<NumberStyle, "scale">;
-    readonly options: Layout;
+    readonly options: FileLayout;
   },
 ): ReadonlyMap<string, readonly Column[]> {
   const { header, names, inputs, style, options } = table;
-  const amounts = amountsByOperation(program, options);
-  const columnsOf = (operation: string, { fields }: Variant): readonly Column[] =>
-    names.flatMap((plain, at) => {
-      const field = fields.find(({ name }) => plainName(name) === plain);
-      const isOwn = plain === undefined || plain === "id" || plain === "operation";
-      if (field === undefined && isOwn) return [];
+  const amounts = findAmountFieldsByOperation(program, options);
+  const getColumns = (operation: string, { fields }: Variant): readonly Column[] =>
+    names.flatMap((normalizedName, index) => {
+      const field = fields.find(({ name }) => normalizeName(name) === normalizedName);
+      const isReserved =
+        normalizedName === undefined || normalizedName === "id" || normalizedName === "operation";
+      if (field === undefined && isReserved) return [];
       const scaled = amounts.get(operation);
       const isAmount = typeof scaled === "object" && scaled.has(field?.name ?? "");
       const scale = isAmount || options.scale === undefined ? options.scale : 0;
-      return [{ at, name: header.heading[at] ?? "", field, style: { ...style, scale } }];
+      return [{ index, name: header.heading[index] ?? "", field, style: { ...style, scale } }];
     });
-  return new Map(Array.from(inputs, ([name, struct]) => [name, columnsOf(name, struct)]));
+  return new Map(Array.from(inputs, ([name, struct]) => [name, getColumns(name, struct)]));
 }
 
-function idOf(row: number, { batchNumber = 1, requiresIds }: BatchOptions, fault: Fault): string {
+function getDefaultId(
+  row: number,
+  { batchNumber = 1, requiresIds }: BatchOptions,
+  rowError: RowErrorFactory,
+): string {
   if (requiresIds !== true) {
     return batchNumber === 1 ? `row ${row}` : `row ${row} of batch ${batchNumber}`;
   }
-  throw fault(
+  throw rowError(
     "the operation has no id",
     'Add an "id" column. Ids keep a retried batch from being applied twice.',
   );
 }
 
-function operationOf(cell: string, inputs: Inputs, fault: Fault): string {
+function resolveOperation(cell: string, inputs: InputStructs, rowError: RowErrorFactory): string {
   if (inputs.has(cell)) return cell;
   const names = [...inputs.keys()];
   const [only, other] = names;
   if (cell === "" && only !== undefined && other === undefined) return only;
   if (cell === "")
-    throw fault(
+    throw rowError(
       `the operation is missing; add an "operation" column with one of: ${names.join(", ")}`,
     );
-  return names.find((name) => plainName(name) === plainName(cell)) ?? cell;
+  return names.find((name) => normalizeName(name) === normalizeName(cell)) ?? cell;
 }
 
 /** Builds an operation's input. `blank` is the first required text column that is blank. */
-function inputOf(
+function buildInput(
   cells: readonly string[],
   columns: readonly Column[],
-  { types, fault }: { readonly types: ValueTypes; readonly fault: Fault },
+  { types, fault: rowError }: { readonly types: ValueTypes; readonly fault: RowErrorFactory },
 ): { readonly input: ExactJson; readonly blank: string | undefined } {
   const input = new Map<string, ExactJson>();
   let blank: string | undefined;
-  for (const { at, name, field, style } of columns) {
-    const cell = cells[at] ?? "";
+  for (const { index, name, field, style } of columns) {
+    const cell = cells[index] ?? "";
     if (isBlank(cell) && (field === undefined || field.default !== undefined)) continue;
-    if (field === undefined) throw notAField(name, at, fault);
-    const read = readCell(cell, field.type, types, style);
-    if (!read.ok) throw fault(`column ${inMessage(name)}: ${read.why}`);
-    if (read.json !== undefined) input.set(field.name, read.json);
-    if (read.json === cell && isBlank(cell)) blank ??= name;
+    if (field === undefined) throw createUnknownFieldError(name, index, rowError);
+    const parsed = readCell(cell, field.type, types, style);
+    if (!parsed.ok) throw rowError(`column ${quoteInput(name)}: ${parsed.reason}`);
+    if (parsed.json !== undefined) input.set(field.name, parsed.json);
+    if (parsed.json === cell && isBlank(cell)) blank ??= name;
   }
   return { input, blank };
 }
 
-function notAField(name: string, at: number, fault: Fault): FaultError {
+function createUnknownFieldError(
+  name: string,
+  index: number,
+  rowError: RowErrorFactory,
+): InputError {
   return name === ""
-    ? fault(`column ${at + 1} has a value but no name`, 'Pass --ignore-column "" to ignore it.')
-    : fault(`this operation has no field ${inMessage(name)}`);
+    ? rowError(
+        `column ${index + 1} has a value but no name`,
+        'Pass --ignore-column "" to ignore it.',
+      )
+    : rowError(`this operation has no field ${quoteInput(name)}`);
 }
 
-/** Asks the specification for the operation's keys, since any function of the input can be one. */
+/**
+ * Returns whether any key of the operation is blank. It evaluates the specification's key functions, because a key can
+ * be any function of the input.
+ */
 function hasEmptyKey(
-  { handlers, specification, evaluation }: Program,
+  { handlers, specification, evaluation }: AdmissionProgram,
   { operation, input, types }: { operation: string; input: ExactJson; types: ValueTypes },
 ): boolean {
   const handler = handlers.get(operation);
-  const read = handler && valueFromJson(input, handler.input, types);
-  if (read?.ok !== true) return false;
+  const parsed = handler && valueFromJson(input, handler.input, types);
+  if (parsed?.ok !== true) return false;
   const rows = specification.operations.get(operation)?.rows ?? [];
-  return rows.some(({ key }) => isBlank(textOf(evaluation.call(key, read.value))));
+  return rows.some(({ key }) => isBlank(asKeyString(evaluation.call(key, parsed.value))));
 }

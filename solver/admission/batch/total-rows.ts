@@ -1,11 +1,11 @@
-import { scaledNumber } from "@receipts/formats/tables/scaled-number.ts";
-import { inMessage } from "@receipts/formats/text/message-text.ts";
-import type { NumberStyle } from "../../program/cells.ts";
-import { type FaultError, sourcesFault } from "../../program/fault.ts";
-import { isBlank, type Rows } from "../layout/rows.ts";
-import { isTotalLabel } from "../layout/total-row.ts";
+import { parseScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import { createInputError, type InputError } from "../../program/input-error.ts";
+import type { NumberStyle } from "../../program/table-cells.ts";
+import { isBlank, type RowIterator } from "../layout/rows.ts";
+import { isTotalLabel } from "../layout/total-label.ts";
 
-type Columns = {
+type ColumnKinds = {
   readonly numeric: readonly number[];
   readonly textual: readonly number[];
   readonly style: Omit<NumberStyle, "scale">;
@@ -16,49 +16,50 @@ const sumScale = 18;
 
 /**
  * Detects a spreadsheet's row of sums, which would repeat the whole batch as one operation. The label alone
- * is no proof, because "total" can be an id or a key. Both checks throw a `FaultError`.
+ * is no proof, because "total" can be an id or a key. Both checks throw a `InputError`.
  */
-export function totalRows(
+export function createTotalRowDetector(
   path: string,
-  rows: Rows,
-  { numeric, textual, style }: Columns,
+  rows: RowIterator,
+  { numeric, textual, style }: ColumnKinds,
 ): {
-  /** Refuses a row whose only text is a label outside the input fields. */
+  /** Rejects a row whose only text is a label outside the input fields. */
   readonly check: (cells: readonly string[], row: number) => void;
-  /** Refuses a labelled last row with the sum of the rows above it. */
+  /** Rejects a labelled last row that contains the sum of the rows above it. */
   readonly checkLast: () => void;
 } {
   let last: { readonly label: string; readonly row: number } | undefined;
-  const refusal = (label: string, row: number): FaultError =>
-    sourcesFault(
-      `${path}: row ${row}: ${inMessage(label)} looks like a row of totals, not an operation.`,
+  const createTotalRowError = (label: string, row: number): InputError =>
+    createInputError(
+      `${path}: row ${row}: ${quoteInput(label)} looks like a row of totals, not an operation.`,
       "Delete the row.",
     );
   const isSum = (column: number, lastRow: number): boolean => {
     const point = style.mark() ?? style.usualMark;
-    let [above, own] = [0n, 0n];
+    let [sumAbove, lastRowValue] = [0n, 0n];
     rows((cells, row) => {
-      const read = scaledNumber(cells[column] ?? "", { scale: sumScale, point });
-      if (read.ok && row < lastRow) above += read.units;
-      else if (read.ok) own = read.units;
+      const parsed = parseScaledNumber(cells[column] ?? "", { scale: sumScale, point });
+      if (parsed.ok && row < lastRow) sumAbove += parsed.units;
+      else if (parsed.ok) lastRowValue = parsed.units;
     });
-    return own !== 0n && own === above;
+    return lastRowValue !== 0n && lastRowValue === sumAbove;
   };
   return {
     check: (cells, row) => {
-      const at = cells.findIndex((cell) => !isBlank(cell));
-      const label = cells[at] ?? "";
+      const labelColumn = cells.findIndex((cell) => !isBlank(cell));
+      const label = cells[labelColumn] ?? "";
       last = isTotalLabel(label) ? { label, row } : undefined;
       if (last === undefined) return;
-      const isAlone = cells.every(
-        (cell, column) => column === at || numeric.includes(column) || isBlank(cell),
+      const isOnlyText = cells.every(
+        (cell, column) => column === labelColumn || numeric.includes(column) || isBlank(cell),
       );
-      if (isAlone && textual.length > 0 && !textual.includes(at)) throw refusal(label, row);
+      if (isOnlyText && textual.length > 0 && !textual.includes(labelColumn))
+        throw createTotalRowError(label, row);
     },
     checkLast: () => {
       const row = last?.row;
       if (last === undefined || row === undefined) return;
-      if (numeric.some((column) => isSum(column, row))) throw refusal(last.label, row);
+      if (numeric.some((column) => isSum(column, row))) throw createTotalRowError(last.label, row);
     },
   };
 }

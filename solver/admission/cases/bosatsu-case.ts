@@ -5,19 +5,19 @@ import type { CaseProperty, KnownAnswer } from "./known-answers.ts";
  * Returns a case as a Bosatsu program: the ledger with its limits, the specification, and a handler that
  * guards itself with the same limits. `name` keeps the packages of several cases apart.
  */
-export function caseSources(name: string, { problem }: KnownAnswer): readonly Source[] {
+export function generateCaseSources(name: string, { problem }: KnownAnswer): readonly Source[] {
   const { bounds, properties } = problem;
   const opening = problem.accounts.reduce(
-    (dict, { key, balance }) => `${dict}.add_key(${text(key)}, ${balance})`,
+    (dict, { key, balance }) => `${dict}.add_key(${quote(key)}, ${balance})`,
     "empty_Dict(string_Order)",
   );
-  const limits = bounds.map(({ limit }, at) => `def limit_${at}(_: String) -> Int: ${limit}`);
-  const kept = bounds.map(({ kind, key }, at) => {
-    const keeps =
-      kind === "at_least" ? `limit_${at}(key) <= balance` : `balance <= limit_${at}(key)`;
-    return key === undefined ? keeps : `not(key.eq_String(${text(key)})).or(${keeps})`;
+  const limits = bounds.map(({ limit }, index) => `def limit_${index}(_: String) -> Int: ${limit}`);
+  const limitChecks = bounds.map(({ kind, key }, index) => {
+    const check =
+      kind === "at_least" ? `limit_${index}(key) <= balance` : `balance <= limit_${index}(key)`;
+    return key === undefined ? check : `not(key.eq_String(${quote(key)})).or(${check})`;
   });
-  const names = bounds.map((_, at) => `, limit_${at}`).join("");
+  const names = bounds.map((_, index) => `, limit_${index}`).join("");
   const ledger = `package ${name}/Ledger
 
 export (Transfer(), opening, balance_of, permits${names})
@@ -37,7 +37,7 @@ def operator <=(left: Int, right: Int) -> Bool:
 ${limits.join("\n\n")}
 
 def keeps_limits(key: String, balance: Int) -> Bool:
-  ${["key.eq_String(key)", "balance <= balance", ...kept].reduce((all, one) => `${all}.and(${one})`)}
+  ${["key.eq_String(key)", "balance <= balance", ...limitChecks].reduce((all, one) => `${all}.and(${one})`)}
 
 def permits(state: Dict[String, Int], Transfer(source, target, amount): Transfer) -> Bool:
   if source.eq_String(target): True
@@ -45,23 +45,29 @@ def permits(state: Dict[String, Int], Transfer(source, target, amount): Transfer
     debited = keeps_limits(source, balance_of(state, source).sub(amount))
     debited.and(keeps_limits(target, balance_of(state, target).add(amount)))
 `;
-  const declaredBounds = bounds.map(({ name: bound, kind, key }, at) => {
-    const keys = key === undefined ? "AllKeys" : `Key(${text(key)})`;
-    return `    ${kind === "at_least" ? "AtLeast" : "AtMost"}(${text(bound)}, ${keys}, limit_${at}),`;
+  const declaredBounds = bounds.map(({ name: bound, kind, key }, index) => {
+    const keys = key === undefined ? "AllKeys" : `Key(${quote(key)})`;
+    return `    ${kind === "at_least" ? "AtLeast" : "AtMost"}(${quote(bound)}, ${keys}, limit_${index}),`;
   });
   const declaredProperties = properties.map((property) => {
     const scope = property.scope === "step" ? "KeyProperty" : "CommitProperty";
-    return `    ${scope}(${text(property.name)}, [${keyList(property)}], ${predicate(property)}),`;
+    return `    ${scope}(${quote(property.name)}, [${formatKeyList(property)}], ${formatPredicate(property)}),`;
   });
-  const needed = ["AtLeast", "AtMost", "AllKeys", "Key", "KeyProperty", "CommitProperty"].filter(
-    (imported) =>
-      [...declaredBounds, ...declaredProperties].some((line) =>
-        new RegExp(`\\b${imported}\\b`).test(line),
-      ),
+  const usedImports = [
+    "AtLeast",
+    "AtMost",
+    "AllKeys",
+    "Key",
+    "KeyProperty",
+    "CommitProperty",
+  ].filter((imported) =>
+    [...declaredBounds, ...declaredProperties].some((line) =>
+      new RegExp(`\\b${imported}\\b`).test(line),
+    ),
   );
   const specification = `package ${name}/Spec
 
-from Yichus/Spec import ${["Spec", "Operation", "Dec", "Inc", "Entries", ...needed].join(", ")}
+from Yichus/Spec import ${["Spec", "Operation", "Dec", "Inc", "Entries", ...usedImports].join(", ")}
 from ${name}/Ledger import Transfer, opening${names}
 
 export spec
@@ -113,8 +119,8 @@ def transfer(Transfer(source, target, amount) as request: Transfer):
   ];
 }
 
-/** Returns the batch of a case, its operations as they are, malformed ones too. */
-export function caseBatch({ problem }: KnownAnswer): string {
+/** Returns the batch of a case with its operations unchanged, including malformed ones. */
+export function generateCaseBatch({ problem }: KnownAnswer): string {
   return JSON.stringify(
     problem.ops.map(({ id, op, ...input }) => ({
       ...(id === undefined ? {} : { id }),
@@ -124,17 +130,17 @@ export function caseBatch({ problem }: KnownAnswer): string {
   );
 }
 
-function text(value: string): string {
+function quote(value: string): string {
   return JSON.stringify(value).replaceAll("$", "\\$");
 }
 
-function keyList(property: CaseProperty): string {
+function formatKeyList(property: CaseProperty): string {
   const keys = property.kind === "sumEven" ? property.keys : [property.key];
-  return keys.map(text).join(", ");
+  return keys.map(quote).join(", ");
 }
 
 /** Returns a predicate over the list of balances; with one key, their sum is that key's balance. */
-function predicate(property: CaseProperty): string {
+function formatPredicate(property: CaseProperty): string {
   const sum = "balances.foldl_List(0, add)";
   switch (property.kind) {
     case "even":

@@ -1,26 +1,29 @@
 import * as z from "zod";
 
-/** An integer of a case: a JSON number while it is exact, decimal text beyond. */
-const integer = z
-  .union([z.int(), z.string().regex(/^-?\d+$/)])
-  .transform((written) => BigInt(written));
+/** An integer in a case: a JSON number if it is a safe integer, otherwise a decimal string. */
+const integer = z.union([z.int(), z.string().regex(/^-?\d+$/)]).transform((raw) => BigInt(raw));
 
-const named = { name: z.string(), scope: z.enum(["step", "commit"]) };
+const propertyFields = { name: z.string(), scope: z.enum(["step", "commit"]) };
 
-const property = z.discriminatedUnion("kind", [
-  z.strictObject({ ...named, kind: z.literal("even"), key: z.string() }),
+const propertySchema = z.discriminatedUnion("kind", [
+  z.strictObject({ ...propertyFields, kind: z.literal("even"), key: z.string() }),
   z.strictObject({
-    ...named,
+    ...propertyFields,
     kind: z.literal("mod"),
     key: z.string(),
     m: integer,
     in: z.array(integer),
   }),
-  z.strictObject({ ...named, kind: z.literal("notEqual"), key: z.string(), value: integer }),
-  z.strictObject({ ...named, kind: z.literal("sumEven"), keys: z.array(z.string()) }),
+  z.strictObject({
+    ...propertyFields,
+    kind: z.literal("notEqual"),
+    key: z.string(),
+    value: integer,
+  }),
+  z.strictObject({ ...propertyFields, kind: z.literal("sumEven"), keys: z.array(z.string()) }),
 ]);
 
-const why = z.discriminatedUnion("kind", [
+const explanationSchema = z.discriminatedUnion("kind", [
   z.strictObject({
     kind: z.literal("bound"),
     later: z.boolean().optional(),
@@ -55,14 +58,14 @@ const why = z.discriminatedUnion("kind", [
   }),
 ]);
 
-const answer = z.strictObject({
+const answerSchema = z.strictObject({
   verdicts: z.array(
     z.strictObject({
       id: z.string(),
       verdict: z.enum(["admitted", "deferred", "inconclusive"]),
       path: z.enum(["escrow", "search"]).optional(),
       reason: z.string().optional(),
-      why: why.optional(),
+      why: explanationSchema.optional(),
     }),
   ),
   admitted: z.array(z.string()),
@@ -93,14 +96,14 @@ const answer = z.strictObject({
   }),
 });
 
-const refusal = z.strictObject({
+const errorSchema = z.strictObject({
   error: z.string(),
   at: z.int(),
   field: z.string(),
   exit: z.literal(2),
 });
 
-const knownAnswer = z.strictObject({
+const knownAnswerSchema = z.strictObject({
   name: z.string(),
   category: z.string(),
   seed: z.int().optional(),
@@ -118,28 +121,28 @@ const knownAnswer = z.strictObject({
         limit: integer,
       }),
     ),
-    properties: z.array(property).default([]),
-    /** As given: some are malformed on purpose. */
+    properties: z.array(propertySchema).default([]),
+    /** Not validated, because some are malformed on purpose. */
     ops: z.array(z.record(z.string(), z.unknown())),
     searchBound: z.int(),
   }),
-  expected: z.union([answer, refusal]),
+  expected: z.union([answerSchema, errorSchema]),
 });
 
-export type KnownAnswer = z.infer<typeof knownAnswer>;
-export type Answer = z.infer<typeof answer>;
+export type KnownAnswer = z.infer<typeof knownAnswerSchema>;
+export type ExpectedAnswer = z.infer<typeof answerSchema>;
 export type CaseProperty = KnownAnswer["problem"]["properties"][number];
 
-/** Every case of the text of `cases.jsonl`, checked against the shape of a case. */
+/** Parses and validates every case in the text of `cases.jsonl`. */
 export function readKnownAnswers(text: string): readonly KnownAnswer[] {
   return text
     .trimEnd()
     .split("\n")
-    .map((line) => knownAnswer.parse(JSON.parse(line)));
+    .map((line) => knownAnswerSchema.parse(JSON.parse(line)));
 }
 
 /** Evaluates a case's property on the balances of its keys. */
-export function holdsIn(property: CaseProperty): (balances: readonly bigint[]) => boolean {
+export function toCasePredicate(property: CaseProperty): (balances: readonly bigint[]) => boolean {
   const remainder = (value: bigint, m: bigint): bigint => ((value % m) + m) % m;
   return (balances) => {
     const [balance = 0n] = balances;
@@ -161,6 +164,6 @@ export function holdsIn(property: CaseProperty): (balances: readonly bigint[]) =
   };
 }
 
-export function keysOf(property: CaseProperty): readonly string[] {
+export function getCasePropertyKeys(property: CaseProperty): readonly string[] {
   return property.kind === "sumEven" ? property.keys : [property.key];
 }

@@ -1,34 +1,34 @@
 import { describe, expect, test } from "vitest";
-import { componentsOf } from "./components.ts";
-import type { Property, Question } from "./question.ts";
+import { findComponents } from "./components.ts";
+import type { AdmissionProblem, BalanceProperty } from "./question.ts";
 
-const reads = (...keys: readonly number[]): Property => ({
+const propertyOn = (...keys: readonly number[]): BalanceProperty => ({
   name: keys.join(),
   scope: "step",
   keys,
   holds: () => true,
 });
 
-/** Operations by the keys that they change. */
-function question(
-  properties: readonly Property[],
+/** Creates a problem with one operation for each list of changed keys. */
+function createProblem(
+  properties: readonly BalanceProperty[],
   ...changed: readonly (readonly number[])[]
-): Question {
+): AdmissionProblem {
   return {
-    keys: Array.from({ length: 6 }, (_, at) => ({ key: `k${at}`, initial: 0, limits: [] })),
+    keys: Array.from({ length: 6 }, (_, index) => ({ key: `k${index}`, initial: 0, limits: [] })),
     properties,
-    operations: changed.map((keys, at) => ({
-      id: `t${at}`,
+    operations: changed.map((keys, index) => ({
+      id: `t${index}`,
       footprint: [],
       touches: keys,
       effects: keys.map((key) => ({ key, delta: 1 })),
-      barred: undefined,
+      blockedBy: undefined,
     })),
     searchBound: 8,
   };
 }
 
-describe("what is judged together", () => {
+describe("grouping operations into components", () => {
   const all = () => true;
   const component = (
     operations: readonly number[],
@@ -36,36 +36,40 @@ describe("what is judged together", () => {
     keys: readonly number[],
   ) => ({ operations, properties, keys });
 
-  test.for<readonly [string, Question, readonly object[]]>([
-    ["nothing without a property", question([], [0], [0]), []],
-    ["nothing that no property reads", question([reads(5)], [0], [1]), []],
+  test.for<readonly [string, AdmissionProblem, readonly object[]]>([
+    ["finds no component if there is no property", createProblem([], [0], [0]), []],
     [
-      "what one property reads, with all its keys",
-      question([reads(3, 1)], [1], [0], [3]),
+      "finds no component if no property reads a changed key",
+      createProblem([propertyOn(5)], [0], [1]),
+      [],
+    ],
+    [
+      "groups the operations that affect one property, with all its keys",
+      createProblem([propertyOn(3, 1)], [1], [0], [3]),
       [component([0, 2], [0], [1, 3])],
     ],
     [
-      "what a third operation joins, in ascending order whoever came first",
-      question([reads(1, 0), reads(5, 4), reads(4, 1)], [5], [0], [4, 1]),
+      "merges components that a third operation links, and sorts their members",
+      createProblem([propertyOn(1, 0), propertyOn(5, 4), propertyOn(4, 1)], [5], [0], [4, 1]),
       [component([0, 1, 2], [0, 1, 2], [0, 1, 4, 5])],
     ],
     [
-      "apart what no property joins, by the first operation",
-      question([reads(0), reads(1)], [1], [0], [1]),
+      "keeps unlinked components separate, ordered by their first operation",
+      createProblem([propertyOn(0), propertyOn(1)], [1], [0], [1]),
       [component([0, 2], [1], [1]), component([1], [0], [0])],
     ],
     [
-      "once, though a property names a key twice",
-      question([reads(2, 2)], [2]),
+      "lists a key once even if a property names it twice",
+      createProblem([propertyOn(2, 2)], [2]),
       [component([0], [0], [2])],
     ],
-  ])("%s", ([, given, expected]) => {
-    expect(componentsOf(given, all)).toEqual(expected);
+  ])("%s", ([, problem, expected]) => {
+    expect(findComponents(problem, all)).toEqual(expected);
   });
 
-  test("an operation that is not decided joins nothing", () => {
-    const given = question([reads(0), reads(1)], [0], [0, 1], [1]);
-    expect(componentsOf(given, (at) => at !== 1)).toEqual([
+  test("an undecidable operation does not link two components", () => {
+    const problem = createProblem([propertyOn(0), propertyOn(1)], [0], [0, 1], [1]);
+    expect(findComponents(problem, (index) => index !== 1)).toEqual([
       component([0], [0], [0]),
       component([2], [1], [1]),
     ]);

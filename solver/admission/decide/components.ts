@@ -1,10 +1,8 @@
-import { connectedGroups } from "../../orders/groups.ts";
-import type { Operation, Property, Question } from "./question.ts";
+import { findConnectedGroups } from "../../orders/groups.ts";
+import type { AdmissionProblem, BalanceProperty, ProblemOperation } from "./question.ts";
 
-/**
- * Search operations that have to be judged together: one property reads what two of them change.
- */
-export type Component = {
+/** Operations that must be searched together, because a property reads keys that they change. */
+export type SearchComponent = {
   /** Positions of operations, in arrival order. */
   readonly operations: readonly number[];
   /** Properties that read a key which one of the operations changes, in declaration order. */
@@ -14,18 +12,18 @@ export type Component = {
 };
 
 /** Returns, for each key, the properties that read it; an empty list if there are no properties. */
-export function readersOf(question: Question): readonly (readonly number[])[] {
-  if (question.properties.length === 0) return [];
-  const readers: number[][] = question.keys.map(() => []);
-  for (const [property, { keys }] of question.properties.entries()) {
+export function indexPropertiesByKey(problem: AdmissionProblem): readonly (readonly number[])[] {
+  if (problem.properties.length === 0) return [];
+  const readers: number[][] = problem.keys.map(() => []);
+  for (const [property, { keys }] of problem.properties.entries()) {
     for (const key of new Set(keys)) readers[key]?.push(property);
   }
   return readers;
 }
 
-/** Returns the properties that the operation can change the answer of, in declaration order. */
-export function propertiesChangedBy(
-  operation: Operation,
+/** Returns the properties whose value the operation can change, in declaration order. */
+export function getAffectedProperties(
+  operation: ProblemOperation,
   readers: readonly (readonly number[])[],
 ): readonly number[] {
   const changed = new Set(operation.effects.flatMap(({ key }) => readers[key] ?? []));
@@ -33,34 +31,37 @@ export function propertiesChangedBy(
 }
 
 /** Returns the components of the decidable operations, by the arrival of their first member. */
-export function componentsOf(
-  question: Question,
-  isDecidable: (at: number) => boolean,
-): readonly Component[] {
-  if (question.properties.length === 0) return [];
-  const readers = readersOf(question);
+export function findComponents(
+  problem: AdmissionProblem,
+  isDecidable: (index: number) => boolean,
+): readonly SearchComponent[] {
+  if (problem.properties.length === 0) return [];
+  const readers = indexPropertiesByKey(problem);
   const changes = new Map<number, readonly number[]>();
-  for (const [at, operation] of question.operations.entries()) {
-    if (!isDecidable(at)) continue;
-    const changed = propertiesChangedBy(operation, readers);
-    if (changed.length > 0) changes.set(at, changed);
+  for (const [index, operation] of problem.operations.entries()) {
+    if (!isDecidable(index)) continue;
+    const changed = getAffectedProperties(operation, readers);
+    if (changed.length > 0) changes.set(index, changed);
   }
   const members = [...changes.keys()];
-  const links: number[][] = question.properties.map(() => []);
-  for (const [member, at] of members.entries()) {
-    for (const property of changes.get(at) ?? []) links[property]?.push(member);
+  const links: number[][] = problem.properties.map(() => []);
+  for (const [member, index] of members.entries()) {
+    for (const property of changes.get(index) ?? []) links[property]?.push(member);
   }
-  return connectedGroups(members.length, links).map((group) => {
+  return findConnectedGroups(members.length, links).map((group) => {
     const operations = group.map((member) => members[member] ?? -1);
-    const properties = sortedSet(operations.flatMap((at) => changes.get(at) ?? []));
-    return { operations, properties, keys: keysRead(properties, question.properties) };
+    const properties = sortUnique(operations.flatMap((index) => changes.get(index) ?? []));
+    return { operations, properties, keys: getKeysRead(properties, problem.properties) };
   });
 }
 
-function keysRead(properties: readonly number[], declared: readonly Property[]): readonly number[] {
-  return sortedSet(properties.flatMap((property) => declared[property]?.keys ?? []));
+function getKeysRead(
+  properties: readonly number[],
+  declared: readonly BalanceProperty[],
+): readonly number[] {
+  return sortUnique(properties.flatMap((property) => declared[property]?.keys ?? []));
 }
 
-function sortedSet(numbers: readonly number[]): readonly number[] {
+function sortUnique(numbers: readonly number[]): readonly number[] {
   return [...new Set(numbers)].sort((a, b) => a - b);
 }

@@ -2,21 +2,21 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { add, fromBigInt, type Int, subtract, toBigInt } from "../../bosatsu/evaluate/int.ts";
 import {
-  type Answer,
-  holdsIn,
+  type ExpectedAnswer,
+  getCasePropertyKeys,
   type KnownAnswer,
-  keysOf,
   readKnownAnswers,
+  toCasePredicate,
 } from "../cases/known-answers.ts";
-import { type Decision, decide } from "./decide.ts";
-import { explainer } from "./explain.ts";
-import { holdersOf } from "./holders.ts";
-import { priceOf } from "./price.ts";
-import type { Operation, Question } from "./question.ts";
+import { type AdmissionDecision, decide } from "./decide.ts";
+import { createExplainer } from "./explain.ts";
+import { computeGuaranteeCost } from "./guarantee-cost.ts";
+import { indexHolders } from "./holders.ts";
+import type { AdmissionProblem, ProblemOperation } from "./question.ts";
 
-/** The numbers of a case, without any Bosatsu. */
-function questionOf({ problem }: KnownAnswer): Question {
-  const places = new Map(problem.accounts.map(({ key }, at) => [key, at]));
+/** Converts a case directly to a numeric problem, without Bosatsu. */
+function toProblem({ problem }: KnownAnswer): AdmissionProblem {
+  const keyIndices = new Map(problem.accounts.map(({ key }, index) => [key, index]));
   return {
     keys: problem.accounts.map(({ key, balance }) => ({
       key,
@@ -28,15 +28,18 @@ function questionOf({ problem }: KnownAnswer): Question {
     properties: problem.properties.map((property) => ({
       name: property.name,
       scope: property.scope,
-      keys: keysOf(property).map((key) => places.get(key) ?? -1),
-      holds: (balances) => holdsIn(property)(balances.map(toBigInt)),
+      keys: getCasePropertyKeys(property).map((key) => keyIndices.get(key) ?? -1),
+      holds: (balances) => toCasePredicate(property)(balances.map(toBigInt)),
     })),
-    operations: problem.ops.map((op) => transfer(op, places)),
+    operations: problem.ops.map((op) => transfer(op, keyIndices)),
     searchBound: problem.searchBound,
   };
 }
 
-function transfer(op: Record<string, unknown>, places: ReadonlyMap<string, number>): Operation {
+function transfer(
+  op: Record<string, unknown>,
+  keyIndices: ReadonlyMap<string, number>,
+): ProblemOperation {
   const source = String(op["source"]);
   const target = String(op["target"]);
   const amount = fromBigInt(BigInt(String(op["amount"])));
@@ -47,35 +50,36 @@ function transfer(op: Record<string, unknown>, places: ReadonlyMap<string, numbe
   return {
     id: String(op["id"]),
     footprint,
-    touches: footprint.flatMap((key) => places.get(key) ?? []),
+    touches: footprint.flatMap((key) => keyIndices.get(key) ?? []),
     effects: footprint.flatMap((key) => {
-      const at = places.get(key);
+      const index = keyIndices.get(key);
       const delta = net.get(key) ?? 0;
-      return at === undefined || delta === 0 ? [] : [{ key: at, delta }];
+      return index === undefined || delta === 0 ? [] : [{ key: index, delta }];
     }),
-    barred: undefined,
+    blockedBy: undefined,
   };
 }
 
-/** What we decide, in the words of the cases. */
-function answerOf(question: Question, decision: Decision): unknown {
+/** Converts a decision to the answer format of `cases.jsonl`. */
+function toCaseAnswer(admissionProblem: AdmissionProblem, decision: AdmissionDecision): unknown {
   const ids = (list: readonly number[]): readonly string[] =>
-    list.map((at) => question.operations[at]?.id ?? "");
-  const holders = holdersOf(question, decision.admitted);
+    list.map((index) => admissionProblem.operations[index]?.id ?? "");
+  const holders = indexHolders(admissionProblem, decision.admitted);
   const members = (component: number): readonly string[] =>
     ids(decision.components[component]?.operations ?? []);
   return {
-    verdicts: question.operations.map(({ id }, at) => {
-      const reason = decision.reasons[at];
-      if (reason !== undefined) return { id, verdict: "inconclusive", ...inconclusive(reason) };
-      const path = decision.componentOf.has(at) ? "search" : "escrow";
-      if (decision.admitted[at] === true) return { id, verdict: "admitted", path };
-      return { id, verdict: "deferred", path, why: deferred(at) };
+    verdicts: admissionProblem.operations.map(({ id }, index) => {
+      const reason = decision.reasons[index];
+      if (reason !== undefined)
+        return { id, verdict: "inconclusive", ...describeInconclusive(reason) };
+      const path = decision.componentOf.has(index) ? "search" : "escrow";
+      if (decision.admitted[index] === true) return { id, verdict: "admitted", path };
+      return { id, verdict: "deferred", path, why: describeDeferral(index) };
     }),
     admitted: ids(
-      question.operations
+      admissionProblem.operations
         .keys()
-        .filter((at) => decision.admitted[at] === true)
+        .filter((index) => decision.admitted[index] === true)
         .toArray(),
     ),
     witness: decision.components.flatMap(({ witness }, component) =>
@@ -90,9 +94,9 @@ function answerOf(question: Question, decision: Decision): unknown {
             },
           ],
     ),
-    intervals: question.keys.map(({ key, initial }, at) => {
-      const debits = toBigInt(decision.held.debits[at] ?? 0);
-      const credits = toBigInt(decision.held.credits[at] ?? 0);
+    intervals: admissionProblem.keys.map(({ key, initial }, index) => {
+      const debits = toBigInt(decision.reserved.debits[index] ?? 0);
+      const credits = toBigInt(decision.reserved.credits[index] ?? 0);
       return {
         key,
         initial: toBigInt(initial),
@@ -103,7 +107,7 @@ function answerOf(question: Question, decision: Decision): unknown {
     }),
   };
 
-  function inconclusive(reason: NonNullable<Decision["reasons"][number]>): object {
+  function describeInconclusive(reason: NonNullable<AdmissionDecision["reasons"][number]>): object {
     switch (reason.reason) {
       case "unknown key":
         return { reason: "unknown key", why: { kind: "inconclusive", keys: reason.keys } };
@@ -111,7 +115,7 @@ function answerOf(question: Question, decision: Decision): unknown {
         const { violated, key } = reason;
         return {
           reason: `initial state violates ${violated[0]}`,
-          why: { kind: "inconclusive", key: question.keys[key]?.key, violated },
+          why: { kind: "inconclusive", key: admissionProblem.keys[key]?.key, violated },
         };
       }
       case "search bound exhausted": {
@@ -126,29 +130,29 @@ function answerOf(question: Question, decision: Decision): unknown {
     }
   }
 
-  function deferred(at: number): object {
-    const refusal = explainer(question, decision, holders)(at);
-    if (refusal.tag === "property") {
-      const name = (property: number): string => question.properties[property]?.name ?? "";
+  function describeDeferral(index: number): object {
+    const deferral = createExplainer(admissionProblem, decision, holders)(index);
+    if (deferral.tag === "property") {
+      const name = (property: number): string => admissionProblem.properties[property]?.name ?? "";
       return {
         kind: "property",
-        property: name(refusal.property),
-        properties: refusal.properties.map(name),
-        component: members(refusal.component),
-        admitted: ids(refusal.with),
+        property: name(deferral.property),
+        properties: deferral.properties.map(name),
+        component: members(deferral.component),
+        admitted: ids(deferral.with),
       };
     }
-    const later = refusal.failing.some((failing) => {
+    const later = deferral.failing.some((failing) => {
       const list = holders[failing.side][failing.key] ?? [];
-      return (list[failing.upTo - 1]?.operation ?? -1) > at;
+      return (list[failing.upTo - 1]?.operation ?? -1) > index;
     });
     return {
       kind: "bound",
       ...(later ? { later } : {}),
-      bounds: refusal.failing.map((failing) => ({
+      bounds: deferral.failing.map((failing) => ({
         bound: failing.limit.name,
-        key: question.keys[failing.key]?.key,
-        initial: toBigInt(question.keys[failing.key]?.initial ?? 0),
+        key: admissionProblem.keys[failing.key]?.key,
+        initial: toBigInt(admissionProblem.keys[failing.key]?.initial ?? 0),
         limit: toBigInt(failing.limit.limit),
         headroom: toBigInt(failing.headroom),
         need: toBigInt(failing.need),
@@ -156,7 +160,7 @@ function answerOf(question: Question, decision: Decision): unknown {
         consumers: (holders[failing.side][failing.key] ?? [])
           .slice(0, failing.upTo)
           .map(({ operation, amount }) => ({
-            id: question.operations[operation]?.id,
+            id: admissionProblem.operations[operation]?.id,
             amount: toBigInt(amount),
           })),
       })),
@@ -165,28 +169,30 @@ function answerOf(question: Question, decision: Decision): unknown {
 }
 
 const cases = readFileSync(new URL("../cases/cases.jsonl", import.meta.url), "utf8");
-const wellFormed = readKnownAnswers(cases).flatMap((known) =>
-  "error" in known.expected ? [] : [{ known, expected: known.expected satisfies Answer }],
+const wellFormed = readKnownAnswers(cases).flatMap((knownAnswer) =>
+  "error" in knownAnswer.expected
+    ? []
+    : [{ known: knownAnswer, expected: knownAnswer.expected satisfies ExpectedAnswer }],
 );
 
-test("all well-formed cases are here", () => {
+test("all 132 well-formed known-answer cases load", () => {
   expect(wellFormed).toHaveLength(132);
 });
 
-describe("known answers, in numbers", () => {
-  for (const { known, expected } of wellFormed) {
-    test(known.name, () => {
-      const question = questionOf(known);
-      const decision = decide(question);
+describe("known-answer cases, decided without Bosatsu", () => {
+  for (const { known: knownAnswer, expected } of wellFormed) {
+    test(knownAnswer.name, () => {
+      const admissionProblem = toProblem(knownAnswer);
+      const decision = decide(admissionProblem);
       const { measured, ...decided } = expected;
-      expect(answerOf(question, decision)).toEqual(decided);
-      const price = priceOf(question, decision);
-      expect(price.admitted).toBe(expected.admitted.length);
+      expect(toCaseAnswer(admissionProblem, decision)).toEqual(decided);
+      const cost = computeGuaranteeCost(admissionProblem, decision);
+      expect(cost.admitted).toBe(expected.admitted.length);
       if (measured.maximum !== undefined) {
-        expect(price.bestAnyOrder).toEqual({ size: measured.maximum.size, proof: "table" });
+        expect(cost.bestAnyOrder).toEqual({ size: measured.maximum.size, proof: "table" });
       }
       if (measured.withSomeOrder !== undefined) {
-        expect(price.bestFixedOrder).toEqual({ size: measured.withSomeOrder, proof: "table" });
+        expect(cost.bestFixedOrder).toEqual({ size: measured.withSomeOrder, proof: "table" });
       }
     });
   }

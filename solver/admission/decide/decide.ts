@@ -1,220 +1,240 @@
-import { type Component, componentsOf } from "./components.ts";
-import { fits, hold, noReservations, type Reservations, type Room, roomOf } from "./escrow.ts";
-import { initialReasons } from "./initial-reasons.ts";
-import { maximumOf } from "./maximum.ts";
-import type { Question, Reason } from "./question.ts";
+import { findComponents, type SearchComponent } from "./components.ts";
 import {
+  createReservations,
+  fitsHeadroom,
+  getHeadroom,
+  type Headroom,
+  type Reservations,
+  reserveOperation,
+} from "./escrow.ts";
+import { findInitialReasons } from "./initial-reasons.ts";
+import { findMaximumSet } from "./maximum.ts";
+import type { AdmissionProblem, BlockingReason } from "./question.ts";
+import {
+  findLargestAdmissible,
+  getSubsetOperations,
+  getWitness,
   isAdmissible,
-  largestAdmissible,
-  operationsOf,
-  type Searched,
+  type OrderWitness,
+  type SearchTables,
   searchOrders,
-  type Witness,
-  witnessOf,
 } from "./search.ts";
 
-type DecidedComponent = Component & {
+type DecidedComponent = SearchComponent & {
   /** `undefined` when the component is larger than the bound. */
-  readonly searched: Searched | undefined;
+  readonly searchTables: SearchTables | undefined;
   /** Admitted operations, in arrival order. */
   readonly admitted: readonly number[];
-  /** `undefined` when nothing was admitted: there is no order to speak of. */
-  readonly witness: Witness | undefined;
+  /** `undefined` when nothing was admitted, so that there is no order. */
+  readonly witness: OrderWitness | undefined;
 };
 
-/** In arrival order, or as large a set as can be found. */
-export type Mode = "greedy" | "maximum";
+/** `greedy` admits in arrival order. `maximum` admits the largest set that it can find. */
+export type AdmissionMode = "greedy" | "maximum";
 
-export type Decision = {
-  readonly mode: Mode;
+export type AdmissionDecision = {
+  readonly mode: AdmissionMode;
   /** By operation: why it is refused or inconclusive. */
-  readonly reasons: readonly (Reason | undefined)[];
-  /** By operation: its component, when it is a search operation that could be decided or searched. */
+  readonly reasons: readonly (BlockingReason | undefined)[];
+  /** By operation: the index of its component, for otherwise decidable operations that affect a property. */
   readonly componentOf: ReadonlyMap<number, number>;
   readonly components: readonly DecidedComponent[];
   /** By operation. */
   readonly admitted: readonly boolean[];
-  readonly held: Reservations;
+  readonly reserved: Reservations;
 };
 
 /**
- * Chooses the operations to apply as one write. Two laws hold of the choice: bounds hold in every
- * order of it and properties in the order given, and nothing that was left out could be added alone.
+ * Chooses the operations to apply as one write, with two guarantees. Bounds hold in every order of the chosen set, and
+ * properties hold in the witness order. No deferred operation could be added on its own.
  */
-export function decide(question: Question, mode: Mode = "greedy"): Decision {
-  const early = initialReasons(question);
-  const components = componentsOf(question, (at) => early[at] === undefined);
-  const reasons = [...early];
+export function decide(
+  problem: AdmissionProblem,
+  mode: AdmissionMode = "greedy",
+): AdmissionDecision {
+  const reasonsBeforeSearch = findInitialReasons(problem);
+  const components = findComponents(problem, (index) => reasonsBeforeSearch[index] === undefined);
+  const reasons = [...reasonsBeforeSearch];
   for (const [component, { operations }] of components.entries()) {
     const size = operations.length;
-    if (size <= question.searchBound) continue;
-    for (const at of operations) {
-      const bound = question.searchBound;
-      reasons[at] = { reason: "search bound exhausted", component, size, bound };
+    if (size <= problem.searchBound) continue;
+    for (const index of operations) {
+      const bound = problem.searchBound;
+      reasons[index] = { reason: "search bound exhausted", component, size, bound };
     }
   }
-  const choice: Choice = {
-    question,
-    room: roomOf(question.keys),
+  const context: SelectionContext = {
+    problem,
+    headroom: getHeadroom(problem.keys),
     reasons,
-    ...locate(components),
+    ...indexComponents(components),
     tables: components.map(({ operations, properties }) =>
-      operations.length > question.searchBound
+      operations.length > problem.searchBound
         ? undefined
-        : searchOrders(question, operations, properties),
+        : searchOrders(problem, operations, properties),
     ),
   };
-  const settled = mode === "greedy" ? settleByArrival(choice) : settleLargest(choice, components);
-  return { ...report(choice, components, settled), mode };
+  const selection =
+    mode === "greedy" ? selectByArrival(context) : selectLargest(context, components);
+  return { ...toDecision(context, components, selection), mode };
 }
 
-function settleByArrival(choice: Choice): Settled {
-  const { settled, excluded } = settle(choice);
-  // A rejected operation can fit later only if a dropped one has freed room.
-  if (excluded.size > 0) readmit(choice, settled);
-  return settled;
+function selectByArrival(context: SelectionContext): Selection {
+  const { settled: selection, excluded } = reserveUntilStable(context);
+  // A deferred operation can fit later only if a dropped one has freed headroom.
+  if (excluded.size > 0) readmit(context, selection);
+  return selection;
 }
 
 /** Admits the largest set found, then anything that still fits in case it was not a true maximum. */
-function settleLargest(choice: Choice, components: readonly Component[]): Settled {
-  const settled = nothingSettled(choice);
-  const { chosen } = maximumOf(choice.question, {
-    ...choice,
-    components: components.map(({ operations }, at) => ({
+function selectLargest(
+  context: SelectionContext,
+  components: readonly SearchComponent[],
+): Selection {
+  const selection = createEmptySelection(context);
+  const { chosen } = findMaximumSet(context.problem, {
+    ...context,
+    components: components.map(({ operations }, index) => ({
       operations,
-      searched: choice.tables[at],
+      searchTables: context.tables[index],
     })),
   });
-  for (const at of chosen) admit(choice, settled, at);
-  readmit(choice, settled);
-  return settled;
+  for (const index of chosen) admit(context, selection, index);
+  readmit(context, selection);
+  return selection;
 }
 
-/** What stays the same while operations are chosen. */
-type Choice = {
-  readonly question: Question;
-  readonly room: Room;
-  readonly reasons: readonly (Reason | undefined)[];
+/** The data that stays constant while operations are selected. */
+type SelectionContext = {
+  readonly problem: AdmissionProblem;
+  readonly headroom: Headroom;
+  readonly reasons: readonly (BlockingReason | undefined)[];
   readonly componentOf: ReadonlyMap<number, number>;
   /** The bit of an operation in its component's subsets. */
   readonly bitOf: ReadonlyMap<number, number>;
-  readonly tables: readonly (Searched | undefined)[];
+  readonly tables: readonly (SearchTables | undefined)[];
 };
 
-type Settled = {
+type Selection = {
   readonly admitted: boolean[];
-  readonly held: Reservations;
+  readonly reserved: Reservations;
   /** By component: the admitted subset. */
   readonly subsets: number[];
 };
 
-function locate(components: readonly Component[]): {
+function indexComponents(components: readonly SearchComponent[]): {
   readonly componentOf: ReadonlyMap<number, number>;
   readonly bitOf: ReadonlyMap<number, number>;
 } {
   const componentOf = new Map<number, number>();
   const bitOf = new Map<number, number>();
   for (const [component, { operations }] of components.entries()) {
-    for (const [thing, at] of operations.entries()) {
-      componentOf.set(at, component);
-      bitOf.set(at, 1 << thing);
+    for (const [bit, index] of operations.entries()) {
+      componentOf.set(index, component);
+      bitOf.set(index, 1 << bit);
     }
   }
   return { componentOf, bitOf };
 }
 
 /**
- * Reserves in arrival order, then lets each component keep its largest admissible subset; what it
- * drops gives back its headroom, so everything is reserved anew until nothing more is dropped.
+ * Reserves in arrival order, then reduces each component to its largest admissible subset. Dropped operations release
+ * their headroom, so the reservation is repeated until nothing more is dropped.
  */
-function settle(choice: Choice): {
-  readonly settled: Settled;
+function reserveUntilStable(context: SelectionContext): {
+  readonly settled: Selection;
   readonly excluded: ReadonlySet<number>;
 } {
   const excluded = new Set<number>();
   for (;;) {
-    const settled = reserve(choice, excluded);
+    const selection = reserve(context, excluded);
     const before = excluded.size;
-    for (const [component, searched] of choice.tables.entries()) {
-      if (searched === undefined) continue;
-      const holders = settled.subsets[component] ?? 0;
-      const kept = largestAdmissible(searched, holders);
-      for (const at of operationsOf(searched, holders & ~kept)) excluded.add(at);
+    for (const [component, searchTables] of context.tables.entries()) {
+      if (searchTables === undefined) continue;
+      const holders = selection.subsets[component] ?? 0;
+      const retained = findLargestAdmissible(searchTables, holders);
+      for (const index of getSubsetOperations(searchTables, holders & ~retained))
+        excluded.add(index);
     }
-    if (excluded.size === before) return { settled, excluded };
+    if (excluded.size === before) return { settled: selection, excluded };
   }
 }
 
-function nothingSettled({ question, tables }: Choice): Settled {
+function createEmptySelection({ problem, tables }: SelectionContext): Selection {
   return {
-    admitted: question.operations.map(() => false),
-    held: noReservations(question.keys.length),
+    admitted: problem.operations.map(() => false),
+    reserved: createReservations(problem.keys.length),
     subsets: tables.map(() => 0),
   };
 }
 
-function reserve(choice: Choice, excluded: ReadonlySet<number>): Settled {
-  const { question, room, reasons } = choice;
-  const settled = nothingSettled(choice);
-  for (const [at, operation] of question.operations.entries()) {
-    if (reasons[at] !== undefined || excluded.has(at)) continue;
-    if (fits(room, settled.held, operation)) admit(choice, settled, at);
+function reserve(context: SelectionContext, excluded: ReadonlySet<number>): Selection {
+  const { problem, headroom, reasons } = context;
+  const selection = createEmptySelection(context);
+  for (const [index, operation] of problem.operations.entries()) {
+    if (reasons[index] !== undefined || excluded.has(index)) continue;
+    if (fitsHeadroom(headroom, selection.reserved, operation)) admit(context, selection, index);
   }
-  return settled;
+  return selection;
 }
 
-function admit({ question, componentOf, bitOf }: Choice, settled: Settled, at: number): void {
-  const operation = question.operations[at];
-  if (operation === undefined) throw new RangeError(`no operation ${at}`);
-  settled.admitted[at] = true;
-  hold(settled.held, operation);
-  const component = componentOf.get(at);
+function admit(
+  { problem, componentOf, bitOf }: SelectionContext,
+  selection: Selection,
+  index: number,
+): void {
+  const operation = problem.operations[index];
+  if (operation === undefined) throw new RangeError(`no operation ${index}`);
+  selection.admitted[index] = true;
+  reserveOperation(selection.reserved, operation);
+  const component = componentOf.get(index);
   if (component !== undefined) {
-    settled.subsets[component] = (settled.subsets[component] ?? 0) | (bitOf.get(at) ?? 0);
+    selection.subsets[component] = (selection.subsets[component] ?? 0) | (bitOf.get(index) ?? 0);
   }
 }
 
-/** Goes over what was left out until a whole pass adds nothing: dropped operations made room. */
-function readmit(choice: Choice, settled: Settled): void {
+/** Retries the deferred operations until a full pass admits none, because dropped operations have freed headroom. */
+function readmit(context: SelectionContext, selection: Selection): void {
   for (let added = true; added; ) {
     added = false;
-    for (let at = 0; at < settled.admitted.length; at += 1) {
-      if (settled.admitted[at] || !canJoin(choice, settled, at)) continue;
-      admit(choice, settled, at);
+    for (let index = 0; index < selection.admitted.length; index += 1) {
+      if (selection.admitted[index] || !canJoin(context, selection, index)) continue;
+      admit(context, selection, index);
       added = true;
     }
   }
 }
 
-function canJoin(choice: Choice, settled: Settled, at: number): boolean {
-  const operation = choice.question.operations[at];
-  if (operation === undefined || choice.reasons[at] !== undefined) return false;
-  if (!fits(choice.room, settled.held, operation)) return false;
-  const component = choice.componentOf.get(at);
+function canJoin(context: SelectionContext, selection: Selection, index: number): boolean {
+  const operation = context.problem.operations[index];
+  if (operation === undefined || context.reasons[index] !== undefined) return false;
+  if (!fitsHeadroom(context.headroom, selection.reserved, operation)) return false;
+  const component = context.componentOf.get(index);
   if (component === undefined) return true;
-  const searched = choice.tables[component];
-  const subset = (settled.subsets[component] ?? 0) | (choice.bitOf.get(at) ?? 0);
-  return searched !== undefined && isAdmissible(searched, subset);
+  const searchTables = context.tables[component];
+  const subset = (selection.subsets[component] ?? 0) | (context.bitOf.get(index) ?? 0);
+  return searchTables !== undefined && isAdmissible(searchTables, subset);
 }
 
-function report(
-  choice: Choice,
-  components: readonly Component[],
-  { admitted, held, subsets }: Settled,
-): Omit<Decision, "mode"> {
+function toDecision(
+  context: SelectionContext,
+  components: readonly SearchComponent[],
+  { admitted, reserved, subsets }: Selection,
+): Omit<AdmissionDecision, "mode"> {
   return {
-    reasons: choice.reasons,
-    componentOf: choice.componentOf,
+    reasons: context.reasons,
+    componentOf: context.componentOf,
     admitted,
-    held,
+    reserved,
     components: components.map((component, index) => {
-      const searched = choice.tables[index];
+      const searchTables = context.tables[index];
       const subset = subsets[index] ?? 0;
       return {
         ...component,
-        searched,
-        admitted: searched === undefined ? [] : operationsOf(searched, subset),
-        witness: searched === undefined || subset === 0 ? undefined : witnessOf(searched, subset),
+        searchTables,
+        admitted: searchTables === undefined ? [] : getSubsetOperations(searchTables, subset),
+        witness:
+          searchTables === undefined || subset === 0 ? undefined : getWitness(searchTables, subset),
       };
     }),
   };

@@ -1,96 +1,104 @@
 import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
 import {
-  type Effect,
+  type BalanceSide,
+  getMagnitude,
+  getSide,
+  type KeyEffect,
+  type KeyLimit,
   type KeyState,
-  type Limit,
-  type Operation,
-  type Side,
-  sideOf,
-  sizeOf,
+  type ProblemOperation,
 } from "./question.ts";
 
 /**
- * What the operations held so far may take from each key, and give to it. Debits and credits are
- * kept apart because neither can be counted on: a credit may come after the debit that it would pay.
+ * The total debits and credits reserved so far on each key. They are tracked separately because they cannot offset
+ * each other: a credit may run after the debit that it would cover.
  */
 export type Reservations = { readonly debits: Int[]; readonly credits: Int[] };
 
-export function noReservations(keys: number): Reservations {
-  return { debits: nothing(keys), credits: nothing(keys) };
+export function createReservations(keys: number): Reservations {
+  return { debits: zeros(keys), credits: zeros(keys) };
 }
 
-function nothing(keys: number): Int[] {
+function zeros(keys: number): Int[] {
   return new Array<Int>(keys).fill(0);
 }
 
 /**
- * How far each key may be debited and credited before a bound breaks; `undefined` where no bound
- * stands on that side. Negative where the initial balance breaks one already.
+ * How far each key may be debited and credited before a bound is violated. An entry is `undefined` if that side has no
+ * bound, and negative if the initial balance already violates one.
  */
-export type Room = {
+export type Headroom = {
   readonly debits: readonly (Int | undefined)[];
   readonly credits: readonly (Int | undefined)[];
 };
 
-export function roomOf(keys: readonly KeyState[]): Room {
-  const known = rooms.get(keys);
-  if (known !== undefined) return known;
-  const room = {
-    debits: keys.map((state) => tightest(state, "debits")),
-    credits: keys.map((state) => tightest(state, "credits")),
+export function getHeadroom(keys: readonly KeyState[]): Headroom {
+  const cached = headroomCache.get(keys);
+  if (cached !== undefined) return cached;
+  const headroom = {
+    debits: keys.map((state) => findTightestHeadroom(state, "debits")),
+    credits: keys.map((state) => findTightestHeadroom(state, "credits")),
   };
-  rooms.set(keys, room);
-  return room;
+  headroomCache.set(keys, headroom);
+  return headroom;
 }
 
-/** Cached because each batch needs the room several times, and batches often share their keys. */
-const rooms = new WeakMap<readonly KeyState[], Room>();
+/** Cached because each batch needs the headroom several times, and batches often share their keys. */
+const headroomCache = new WeakMap<readonly KeyState[], Headroom>();
 
-function tightest(state: KeyState, side: Side): Int | undefined {
+function findTightestHeadroom(state: KeyState, side: BalanceSide): Int | undefined {
   let least: Int | undefined;
   for (const limit of state.limits) {
-    if (limitedSide(limit) !== side) continue;
-    const room = roomUnder(state.initial, limit);
-    if (least === undefined || room < least) least = room;
+    if (getLimitedSide(limit) !== side) continue;
+    const headroom = getLimitHeadroom(state.initial, limit);
+    if (least === undefined || headroom < least) least = headroom;
   }
   return least;
 }
 
 /** Returns the side that a limit restricts. */
-export function limitedSide(limit: Limit): Side {
+export function getLimitedSide(limit: KeyLimit): BalanceSide {
   return limit.kind === "at_least" ? "debits" : "credits";
 }
 
-/** Returns the room between a balance and a limit; negative if the limit is broken. */
-export function roomUnder(initial: Int, limit: Limit): Int {
+/** Returns the distance between a balance and a limit. It is negative if the limit is violated. */
+export function getLimitHeadroom(initial: Int, limit: KeyLimit): Int {
   return limit.kind === "at_least"
     ? subtract(initial, limit.limit)
     : subtract(limit.limit, initial);
 }
 
 /**
- * Returns whether every bound holds in every order of what is held with this operation added: each floor
- * against all debits and no credit, each cap against all credits and no debit. O'Neil, "The Escrow
- * Transactional Method", TODS 1986.
+ * Returns whether every bound holds in every order of the reserved operations plus this one. Each lower bound is
+ * checked against all debits and no credit, and each upper bound against all credits and no debit. See O'Neil, "The
+ * Escrow Transactional Method", TODS 1986.
  */
-export function fits(room: Room, held: Reservations, operation: Operation): boolean {
+export function fitsHeadroom(
+  headroom: Headroom,
+  reserved: Reservations,
+  operation: ProblemOperation,
+): boolean {
   for (const { key, delta } of operation.effects) {
-    const side = sideOf(delta);
-    const left = room[side][key];
-    if (left !== undefined && add(heldOn(held, side, key), sizeOf(delta)) > left) return false;
+    const side = getSide(delta);
+    const available = headroom[side][key];
+    if (
+      available !== undefined &&
+      add(getReserved(reserved, side, key), getMagnitude(delta)) > available
+    )
+      return false;
   }
   return true;
 }
 
-export function hold(held: Reservations, operation: Operation): void {
-  for (const effect of operation.effects) addTo(held, effect);
+export function reserveOperation(reserved: Reservations, operation: ProblemOperation): void {
+  for (const effect of operation.effects) reserveEffect(reserved, effect);
 }
 
-export function addTo(held: Reservations, { key, delta }: Effect): void {
-  const side = sideOf(delta);
-  held[side][key] = add(heldOn(held, side, key), sizeOf(delta));
+export function reserveEffect(reserved: Reservations, { key, delta }: KeyEffect): void {
+  const side = getSide(delta);
+  reserved[side][key] = add(getReserved(reserved, side, key), getMagnitude(delta));
 }
 
-export function heldOn(held: Reservations, side: Side, key: number): Int {
-  return held[side][key] ?? 0;
+export function getReserved(reserved: Reservations, side: BalanceSide, key: number): Int {
+  return reserved[side][key] ?? 0;
 }

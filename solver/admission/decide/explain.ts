@@ -1,44 +1,47 @@
 import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
-import { smallestSubset } from "../../orders/subset-table.ts";
-import { propertiesChangedBy, readersOf } from "./components.ts";
-import type { Decision } from "./decide.ts";
-import { limitedSide, roomUnder } from "./escrow.ts";
+import { findSmallestSubset } from "../../orders/subset-table.ts";
+import { getAffectedProperties, indexPropertiesByKey } from "./components.ts";
+import type { AdmissionDecision } from "./decide.ts";
+import { getLimitedSide, getLimitHeadroom } from "./escrow.ts";
 import {
-  arrivedBefore,
-  type Fewest,
-  type Holders,
-  rememberedFewest,
-  rememberedTotals,
+  countArrivedBefore,
+  createFewestHoldersCache,
+  createPrefixTotalCache,
+  type HolderIndex,
+  type MinimalHolderSet,
 } from "./holders.ts";
-import type { Limit, Operation, Question, Side } from "./question.ts";
-import { sideOf, sizeOf } from "./question.ts";
-import { isAdmissible, operationsOf, type Searched, searchOrders } from "./search.ts";
+import type { AdmissionProblem, BalanceSide, KeyLimit, ProblemOperation } from "./question.ts";
+import { getMagnitude, getSide } from "./question.ts";
+import { getSubsetOperations, isAdmissible, type SearchTables, searchOrders } from "./search.ts";
 
-/** Why an operation was left out, in terms of operations that were admitted. */
-export type Refusal =
-  | { readonly tag: "bounds"; readonly failing: readonly BoundRefusal[] }
-  | PropertyRefusal;
+/** The reason why an operation was deferred, in terms of the admitted operations. */
+export type Deferral =
+  | { readonly tag: "bounds"; readonly failing: readonly BoundViolation[] }
+  | PropertyDeferral;
 
-export type BoundRefusal = {
-  readonly limit: Limit;
+export type BoundViolation = {
+  readonly limit: KeyLimit;
   readonly key: number;
-  /** What the holders leave, what the operation needs, and what is missing. */
+  /** The headroom that the holders leave. `need` is the operation's amount, and `shortfall` is the difference. */
   readonly headroom: Int;
   readonly need: Int;
   readonly shortfall: Int;
-  readonly side: Side;
+  readonly side: BalanceSide;
   /** The holders are the first `upTo` of the key's list on that side. */
   readonly upTo: number;
   readonly total: Int;
-  /** The fewest of the holders that already leave too little; members are positions in the list. */
-  readonly smallest: Fewest;
-  /** The fewest of the holders without which there would be room; none when all of them are too few. */
-  readonly repair: Fewest | undefined;
+  /** The smallest set of holders that already leaves too little headroom. Members are positions in the list. */
+  readonly smallest: MinimalHolderSet;
+  /**
+   * The smallest set of holders whose removal would make the operation fit. Undefined if removing all of them is not
+   * enough.
+   */
+  readonly repair: MinimalHolderSet | undefined;
 };
 
-type PropertyRefusal = {
+type PropertyDeferral = {
   readonly tag: "property";
-  /** The first property that alone leaves no order, or else the first that the operation can change. */
+  /** The first property that on its own leaves no safe order, or else the first that the operation affects. */
   readonly property: number;
   readonly properties: readonly number[];
   readonly component: number;
@@ -50,22 +53,26 @@ type PropertyRefusal = {
   readonly repair: readonly number[] | undefined;
 };
 
-/** Returns why the operation at this position was left out. */
-export type Explain = (at: number) => Refusal;
+/** Returns why the operation at this index was deferred. */
+export type DeferralExplainer = (index: number) => Deferral;
 
 /** Returns a function that explains deferred operations and caches the work that they share. */
-export function explainer(question: Question, decision: Decision, holders: Holders): Explain {
-  const tables = propertyTables(question, decision);
-  const failingBounds = boundChecker(question, holders);
-  return (at) => {
-    const operation = question.operations[at];
-    if (operation === undefined) throw new RangeError(`no operation ${at}`);
-    // Those that came later are blamed only when those that came before leave enough room.
-    const earlier = failingBounds(operation, at);
+export function createExplainer(
+  problem: AdmissionProblem,
+  decision: AdmissionDecision,
+  holders: HolderIndex,
+): DeferralExplainer {
+  const tables = createPropertyTables(problem, decision);
+  const failingBounds = createBoundChecker(problem, holders);
+  return (index) => {
+    const operation = problem.operations[index];
+    if (operation === undefined) throw new RangeError(`no operation ${index}`);
+    // Later arrivals are blamed only if the earlier ones leave enough headroom.
+    const earlier = failingBounds(operation, index);
     if (earlier.length > 0) return { tag: "bounds", failing: earlier };
-    const all = failingBounds(operation, question.operations.length);
+    const all = failingBounds(operation, problem.operations.length);
     if (all.length > 0) return { tag: "bounds", failing: all };
-    return explainByProperty(question, decision, tables, at);
+    return explainByProperty(problem, decision, tables, index);
   };
 }
 
@@ -73,87 +80,91 @@ export function explainer(question: Question, decision: Decision, holders: Holde
  * Returns a function that lists the bounds an operation breaks, counting only holders that arrived before
  * position `before`. The list is in footprint order, then in declaration order.
  */
-function boundChecker(
-  { keys }: Question,
-  holders: Holders,
-): (operation: Operation, before: number) => readonly BoundRefusal[] {
-  const [fewest, totalOf] = [rememberedFewest(), rememberedTotals()];
+function createBoundChecker(
+  { keys }: AdmissionProblem,
+  holders: HolderIndex,
+): (operation: ProblemOperation, before: number) => readonly BoundViolation[] {
+  const [findFewest, getTotal] = [createFewestHoldersCache(), createPrefixTotalCache()];
   return ({ effects }, before) =>
     effects.flatMap(({ key, delta }) => {
       const state = keys[key];
       if (state === undefined) throw new RangeError(`no key ${key}`);
-      const side = sideOf(delta);
-      const need = sizeOf(delta);
+      const side = getSide(delta);
+      const need = getMagnitude(delta);
       const list = holders[side][key] ?? [];
-      const upTo = arrivedBefore(list, before);
+      const upTo = countArrivedBefore(list, before);
       return state.limits.flatMap((limit) => {
-        if (limitedSide(limit) !== side) return [];
-        const total = totalOf(list, upTo);
-        const headroom = subtract(roomUnder(state.initial, limit), total);
+        if (getLimitedSide(limit) !== side) return [];
+        const total = getTotal(list, upTo);
+        const headroom = subtract(getLimitHeadroom(state.initial, limit), total);
         if (need <= headroom) return [];
         const shortfall = subtract(need, headroom);
         // Amounts are integers, so "more than n" is "at least n + 1".
-        const smallest = fewest(list, upTo, add(subtract(total, shortfall), 1));
+        const smallest = findFewest(list, upTo, add(subtract(total, shortfall), 1));
         if (smallest === undefined) throw new Error("the holders do not explain the refusal");
-        const repair = fewest(list, upTo, shortfall);
+        const repair = findFewest(list, upTo, shortfall);
         return { limit, key, headroom, need, side, shortfall, upTo, total, smallest, repair };
       });
     });
 }
 
-/** The tables of one component by one of its properties, or by all of them. */
-type PropertyTables = (component: number, property: number | undefined) => Searched;
+/** Returns a component's search tables for one of its properties, or for all of them. */
+type PropertyTables = (component: number, property: number | undefined) => SearchTables;
 
-function propertyTables(question: Question, { components }: Decision): PropertyTables {
-  const known = new Map<string, Searched>();
+function createPropertyTables(
+  problem: AdmissionProblem,
+  { components }: AdmissionDecision,
+): PropertyTables {
+  const cache = new Map<string, SearchTables>();
   return (component, property) => {
     const decided = components[component];
-    if (decided?.searched === undefined) throw new Error(`component ${component} was not searched`);
-    const { operations, properties, searched } = decided;
-    if (property === undefined || properties.length === 1) return searched;
+    if (decided?.searchTables === undefined)
+      throw new Error(`component ${component} was not searched`);
+    const { operations, properties, searchTables } = decided;
+    if (property === undefined || properties.length === 1) return searchTables;
     const name = `${component} ${property}`;
-    const table = known.get(name) ?? searchOrders(question, operations, [property]);
-    known.set(name, table);
+    const table = cache.get(name) ?? searchOrders(problem, operations, [property]);
+    cache.set(name, table);
     return table;
   };
 }
 
 function explainByProperty(
-  question: Question,
-  decision: Decision,
+  problem: AdmissionProblem,
+  decision: AdmissionDecision,
   tables: PropertyTables,
-  at: number,
-): PropertyRefusal {
-  const component = decision.componentOf.get(at);
-  const operation = question.operations[at];
+  index: number,
+): PropertyDeferral {
+  const component = decision.componentOf.get(index);
+  const operation = problem.operations[index];
   const decided = component === undefined ? undefined : decision.components[component];
   if (component === undefined || operation === undefined || decided === undefined) {
-    throw new Error(`operation ${at} was left out though it fits`);
+    throw new Error(`operation ${index} was left out though it fits`);
   }
-  const properties = propertiesChangedBy(operation, readersOf(question));
-  const own = subsetOf(decided.operations, [at]);
-  const admitted = subsetOf(decided.operations, decided.admitted);
-  const alone = properties.find(
-    (property) => !isAdmissible(tables(component, property), admitted | own),
+  const properties = getAffectedProperties(operation, indexPropertiesByKey(problem));
+  const ownBit = toBitmask(decided.operations, [index]);
+  const admitted = toBitmask(decided.operations, decided.admitted);
+  const soleCause = properties.find(
+    (property) => !isAdmissible(tables(component, property), admitted | ownBit),
   );
-  const property = alone ?? properties[0];
-  if (property === undefined) throw new Error(`operation ${at} is on no property's key`);
-  const table = tables(component, alone);
-  const left = (subset: number): boolean => isAdmissible(table, subset | own);
-  const smallest = smallestSubset(admitted, (subset) => !left(subset));
-  const repair = smallestSubset(admitted, (subset) => left(admitted & ~subset));
-  if (smallest === undefined) throw new Error(`operation ${at} has an order with all admitted`);
+  const property = soleCause ?? properties[0];
+  if (property === undefined) throw new Error(`operation ${index} is on no property's key`);
+  const table = tables(component, soleCause);
+  const hasSafeOrder = (subset: number): boolean => isAdmissible(table, subset | ownBit);
+  const smallest = findSmallestSubset(admitted, (subset) => !hasSafeOrder(subset));
+  const repair = findSmallestSubset(admitted, (subset) => hasSafeOrder(admitted & ~subset));
+  if (smallest === undefined) throw new Error(`operation ${index} has an order with all admitted`);
   return {
     tag: "property",
     property,
     properties,
     component,
     with: decided.admitted,
-    smallest: operationsOf(table, smallest),
-    repair: repair === undefined ? undefined : operationsOf(table, repair),
+    smallest: getSubsetOperations(table, smallest),
+    repair: repair === undefined ? undefined : getSubsetOperations(table, repair),
   };
 }
 
-function subsetOf(operations: readonly number[], members: readonly number[]): number {
-  return members.reduce((subset, at) => subset | (1 << operations.indexOf(at)), 0);
+function toBitmask(operations: readonly number[], members: readonly number[]): number {
+  return members.reduce((subset, index) => subset | (1 << operations.indexOf(index)), 0);
 }

@@ -1,85 +1,99 @@
 import { describe, expect, test } from "vitest";
-import { initialReasons } from "./initial-reasons.ts";
-import type { KeyState, Limit, Operation, Property, Question } from "./question.ts";
+import { findInitialReasons } from "./initial-reasons.ts";
+import type {
+  AdmissionProblem,
+  BalanceProperty,
+  KeyLimit,
+  KeyState,
+  ProblemOperation,
+} from "./question.ts";
 import { isUndecided } from "./question.ts";
 
-const floor: Limit = { name: "floor", kind: "at_least", limit: 0 };
-const cap: Limit = { name: "cap", kind: "at_most", limit: 10 };
+const floor: KeyLimit = { name: "floor", kind: "at_least", limit: 0 };
+const cap: KeyLimit = { name: "cap", kind: "at_most", limit: 10 };
 
-const even: Property = {
+const even: BalanceProperty = {
   name: "even",
   scope: "step",
   keys: [0],
   holds: ([balance = 0]) => Number(balance) % 2 === 0,
 };
 
-/** A and B, and what they add up to. */
-function questionOf(
+/** Creates a problem with the keys A and B, their sum, and one operation. */
+function createProblem(
   [a, b]: readonly [number, number],
-  operation: Partial<Operation>,
-  properties: readonly Property[] = [],
-): Question {
+  operation: Partial<ProblemOperation>,
+  properties: readonly BalanceProperty[] = [],
+): AdmissionProblem {
   const keys: readonly KeyState[] = [
     { key: "A", initial: a, limits: [floor, { ...cap, limit: -5 }] },
     { key: "B", initial: b, limits: [cap, floor] },
     { key: "A + B", initial: a + b, limits: [{ ...floor, name: "both" }], sumOf: [0, 1] },
   ];
-  const touched: Operation = {
+  const touched: ProblemOperation = {
     id: "t1",
     footprint: ["B"],
     touches: [1],
     effects: [],
-    barred: undefined,
+    blockedBy: undefined,
     ...operation,
   };
   return { keys, properties, operations: [touched], searchBound: 8 };
 }
 
-const barred = { reason: "unclassified write", operation: "transfer" } as const;
-const ofA = { footprint: ["A"], touches: [0] };
-const ofAll = { footprint: ["Z", "A", "Y"], touches: [0] };
+const blockedReason = { reason: "unclassified write", operation: "transfer" } as const;
+const touchingA = { footprint: ["A"], touches: [0] };
+const touchingUnknownKeys = { footprint: ["Z", "A", "Y"], touches: [0] };
 
-describe("why an operation cannot be decided whatever the others do", () => {
-  test.for<readonly [string, Question, object | undefined]>([
-    ["all is well, and an end is just reached", questionOf([1, 10], {}), undefined],
-    ["what it touches is well", questionOf([1, 9], {}), undefined],
+describe("reasons that make an operation undecidable before the search", () => {
+  test.for<readonly [string, AdmissionProblem, object | undefined]>([
+    ["gives no reason if a balance is exactly at its bound", createProblem([1, 10], {}), undefined],
     [
-      "a floor is broken before anything runs",
-      questionOf([0, -1], {}),
+      "gives no reason if the touched keys are within their bounds",
+      createProblem([1, 9], {}),
+      undefined,
+    ],
+    [
+      "reports a lower bound that the initial state violates",
+      createProblem([0, -1], {}),
       { reason: "initial state violates", key: 1, violated: ["floor"] },
     ],
     [
-      "a cap is",
-      questionOf([0, 11], {}),
+      "reports an upper bound that the initial state violates",
+      createProblem([0, 11], {}),
       { reason: "initial state violates", key: 1, violated: ["cap"] },
     ],
     [
-      "one bound is, and the other is just reached",
-      questionOf([0, 5], ofA),
+      "reports only the violated bound if another is met exactly",
+      createProblem([0, 5], touchingA),
       { reason: "initial state violates", key: 0, violated: ["cap"] },
     ],
     [
-      "two are, in the order in which they are declared, and then a property",
-      questionOf([-3, 5], ofA, [even]),
+      "lists violated bounds in declaration order, then violated properties",
+      createProblem([-3, 5], touchingA, [even]),
       { reason: "initial state violates", key: 0, violated: ["floor", "cap", "even"] },
     ],
     [
-      "a sum that it is part of is broken",
-      questionOf([-9, 5], { sums: [2] }),
+      "reports a violated sum bound that includes a touched key",
+      createProblem([-9, 5], { sums: [2] }),
       { reason: "initial state violates", key: 2, violated: ["both"] },
     ],
     [
-      "keys that do not exist come before what is broken",
-      questionOf([1, 5], ofAll),
+      "reports unknown keys in preference to violations",
+      createProblem([1, 5], touchingUnknownKeys),
       { reason: "unknown key", keys: ["Z", "Y"] },
     ],
-    ["what bars it comes before all", questionOf([1, 5], { ...ofAll, barred }), barred],
-  ])("%s", ([, question, expected]) => {
-    expect(initialReasons(question)).toEqual([expected]);
+    [
+      "reports a preset blocking reason in preference to all others",
+      createProblem([1, 5], { ...touchingUnknownKeys, blockedBy: blockedReason }),
+      blockedReason,
+    ],
+  ])("%s", ([, problem, expected]) => {
+    expect(findInitialReasons(problem)).toEqual([expected]);
   });
 });
 
-test("every reason but a refusal by a rule leaves an operation undecided", () => {
+test("isUndecided is true for an inconclusive reason and false for a rejection by a rule", () => {
   expect(isUndecided(undefined)).toBe(false);
   expect(isUndecided({ reason: "refused", rule: "closed" })).toBe(false);
   expect(isUndecided({ reason: "unknown key", keys: ["a"] })).toBe(true);

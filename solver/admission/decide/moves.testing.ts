@@ -1,10 +1,13 @@
-import type { Operation, Property, Question } from "./question.ts";
+import type { AdmissionProblem, BalanceProperty, ProblemOperation } from "./question.ts";
 
-// Builds questions for the laws: transfers between keys named K0, K1 and so on.
+// Builds problems for the property tests: transfers between keys named K0, K1 and so on.
 
-export type Move = { readonly from: number; readonly to: number; readonly amount: number };
+export type TransferMove = { readonly from: number; readonly to: number; readonly amount: number };
 
-export function operationOf({ from, to, amount }: Move, at: number): Operation {
+export function createMoveOperation(
+  { from, to, amount }: TransferMove,
+  index: number,
+): ProblemOperation {
   const effects =
     from === to || amount === 0
       ? []
@@ -14,36 +17,36 @@ export function operationOf({ from, to, amount }: Move, at: number): Operation {
         ];
   const touches = [...new Set([from, to])];
   return {
-    id: `t${at}`,
+    id: `t${index}`,
     footprint: touches.map((key) => `K${key}`),
     touches,
     effects,
-    barred: undefined,
+    blockedBy: undefined,
   };
 }
 
-export function questionOf(
+export function createMoveProblem(
   balances: readonly number[],
   cap: number | null,
-  moves: readonly Move[],
-  properties: readonly Property[],
-): Question {
+  moves: readonly TransferMove[],
+  properties: readonly BalanceProperty[],
+): AdmissionProblem {
   return {
-    keys: balances.map((initial, at) => ({
-      key: `K${at}`,
+    keys: balances.map((initial, index) => ({
+      key: `K${index}`,
       initial,
       limits: [
-        { name: `floor ${at}`, kind: "at_least", limit: 0 },
-        ...(cap === null ? [] : [{ name: `cap ${at}`, kind: "at_most" as const, limit: cap }]),
+        { name: `floor ${index}`, kind: "at_least", limit: 0 },
+        ...(cap === null ? [] : [{ name: `cap ${index}`, kind: "at_most" as const, limit: cap }]),
       ],
     })),
     properties,
     searchBound: 8,
-    operations: moves.map(operationOf),
+    operations: moves.map(createMoveOperation),
   };
 }
 
-export const even: Property = {
+export const evenProperty: BalanceProperty = {
   name: "even",
   scope: "step",
   keys: [0],

@@ -1,13 +1,13 @@
 import { type Int, subtract } from "../../bosatsu/evaluate/int.ts";
 
 /**
- * What admission decides, in numbers alone: no other Bosatsu value and no JSON is left in it. Keys and
- * properties are named by their position; operations stand in arrival order. Amounts are exact at any size.
+ * The input of the admission decision, reduced to numbers: it contains no other Bosatsu value and no JSON. Keys and
+ * properties are identified by index, and operations are in arrival order. Amounts are exact at any size.
  */
-export type Question = {
+export type AdmissionProblem = {
   readonly keys: readonly KeyState[];
-  readonly properties: readonly Property[];
-  readonly operations: readonly Operation[];
+  readonly properties: readonly BalanceProperty[];
+  readonly operations: readonly ProblemOperation[];
   /** Components with more operations than this are not searched. */
   readonly searchBound: number;
 };
@@ -16,12 +16,12 @@ export type KeyState = {
   readonly key: string;
   readonly initial: Int;
   /** In declaration order. */
-  readonly limits: readonly Limit[];
+  readonly limits: readonly KeyLimit[];
   /** For a bounded sum: the positions of the keys that it adds up. */
   readonly sumOf?: readonly number[];
 };
 
-export type Limit = {
+export type KeyLimit = {
   /** The bound's name. */
   readonly name: string;
   readonly kind: "at_least" | "at_most";
@@ -29,16 +29,16 @@ export type Limit = {
 };
 
 /** A total predicate over the balances of some keys. */
-export type Property = {
+export type BalanceProperty = {
   readonly name: string;
-  /** `step`: in every state on the way. `commit`: in the state that the whole write leaves. */
+  /** `step`: must hold in every intermediate state. `commit`: must hold in the state after the whole write. */
   readonly scope: "step" | "commit";
   readonly keys: readonly number[];
   /** Balances in the order of `keys`. */
   readonly holds: (balances: readonly Int[]) => boolean;
 };
 
-export type Operation = {
+export type ProblemOperation = {
   readonly id: string;
   /** Every key that the declaration names for this input, each once, in declaration order. */
   readonly footprint: readonly string[];
@@ -47,15 +47,15 @@ export type Operation = {
   /** The positions of the sums that those keys are part of. */
   readonly sums?: readonly number[];
   /** Net changes that are not zero, in the order of the footprint; then those of the sums. */
-  readonly effects: readonly Effect[];
-  /** Set when something outside the numbers already keeps the operation from being decided. */
-  readonly barred: Reason | undefined;
+  readonly effects: readonly KeyEffect[];
+  /** Set when a reason other than the balances already prevents deciding the operation. */
+  readonly blockedBy: BlockingReason | undefined;
 };
 
-export type Effect = { readonly key: number; readonly delta: Int };
+export type KeyEffect = { readonly key: number; readonly delta: Int };
 
-/** Why an operation is inconclusive, or which rule of the domain refuses it. */
-export type Reason =
+/** Why an operation is inconclusive, or which domain rule rejects it. */
+export type BlockingReason =
   | { readonly reason: "refused"; readonly rule: string }
   | { readonly reason: "unclassified write"; readonly operation: string }
   | { readonly reason: "no implementing write"; readonly operation: string }
@@ -73,22 +73,22 @@ export type Reason =
       readonly bound: number;
     };
 
-/** Returns whether the operation is inconclusive. A refusal by a rule counts as decided. */
-export function isUndecided(reason: Reason | undefined): boolean {
+/** Returns whether the operation is inconclusive. A rejection by a rule counts as decided. */
+export function isUndecided(reason: BlockingReason | undefined): boolean {
   return reason !== undefined && reason.reason !== "refused";
 }
 
-/** How a change uses up what the bounds leave: a debit by its size towards a floor, a credit towards a cap. */
-export type Side = "debits" | "credits";
+/** The direction in which a change consumes headroom: debits toward a lower bound, credits toward an upper bound. */
+export type BalanceSide = "debits" | "credits";
 
-export function sideOf(delta: Int): Side {
+export function getSide(delta: Int): BalanceSide {
   return delta < 0 ? "debits" : "credits";
 }
 
-export function otherSide(side: Side): Side {
+export function getOppositeSide(side: BalanceSide): BalanceSide {
   return side === "debits" ? "credits" : "debits";
 }
 
-export function sizeOf(delta: Int): Int {
+export function getMagnitude(delta: Int): Int {
   return delta < 0 ? subtract(0, delta) : delta;
 }

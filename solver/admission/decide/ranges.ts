@@ -1,35 +1,45 @@
 import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
-import { propertiesChangedBy, readersOf } from "./components.ts";
-import { demandOf } from "./contest.ts";
-import type { Decision } from "./decide.ts";
+import { getAffectedProperties, indexPropertiesByKey } from "./components.ts";
+import { sumDemand } from "./contention.ts";
+import type { AdmissionDecision } from "./decide.ts";
 import {
-  heldOn,
-  hold,
-  limitedSide,
-  noReservations,
+  createReservations,
+  getHeadroom,
+  getLimitedSide,
+  getLimitHeadroom,
+  getReserved,
   type Reservations,
-  roomOf,
-  roomUnder,
+  reserveOperation,
 } from "./escrow.ts";
-import { type Operation, otherSide, type Question, type Side, sideOf, sizeOf } from "./question.ts";
+import {
+  type AdmissionProblem,
+  type BalanceSide,
+  getMagnitude,
+  getOppositeSide,
+  getSide,
+  type ProblemOperation,
+} from "./question.ts";
 
-/** Numbers from `low` to `high`; `undefined` where nothing limits that end. */
-export type Range = { readonly low: Int | undefined; readonly high: Int | undefined };
+/** The integers from `low` to `high`. An end is `undefined` if it is unbounded. */
+export type IntRange = { readonly low: Int | undefined; readonly high: Int | undefined };
 
 /**
- * Returns, for each key, the initial balances for which all decidable operations, even those left out,
- * keep its bounds in every order. A floor must allow all debits, and a cap all credits.
+ * Returns, for each key, the initial balances for which all decidable operations, even deferred ones, satisfy its
+ * bounds in every order. A lower bound must allow all debits, and an upper bound all credits.
  */
-export function independentRanges(question: Question, decision: Decision): readonly Range[] {
-  const asked = demandOf(question, decision);
-  const room = roomOf(question.keys);
-  return question.keys.map(({ initial }, key) => {
-    const end = (side: Side): Int | undefined => {
-      const left = room[side][key];
-      return left === undefined ? undefined : subtract(left, heldOn(asked, side, key));
+export function getIndependentRanges(
+  problem: AdmissionProblem,
+  decision: AdmissionDecision,
+): readonly IntRange[] {
+  const demand = sumDemand(problem, decision);
+  const headroom = getHeadroom(problem.keys);
+  return problem.keys.map(({ initial }, key) => {
+    const getSlack = (side: BalanceSide): Int | undefined => {
+      const left = headroom[side][key];
+      return left === undefined ? undefined : subtract(left, getReserved(demand, side, key));
     };
-    const below = end("debits");
-    const above = end("credits");
+    const below = getSlack("debits");
+    const above = getSlack("credits");
     return {
       low: below === undefined ? undefined : subtract(initial, below),
       high: above === undefined ? undefined : add(initial, above),
@@ -38,91 +48,111 @@ export function independentRanges(question: Question, decision: Decision): reado
 }
 
 /** What is held fixed while an operation's amount varies. */
-type Given = "the batch" | "the other admitted";
+type RangeAssumption = "the batch" | "the other admitted";
 
-type AdmittedRange = Range & { readonly given: Given };
+type AdmittedRange = IntRange & { readonly given: RangeAssumption };
 
 /** Returns the range of amounts for which an operation is admitted, if a range can express that. */
-export type RangeOf = (at: number) => AdmittedRange | undefined;
+export type RangeLookup = (index: number) => AdmittedRange | undefined;
 
 /**
- * Returns the sizes with which bounds admit an operation, for one that no property judges and whose changes
- * are all of one size. A negative size stands for the same changes the other way round.
+ * Returns the amounts for which the bounds admit an operation, if it affects no property and all its effects have the
+ * same magnitude. A negative amount stands for the same effects in the opposite direction.
  *
- * Without searched components and in arrival order, only earlier operations hold what it needs, so
- * the range says what deciding the whole batch again would. Else it says whether the operation could
- * join the others that were admitted.
+ * In greedy mode without searched components, only earlier operations reserve the headroom that it needs, so the range
+ * predicts the result of deciding the whole batch again. Otherwise it says whether the operation could join the other
+ * admitted ones.
  */
-export function admittedRanges(question: Question, decision: Decision): RangeOf {
+export function getAdmittedRanges(
+  problem: AdmissionProblem,
+  decision: AdmissionDecision,
+): RangeLookup {
   const { mode, components, componentOf, admitted } = decision;
-  const alone = mode === "greedy" && components.every(({ searched }) => searched === undefined);
-  const given = alone ? "the batch" : "the other admitted";
-  const held = alone ? noReservations(question.keys.length) : decision.held;
-  const roomFor = roomBeside(question, held);
-  const ranges = question.operations.map((operation, at): AdmittedRange | undefined => {
-    const hasRange = !componentOf.has(at) && isUniform(operation);
-    // An admitted operation does not stand in its own way.
-    const range = hasRange ? roomFor(operation, !alone && admitted[at] === true) : undefined;
-    if (alone && admitted[at] === true) hold(held, operation);
+  const isArrivalOnly =
+    mode === "greedy" && components.every(({ searchTables }) => searchTables === undefined);
+  const given = isArrivalOnly ? "the batch" : "the other admitted";
+  const reserved = isArrivalOnly ? createReservations(problem.keys.length) : decision.reserved;
+  const getFittingRange = createFittingRangeLookup(problem, reserved);
+  const ranges = problem.operations.map((operation, index): AdmittedRange | undefined => {
+    const hasRange = !componentOf.has(index) && hasUniformMagnitude(operation);
+    // An admitted operation's own reservation does not count against it.
+    const range = hasRange
+      ? getFittingRange(operation, !isArrivalOnly && admitted[index] === true)
+      : undefined;
+    if (isArrivalOnly && admitted[index] === true) reserveOperation(reserved, operation);
     return range && { low: range.low, high: range.high, given };
   });
-  return (at) => ranges[at];
+  return (index) => ranges[index];
 }
 
-/** Returns a function for the amounts that fit beside `held`; `isHeld` means that `held` includes the operation. */
-function roomBeside(
-  { keys }: Question,
-  held: Reservations,
-): (operation: Operation, isHeld: boolean) => Range {
-  const room = roomOf(keys);
-  return ({ effects }, isHeld) => {
-    let back: Int | undefined;
+/**
+ * Returns a function for the amounts that fit in addition to `reserved`. `isReserved` means that `reserved` includes
+ * the operation.
+ */
+function createFittingRangeLookup(
+  { keys }: AdmissionProblem,
+  reserved: Reservations,
+): (operation: ProblemOperation, isReserved: boolean) => IntRange {
+  const headroom = getHeadroom(keys);
+  return ({ effects }, isReserved) => {
+    let reverseLimit: Int | undefined;
     let high: Int | undefined;
     for (const { key, delta } of effects) {
-      const side = sideOf(delta);
-      const other = otherSide(side);
-      const left = room[other][key];
-      if (left !== undefined) back = lesser(back, subtract(left, heldOn(held, other, key)));
-      const right = room[side][key];
-      if (right === undefined) continue;
-      const beside = subtract(right, heldOn(held, side, key));
-      high = lesser(high, isHeld ? add(beside, sizeOf(delta)) : beside);
+      const side = getSide(delta);
+      const other = getOppositeSide(side);
+      const oppositeHeadroom = headroom[other][key];
+      if (oppositeHeadroom !== undefined)
+        reverseLimit = minDefined(
+          reverseLimit,
+          subtract(oppositeHeadroom, getReserved(reserved, other, key)),
+        );
+      const sameSideHeadroom = headroom[side][key];
+      if (sameSideHeadroom === undefined) continue;
+      const remaining = subtract(sameSideHeadroom, getReserved(reserved, side, key));
+      high = minDefined(high, isReserved ? add(remaining, getMagnitude(delta)) : remaining);
     }
-    return { low: back === undefined ? undefined : subtract(0, back), high };
+    return { low: reverseLimit === undefined ? undefined : subtract(0, reverseLimit), high };
   };
 }
 
-function lesser(one: Int | undefined, other: Int): Int {
+function minDefined(one: Int | undefined, other: Int): Int {
   return one !== undefined && one < other ? one : other;
 }
 
-function isUniform({ effects }: Operation): boolean {
+function hasUniformMagnitude({ effects }: ProblemOperation): boolean {
   const [first] = effects;
   if (first === undefined) return false;
-  const size = sizeOf(first.delta);
-  return effects.every(({ delta }) => sizeOf(delta) === size);
+  const size = getMagnitude(first.delta);
+  return effects.every(({ delta }) => getMagnitude(delta) === size);
 }
 
 /** Returns a test of whether an operation could be admitted alone in the state that the write leaves. */
-export function fitsAfterWrite(question: Question, decision: Decision): (at: number) => boolean {
-  const { held } = decision;
-  const final = question.keys.map(({ initial }, key) =>
-    add(subtract(initial, heldOn(held, "debits", key)), heldOn(held, "credits", key)),
+export function createFitsAfterWriteCheck(
+  problem: AdmissionProblem,
+  decision: AdmissionDecision,
+): (index: number) => boolean {
+  const { reserved } = decision;
+  const final = problem.keys.map(({ initial }, key) =>
+    add(
+      subtract(initial, getReserved(reserved, "debits", key)),
+      getReserved(reserved, "credits", key),
+    ),
   );
-  const readers = readersOf(question);
-  return (at) => {
-    const operation = question.operations[at];
-    if (operation === undefined) throw new RangeError(`no operation ${at}`);
+  const readers = indexPropertiesByKey(problem);
+  return (index) => {
+    const operation = problem.operations[index];
+    if (operation === undefined) throw new RangeError(`no operation ${index}`);
     const after = new Map(operation.effects.map(({ key, delta }) => [key, delta]));
     const balance = (key: number): Int => add(final[key] ?? 0, after.get(key) ?? 0);
     return (
       operation.effects.every(({ key, delta }) =>
-        question.keys[key]?.limits.every(
-          (limit) => limitedSide(limit) !== sideOf(delta) || roomUnder(balance(key), limit) >= 0,
+        problem.keys[key]?.limits.every(
+          (limit) =>
+            getLimitedSide(limit) !== getSide(delta) || getLimitHeadroom(balance(key), limit) >= 0,
         ),
       ) &&
-      propertiesChangedBy(operation, readers).every((property) => {
-        const declared = question.properties[property];
+      getAffectedProperties(operation, readers).every((property) => {
+        const declared = problem.properties[property];
         return declared?.holds(declared.keys.map(balance)) === true;
       })
     );

@@ -1,45 +1,45 @@
 import { expect, test } from "vitest";
 import { decide } from "./decide.ts";
-import type { Operation, Property, Question } from "./question.ts";
+import type { AdmissionProblem, BalanceProperty, ProblemOperation } from "./question.ts";
 
-// What was dropped for a property may join once others are in: they carry its keys past a value that
-// must not be seen. Dropping it, and another one, is what made room for them.
+// An operation that was dropped because of a property may be readmitted once others are admitted, because they move
+// its keys past the forbidden value. Dropping it, and another operation, is what freed the headroom for them.
 
 const keys = ["S", "A", "P", "Q", "R"] as const;
 type Key = (typeof keys)[number];
 
-function moves(at: number, from: Key, to: Key, amount: number): Operation {
+function createTransfer(index: number, from: Key, to: Key, amount: number): ProblemOperation {
   const touches = [keys.indexOf(from), keys.indexOf(to)];
   const [source = -1, target = -1] = touches;
   return {
-    id: `t${at}`,
+    id: `t${index}`,
     footprint: [from, to],
     touches,
     effects: [
       { key: source, delta: -amount },
       { key: target, delta: amount },
     ],
-    barred: undefined,
+    blockedBy: undefined,
   };
 }
 
-const never = (key: Key, ...values: readonly number[]): Property => ({
+const neverEquals = (key: Key, ...values: readonly number[]): BalanceProperty => ({
   name: `${key} is never ${values.join()}`,
   scope: "step",
   keys: [keys.indexOf(key)],
   holds: ([balance = 0]) => !values.includes(Number(balance)),
 });
 
-/** All start empty but A, which may not be overdrawn. */
-function questionOf(
-  inA: number,
-  properties: readonly Property[],
-  operations: readonly Operation[],
-): Question {
+/** Creates a problem in which every key starts at 0, except A, which may not be overdrawn. */
+function createProblem(
+  balanceOfA: number,
+  properties: readonly BalanceProperty[],
+  operations: readonly ProblemOperation[],
+): AdmissionProblem {
   return {
     keys: keys.map((key) => ({
       key,
-      initial: key === "A" ? inA : 0,
+      initial: key === "A" ? balanceOfA : 0,
       limits: key === "A" ? [{ name: "floor", kind: "at_least", limit: 0 }] : [],
     })),
     properties,
@@ -48,25 +48,35 @@ function questionOf(
   };
 }
 
-test("in arrival order, one that joins lets an earlier one join", () => {
-  const question = questionOf(
+test("in greedy mode, readmitting one operation lets an earlier dropped one be readmitted", () => {
+  const problem = createProblem(
     2,
-    [never("P", 1, 3), never("Q", 1)],
-    [moves(0, "S", "P", 1), moves(1, "A", "Q", 1), moves(2, "A", "P", 2), moves(3, "S", "P", 3)],
+    [neverEquals("P", 1, 3), neverEquals("Q", 1)],
+    [
+      createTransfer(0, "S", "P", 1),
+      createTransfer(1, "A", "Q", 1),
+      createTransfer(2, "A", "P", 2),
+      createTransfer(3, "S", "P", 3),
+    ],
   );
-  // P goes 2, 5, 6. The second operation has no such help, and what it needs of A is gone.
-  const { admitted, components } = decide(question);
+  // P takes the values 2, 5 and 6. Nothing moves Q past 1 for the second operation, and its headroom on A is used up.
+  const { admitted, components } = decide(problem);
   expect(admitted).toEqual([true, false, true, true]);
   expect(components.map(({ witness }) => witness?.order)).toEqual([[2, 3, 0], undefined]);
 });
 
-test("past the table of largest sets, a small one that was passed over joins", () => {
-  const plain = Array.from({ length: 18 }, (_, at) => moves(at + 3, "A", "R", 1));
-  const question = questionOf(
+test("in maximum mode with too many operations to tabulate, a skipped small operation is readmitted", () => {
+  const fillers = Array.from({ length: 18 }, (_, index) => createTransfer(index + 3, "A", "R", 1));
+  const problem = createProblem(
     30,
-    [never("P", 1)],
-    [moves(0, "A", "R", 100), moves(1, "A", "P", 1), moves(2, "A", "P", 2), ...plain],
+    [neverEquals("P", 1)],
+    [
+      createTransfer(0, "A", "R", 100),
+      createTransfer(1, "A", "P", 1),
+      createTransfer(2, "A", "P", 2),
+      ...fillers,
+    ],
   );
-  const { admitted } = decide(question, "maximum");
-  expect(admitted).toEqual([false, true, true, ...plain.map(() => true)]);
+  const { admitted } = decide(problem, "maximum");
+  expect(admitted).toEqual([false, true, true, ...fillers.map(() => true)]);
 });

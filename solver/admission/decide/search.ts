@@ -1,92 +1,92 @@
 import {
   countOrders,
   factorial,
-  firstOrder,
-  largestSubset,
-  reachable,
+  findFirstOrder,
+  findLargestSubset,
+  listElements,
   type SubsetTable,
-  thingsOf,
+  tabulateReachable,
 } from "../../orders/subset-table.ts";
-import { balanceTable } from "./balance-table.ts";
-import type { Property, Question } from "./question.ts";
+import { buildBalanceTable } from "./balance-table.ts";
+import type { AdmissionProblem, BalanceProperty } from "./question.ts";
 
 /**
- * One component's tables. Bit i of a subset is the i-th operation of the component in arrival order.
- * They are filled once: what is held or left out later only chooses among their subsets.
+ * One component's subset tables. Bit i of a subset is the i-th operation of the component in arrival order. They are
+ * computed once, and later reservations and deferrals only choose among their subsets.
  */
-export type Searched = {
+export type SearchTables = {
   readonly operations: readonly number[];
-  /** Subsets whose state keeps every step property. */
+  /** Subsets whose state satisfies every step property. */
   readonly allowed: SubsetTable;
-  /** Subsets with an order that is allowed at each step and whose last state keeps the commit properties. */
+  /** Subsets with an order that is allowed at each step and whose last state satisfies the commit properties. */
   readonly admissible: SubsetTable;
 };
 
 /** The orders of one admitted subset. */
-export type Witness = {
-  /** Positions of operations, the first order by arrival in which every step property holds. */
+export type OrderWitness = {
+  /** The operation indices of the first order, by arrival, in which every step property holds. */
   readonly order: readonly number[];
   readonly safeOrders: bigint;
   readonly allOrders: bigint;
 };
 
-/** Judges `operations` by the properties listed, and by no other. */
+/** Builds the search tables for `operations`, checking only the listed properties. */
 export function searchOrders(
-  question: Question,
+  problem: AdmissionProblem,
   operations: readonly number[],
   properties: readonly number[],
-): Searched {
-  const declared = properties.map((at) => propertyAt(question, at));
-  const table = (scope: Property["scope"]): SubsetTable =>
-    balanceTable(
-      question,
+): SearchTables {
+  const declared = properties.map((index) => getProperty(problem, index));
+  const table = (scope: BalanceProperty["scope"]): SubsetTable =>
+    buildBalanceTable(
+      problem,
       operations,
       declared.filter((property) => property.scope === scope),
     );
   const allowed = table("step");
-  const admissible = reachable(operations.length, allowed);
+  const admissible = tabulateReachable(operations.length, allowed);
   if (declared.some((property) => property.scope === "commit")) {
-    const kept = table("commit");
+    const validAtCommit = table("commit");
     for (let subset = 0; subset < admissible.length; subset += 1) {
-      if (kept[subset] !== 1) admissible[subset] = 0;
+      if (validAtCommit[subset] !== 1) admissible[subset] = 0;
     }
   }
   return { operations, allowed, admissible };
 }
 
-/** Returns the largest admissible subset of those held; ties go to the earliest arrivals. */
-export function largestAdmissible(searched: Searched, held: number): number {
-  const best = largestSubset(held, searched.admissible);
+/** Returns the largest admissible subset of `candidates`; ties go to the earliest arrivals. */
+export function findLargestAdmissible(tables: SearchTables, candidates: number): number {
+  const best = findLargestSubset(candidates, tables.admissible);
   if (best === undefined) throw new Error("a component whose initial state breaks its properties");
   return best;
 }
 
-export function isAdmissible(searched: Searched, subset: number): boolean {
-  return searched.admissible[subset] === 1;
+export function isAdmissible(tables: SearchTables, subset: number): boolean {
+  return tables.admissible[subset] === 1;
 }
 
-export function witnessOf(searched: Searched, subset: number): Witness {
-  const order = firstOrder(subset, searched.allowed);
+export function getWitness(tables: SearchTables, subset: number): OrderWitness {
+  const order = findFirstOrder(subset, tables.allowed);
   if (order === undefined) throw new Error(`subset ${subset} was admitted without an order`);
   return {
-    order: order.map((thing) => operationAt(searched, thing)),
-    safeOrders: countOrders(subset, searched.allowed),
+    order: order.map((element) => getOperationIndex(tables, element)),
+    safeOrders: countOrders(subset, tables.allowed),
     allOrders: factorial(order.length),
   };
 }
 
-export function operationsOf(searched: Searched, subset: number): readonly number[] {
-  return thingsOf(subset).map((thing) => operationAt(searched, thing));
+export function getSubsetOperations(tables: SearchTables, subset: number): readonly number[] {
+  return listElements(subset).map((element) => getOperationIndex(tables, element));
 }
 
-function operationAt(searched: Searched, thing: number): number {
-  const at = searched.operations[thing];
-  if (at === undefined) throw new RangeError(`no operation ${thing} in this component`);
-  return at;
+function getOperationIndex(tables: SearchTables, element: number): number {
+  const index = tables.operations[element];
+  if (index === undefined) throw new RangeError(`no operation ${element} in this component`);
+  return index;
 }
 
-function propertyAt(question: Question, at: number): Property {
-  const property = question.properties[at];
-  if (property === undefined) throw new RangeError(`no property ${at}`);
+function getProperty(problem: AdmissionProblem, index: number): BalanceProperty {
+  const property = problem.properties[index];
+  if (property === undefined) throw new RangeError(`no property ${index}`);
   return property;
 }

@@ -1,41 +1,41 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { FaultError } from "../../program/fault.ts";
+import { InputError } from "../../program/input-error.ts";
 import {
-  batchName,
-  compiled,
-  edited,
-  type Files,
+  batchFileName,
+  compileFiles,
+  type DemoFiles,
   miniLedger,
   parityLedger,
+  replaceInFile,
   withFile,
-  withoutRule,
+  withoutPositiveAmountRule,
 } from "../cases/demo.testing.ts";
-import type { Judged } from "../judge.ts";
-import { judge } from "../judge.ts";
-import { tigerBeetleList } from "./tigerbeetle.ts";
-import { tlaModule } from "./tla.ts";
-import { refuseUnlikeTla } from "./tla-syntax.testing.ts";
+import type { BatchDecision } from "../decide-batch.ts";
+import { decideBatch } from "../decide-batch.ts";
+import { exportTigerBeetle } from "./tigerbeetle.ts";
+import { exportTlaModule } from "./tla.ts";
+import { assertValidTla } from "./tla-syntax.testing.ts";
 
-const escrow = withoutRule(miniLedger);
-const parity = withoutRule(parityLedger);
-const golden = (name: string): string =>
+const escrow = withoutPositiveAmountRule(miniLedger);
+const parity = withoutPositiveAmountRule(parityLedger);
+const readGolden = (name: string): string =>
   readFileSync(new URL(`golden/${name}`, import.meta.url), "utf8");
 
-function judged(files: Files): Judged {
-  return judge(compiled(files), files.get(batchName) ?? "", { searchBound: 8 });
+function decideFiles(files: DemoFiles): BatchDecision {
+  return decideBatch(compileFiles(files), files.get(batchFileName) ?? "", { searchBound: 8 });
 }
 
-test("the parity policy as a TLA+ module", () => {
-  expect(tlaModule(judged(parity), "Admission")).toBe(golden("Admission.tla"));
+test("the TLA+ export of the parity demo matches the golden file", () => {
+  expect(exportTlaModule(decideFiles(parity), "Admission")).toBe(readGolden("Admission.tla"));
 });
 
-test("the sample as transfers", () => {
-  expect(tigerBeetleList(judged(escrow))).toBe(golden("transfers.json"));
+test("the TigerBeetle export of the sample batch matches the golden file", () => {
+  expect(exportTigerBeetle(decideFiles(escrow))).toBe(readGolden("transfers.json"));
 });
 
-/** What a definition of the module says, its sequences and sets as lists. */
-function definition(module: string, name: string): string {
+/** Returns the body of a TLA+ definition, with sequences and sets rewritten as JSON arrays. */
+function readDefinition(module: string, name: string): string {
   const text = new RegExp(`^${name} == ?([^]*?)(?=\\n\\n|\\n\\w+ ==|\\n====)`, "m").exec(
     module,
   )?.[1];
@@ -46,55 +46,57 @@ function definition(module: string, name: string): string {
 test.for([
   ["escrow", escrow],
   ["parity", parity],
-] as const)(
-  "what the %s module says to a tool that goes through every order is so",
-  ([, files]) => {
-    const module = tlaModule(judged(files), "Admission");
-    const numbers = (name: string): unknown => JSON.parse(definition(module, name));
-    const [initial, effects, admitted] = ["Initial", "Effect", "Admitted"].map(numbers) as [
-      number[],
-      number[][],
-      number[],
-    ];
-    const bounds = [
-      ...definition(module, "BoundsHold").matchAll(/balance\[(\d+)\] (>=|<=) (-?\d+)/g),
-    ];
-    expect(bounds.length).toBe(5);
-    const holds = (balance: readonly number[]): boolean =>
-      bounds.every(([, key, relation, limit]) => {
-        const here = balance[Number(key) - 1] ?? Number.NaN;
-        return relation === ">=" ? here >= Number(limit) : here <= Number(limit);
-      });
-    // As Init and Next of the module: every state that some order of the set reaches.
-    const invariant = (set: readonly number[], balance: readonly number[]): boolean =>
-      holds(balance) &&
-      set.every((i) =>
-        invariant(
-          set.filter((other) => other !== i),
-          balance.map((here, key) => here + (effects[i - 1]?.[key] ?? 0)),
-        ),
-      );
-    expect(invariant(admitted, initial)).toBe(true);
-    const refused = JSON.parse(
-      /any i of \{(.*)\}/.exec(module)?.[0].slice(9).replace("{", "[").replace("}", "]") ?? "",
+] as const)("the claims in the %s TLA+ module hold when every order is enumerated", ([, files]) => {
+  const module = exportTlaModule(decideFiles(files), "Admission");
+  const numbers = (name: string): unknown => JSON.parse(readDefinition(module, name));
+  const [initial, effects, admitted] = ["Initial", "Effect", "Admitted"].map(numbers) as [
+    number[],
+    number[][],
+    number[],
+  ];
+  const bounds = [
+    ...readDefinition(module, "BoundsHold").matchAll(/balance\[(\d+)\] (>=|<=) (-?\d+)/g),
+  ];
+  expect(bounds.length).toBe(5);
+  const holds = (balance: readonly number[]): boolean =>
+    bounds.every(([, key, relation, limit]) => {
+      const value = balance[Number(key) - 1] ?? Number.NaN;
+      return relation === ">=" ? value >= Number(limit) : value <= Number(limit);
+    });
+  // Mirrors the module's Init and Next: visits every state that some order of the set reaches.
+  const invariant = (set: readonly number[], balance: readonly number[]): boolean =>
+    holds(balance) &&
+    set.every((i) =>
+      invariant(
+        set.filter((other) => other !== i),
+        balance.map((value, key) => value + (effects[i - 1]?.[key] ?? 0)),
+      ),
     );
-    expect(refused.length).toBeGreaterThan(0);
-    for (const extra of refused) expect(invariant([...admitted, extra], initial)).toBe(false);
-  },
-);
+  expect(invariant(admitted, initial)).toBe(true);
+  const deferred = JSON.parse(
+    /any i of \{(.*)\}/.exec(module)?.[0].slice(9).replace("{", "[").replace("}", "]") ?? "",
+  );
+  expect(deferred.length).toBeGreaterThan(0);
+  for (const extra of deferred) expect(invariant([...admitted, extra], initial)).toBe(false);
+});
 
-const noProperty = edited(escrow, batchName, '"amount": "30"', '"amount": "0"');
-const empty = withFile(escrow, batchName, "[]");
-const hostile = edited(parity, batchName, '"id": "t1"', '"id": "(* \\u2028 ==== *) \\\\*"');
+const zeroAmount = replaceInFile(escrow, batchFileName, '"amount": "30"', '"amount": "0"');
+const empty = withFile(escrow, batchFileName, "[]");
+const hostile = replaceInFile(
+  parity,
+  batchFileName,
+  '"id": "t1"',
+  '"id": "(* \\u2028 ==== *) \\\\*"',
+);
 
 test.for([
   ["escrow", escrow],
   ["parity", parity],
-  ["nothing moved", noProperty],
+  ["a zero-amount transfer", zeroAmount],
   ["an empty batch", empty],
-  ["a hostile id", hostile],
-] as const)("the module of %s is TLA+ as it is written", ([, files]) => {
-  expect(() => refuseUnlikeTla(tlaModule(judged(files), "Admission"))).not.toThrow();
+  ["an id that contains comment delimiters", hostile],
+] as const)("the TLA+ export for %s is syntactically valid", ([, files]) => {
+  expect(() => assertValidTla(exportTlaModule(decideFiles(files), "Admission"))).not.toThrow();
 });
 
 test.for([
@@ -111,34 +113,41 @@ test.for([
   ["Sequences, ", "", "Len is used before it is declared"],
   ["====\n", "", "no end"],
   ["|->", "->", "expected `|->`"],
-] as const)("%s as %s is not", ([from, to, words]) => {
-  const module = tlaModule(judged(parity), "Admission");
-  expect(module).toContain(from);
-  expect(() => refuseUnlikeTla(module.replace(from, () => to))).toThrow(words);
-});
+] as const)(
+  "the TLA+ syntax checker rejects a module with %s replaced by %s",
+  ([from, to, message]) => {
+    const module = exportTlaModule(decideFiles(parity), "Admission");
+    expect(module).toContain(from);
+    expect(() => assertValidTla(module.replace(from, () => to))).toThrow(message);
+  },
+);
 
 const tooMany = JSON.stringify(
-  Array.from({ length: 21 }, (_, at) => ({
-    id: `t${at}`,
+  Array.from({ length: 21 }, (_, index) => ({
+    id: `t${index}`,
     operation: "transfer",
     input: { source: "A", target: "B", amount: 1 },
   })),
 );
 
 test.for([
-  ["too many operations", withFile(escrow, batchName, tooMany), "21 operations are too many"],
+  ["too many operations", withFile(escrow, batchFileName, tooMany), "21 operations are too many"],
   [
-    "a drift",
-    edited(escrow, "ledger_handlers.bosatsu", ".add(amount))", ")"),
+    "model drift",
+    replaceInFile(escrow, "ledger_handlers.bosatsu", ".add(amount))", ")"),
     "drift from the specification",
   ],
-  ["no verdict", edited(escrow, batchName, '"source": "B"', '"source": "Z"'), "t3 is inconclusive"],
+  [
+    "an inconclusive operation",
+    replaceInFile(escrow, batchFileName, '"source": "B"', '"source": "Z"'),
+    "t3 is inconclusive",
+  ],
   [
     "large numbers",
-    edited(escrow, "ledger.bosatsu", '"A": 200', '"A": 3000000000'),
+    replaceInFile(escrow, "ledger.bosatsu", '"A": 200', '"A": 3000000000'),
     "32-bit integers",
   ],
-] as const)("%s: refused in a sentence", ([, files, words]) => {
-  expect(() => tlaModule(judged(files), "Admission")).toThrow(words);
-  expect(() => tlaModule(judged(files), "Admission")).toThrow(FaultError);
+] as const)("the TLA+ export rejects a batch with %s", ([, files, message]) => {
+  expect(() => exportTlaModule(decideFiles(files), "Admission")).toThrow(message);
+  expect(() => exportTlaModule(decideFiles(files), "Admission")).toThrow(InputError);
 });

@@ -1,28 +1,28 @@
-import { sourcesFault } from "../../program/fault.ts";
-import type { Judged } from "../judge.ts";
+import { createInputError } from "../../program/input-error.ts";
+import type { BatchDecision } from "../decide-batch.ts";
 
-/** The other tool enumerates all orders, so exports must be small. */
-const exportMax = 20;
+/** The external tool enumerates all orders, so exports must be small. */
+const exportOperationsMax = 20;
 
-/** Throws a `FaultError` when the question is too large or has no verdict that could be compared. */
-export function refuseUnfit({ question, decision, replay }: Judged): void {
-  const { operations, keys } = question;
-  if (operations.length > exportMax) {
-    throw sourcesFault(
-      `${operations.length} operations are too many to export: the limit is ${exportMax}.`,
+/** Throws if the problem is too large, or has no verdict to compare with the external tool's. */
+export function assertExportable({ problem, decision, replay }: BatchDecision): void {
+  const { operations, keys } = problem;
+  if (operations.length > exportOperationsMax) {
+    throw createInputError(
+      `${operations.length} operations are too many to export: the limit is ${exportOperationsMax}.`,
     );
   }
   if (replay.drift !== undefined) {
-    throw sourcesFault(
+    throw createInputError(
       "The handlers drift from the specification, so there is no verdict to compare.",
     );
   }
-  const open = operations.find((_, at) => decision.reasons[at] !== undefined);
-  if (open !== undefined) {
-    const isRefused = decision.reasons[operations.indexOf(open)]?.reason === "refused";
-    const why = isRefused ? "refused by a rule that cannot be exported" : "inconclusive";
-    throw sourcesFault(`${open.id} is ${why}, so there is no verdict to compare.`);
+  const undecided = operations.find((_, index) => decision.reasons[index] !== undefined);
+  if (undecided !== undefined) {
+    const isRefused = decision.reasons[operations.indexOf(undecided)]?.reason === "refused";
+    const reason = isRefused ? "refused by a rule that cannot be exported" : "inconclusive";
+    throw createInputError(`${undecided.id} is ${reason}, so there is no verdict to compare.`);
   }
   if (keys.length > 1000)
-    throw sourcesFault(`${keys.length} keys are too many to export: the limit is 1000.`);
+    throw createInputError(`${keys.length} keys are too many to export: the limit is 1000.`);
 }

@@ -1,152 +1,162 @@
-import { canonicalText } from "@receipts/formats/json/canonical-json.ts";
+import { toCanonicalJson } from "@receipts/formats/json/canonical-json.ts";
 import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
-import { sourcesFault } from "../../program/fault.ts";
-import type { KeyState, Operation, Question } from "../decide/question.ts";
-import { sizeOf } from "../decide/question.ts";
-import type { Judged } from "../judge.ts";
-import { refuseUnfit } from "./exportable.ts";
+import { createInputError } from "../../program/input-error.ts";
+import type { AdmissionProblem, KeyState, ProblemOperation } from "../decide/question.ts";
+import { getMagnitude } from "../decide/question.ts";
+import type { BatchDecision } from "../decide-batch.ts";
+import { assertExportable } from "./exportable.ts";
 
 /**
- * Writes one batch as accounts and transfers for a ledger of double entry in the manner of TigerBeetle, with
- * the code that each transfer should get when they are made one by one in arrival order. An account's
- * balance there is its credits minus its debits, counted from the key's floor.
+ * Exports a batch as accounts and transfers for a double-entry ledger like TigerBeetle, with the result code that each
+ * transfer should get when they run one by one in arrival order. There, an account's balance is its credits minus its
+ * debits, measured from the key's lower bound.
  *
- * A floor is `debits_must_not_exceed_credits`. That flag and its mirror exclude each other, so where a
- * key has a cap as well, a credit is a chain of five linked transfers: the transfer; the limit onto a
- * control account; the whole balance, pending, against that limit; the pending one void; the limit back.
+ * A lower bound becomes `debits_must_not_exceed_credits`. That flag and its opposite are mutually exclusive, so if a
+ * key also has an upper bound, a credit becomes five linked transfers: make the transfer, move the limit to a control
+ * account, post the whole balance as pending against that limit, void the pending transfer, and move the limit back.
  *
- * Throws a `FaultError` for what is not a transfer between two keys, or no such bound.
+ * Throws if an operation is not a transfer between two keys, or if a bound cannot be expressed this way.
  */
-export function tigerBeetleList(judged: Judged): string {
-  refuseUnfit(judged);
-  const { question } = judged;
-  const accounts = question.keys.map((key, at) => accountOf(key, at));
+export function exportTigerBeetle(batchDecision: BatchDecision): string {
+  assertExportable(batchDecision);
+  const { problem } = batchDecision;
+  const accounts = problem.keys.map((key, index) => toAccount(key, index));
   const controls = accounts.flatMap(({ control }) => control ?? []);
-  return canonicalText({
+  return toCanonicalJson({
     schema: "yichus.transfers/1",
     accounts: [
-      { id: operator, key: null, flags: [] },
+      { id: operatorAccountId, key: null, flags: [] },
       ...accounts.map(({ id, key, flags }) => ({ id, key, flags })),
       ...controls.map(({ id }) => ({ id, key: null, flags: ["credits_must_not_exceed_debits"] })),
     ],
     opening: accounts.flatMap(({ opening }) => opening),
-    transfers: transfersOf(question, accounts),
+    transfers: toTransfers(problem, accounts),
   });
 }
 
-const operator = "1";
+const operatorAccountId = "1";
 
 type Account = {
   readonly id: string;
   readonly key: string;
   readonly flags: readonly string[];
-  readonly opening: readonly Opening[];
+  readonly opening: readonly OpeningTransfer[];
   readonly control: { readonly id: string; readonly limit: Int } | undefined;
 };
 
-type Opening = {
+type OpeningTransfer = {
   readonly debit_account_id: string;
   readonly credit_account_id: string;
   readonly amount: string;
 };
 
-function accountOf(state: KeyState, at: number): Account {
+function toAccount(state: KeyState, index: number): Account {
   const { key, initial, limits, sumOf } = state;
   if (sumOf !== undefined)
-    throw sourcesFault(`${key} is a sum of keys and cannot be exported as an account.`);
+    throw createInputError(`${key} is a sum of keys and cannot be exported as an account.`);
   const floors = limits.flatMap(({ kind, limit }) => (kind === "at_least" ? [limit] : []));
   const caps = limits.flatMap(({ kind, limit }) => (kind === "at_most" ? [limit] : []));
   if (floors.length > 1 || caps.length > 1) {
-    throw sourcesFault(`${key} has more than one lower or upper bound.`);
+    throw createInputError(`${key} has more than one lower or upper bound.`);
   }
   const [floor] = floors;
   const [cap] = caps;
-  const id = String(at + 2);
-  const opened = (amount: Int): readonly Opening[] => {
+  const id = String(index + 2);
+  const createOpeningTransfers = (amount: Int): readonly OpeningTransfer[] => {
     if (amount === 0) return [];
-    const [debit, credit] = amount > 0 ? [operator, id] : [id, operator];
-    const size = String(sizeOf(amount));
+    const [debit, credit] = amount > 0 ? [operatorAccountId, id] : [id, operatorAccountId];
+    const size = String(getMagnitude(amount));
     return [{ debit_account_id: debit, credit_account_id: credit, amount: size }];
   };
   if (floor === undefined && cap === undefined) {
-    return { id, key, flags: [], opening: opened(initial), control: undefined };
+    return { id, key, flags: [], opening: createOpeningTransfers(initial), control: undefined };
   }
   if (floor === undefined) {
     const flags = ["credits_must_not_exceed_debits"];
-    return { id, key, flags, opening: opened(subtract(initial, cap ?? 0)), control: undefined };
+    return {
+      id,
+      key,
+      flags,
+      opening: createOpeningTransfers(subtract(initial, cap ?? 0)),
+      control: undefined,
+    };
   }
   const control =
-    cap === undefined ? undefined : { id: String(at + 1002), limit: subtract(cap, floor) };
+    cap === undefined ? undefined : { id: String(index + 1002), limit: subtract(cap, floor) };
   const flags = ["debits_must_not_exceed_credits"];
-  return { id, key, flags, opening: opened(subtract(initial, floor)), control };
+  return { id, key, flags, opening: createOpeningTransfers(subtract(initial, floor)), control };
 }
 
 type Move = { readonly source: number; readonly target: number; readonly amount: Int };
 
-function moveOf({ id, touches, effects }: Operation): Move {
+function toMove({ id, touches, effects }: ProblemOperation): Move {
   const [first, second] = effects;
   const [source, target] = touches;
   if (effects.length === 0 && source !== undefined) {
     return { source, target: target ?? source, amount: 0 };
   }
   if (first === undefined || second === undefined || first.delta !== subtract(0, second.delta)) {
-    throw sourcesFault(`${id} is not a transfer from one key to another.`);
+    throw createInputError(`${id} is not a transfer from one key to another.`);
   }
-  if (effects.length > 2) throw sourcesFault(`${id} changes more than two keys.`);
+  if (effects.length > 2) throw createInputError(`${id} changes more than two keys.`);
   return first.delta < 0
     ? { source: first.key, target: second.key, amount: second.delta }
     : { source: second.key, target: first.key, amount: first.delta };
 }
 
-function transfersOf(question: Question, accounts: readonly Account[]): readonly object[] {
-  const balances = question.keys.map(({ initial }) => initial);
-  return question.operations.map((operation, at) => {
-    const move = moveOf(operation);
-    const code = codeOf(question, balances, move);
+function toTransfers(problem: AdmissionProblem, accounts: readonly Account[]): readonly object[] {
+  const balances = problem.keys.map(({ initial }) => initial);
+  return problem.operations.map((operation, index) => {
+    const move = toMove(operation);
+    const code = getResultCode(problem, balances, move);
     if (code === "ok") {
       balances[move.source] = subtract(balances[move.source] ?? 0, move.amount);
       balances[move.target] = add(balances[move.target] ?? 0, move.amount);
     }
-    return { operation: operation.id, expected: code, chain: chainOf(accounts, move, at) };
+    return {
+      operation: operation.id,
+      expected: code,
+      chain: buildTransferChain(accounts, move, index),
+    };
   });
 }
 
-/** Returns the first code that applies, in the order in which that ledger asks. */
-function codeOf({ keys }: Question, balances: readonly Int[], move: Move): string {
+/** Returns the first result code that applies, in the order in which that ledger checks them. */
+function getResultCode({ keys }: AdmissionProblem, balances: readonly Int[], move: Move): string {
   const { source, target, amount } = move;
   if (source === target) return "accounts_must_be_different";
-  const limitsOf = (key: number, kind: string): readonly Int[] =>
+  const getLimits = (key: number, kind: string): readonly Int[] =>
     (keys[key]?.limits ?? []).flatMap((limit) => (limit.kind === kind ? [limit.limit] : []));
   const low = subtract(balances[source] ?? 0, amount);
-  if (limitsOf(source, "at_least").some((limit) => low < limit)) return "exceeds_credits";
+  if (getLimits(source, "at_least").some((limit) => low < limit)) return "exceeds_credits";
   const high = add(balances[target] ?? 0, amount);
-  return limitsOf(target, "at_most").some((limit) => high > limit) ? "exceeds_debits" : "ok";
+  return getLimits(target, "at_most").some((limit) => high > limit) ? "exceeds_debits" : "ok";
 }
 
-function chainOf(
+function buildTransferChain(
   accounts: readonly Account[],
   { source, target, amount }: Move,
-  at: number,
+  index: number,
 ): readonly object[] {
   const from = accounts[source]?.id ?? "";
   const to = accounts[target]?.id ?? "";
   const control = accounts[target]?.control;
-  const id = (step: number): string => String((at + 1) * 10 + step);
-  const plain = {
+  const id = (step: number): string => String((index + 1) * 10 + step);
+  const baseTransfer = {
     id: id(0),
     debit_account_id: from,
     credit_account_id: to,
     amount: String(amount),
   };
-  if (control === undefined || source === target) return [{ ...plain, flags: [] }];
+  if (control === undefined || source === target) return [{ ...baseTransfer, flags: [] }];
   const limit = String(control.limit);
   const between = (debit: string, credit: string): object => ({
     debit_account_id: debit,
     credit_account_id: credit,
   });
   return [
-    { ...plain, flags: ["linked"] },
-    { id: id(1), ...between(control.id, operator), amount: limit, flags: ["linked"] },
+    { ...baseTransfer, flags: ["linked"] },
+    { id: id(1), ...between(control.id, operatorAccountId), amount: limit, flags: ["linked"] },
     {
       id: id(2),
       ...between(to, control.id),
@@ -160,6 +170,6 @@ function chainOf(
       pending_id: id(2),
       flags: ["linked", "void_pending_transfer"],
     },
-    { id: id(4), ...between(operator, control.id), amount: limit, flags: [] },
+    { id: id(4), ...between(operatorAccountId, control.id), amount: limit, flags: [] },
   ];
 }

@@ -1,77 +1,77 @@
 /**
- * A strict reader of the part of TLA+ that `tlaModule` writes, after Lamport, "Specifying Systems",
- * chapter 15: declarations, definitions, operators with their precedences, aligned lists of `/\`, and
- * names that are declared before they are used, once, with the right arity. Not TLC's own parser: what
- * this takes, that one should; what this refuses may be TLA+ all the same.
+ * Strictly parses the subset of TLA+ that `exportTlaModule` writes, following Lamport, "Specifying Systems", chapter
+ * 15. It checks declarations, definitions, operator precedence and aligned `/\` lists, and that each name is declared
+ * once, before use, with the right arity. This is not TLC's parser: TLC should accept whatever this accepts, but this
+ * may reject valid TLA+.
  */
-export function refuseUnlikeTla(module: string): void {
+export function assertValidTla(module: string): void {
   const [head = "", ...lines] = module.split("\n");
   if (!/^-{4,} MODULE \w+ -{4,}$/.test(head)) throw new Error(`no head: ${head}`);
   const end = lines.findIndex((line) => /^={4,}$/.test(line));
   if (end === -1 || lines.slice(end + 1).some((line) => line !== "")) throw new Error("no end");
   const reader: Reader = {
-    tokens: tokensOf(lines.slice(0, end)),
-    at: 0,
+    tokens: tokenize(lines.slice(0, end)),
+    position: 0,
     margin: 0,
     names: new Map(),
   };
-  while (reader.at < reader.tokens.length) readUnit(reader);
+  while (reader.position < reader.tokens.length) readUnit(reader);
 }
 
 type Token = { readonly text: string; readonly line: number; readonly column: number };
 
 type Reader = {
   readonly tokens: readonly Token[];
-  at: number;
-  /** The column of the innermost list: what begins there or before it is not in its item. */
+  position: number;
+  /** The column of the innermost list. A token at or before it ends the current item. */
   margin: number;
-  /** How many arguments each name that may be used takes. */
+  /** The arity of each name in scope. */
   readonly names: Map<string, number>;
 };
 
-const token =
+const tokenPattern =
   /\\\*.*|\s+|==|=>|<=|>=|<<|>>|\.\.|\|->|\/\\|\[\]|\]_|\\E\b|\\in\b|\\union\b|\d+|[A-Za-z]\w*|[=<>()[\]{},:'+\-\\]/y;
 
-function tokensOf(lines: readonly string[]): readonly Token[] {
+function tokenize(lines: readonly string[]): readonly Token[] {
   const tokens: Token[] = [];
   for (const [line, text] of lines.entries()) {
-    token.lastIndex = 0;
-    for (let column = 0; column < text.length; column = token.lastIndex) {
-      const found = token.exec(text)?.[0];
-      if (found === undefined) throw new Error(`${line + 2}:${column + 1}: ${text.slice(column)}`);
-      if (!/^(\s|\\\*)/.test(found))
-        tokens.push({ text: found, line: line + 2, column: column + 1 });
+    tokenPattern.lastIndex = 0;
+    for (let column = 0; column < text.length; column = tokenPattern.lastIndex) {
+      const match = tokenPattern.exec(text)?.[0];
+      if (match === undefined) throw new Error(`${line + 2}:${column + 1}: ${text.slice(column)}`);
+      if (!/^(\s|\\\*)/.test(match))
+        tokens.push({ text: match, line: line + 2, column: column + 1 });
     }
   }
   return tokens;
 }
 
-/** The next token of the item that is being read; nothing at its end. */
-function peek({ tokens, at, margin }: Reader): string | undefined {
-  const next = tokens[at];
+/** Returns the next token of the current item, or undefined at its end. */
+function peek({ tokens, position, margin }: Reader): string | undefined {
+  const next = tokens[position];
   return next !== undefined && next.column > margin ? next.text : undefined;
 }
 
-function refuse({ tokens, at }: Reader, expected: string): Error {
-  const next = tokens[at];
+function createSyntaxError({ tokens, position }: Reader, expected: string): Error {
+  const next = tokens[position];
   const where = next === undefined ? "at the end" : `${next.line}:${next.column}: \`${next.text}\``;
   return new Error(`${where}: expected ${expected}`);
 }
 
-function takes(reader: Reader, text: string): boolean {
+function accept(reader: Reader, text: string): boolean {
   if (peek(reader) !== text) return false;
-  reader.at += 1;
+  reader.position += 1;
   return true;
 }
 
-function expect(reader: Reader, text: string): void {
-  if (!takes(reader, text)) throw refuse(reader, `\`${text}\``);
+function expectToken(reader: Reader, text: string): void {
+  if (!accept(reader, text)) throw createSyntaxError(reader, `\`${text}\``);
 }
 
-function name(reader: Reader): string {
+function readName(reader: Reader): string {
   const text = peek(reader);
-  if (text === undefined || !/^[A-Za-z]/.test(text)) throw refuse(reader, "a name");
-  reader.at += 1;
+  if (text === undefined || !/^[A-Za-z]/.test(text)) throw createSyntaxError(reader, "a name");
+  reader.position += 1;
   return text;
 }
 
@@ -80,50 +80,50 @@ function declare({ names }: Reader, declared: string, params: number): void {
   names.set(declared, params);
 }
 
-/** What the standard modules bring along, as far as it is used. */
-const modules = new Map([
+/** The definitions of the standard modules, limited to those that are used. */
+const standardModules = new Map([
   ["Integers", []],
   ["Sequences", [["Len", 1] as const]],
   ["FiniteSets", [["Cardinality", 1] as const]],
 ]);
 
 function readUnit(reader: Reader): void {
-  if (takes(reader, "EXTENDS")) {
-    for (const extended of namesIn(reader)) {
-      const brought = modules.get(extended);
-      if (brought === undefined) throw refuse(reader, "a standard module");
-      for (const [each, params] of brought) declare(reader, each, params);
+  if (accept(reader, "EXTENDS")) {
+    for (const extended of readNames(reader)) {
+      const definitions = standardModules.get(extended);
+      if (definitions === undefined) throw createSyntaxError(reader, "a standard module");
+      for (const [identifier, params] of definitions) declare(reader, identifier, params);
     }
-  } else if (takes(reader, "CONSTANT") || takes(reader, "VARIABLES")) {
-    for (const declared of namesIn(reader)) declare(reader, declared, 0);
+  } else if (accept(reader, "CONSTANT") || accept(reader, "VARIABLES")) {
+    for (const declared of readNames(reader)) declare(reader, declared, 0);
   } else {
     readDefinition(reader);
   }
 }
 
-function namesIn(reader: Reader): readonly string[] {
-  const names = [name(reader)];
-  while (takes(reader, ",")) names.push(name(reader));
+function readNames(reader: Reader): readonly string[] {
+  const names = [readName(reader)];
+  while (accept(reader, ",")) names.push(readName(reader));
   return names;
 }
 
 function readDefinition(reader: Reader): void {
-  const defined = name(reader);
-  const params = takes(reader, "(") ? namesIn(reader) : [];
-  if (params.length > 0) expect(reader, ")");
-  expect(reader, "==");
-  bound(reader, params, () => readExpression(reader, 0));
+  const defined = readName(reader);
+  const params = accept(reader, "(") ? readNames(reader) : [];
+  if (params.length > 0) expectToken(reader, ")");
+  expectToken(reader, "==");
+  withBoundNames(reader, params, () => readExpression(reader, 0));
   declare(reader, defined, params.length);
 }
 
-/** Reads what these names may be used in, and only there. */
-function bound(reader: Reader, names: readonly string[], read: () => void): void {
-  for (const each of names) declare(reader, each, 0);
+/** Calls `read` with these names in scope, and removes them afterwards. */
+function withBoundNames(reader: Reader, names: readonly string[], read: () => void): void {
+  for (const identifier of names) declare(reader, identifier, 0);
   read();
-  for (const each of names) reader.names.delete(each);
+  for (const identifier of names) reader.names.delete(identifier);
 }
 
-/** Infix operators: how tightly they bind, and whether one may follow itself. */
+/** The infix operators, with their precedence and whether they can be chained. */
 const infix = new Map<string, readonly [precedence: number, mayRepeat: boolean]>([
   ["=>", [1, false]],
   ["/\\", [3, true]],
@@ -138,16 +138,17 @@ const infix = new Map<string, readonly [precedence: number, mayRepeat: boolean]>
   ["+", [10, true]],
 ]);
 
-/** Of operators that bind equally tightly, only one that may repeat itself follows, and only itself. */
-function readExpression(reader: Reader, least: number): void {
+/** Reads an expression. Operators of equal precedence may be chained only if they are the same associative operator. */
+function readExpression(reader: Reader, minPrecedence: number): void {
   readOperand(reader);
   let last: string | undefined;
   for (let next = peek(reader); next !== undefined; next = peek(reader)) {
     const [precedence, mayRepeat] = infix.get(next) ?? [-1, false];
-    if (precedence < least || precedence === -1) return;
-    const [before] = infix.get(last ?? "") ?? [-1];
-    if (before === precedence && !(mayRepeat && last === next)) throw refuse(reader, "parentheses");
-    reader.at += 1;
+    if (precedence < minPrecedence || precedence === -1) return;
+    const [lastPrecedence] = infix.get(last ?? "") ?? [-1];
+    if (lastPrecedence === precedence && !(mayRepeat && last === next))
+      throw createSyntaxError(reader, "parentheses");
+    reader.position += 1;
     readExpression(reader, precedence + 1);
     last = next;
   }
@@ -156,78 +157,78 @@ function readExpression(reader: Reader, least: number): void {
 function readOperand(reader: Reader): void {
   const text = peek(reader);
   if (text === "/\\") readList(reader);
-  else if (takes(reader, "[]")) readExpression(reader, 15);
-  else if (takes(reader, "\\E")) readQuantified(reader, ":");
-  else if (takes(reader, "-")) readExpression(reader, 13);
+  else if (accept(reader, "[]")) readExpression(reader, 15);
+  else if (accept(reader, "\\E")) readQuantified(reader, ":");
+  else if (accept(reader, "-")) readExpression(reader, 13);
   else readPrimary(reader);
 }
 
-/** Items of `/\` below each other: each ends where something begins at the list's column or before. */
+/** Reads a vertically aligned `/\` list. Each item ends at a token that starts at or before the list's column. */
 function readList(reader: Reader): void {
-  const column = reader.tokens[reader.at]?.column ?? 0;
+  const column = reader.tokens[reader.position]?.column ?? 0;
   const outer = reader.margin;
   for (;;) {
-    const next = reader.tokens[reader.at];
+    const next = reader.tokens[reader.position];
     if (next === undefined || next.text !== "/\\" || next.column !== column) break;
-    reader.at += 1;
+    reader.position += 1;
     reader.margin = column;
     readExpression(reader, 0);
     reader.margin = outer;
   }
 }
 
-/** `i \in Set : expression`, or with `|->`. */
-function readQuantified(reader: Reader, before: ":" | "|->"): void {
-  const variable = name(reader);
-  expect(reader, "\\in");
+/** Reads `i \in Set : expression`, or the same with `|->`. */
+function readQuantified(reader: Reader, separator: ":" | "|->"): void {
+  const variable = readName(reader);
+  expectToken(reader, "\\in");
   readExpression(reader, 6);
-  expect(reader, before);
-  bound(reader, [variable], () => readExpression(reader, 0));
+  expectToken(reader, separator);
+  withBoundNames(reader, [variable], () => readExpression(reader, 0));
 }
 
 function readPrimary(reader: Reader): void {
-  if (takes(reader, "(")) {
+  if (accept(reader, "(")) {
     readExpression(reader, 0);
-    expect(reader, ")");
-  } else if (takes(reader, "<<")) readItems(reader, ">>");
-  else if (takes(reader, "{")) readItems(reader, "}");
-  else if (takes(reader, "[")) readBrackets(reader);
-  else if (/^\d/.test(peek(reader) ?? "")) reader.at += 1;
+    expectToken(reader, ")");
+  } else if (accept(reader, "<<")) readItems(reader, ">>");
+  else if (accept(reader, "{")) readItems(reader, "}");
+  else if (accept(reader, "[")) readBrackets(reader);
+  else if (/^\d/.test(peek(reader) ?? "")) reader.position += 1;
   else readNamed(reader);
-  while (takes(reader, "[")) {
+  while (accept(reader, "[")) {
     readExpression(reader, 0);
-    expect(reader, "]");
+    expectToken(reader, "]");
   }
-  takes(reader, "'");
+  accept(reader, "'");
 }
 
 function readItems(reader: Reader, end: string): void {
-  if (takes(reader, end)) return;
+  if (accept(reader, end)) return;
   do readExpression(reader, 0);
-  while (takes(reader, ","));
-  expect(reader, end);
+  while (accept(reader, ","));
+  expectToken(reader, end);
 }
 
-/** A function `[k \in S |-> e]`, or an action `[A]_v`. */
+/** Reads a function `[k \in S |-> e]` or an action `[A]_v`. */
 function readBrackets(reader: Reader): void {
-  if (reader.tokens[reader.at + 1]?.text === "\\in") {
+  if (reader.tokens[reader.position + 1]?.text === "\\in") {
     readQuantified(reader, "|->");
-    expect(reader, "]");
+    expectToken(reader, "]");
   } else {
     readExpression(reader, 0);
-    expect(reader, "]_");
+    expectToken(reader, "]_");
     readPrimary(reader);
   }
 }
 
 function readNamed(reader: Reader): void {
-  const used = name(reader);
+  const used = readName(reader);
   const params = used === "TRUE" ? 0 : reader.names.get(used);
   if (params === undefined) throw new Error(`${used} is used before it is declared`);
   if (params === 0) return;
-  expect(reader, "(");
-  for (let left = params; left > 0; left -= 1) {
+  expectToken(reader, "(");
+  for (let remaining = params; remaining > 0; remaining -= 1) {
     readExpression(reader, 0);
-    expect(reader, left === 1 ? ")" : ",");
+    expectToken(reader, remaining === 1 ? ")" : ",");
   }
 }

@@ -1,52 +1,58 @@
 import { add, type Int } from "../../bosatsu/evaluate/int.ts";
-import { sourcesFault } from "../../program/fault.ts";
-import { fits, roomOf } from "../decide/escrow.ts";
-import { type Operation, sizeOf } from "../decide/question.ts";
-import type { Judged } from "../judge.ts";
-import { witnessOrder } from "../replay/orders.ts";
-import { refuseUnfit } from "./exportable.ts";
+import { createInputError } from "../../program/input-error.ts";
+import { fitsHeadroom, getHeadroom } from "../decide/escrow.ts";
+import { getMagnitude, type ProblemOperation } from "../decide/question.ts";
+import type { BatchDecision } from "../decide-batch.ts";
+import { getWitnessOrder } from "../replay/orders.ts";
+import { assertExportable } from "./exportable.ts";
 
 /**
- * Writes one decided batch as a TLA+ module, with what a model checker has to find in comments: no order of
- * the admitted operations breaks a bound, any other operation breaks one in some order, and in the
- * order of the write every property holds. Predicates are written as the balances that they allow.
+ * Exports a decided batch as a TLA+ module. Its comments state what a model checker should find: no order of the
+ * admitted operations violates a bound, any other operation violates one in some order, and every property holds in
+ * the write order. Predicates are exported as the sets of balances that they allow.
  *
- * Throws a `FaultError` when the batch is too large, has no verdict, or has numbers past 32 bits, which
- * TLC does not have.
+ * Throws if the batch is too large, has no verdict, or has numbers beyond 32 bits, which TLC does not support.
  */
-export function tlaModule(judged: Judged, name: string): string {
-  refuseUnfit(judged);
-  refuseLarge(judged);
-  const { question, decision } = judged;
-  const { keys, operations, properties } = question;
-  const places = (wanted: (at: number, operation: Operation) => boolean): string =>
-    setOf(operations.flatMap((operation, at) => (wanted(at, operation) ? [String(at + 1)] : [])));
-  const byBounds = places(
-    (at, operation) => !decision.admitted[at] && !fits(roomOf(keys), decision.held, operation),
+export function exportTlaModule(batchDecision: BatchDecision, name: string): string {
+  assertExportable(batchDecision);
+  assertFits32Bits(batchDecision);
+  const { problem, decision } = batchDecision;
+  const { keys, operations, properties } = problem;
+  const formatOperationSet = (
+    predicate: (index: number, operation: ProblemOperation) => boolean,
+  ): string =>
+    formatSet(
+      operations.flatMap((operation, index) =>
+        predicate(index, operation) ? [String(index + 1)] : [],
+      ),
+    );
+  const deferredByBounds = formatOperationSet(
+    (index, operation) =>
+      !decision.admitted[index] && !fitsHeadroom(getHeadroom(keys), decision.reserved, operation),
   );
-  const order = witnessOrder(decision).map((at) => at + 1);
+  const order = getWitnessOrder(decision).map((index) => index + 1);
   return `${[
     `---- MODULE ${name} ----`,
     "EXTENDS Integers, Sequences, FiniteSets",
     "",
     "\\* With Extra = {}: BoundsHold is an invariant of Spec, and PropertiesHold of SpecInOrder.",
-    `\\* With Extra = {i} for any i of ${byBounds}: BoundsHold is violated in Spec.`,
+    `\\* With Extra = {i} for any i of ${deferredByBounds}: BoundsHold is violated in Spec.`,
     "\\* An order ends when everything is done: let TLC not take that for a deadlock.",
     "CONSTANT Extra",
     "",
-    ...keys.map(({ key }, at) => `\\* key ${at + 1}: ${comment(key)}`),
-    ...operations.map(({ id }, at) => `\\* operation ${at + 1}: ${comment(id)}`),
+    ...keys.map(({ key }, index) => `\\* key ${index + 1}: ${escapeComment(key)}`),
+    ...operations.map(({ id }, index) => `\\* operation ${index + 1}: ${escapeComment(id)}`),
     "",
     `Keys == 1..${keys.length}`,
-    `Initial == ${sequence(keys.map(({ initial }) => String(initial)))}`,
+    `Initial == ${formatSequence(keys.map(({ initial }) => String(initial)))}`,
     `Effect == <<${operations.length === 0 ? "" : "\n"}${operations
       .map(({ effects }) => {
         const net = new Map(effects.map(({ key, delta }) => [key, delta]));
-        return `  ${sequence(keys.map((_, key) => String(net.get(key) ?? 0)))}`;
+        return `  ${formatSequence(keys.map((_, key) => String(net.get(key) ?? 0)))}`;
       })
       .join(",\n")}>>`,
-    `Admitted == ${places((at) => decision.admitted[at] === true)}`,
-    `Order == ${sequence(order.map(String))}`,
+    `Admitted == ${formatOperationSet((index) => decision.admitted[index] === true)}`,
+    `Order == ${formatSequence(order.map(String))}`,
     "",
     "VARIABLES balance, done",
     "",
@@ -63,17 +69,17 @@ export function tlaModule(judged: Judged, name: string): string {
     "NextInOrder == done < Len(Order) /\\ Change(Order[done + 1]) /\\ done' = done + 1",
     "SpecInOrder == InitInOrder /\\ [][NextInOrder]_<<balance, done>>",
     "",
-    `BoundsHold ==${conjunction(
+    `BoundsHold ==${formatConjunction(
       keys.flatMap(({ limits }, key) =>
         limits.map(
           ({ kind, limit }) => `balance[${key + 1}] ${kind === "at_least" ? ">=" : "<="} ${limit}`,
         ),
       ),
     )}`,
-    `PropertiesHold ==${conjunction(
+    `PropertiesHold ==${formatConjunction(
       properties.map((property) => {
-        const read = sequence(property.keys.map((key) => `balance[${key + 1}]`));
-        const holds = `${read} \\in ${setOf(allowedIn(judged, property.keys, property.holds))}`;
+        const tuple = formatSequence(property.keys.map((key) => `balance[${key + 1}]`));
+        const holds = `${tuple} \\in ${formatSet(getAllowedTuples(batchDecision, property.keys, property.holds))}`;
         return property.scope === "step" ? holds : `(done = Len(Order) => ${holds})`;
       }),
     )}`,
@@ -82,56 +88,56 @@ export function tlaModule(judged: Judged, name: string): string {
 }
 
 /** Returns the tuples of balances that occur during the write and satisfy the predicate. */
-function allowedIn(
-  { question, decision }: Judged,
+function getAllowedTuples(
+  { problem, decision }: BatchDecision,
   keys: readonly number[],
   holds: (balances: readonly Int[]) => boolean,
 ): readonly string[] {
-  const balances = question.keys.map(({ initial }) => initial);
+  const balances = problem.keys.map(({ initial }) => initial);
   const seen = new Set<string>();
-  const note = (): void => {
-    const read = keys.map((key) => balances[key] ?? 0);
-    if (holds(read)) seen.add(sequence(read.map(String)));
+  const record = (): void => {
+    const tuple = keys.map((key) => balances[key] ?? 0);
+    if (holds(tuple)) seen.add(formatSequence(tuple.map(String)));
   };
-  note();
-  for (const at of witnessOrder(decision)) {
-    for (const { key, delta } of question.operations[at]?.effects ?? []) {
+  record();
+  for (const index of getWitnessOrder(decision)) {
+    for (const { key, delta } of problem.operations[index]?.effects ?? []) {
       balances[key] = add(balances[key] ?? 0, delta);
     }
-    note();
+    record();
   }
   return [...seen];
 }
 
-function refuseLarge({ question }: Judged): void {
+function assertFits32Bits({ problem }: BatchDecision): void {
   const max = 2 ** 31 - 1;
-  for (const [place, { key, initial, limits }] of question.keys.entries()) {
-    const moved = question.operations.flatMap(({ effects }) =>
-      effects.filter((effect) => effect.key === place).map(({ delta }) => sizeOf(delta)),
+  for (const [keyIndex, { key, initial, limits }] of problem.keys.entries()) {
+    const moved = problem.operations.flatMap(({ effects }) =>
+      effects.filter((effect) => effect.key === keyIndex).map(({ delta }) => getMagnitude(delta)),
     );
-    const most = moved.reduce(add, sizeOf(initial));
-    const isLarge = most > max || limits.some(({ limit }) => limit > max || limit < -max);
-    if (isLarge) throw sourcesFault(`The numbers on ${key} exceed TLC's 32-bit integers.`);
+    const maxMagnitude = moved.reduce(add, getMagnitude(initial));
+    const isLarge = maxMagnitude > max || limits.some(({ limit }) => limit > max || limit < -max);
+    if (isLarge) throw createInputError(`The numbers on ${key} exceed TLC's 32-bit integers.`);
   }
 }
 
-function sequence(items: readonly string[]): string {
+function formatSequence(items: readonly string[]): string {
   return `<<${items.join(", ")}>>`;
 }
 
-function setOf(items: readonly string[]): string {
+function formatSet(items: readonly string[]): string {
   return `{${items.join(", ")}}`;
 }
 
-function conjunction(parts: readonly string[]): string {
+function formatConjunction(parts: readonly string[]): string {
   return parts.length === 0 ? " TRUE" : parts.map((part) => `\n  /\\ ${part}`).join("");
 }
 
 /** Escapes text for a TLA+ comment: one line of ASCII without comment delimiters. */
-function comment(text: string): string {
-  const plain = JSON.stringify(text).replace(
+function escapeComment(text: string): string {
+  const ascii = JSON.stringify(text).replace(
     /[^ -~]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );
-  return plain.replaceAll("(*", "( *").replaceAll("*)", "* )");
+  return ascii.replaceAll("(*", "( *").replaceAll("*)", "* )");
 }

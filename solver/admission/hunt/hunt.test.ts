@@ -2,23 +2,23 @@ import { decodeBatch } from "@receipts/formats/solver/batch.ts";
 import { expect, test } from "vitest";
 import {
   admitFiles,
-  batchName,
-  compiled,
-  domain,
-  edited,
-  type Files,
-  handlers,
+  batchFileName,
+  compileFiles,
+  type DemoFiles,
+  domainFileName,
+  handlersFileName,
   miniLedger,
-  withoutRule,
+  replaceInFile,
+  withoutPositiveAmountRule,
 } from "../cases/demo.testing.ts";
-import { type Hunted, hunt } from "./hunt.ts";
+import { type HuntResult, huntForDrift } from "./hunt.ts";
 
-function huntIn(files: Files, options: { runs?: number; seed?: number } = {}): Hunted {
-  return hunt(compiled(files), { runs: 600, seed: 1, searchBound: 8, ...options });
+function huntFiles(files: DemoFiles, options: { runs?: number; seed?: number } = {}): HuntResult {
+  return huntForDrift(compileFiles(files), { runs: 600, seed: 1, searchBound: 8, ...options });
 }
 
-/** `transfer A A 1, transfer B C 2`: the smallest batch that drifts. */
-function smallest({ found }: Hunted): string | undefined {
+/** Formats the smallest batch that drifts, for example as `transfer A A 1, transfer B C 2`. */
+function formatShrunkBatch({ found }: HuntResult): string | undefined {
   if (found === undefined) return undefined;
   const decoded = decodeBatch(found.batch);
   if (!decoded.ok) throw new Error(decoded.problem.message);
@@ -29,49 +29,50 @@ function smallest({ found }: Hunted): string | undefined {
     .join(", ");
 }
 
-const inHandlers = (from: string, to: string): Files => edited(miniLedger, handlers, from, to);
-const ruleless = (from: string, to: string): Files =>
-  edited(withoutRule(miniLedger), handlers, from, to);
+const editHandlers = (from: string, to: string): DemoFiles =>
+  replaceInFile(miniLedger, handlersFileName, from, to);
+const editHandlersWithoutRule = (from: string, to: string): DemoFiles =>
+  replaceInFile(withoutPositiveAmountRule(miniLedger), handlersFileName, from, to);
 
-const rows: readonly (readonly [string, Files, string])[] = [
+const cases: readonly (readonly [string, DemoFiles, string])[] = [
   [
-    "a credit that is made twice",
-    inHandlers(".add(amount))", ".add(amount).add(amount))"),
+    "a credit that is applied twice",
+    editHandlers(".add(amount))", ".add(amount).add(amount))"),
     "transfer A A 1",
   ],
   [
-    "a debit that is dropped",
-    inHandlers("balance_of(now, source).sub(amount)", "balance_of(now, source)"),
+    "an omitted debit",
+    editHandlers("balance_of(now, source).sub(amount)", "balance_of(now, source)"),
     "transfer A A 1",
   ],
   [
-    "both accounts read before either is written: only a transfer within one account shows it",
-    inHandlers("balance_of(debited, target)", "balance_of(now, target)"),
+    "a stale read that breaks a transfer from an account to itself",
+    editHandlers("balance_of(debited, target)", "balance_of(now, target)"),
     "transfer A A 1",
   ],
   [
-    "a negative amount that the handler refuses",
-    ruleless(
+    "a negative amount that only the handler rejects",
+    editHandlersWithoutRule(
       "if now.permits(request):",
       "if now.permits(request).and(cmp_Int(amount, 0) matches GT | EQ):",
     ),
     "transfer A B -1",
   ],
   [
-    "a guard that is one too strict at the cap",
-    edited(
+    "an off-by-one guard at the upper bound",
+    replaceInFile(
       miniLedger,
-      domain,
+      domainFileName,
       "above_floor.and(balance <= cap_of(account))",
       "above_floor.and(balance <= cap_of(account).sub(1))",
     ),
     "transfer A D 50",
   ],
   [
-    "a guard that is one too strict at the floor",
-    edited(
+    "an off-by-one guard at the lower bound",
+    replaceInFile(
       miniLedger,
-      domain,
+      domainFileName,
       "above_floor = floor_of(account) <= balance",
       "above_floor = floor_of(account).add(1) <= balance",
     ),
@@ -79,15 +80,15 @@ const rows: readonly (readonly [string, Files, string])[] = [
   ],
   [
     "an amount that wraps past 2^31",
-    ruleless(
+    editHandlersWithoutRule(
       "now <- accounts.read().bind()\n",
       "now <- accounts.read().bind()\n  amount = amount.mod_Int(2147483648)\n",
     ),
     "transfer A B -1",
   ],
   [
-    "a fee from another account once an amount is large",
-    inHandlers(
+    "an undeclared fee on large amounts",
+    editHandlers(
       "    _ <- accounts.write(credited).bind()",
       '    large = cmp_Int(amount, 25) matches GT\n    fee = 1 if large else 0\n    credited = credited.with_balance("B", balance_of(credited, "B").sub(fee))\n    _ <- accounts.write(credited).bind()',
     ),
@@ -95,31 +96,36 @@ const rows: readonly (readonly [string, Files, string])[] = [
   ],
 ];
 
-test.for(rows)("%s", async ([, files, batch]) => {
-  const hunted = huntIn(files);
-  expect(smallest(hunted)).toBe(batch);
-  const answered = await admitFiles(new Map(files).set(batchName, hunted.found?.batch ?? ""));
-  expect(answered.status).toBe(1);
-  expect(answered.text).toContain("Model drift");
+test.for(cases)("the drift hunt finds and shrinks %s", async ([, files, batch]) => {
+  const result = huntFiles(files);
+  expect(formatShrunkBatch(result)).toBe(batch);
+  const outcome = await admitFiles(new Map(files).set(batchFileName, result.found?.batch ?? ""));
+  expect(outcome.status).toBe(1);
+  expect(outcome.text).toContain("Model drift");
 });
 
-test("nothing is found in handlers that do as declared, and how much was tried is told", () => {
-  const hunted = huntIn(miniLedger);
-  expect(hunted).toMatchObject({ tried: 600, skipped: [], found: undefined });
-  expect(hunted.ran).toBeGreaterThan(200);
+test("the drift hunt finds nothing in correct handlers and reports how many batches it tried", () => {
+  const result = huntFiles(miniLedger);
+  expect(result).toMatchObject({ tried: 600, skipped: [], found: undefined });
+  expect(result.ran).toBeGreaterThan(200);
 });
 
-test("the same seed tries the same batches, and fewer runs fewer", () => {
-  const [, files] = rows[0] ?? ["", miniLedger];
-  expect(huntIn(files)).toEqual(huntIn(files));
-  expect(huntIn(files, { runs: 0 })).toEqual({ tried: 0, ran: 0, skipped: [], found: undefined });
+test("the drift hunt is deterministic for a seed, and tries nothing with zero runs", () => {
+  const [, files] = cases[0] ?? ["", miniLedger];
+  expect(huntFiles(files)).toEqual(huntFiles(files));
+  expect(huntFiles(files, { runs: 0 })).toEqual({
+    tried: 0,
+    ran: 0,
+    skipped: [],
+    found: undefined,
+  });
 });
 
-test("what only two operations together show is found at random, and made two", () => {
-  const files = inHandlers(
+test("the drift hunt finds a drift that needs two operations and shrinks the batch to two", () => {
+  const files = editHandlers(
     "if now.permits(request):",
     'if now.permits(request).and(not(balance_of(now, "B").eq_Int(61))):',
   );
-  const hunted = huntIn(files, { runs: 4000 });
-  expect(smallest(hunted)?.split(", ")).toHaveLength(2);
+  const result = huntFiles(files, { runs: 4000 });
+  expect(formatShrunkBatch(result)?.split(", ")).toHaveLength(2);
 });

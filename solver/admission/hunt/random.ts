@@ -1,11 +1,11 @@
-/** Numbers that look random and are the same for the same seed. */
-export type Random = {
-  /** A whole number from 0 to below `count`. */
+/** A deterministic pseudorandom number generator. */
+export type SeededRandom = {
+  /** Returns an integer from 0 to `count - 1`. */
   readonly below: (count: number) => number;
 };
 
 /** Returns Marsaglia's xorshift with a Weyl sequence ("Xorshift RNGs", 2003), which works for any seed. */
-export function randomFrom(seed: number): Random {
+export function createRandom(seed: number): SeededRandom {
   let state = seed >>> 0;
   let weyl = 0;
   const next = (): number => {

@@ -1,41 +1,43 @@
-import { eachRow } from "@receipts/formats/tables/each-row.ts";
-import type { FoundTable } from "@receipts/formats/tables/find-table.ts";
-import { type Point, pointOf } from "@receipts/formats/tables/plain-number.ts";
+import type { ParsedTable } from "@receipts/formats/tables/find-table.ts";
+import { forEachRow } from "@receipts/formats/tables/for-each-row.ts";
+import { type DecimalMark, inferDecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 import { splitRows } from "@receipts/formats/tables/split-rows.ts";
-import { inMessage } from "@receipts/formats/text/message-text.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
-import type { NumberStyle } from "../../program/cells.ts";
-import { type FaultError, sourcesFault } from "../../program/fault.ts";
-import type { Layout } from "./layout.ts";
+import { createInputError, type InputError } from "../../program/input-error.ts";
+import type { NumberStyle } from "../../program/table-cells.ts";
+import type { FileLayout } from "./layout.ts";
 
-export type Header = Pick<FoundTable, "separator" | "heading" | "row">;
+export type TableHeader = Pick<ParsedTable, "separator" | "heading" | "row">;
 
-/** Passes each non-empty row below the header to `take`. Throws a `FaultError` for a malformed row. */
-export type Rows = (take: (cells: readonly string[], row: number) => void) => void;
+/** Passes each non-empty row below the header to `onRow`. Throws for a malformed row. */
+export type RowIterator = (onRow: (cells: readonly string[], row: number) => void) => void;
 
 /** Returns a table's rows. Cells keep their spaces, unless the header shows that they are padding. */
-export function rowsOf({ path, text }: Source, header: Header): Rows {
+export function createRowIterator({ path, text }: Source, header: TableHeader): RowIterator {
   const width = header.heading.length;
   const isPadded = hasPadding(text, header);
-  return (take) => {
-    const takeRow = (cells: readonly string[], row: number): void => {
+  return (onRow) => {
+    const visitRow = (cells: readonly string[], row: number): void => {
       if (row <= header.row || cells.every(isBlank)) return;
       const extra = cells.length > width ? cells.slice(width).find(isFilled) : undefined;
       if (extra !== undefined) {
-        throw sourcesFault(
-          `${path}: row ${row}: ${inMessage(extra)} is beyond the header's ${width} columns.`,
-          `Put quotes around a value that contains ${inMessage(header.separator)}.`,
+        throw createInputError(
+          `${path}: row ${row}: ${quoteInput(extra)} is beyond the header's ${width} columns.`,
+          `Put quotes around a value that contains ${quoteInput(header.separator)}.`,
         );
       }
-      take(cells, row);
+      onRow(cells, row);
     };
-    const unclosed = eachRow(text, header.separator, takeRow, isPadded);
-    if (unclosed !== undefined) throw misplacedQuote(path, unclosed);
+    const unclosed = forEachRow(text, header.separator, visitRow, isPadded);
+    if (unclosed !== undefined) throw createQuoteError(path, unclosed);
   };
 }
 
-export function misplacedQuote(path: string, row: number): FaultError {
-  return sourcesFault(`${path}: row ${row}: unclosed quote, or a quote inside an unquoted field.`);
+export function createQuoteError(path: string, row: number): InputError {
+  return createInputError(
+    `${path}: row ${row}: unclosed quote, or a quote inside an unquoted field.`,
+  );
 }
 
 export function isBlank(cell: string): boolean {
@@ -43,27 +45,27 @@ export function isBlank(cell: string): boolean {
 }
 
 /** Returns the style of the numbers in these columns. The table is scanned only if a number needs it. */
-export function numberStyle(
-  rows: Rows,
+export function inferNumberStyle(
+  rows: RowIterator,
   columns: readonly number[],
-  { separator, decimalMark }: Pick<Header, "separator"> & Pick<Layout, "decimalMark">,
+  { separator, decimalMark }: Pick<TableHeader, "separator"> & Pick<FileLayout, "decimalMark">,
 ): Omit<NumberStyle, "scale"> {
-  let found: { readonly mark: Point | undefined } | undefined;
-  const infer = (): Point | undefined => {
+  let cached: { readonly mark: DecimalMark | undefined } | undefined;
+  const infer = (): DecimalMark | undefined => {
     // Numbers that differ only in their digits are the same evidence.
     const forms = new Set<string>();
     rows((cells) => {
-      for (const at of columns) forms.add((cells[at] ?? "").replaceAll(/[2-9]/g, "1"));
+      for (const column of columns) forms.add((cells[column] ?? "").replaceAll(/[2-9]/g, "1"));
     });
-    const point = pointOf(forms);
+    const point = inferDecimalMark(forms);
     return point === "both" ? undefined : point;
   };
   return {
     // Spreadsheets separate cells with semicolons where the comma is the decimal mark.
     usualMark: separator === ";" ? "," : ".",
     mark: () => {
-      found ??= { mark: decimalMark ?? infer() };
-      return found.mark;
+      cached ??= { mark: decimalMark ?? infer() };
+      return cached.mark;
     },
   };
 }
@@ -73,9 +75,9 @@ function isFilled(cell: string): boolean {
 }
 
 /** Returns whether a space follows every separator of the header, as in `key, balance`. */
-function hasPadding(text: string, { separator, row, heading }: Header): boolean {
+function hasPadding(text: string, { separator, row, heading }: TableHeader): boolean {
   const split = splitRows(text, separator, row);
   const [, ...others] = (split.ok ? split.value.at(-1) : undefined) ?? [];
-  const named = others.slice(0, heading.length - 1);
-  return named.length > 0 && named.every((cell) => cell.startsWith(" "));
+  const headerCells = others.slice(0, heading.length - 1);
+  return headerCells.length > 0 && headerCells.every((cell) => cell.startsWith(" "));
 }

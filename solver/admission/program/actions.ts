@@ -3,31 +3,31 @@ import { type Fn, unit, type Value } from "../../bosatsu/tree/value.ts";
 import { asAction, type Cell } from "../../program/actions.ts";
 
 /** The contents of all cells. The specified cell is separate, because replay reads it after each step. */
-export type World = {
+export type CellStore = {
   readonly state: Value;
   readonly others: ReadonlyMap<Cell, Value>;
 };
 
-type Write = { readonly cell: Cell; readonly place: SourceLocation };
+type Write = { readonly cell: Cell; readonly location: SourceLocation };
 
-export type Ran = { readonly world: World; readonly writes: readonly Write[] };
+export type ActionResult = { readonly store: CellStore; readonly writes: readonly Write[] };
 
 /** The rollback point of a transaction that has to wait. */
-type Mark = { readonly world: World; readonly writes: number };
+type Savepoint = { readonly store: CellStore; readonly writes: number };
 
 /**
- * Runs a program from a world; `call` calls its functions. Nothing is shared with another run. Nobody
- * else runs meanwhile, so a program that has to wait never goes on: it ends there.
+ * Runs an IO action from the given cell contents, using `call` to apply its functions. Runs share nothing. Nothing
+ * else runs concurrently, so an action that has to wait can never resume and ends there.
  */
 export function runAction(
   program: Value,
   cell: Cell,
-  start: World,
+  start: CellStore,
   call: (fn: Fn, argument: Value) => Value,
-): Ran {
-  const pending: (Fn | Mark)[] = [];
+): ActionResult {
+  const pending: (Fn | Savepoint)[] = [];
   const writes: Write[] = [];
-  let world = start;
+  let store = start;
   let current = asAction(program);
   for (;;) {
     let result: Value = unit;
@@ -37,50 +37,55 @@ export function runAction(
         current = current.first;
         continue;
       case "transaction":
-        pending.push({ world, writes: writes.length });
+        pending.push({ store, writes: writes.length });
         current = current.program;
         continue;
       case "pure":
         result = current.value;
         break;
       case "read":
-        result = heldBy(current.cell, cell, world);
+        result = readCell(current.cell, cell, store);
         break;
       case "await":
-        result = heldBy(current.cell, cell, world);
-        if (call(current.ready, result) !== true) return waiting({ world, writes }, pending);
+        result = readCell(current.cell, cell, store);
+        if (call(current.ready, result) !== true) return rollBack({ store, writes }, pending);
         break;
       case "write":
-        writes.push({ cell: current.cell, place: current.place });
-        world = written(current.cell, cell, world, current.value);
+        writes.push({ cell: current.cell, location: current.location });
+        store = writeCell(current.cell, cell, store, current.value);
         break;
     }
-    const next = nextOf(pending);
-    if (next === undefined) return { world, writes };
+    const next = popContinuation(pending);
+    if (next === undefined) return { store, writes };
     current = asAction(call(next, result));
   }
 }
 
-/** Pops the next continuation, dropping the marks of finished transactions. */
-function nextOf(pending: (Fn | Mark)[]): Fn | undefined {
-  for (let each = pending.pop(); each !== undefined; each = pending.pop()) {
-    if (typeof each === "function") return each;
+/** Pops the next continuation, dropping the savepoints of finished transactions. */
+function popContinuation(pending: (Fn | Savepoint)[]): Fn | undefined {
+  for (let frame = pending.pop(); frame !== undefined; frame = pending.pop()) {
+    if (typeof frame === "function") return frame;
   }
   return undefined;
 }
 
-function heldBy(cell: Cell, judged: Cell, { state, others }: World): Value {
-  return cell === judged ? state : (others.get(cell) ?? cell.initial);
+function readCell(cell: Cell, stateCell: Cell, { state, others }: CellStore): Value {
+  return cell === stateCell ? state : (others.get(cell) ?? cell.initial);
 }
 
-function written(cell: Cell, judged: Cell, { state, others }: World, value: Value): World {
-  if (cell === judged) return { state: value, others };
+function writeCell(
+  cell: Cell,
+  stateCell: Cell,
+  { state, others }: CellStore,
+  value: Value,
+): CellStore {
+  if (cell === stateCell) return { state: value, others };
   return { state, others: new Map(others).set(cell, value) };
 }
 
 /** Rolls back the outermost open transaction. */
-function waiting(ran: Ran, pending: readonly (Fn | Mark)[]): Ran {
-  const mark = pending.find((each) => typeof each !== "function");
-  if (mark === undefined) return ran;
-  return { world: mark.world, writes: ran.writes.slice(0, mark.writes) };
+function rollBack(result: ActionResult, pending: readonly (Fn | Savepoint)[]): ActionResult {
+  const savepoint = pending.find((frame) => typeof frame !== "function");
+  if (savepoint === undefined) return result;
+  return { store: savepoint.store, writes: result.writes.slice(0, savepoint.writes) };
 }

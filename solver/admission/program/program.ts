@@ -1,48 +1,48 @@
 import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
 import type { MeterOptions } from "../../bosatsu/evaluate/meter.ts";
 import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
-import { evaluationOf } from "../../program/evaluation.ts";
+import { createEvaluation } from "../../program/evaluation.ts";
 import { findHandlers, type Handler } from "../../program/handlers.ts";
-import { type Balances, balancesOf } from "./balances.ts";
-import { type FoundCell, findCell } from "./cell.ts";
+import { type BalanceView, createBalanceView } from "./balances.ts";
+import { findCell, type StateCell } from "./cell.ts";
 import { checkDeclaredInputs } from "./declared-inputs.ts";
 import { findSpecification, type Specification } from "./specification.ts";
-import { writersOf } from "./writers.ts";
+import { createWriteCheck } from "./writers.ts";
 
-/** A specification with the handlers that it speaks of, all of it checked against each other. */
-export type Program = {
+/** A specification and its handlers, checked against each other. */
+export type AdmissionProgram = {
   readonly packages: readonly CheckedPackage[];
   readonly evaluation: Evaluation;
   readonly specification: Specification;
   readonly handlers: ReadonlyMap<string, Handler>;
-  readonly cell: FoundCell;
-  readonly balances: Balances;
+  readonly cell: StateCell;
+  readonly balances: BalanceView;
   /** Handlers, by name, that can write the cell. */
   readonly writers: ReadonlySet<string>;
 };
 
 /**
- * Puts the program together from compiled packages, the library included. `own` are those that were
- * given. Calls run within `limits`. Throws a `FaultError` when they do not fit each other.
+ * Assembles the program from compiled packages, including the library. `userPackages` are the ones that the user
+ * supplied. Calls run within `limits`. Throws if the packages are inconsistent with each other.
  */
 export function loadProgram(
   packages: readonly CheckedPackage[],
-  own: readonly CheckedPackage[],
+  userPackages: readonly CheckedPackage[],
   limits: MeterOptions = {},
-): Program {
-  const evaluation = evaluationOf(packages, limits);
-  const specification = findSpecification(own, evaluation);
-  const handlers = findHandlers(own, evaluation);
-  checkDeclaredInputs(own, handlers);
-  const cell = findCell(own, evaluation, specification);
+): AdmissionProgram {
+  const evaluation = createEvaluation(packages, limits);
+  const specification = findSpecification(userPackages, evaluation);
+  const handlers = findHandlers(userPackages, evaluation);
+  checkDeclaredInputs(userPackages, handlers);
+  const cell = findCell(userPackages, evaluation, specification);
   const { exported } = cell;
-  const writes = writersOf(
+  const mayWrite = createWriteCheck(
     packages,
     { package: exported.package.resolved.name, name: exported.global },
     specification.state,
   );
   const writers = [...handlers].filter(([, handler]) =>
-    writes({ package: handler.exported.package.resolved.name, name: handler.exported.global }),
+    mayWrite({ package: handler.exported.package.resolved.name, name: handler.exported.global }),
   );
   return {
     packages,
@@ -50,7 +50,7 @@ export function loadProgram(
     specification,
     handlers,
     cell,
-    balances: balancesOf(specification.view, evaluation),
+    balances: createBalanceView(specification.view, evaluation),
     writers: new Set(writers.map(([name]) => name)),
   };
 }

@@ -4,193 +4,200 @@ import {
   type BatchProblem,
   readBatch,
 } from "@receipts/formats/solver/batch.ts";
-import type { Deferred } from "@receipts/formats/solver/deferred.ts";
+import type { DeferredOperation } from "@receipts/formats/solver/deferred.ts";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";
-import { type ValueTypes, valueTypes } from "../../bosatsu/evaluate/value-types.ts";
-import { type Fault, FaultError, questionFault, sourcesFault } from "../../program/fault.ts";
-import { shownJson } from "../../program/shown-json.ts";
-import type { Request } from "./ask.ts";
-import { type PlainInput, plainInput } from "./plain-input.ts";
-import type { Program } from "./program.ts";
+import { createValueTypes, type ValueTypes } from "../../bosatsu/evaluate/value-types.ts";
+import {
+  createInputError,
+  createPointerError,
+  InputError,
+  type InputErrorInfo,
+} from "../../program/input-error.ts";
+import { toResultJson } from "../../program/result-json.ts";
+import type { OperationRequest } from "./build-problem.ts";
+import { createFlatInputCodec, type FlatInputCodec } from "./flat-input.ts";
+import type { AdmissionProgram } from "./program.ts";
 
-export type ReadBatch = {
-  readonly requests: readonly Request[];
-  /** An input as the result shows it: fields in the order of their type, integers as text. */
-  readonly shown: (request: Request) => AdmissionOperation["input"];
+export type ParsedBatch = {
+  readonly requests: readonly OperationRequest[];
+  /** Returns an input as it appears in the result: fields in declaration order, integers as strings. */
+  readonly inputToJson: (request: OperationRequest) => AdmissionOperation["input"];
   /**
-   * The operations as they were read; carried ones come first, with their age. Present only when there
-   * is a queue of them to be written anew.
+   * The operations as they were read. Carried ones come first, with their age. Present only when there is a queue to
+   * rewrite.
    */
-  readonly operations: readonly (BatchOperation | Deferred)[] | undefined;
+  readonly operations: readonly (BatchOperation | DeferredOperation)[] | undefined;
 };
 
-/** What earlier batches have left out, and the path of the file that holds it. */
-export type Queue = {
+/** The operations that earlier batches deferred, and the path of their file. */
+export type DeferredQueue = {
   readonly path: string;
-  readonly operations: readonly Deferred[];
+  readonly operations: readonly DeferredOperation[];
   /** The ids that earlier batches admitted. */
   readonly admitted?: ReadonlySet<string>;
 };
 
 /**
- * Reads the batch's text, each input by its handler's type, after the operations that `carried` holds.
- * The first fault refuses the whole batch: throws a `FaultError` that names its place.
+ * Parses the batch, decoding each input by its handler's type. The operations in `carried` come first. Any error
+ * rejects the whole batch: the first one is thrown, with its location.
  */
 export function readRequests(
   text: string,
-  program: Program,
-  carried?: Queue,
-  readEach: BatchReader = readJson,
-): ReadBatch {
-  const reading = readingFor(program);
-  const waiting = carried?.operations ?? [];
-  const waitingIds = new Set(waiting.map(({ id }) => id));
-  const operations: (BatchOperation | Deferred)[] = [...waiting];
-  const requests: Request[] = [];
+  program: AdmissionProgram,
+  carried?: DeferredQueue,
+  readOperations: BatchReader = readJsonBatch,
+): ParsedBatch {
+  const context = createReadContext(program);
+  const queued = carried?.operations ?? [];
+  const queuedIds = new Set(queued.map(({ id }) => id));
+  const operations: (BatchOperation | DeferredOperation)[] = [...queued];
+  const requests: OperationRequest[] = [];
   // Errors in the batch's structure take precedence over errors in an input.
-  let fault: FaultError | undefined;
-  const read = (operation: BatchOperation, faultAt: FaultAt): void => {
-    if (fault !== undefined) return;
-    const request = requestOf(operation, reading, faultAt);
-    if (request instanceof FaultError) fault = request;
+  let firstError: InputError | undefined;
+  const read = (operation: BatchOperation, errorAt: ErrorFactory): void => {
+    if (firstError !== undefined) return;
+    const request = toRequest(operation, context, errorAt);
+    if (request instanceof InputError) firstError = request;
     else requests.push(request);
   };
-  for (const [index, operation] of waiting.entries()) {
+  for (const [index, operation] of queued.entries()) {
     const path = carried?.path ?? "";
     read(operation, (pointer, message, hint) =>
-      sourcesFault(`${path}: at /operations/${index}${pointer}: ${message}.`, hint),
+      createInputError(`${path}: at /operations/${index}${pointer}: ${message}.`, hint),
     );
   }
-  const problem = readEach(text, (operation, faultAt) => {
+  const problem = readOperations(text, (operation, errorAt) => {
     if (carried !== undefined) operations.push(operation);
-    if (waitingIds.has(operation.id)) {
+    if (queuedIds.has(operation.id)) {
       const message = `the id ${JSON.stringify(operation.id)} is already used by a carried operation`;
-      fault ??= faultAt("/id", message);
+      firstError ??= errorAt("/id", message);
     } else if (carried?.admitted?.has(operation.id) === true) {
-      fault ??= faultAt(
+      firstError ??= errorAt(
         "/id",
         `${JSON.stringify(operation.id)} was already admitted, according to ${carried.path}`,
         "Remove the operation from the batch, or give it a new id if it is a new operation.",
       );
     }
-    read(operation, faultAt);
+    read(operation, errorAt);
   });
-  if (problem !== undefined) throw new FaultError(faultOf(problem));
-  if (fault !== undefined) throw fault;
+  if (problem !== undefined) throw new InputError(toDiagnostic(problem));
+  if (firstError !== undefined) throw firstError;
   return {
     requests,
-    shown: (request) => shownInput(request, reading),
+    inputToJson: (request) => encodeInput(request, context),
     operations: carried === undefined ? undefined : operations,
   };
 }
 
-/** Reads operations one at a time, for callers that judge many batches with one program. */
-export type RequestReader = Pick<ReadBatch, "shown"> & {
-  /** Throws a `FaultError` if the operation does not fit its handler. */
-  readonly read: (operation: BatchOperation, faultAt: FaultAt) => Request;
+/** Reads operations one at a time, for callers that decide many batches with one program. */
+export type RequestReader = Pick<ParsedBatch, "inputToJson"> & {
+  /** Throws a `InputError` if the operation does not fit its handler. */
+  readonly read: (operation: BatchOperation, errorAt: ErrorFactory) => OperationRequest;
 };
 
-export function requestReader(program: Program): RequestReader {
-  const reading = readingFor(program);
+export function createRequestReader(program: AdmissionProgram): RequestReader {
+  const context = createReadContext(program);
   return {
-    read: (operation, faultAt) => {
-      const request = requestOf(operation, reading, faultAt);
-      if (request instanceof FaultError) throw request;
+    read: (operation, errorAt) => {
+      const request = toRequest(operation, context, errorAt);
+      if (request instanceof InputError) throw request;
       return request;
     },
-    shown: (request) => shownInput(request, reading),
+    inputToJson: (request) => encodeInput(request, context),
   };
 }
 
-/** Returns how many batches have left the operation out, or undefined if it is new. */
-export function ageOf(operation: BatchOperation | Deferred | undefined): number | undefined {
+/** Returns how many batches have deferred the operation, or undefined if it is new. */
+export function getAge(
+  operation: BatchOperation | DeferredOperation | undefined,
+): number | undefined {
   return operation !== undefined && "age" in operation ? operation.age : undefined;
 }
 
-/** Passes each operation to `take`, with a function that builds errors at its location. */
+/** Passes each operation to `onOperation`, with a function that builds errors at its location. */
 export type BatchReader = (
   text: string,
-  take: (operation: BatchOperation, faultAt: FaultAt) => void,
+  onOperation: (operation: BatchOperation, errorAt: ErrorFactory) => void,
 ) => BatchProblem | undefined;
 
-export const readJson: BatchReader = (text, take) =>
+export const readJsonBatch: BatchReader = (text, onOperation) =>
   readBatch(text, (operation, index) =>
-    take(operation, (pointer, message, hint) =>
-      questionFault(`/${index}${pointer}`, message, hint),
+    onOperation(operation, (pointer, message, hint) =>
+      createPointerError(`/${index}${pointer}`, message, hint),
     ),
   );
 
-/** A fault at a place within one operation. */
-type FaultAt = (pointer: string, message: string, hint?: string) => FaultError;
+/** Creates an error for a location within one operation. */
+type ErrorFactory = (pointer: string, message: string, hint?: string) => InputError;
 
-type Reading = {
-  readonly program: Program;
+type ReadContext = {
+  readonly program: AdmissionProgram;
   readonly types: ValueTypes;
-  /** By the name of the handler, for those whose input is plain. */
-  readonly plain: ReadonlyMap<string, PlainInput>;
+  /** The fast-path codecs by handler name, for handlers whose input is a flat struct. */
+  readonly flatCodecs: ReadonlyMap<string, FlatInputCodec>;
 };
 
-function readingFor(program: Program): Reading {
-  const types = valueTypes(program.packages, program.evaluation);
-  const plain = new Map<string, PlainInput>();
-  const keep = interner();
+function createReadContext(program: AdmissionProgram): ReadContext {
+  const types = createValueTypes(program.packages, program.evaluation);
+  const flatCodecs = new Map<string, FlatInputCodec>();
+  const intern = createInterner();
   for (const [name, { input }] of program.handlers) {
-    const found = plainInput(input, types, keep);
-    if (found !== undefined) plain.set(name, found);
+    const codec = createFlatInputCodec(input, types, intern);
+    if (codec !== undefined) flatCodecs.set(name, codec);
   }
-  return { program, types, plain };
+  return { program, types, flatCodecs };
 }
 
 /** The most strings that are interned. */
-const internedMax = 65_536;
+const internedStringsMax = 65_536;
 
 /** Returns a function that interns strings, since a batch repeats the same few keys. */
-function interner(): (text: string) => string {
-  const kept = new Map<string, string>();
+function createInterner(): (text: string) => string {
+  const interned = new Map<string, string>();
   return (text) => {
-    const known = kept.get(text);
-    if (known !== undefined) return known;
-    if (kept.size < internedMax) kept.set(text, text);
+    const existing = interned.get(text);
+    if (existing !== undefined) return existing;
+    if (interned.size < internedStringsMax) interned.set(text, text);
     return text;
   };
 }
 
-function requestOf(
+function toRequest(
   { id, operation, input }: BatchOperation,
-  { program, types, plain }: Reading,
-  faultAt: FaultAt,
-): Request | FaultError {
+  { program, types, flatCodecs }: ReadContext,
+  errorAt: ErrorFactory,
+): OperationRequest | InputError {
   const handler = program.handlers.get(operation);
   if (handler === undefined) {
-    return faultAt(
+    return errorAt(
       "/operation",
       `there is no handler ${JSON.stringify(operation)}`,
       `The handlers are ${[...program.handlers.keys()].join(", ")}.`,
     );
   }
-  // The handler's own text, so that a large batch does not hold the name once an operation.
+  // Reuse the handler's own string, so that a large batch does not store a copy of the name per operation.
   const { name } = handler.exported;
-  const value = plain.get(name)?.read(input);
+  const value = flatCodecs.get(name)?.read(input);
   if (value !== undefined) return { id, handler: name, input: value };
-  const read = valueFromJson(input, handler.input, types);
-  if (read.ok) return { id, handler: name, input: read.value };
-  const [first] = read.problems;
+  const decoded = valueFromJson(input, handler.input, types);
+  if (decoded.ok) return { id, handler: name, input: decoded.value };
+  const [first] = decoded.problems;
   if (first === undefined) throw new Error("an input was refused without a problem");
-  return faultAt(`/input${first.pointer}`, first.message);
+  return errorAt(`/input${first.pointer}`, first.message);
 }
 
-function shownInput(
-  { handler, input }: Request,
-  { program, types, plain }: Reading,
+function encodeInput(
+  { handler, input }: OperationRequest,
+  { program, types, flatCodecs }: ReadContext,
 ): AdmissionOperation["input"] {
-  const short = plain.get(handler);
-  if (short !== undefined) return short.shown(input);
-  const found = program.handlers.get(handler);
-  if (found === undefined) throw new RangeError(`no handler ${handler}`);
-  return shownJson(input, found.input, types);
+  const codec = flatCodecs.get(handler);
+  if (codec !== undefined) return codec.toJson(input);
+  const definition = program.handlers.get(handler);
+  if (definition === undefined) throw new RangeError(`no handler ${handler}`);
+  return toResultJson(input, definition.input, types);
 }
 
-function faultOf({ position, pointer, message }: BatchProblem): Fault {
+function toDiagnostic({ position, pointer, message }: BatchProblem): InputErrorInfo {
   const at =
     position === undefined
       ? ({ tag: "question", pointer } as const)

@@ -4,48 +4,55 @@ import type { SourceLocation } from "../../bosatsu/tree/source.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
 import type { Data, Fn, Value } from "../../bosatsu/tree/value.ts";
 import {
-  argumentsOf,
-  type Exported,
-  exportedValues,
+  type ExportedValue,
+  getDefinitionLocation,
+  getExportedValues,
+  getTypeArguments,
   isClosed,
-  placeOf,
 } from "../../program/exported.ts";
-import { sourceFault, sourcesFault } from "../../program/fault.ts";
-import { dataIn, fieldIn, fnIn, listIn, listOf, textIn } from "../../program/values.ts";
+import { createInputError, createSourceError } from "../../program/input-error.ts";
+import {
+  expectData,
+  getDataField,
+  getFunctionField,
+  getListField,
+  getStringField,
+  listToArray,
+} from "../../program/values.ts";
 
-/** The package whose types a specification is made of. */
+/** The package that defines the specification's types. */
 export const specPackage = "Yichus/Spec";
 
-/** A specification with its functions still to be called. */
+/** A specification whose functions have not been evaluated yet. */
 export type Specification = {
   readonly cell: string;
   readonly state: Type;
   readonly initial: Value;
-  readonly view: View;
-  /** By the name of the operation, in the order declared. */
+  readonly view: StateView;
+  /** Keyed by operation name, in declaration order. */
   readonly operations: ReadonlyMap<string, DeclaredOperation>;
   readonly bounds: readonly DeclaredBound[];
   readonly properties: readonly DeclaredProperty[];
   /** Returns the initial balance of a key that the state lacks, as an Option[Int]. */
   readonly newKey: Fn | undefined;
-  readonly place: SourceLocation;
+  readonly location: SourceLocation;
 };
 
-/** What is declared of one operation. */
+/** The declared rules and effects of one operation. */
 export type DeclaredOperation = {
-  readonly rules: readonly Rule[];
-  readonly rows: readonly Row[];
+  readonly rules: readonly InputRule[];
+  readonly rows: readonly EffectRow[];
 };
 
-/** A condition on the input; an operation that fails it is refused. */
-export type Rule = { readonly name: string; readonly holds: Fn };
+/** A condition on the input. An operation that fails it is rejected. */
+export type InputRule = { readonly name: string; readonly holds: Fn };
 
-export type View =
+export type StateView =
   | { readonly tag: "balances"; readonly items: Fn; readonly balance: Fn }
   | { readonly tag: "entries"; readonly entries: Fn; readonly balance: Fn };
 
 /** Inc or Dec; which of the two is a debit depends on the amount. */
-type Row = { readonly sign: "increase" | "decrease"; readonly key: Fn; readonly amount: Fn };
+type EffectRow = { readonly sign: "increase" | "decrease"; readonly key: Fn; readonly amount: Fn };
 
 type DeclaredBound = {
   readonly name: string;
@@ -72,59 +79,67 @@ export function findSpecification(
   packages: readonly CheckedPackage[],
   evaluation: Evaluation,
 ): Specification {
-  const found = packages.flatMap(specificationsIn);
-  const [first, second] = found;
+  const specifications = packages.flatMap(findSpecificationsIn);
+  const [first, second] = specifications;
   if (first === undefined) {
-    throw sourcesFault(
+    throw createInputError(
       "No package exports a specification, a value of type Spec[state] from Yichus/Spec.",
       "Add the file that declares it to the command, or export the value.",
     );
   }
   if (second !== undefined) {
-    throw sourceFault(
-      second.place,
-      `There are two specifications: ${nameOf(first)} and ${nameOf(second)}.`,
+    throw createSourceError(
+      second.location,
+      `There are two specifications: ${getQualifiedName(first)} and ${getQualifiedName(second)}.`,
       "Pass only one of the two files.",
     );
   }
-  const [state] = argumentsOf(first.type, specPackage, "Spec") ?? [];
+  const [state] = getTypeArguments(first.type, specPackage, "Spec") ?? [];
   if (state === undefined || !isClosed(state)) {
-    throw sourceFault(
-      first.place,
-      `The state type of ${nameOf(first)} cannot be inferred.`,
+    throw createSourceError(
+      first.location,
+      `The state type of ${getQualifiedName(first)} cannot be inferred.`,
       "Annotate the value, as in `spec: Spec[Dict[String, Int]] = ...`.",
     );
   }
   const value = evaluation.value(first.package.resolved.name, first.global);
   const newKey = findDefault(packages, evaluation);
-  return { ...readSpec(value, first.place), state, newKey, place: first.place };
+  return { ...readSpec(value, first.location), state, newKey, location: first.location };
 }
 
 function findDefault(packages: readonly CheckedPackage[], evaluation: Evaluation): Fn | undefined {
-  const [first, second] = exportedValues(packages).filter(
-    ({ type }) => argumentsOf(type, specPackage, "Default") !== undefined,
+  const [first, second] = getExportedValues(packages).filter(
+    ({ type }) => getTypeArguments(type, specPackage, "Default") !== undefined,
   );
   if (second !== undefined) {
-    throw sourceFault(second.place, "This is a second Default, but a program may have only one.");
+    throw createSourceError(
+      second.location,
+      "This is a second Default, but a program may have only one.",
+    );
   }
   if (first === undefined) return undefined;
-  return fnIn(dataIn(evaluation.value(first.package.resolved.name, first.global)), 1);
+  return getFunctionField(
+    expectData(evaluation.value(first.package.resolved.name, first.global)),
+    1,
+  );
 }
 
-function specificationsIn(checked: CheckedPackage): readonly Exported[] {
+function findSpecificationsIn(checked: CheckedPackage): readonly ExportedValue[] {
   const isSpec = ({ type }: { type: Type }): boolean =>
-    argumentsOf(type.tag === "forall" ? type.body : type, specPackage, "Spec") !== undefined;
-  const exported = exportedValues([checked]).filter(isSpec);
+    getTypeArguments(type.tag === "forall" ? type.body : type, specPackage, "Spec") !== undefined;
+  const exported = getExportedValues([checked]).filter(isSpec);
   const last = checked.resolved.values.findLast((value) => value.tag === "value");
   const type = last === undefined ? undefined : checked.valueTypes.get(last.name);
   if (exported.length > 0 || last === undefined || type === undefined || !isSpec({ type })) {
     return exported;
   }
   const { name } = last;
-  return [{ package: checked, name, global: name, type, place: placeOf(checked, name) }];
+  return [
+    { package: checked, name, global: name, type, location: getDefinitionLocation(checked, name) },
+  ];
 }
 
-function nameOf({ package: checked, name }: Exported): string {
+function getQualifiedName({ package: checked, name }: ExportedValue): string {
   return `${checked.resolved.name}::${name}`;
 }
 
@@ -132,42 +147,45 @@ function nameOf({ package: checked, name }: Exported): string {
 
 function readSpec(
   value: Value,
-  place: SourceLocation,
-): Omit<Specification, "state" | "newKey" | "place"> {
-  const spec = dataIn(value);
+  location: SourceLocation,
+): Omit<Specification, "state" | "newKey" | "location"> {
+  const spec = expectData(value);
   const operations = new Map<string, DeclaredOperation>();
-  for (const item of listIn(spec, 4)) {
-    const operation = dataIn(item);
-    const name = textIn(operation, 1);
+  for (const item of getListField(spec, 4)) {
+    const operation = expectData(item);
+    const name = getStringField(operation, 1);
     if (operations.has(name)) {
-      throw sourceFault(
-        place,
+      throw createSourceError(
+        location,
         `The specification declares the operation \`${name}\` twice.`,
         "Put all its rows into one Operation.",
       );
     }
-    operations.set(name, readDeltas(listIn(operation, 2).map(dataIn)));
+    operations.set(name, readDeltas(getListField(operation, 2).map(expectData)));
   }
-  const bounds = listIn(spec, 5).map(readBound);
-  const properties = listIn(spec, 6).map(readProperty);
-  refuseRepeats([...bounds, ...properties], place);
+  const bounds = getListField(spec, 5).map(readBound);
+  const properties = getListField(spec, 6).map(readProperty);
+  assertUniqueNames([...bounds, ...properties], location);
   return {
-    cell: textIn(spec, 1),
-    initial: fieldIn(spec, 2),
-    view: readView(fieldIn(spec, 3)),
+    cell: getStringField(spec, 1),
+    initial: getDataField(spec, 2),
+    view: readView(getDataField(spec, 3)),
     operations,
     bounds,
     properties,
   };
 }
 
-/** Rejects duplicate names, because refusals identify bounds and properties by name. */
-function refuseRepeats(named: readonly { readonly name: string }[], place: SourceLocation): void {
+/** Rejects duplicate names, because explanations identify bounds and properties by name. */
+function assertUniqueNames(
+  named: readonly { readonly name: string }[],
+  location: SourceLocation,
+): void {
   const seen = new Set<string>();
   for (const { name } of named) {
     if (seen.has(name)) {
-      throw sourceFault(
-        place,
+      throw createSourceError(
+        location,
         `Two bounds or properties are named "${name}".`,
         "Rename one: results identify bounds and properties by name.",
       );
@@ -176,51 +194,51 @@ function refuseRepeats(named: readonly { readonly name: string }[], place: Sourc
   }
 }
 
-function readView(value: Value): View {
-  const view = dataIn(value);
+function readView(value: Value): StateView {
+  const view = expectData(value);
   return view[0] === 0
-    ? { tag: "balances", items: fnIn(view, 1), balance: fnIn(view, 2) }
-    : { tag: "entries", entries: fnIn(view, 1), balance: fnIn(view, 2) };
+    ? { tag: "balances", items: getFunctionField(view, 1), balance: getFunctionField(view, 2) }
+    : { tag: "entries", entries: getFunctionField(view, 1), balance: getFunctionField(view, 2) };
 }
 
 /** Splits deltas into rules and rows. The tags are 0 for `Inc`, 1 for `Dec` and 2 for `Require`. */
 function readDeltas(deltas: readonly Data[]): DeclaredOperation {
   return {
     rules: deltas.flatMap((delta) =>
-      delta[0] === 2 ? [{ name: textIn(delta, 1), holds: fnIn(delta, 2) }] : [],
+      delta[0] === 2 ? [{ name: getStringField(delta, 1), holds: getFunctionField(delta, 2) }] : [],
     ),
     rows: deltas.flatMap((delta) => {
       if (delta[0] === 2) return [];
       const sign = delta[0] === 0 ? "increase" : "decrease";
-      return [{ sign, key: fnIn(delta, 1), amount: fnIn(delta, 2) }];
+      return [{ sign, key: getFunctionField(delta, 1), amount: getFunctionField(delta, 2) }];
     }),
   };
 }
 
 function readBound(value: Value): DeclaredBound {
-  const bound = dataIn(value);
-  const keys = dataIn(fieldIn(bound, 2));
+  const bound = expectData(value);
+  const keys = expectData(getDataField(bound, 2));
   return {
-    name: textIn(bound, 1),
+    name: getStringField(bound, 1),
     kind: bound[0] === 0 ? "at_least" : "at_most",
-    key: keys[0] === 0 ? textIn(keys, 1) : undefined,
-    sum: keys[0] === 2 ? textsIn(fieldIn(keys, 1)) : undefined,
-    limit: fnIn(bound, 3),
+    key: keys[0] === 0 ? getStringField(keys, 1) : undefined,
+    sum: keys[0] === 2 ? readStrings(getDataField(keys, 1)) : undefined,
+    limit: getFunctionField(bound, 3),
   };
 }
 
 function readProperty(value: Value): DeclaredProperty {
-  const property = dataIn(value);
+  const property = expectData(value);
   return {
-    name: textIn(property, 1),
+    name: getStringField(property, 1),
     scope: property[0] === 0 ? "step" : "commit",
-    keys: textsIn(fieldIn(property, 2)),
-    predicate: fnIn(property, 3),
+    keys: readStrings(getDataField(property, 2)),
+    predicate: getFunctionField(property, 3),
   };
 }
 
-function textsIn(list: Value): readonly string[] {
-  return listOf(list).map((item) => {
+function readStrings(list: Value): readonly string[] {
+  return listToArray(list).map((item) => {
     if (typeof item !== "string") throw new TypeError(`a key is ${typeof item}`);
     return item;
   });

@@ -1,6 +1,6 @@
 import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
 import type { Expr, GlobalRef, TopLevel } from "../../bosatsu/tree/core.ts";
-import { expressionsIn } from "../../bosatsu/tree/expr-children.ts";
+import { listExpressions } from "../../bosatsu/tree/expr-children.ts";
 import { predef, type Type, unapply } from "../../bosatsu/tree/type.ts";
 import { ioPackage } from "../../program/actions.ts";
 
@@ -8,42 +8,46 @@ import { ioPackage } from "../../program/actions.ts";
  * Returns whether a top-level value may write the cell. To write, code must mention both `write` and the
  * cell, directly or through other values. The analysis is conservative: `false` is always right.
  */
-export type Writers = (value: GlobalRef) => boolean;
+export type WriteCheck = (value: GlobalRef) => boolean;
 
-export function writersOf(
+export function createWriteCheck(
   packages: readonly CheckedPackage[],
   cell: GlobalRef,
   state: Type,
-): Writers {
+): WriteCheck {
   const program = indexProgram(packages);
-  const cellKey = keyOf(cell);
-  const reached = new Map<string, Mentions>();
-  // A state that can hold programs may hold one that writes: then reading it is enough.
-  const holdsPrograms = mayHoldPrograms(state, packages);
+  const cellKey = getGlobalKey(cell);
+  const cache = new Map<string, References>();
+  // A state that can hold IO actions may hold one that writes, so reading it counts as a possible write.
+  const canHoldActions = mayHoldActions(state, packages);
   return (value) => {
-    const { direct, loose, globals } = mentionsFrom(keyOf(value), program, reached);
-    if (direct.has(cellKey)) return true;
-    return globals.has(cellKey) && (loose || holdsPrograms);
+    const { writtenCells, hasIndirectWrite, globals } = collectReferences(
+      getGlobalKey(value),
+      program,
+      cache,
+    );
+    if (writtenCells.has(cellKey)) return true;
+    return globals.has(cellKey) && (hasIndirectWrite || canHoldActions);
   };
 }
 
-/** What a value mentions, itself and through what it mentions. */
-type Mentions = {
+/** Everything that a value references, directly or transitively. */
+type References = {
   readonly globals: Set<string>;
-  /** Cells that stand as the first argument of `write`. */
-  readonly direct: Set<string>;
-  /** Whether `write` is mentioned in a way that leaves its cell open. */
-  loose: boolean;
+  /** The cells that are passed as the first argument of `write`. */
+  readonly writtenCells: Set<string>;
+  /** Whether `write` is used in a way that does not determine its cell. */
+  hasIndirectWrite: boolean;
 };
 
-type Program = ReadonlyMap<string, Extract<TopLevel, { readonly tag: "value" }>>;
+type DefinitionIndex = ReadonlyMap<string, Extract<TopLevel, { readonly tag: "value" }>>;
 
-function indexProgram(packages: readonly CheckedPackage[]): Program {
+function indexProgram(packages: readonly CheckedPackage[]): DefinitionIndex {
   return new Map(
     packages.flatMap(({ resolved }) =>
       resolved.values.flatMap((value) =>
         value.tag === "value"
-          ? [[keyOf({ package: resolved.name, name: value.name }), value] as const]
+          ? [[getGlobalKey({ package: resolved.name, name: value.name }), value] as const]
           : [],
       ),
     ),
@@ -51,89 +55,102 @@ function indexProgram(packages: readonly CheckedPackage[]): Program {
 }
 
 /** Joins the names with a space, which no package name contains. */
-function keyOf({ package: packageName, name }: GlobalRef): string {
+function getGlobalKey({ package: packageName, name }: GlobalRef): string {
   return `${packageName} ${name}`;
 }
 
-const writeKey = keyOf({ package: ioPackage, name: "write" });
-const cellMakerKey = keyOf({ package: ioPackage, name: "cell" });
+const writeKey = getGlobalKey({ package: ioPackage, name: "write" });
+const cellConstructorKey = getGlobalKey({ package: ioPackage, name: "cell" });
 
-function mentionsFrom(start: string, program: Program, known: Map<string, Mentions>): Mentions {
-  const found = known.get(start);
-  if (found !== undefined) return found;
-  const mentions: Mentions = { globals: new Set(), direct: new Set(), loose: false };
-  const open = [start];
-  for (let key = open.pop(); key !== undefined; key = open.pop()) {
-    if (mentions.globals.has(key)) continue;
-    mentions.globals.add(key);
+function collectReferences(
+  start: string,
+  program: DefinitionIndex,
+  cache: Map<string, References>,
+): References {
+  const cached = cache.get(start);
+  if (cached !== undefined) return cached;
+  const references: References = {
+    globals: new Set(),
+    writtenCells: new Set(),
+    hasIndirectWrite: false,
+  };
+  const pending = [start];
+  for (let key = pending.pop(); key !== undefined; key = pending.pop()) {
+    if (references.globals.has(key)) continue;
+    references.globals.add(key);
     const value = program.get(key)?.value;
-    if (value !== undefined) open.push(...collect(value, program, mentions));
+    if (value !== undefined) pending.push(...scanDefinition(value, program, references));
   }
-  known.set(start, mentions);
-  return mentions;
+  cache.set(start, references);
+  return references;
 }
 
-/** Notes the writes in one definition and lists the globals that it mentions. */
-function collect(definition: Expr, program: Program, mentions: Mentions): readonly string[] {
+/** Records the writes in one definition and lists the globals that it references. */
+function scanDefinition(
+  definition: Expr,
+  program: DefinitionIndex,
+  references: References,
+): readonly string[] {
   const globals: string[] = [];
-  const settled = new Set<Expr>();
-  for (const expr of expressionsIn(definition)) {
+  const resolvedWrites = new Set<Expr>();
+  for (const expr of listExpressions(definition)) {
     if (expr.tag === "apply" && isGlobal(expr.fn, writeKey)) {
-      const target = cellNamedBy(expr.args[0], program);
+      const target = resolveCell(expr.args[0], program);
       if (target !== undefined) {
-        mentions.direct.add(target);
-        settled.add(expr.fn);
+        references.writtenCells.add(target);
+        resolvedWrites.add(expr.fn);
       }
     }
     if (expr.tag !== "global") continue;
-    const key = keyOf(expr);
-    if (key === writeKey && !settled.has(expr)) mentions.loose = true;
+    const key = getGlobalKey(expr);
+    if (key === writeKey && !resolvedWrites.has(expr)) references.hasIndirectWrite = true;
     globals.push(key);
   }
   return globals;
 }
 
 /** Returns the key of a top-level value defined directly by `cell(…)`, which surely names one cell. */
-function cellNamedBy(target: Expr | undefined, program: Program): string | undefined {
+function resolveCell(target: Expr | undefined, program: DefinitionIndex): string | undefined {
   if (target?.tag !== "global") return undefined;
-  const key = keyOf(target);
-  const made = unwrapped(program.get(key)?.value);
-  return made?.tag === "apply" && isGlobal(made.fn, cellMakerKey) ? key : undefined;
+  const key = getGlobalKey(target);
+  const definition = unwrap(program.get(key)?.value);
+  return definition?.tag === "apply" && isGlobal(definition.fn, cellConstructorKey)
+    ? key
+    : undefined;
 }
 
-function unwrapped(expr: Expr | undefined): Expr | undefined {
-  if (expr?.tag === "annotate") return unwrapped(expr.value);
-  if (expr?.tag === "generic") return unwrapped(expr.body);
+function unwrap(expr: Expr | undefined): Expr | undefined {
+  if (expr?.tag === "annotate") return unwrap(expr.value);
+  if (expr?.tag === "generic") return unwrap(expr.body);
   return expr;
 }
 
 function isGlobal(expr: Expr, key: string): boolean {
-  return expr.tag === "global" && keyOf(expr) === key;
+  return expr.tag === "global" && getGlobalKey(expr) === key;
 }
 
 /** Returns whether a value of the type could contain an IO or a function; true when in doubt. */
-function mayHoldPrograms(
+function mayHoldActions(
   type: Type,
   packages: readonly CheckedPackage[],
   seen: Set<string> = new Set(),
 ): boolean {
   const { head, args } = unapply(type);
-  if (args.some((argument) => mayHoldPrograms(argument, packages, seen))) return true;
+  if (args.some((argument) => mayHoldActions(argument, packages, seen))) return true;
   if (head.tag === "variable") return false;
   if (head.tag !== "constant") return true;
-  // Predef's own types hold what their arguments say; its functions are the exception.
+  // Predef's types contain only values of their type arguments, except for function types.
   if (head.package === predef) return /^Fn\d+$/.test(head.name);
-  const key = keyOf(head);
+  const key = getGlobalKey(head);
   if (seen.has(key)) return false;
   seen.add(key);
   const checked = packages.find(({ resolved }) => resolved.name === head.package);
   const declaration = checked?.types.get(head.name)?.declaration;
   if (declaration === undefined || declaration.body.tag === "external") return true;
   if (declaration.body.tag === "alias")
-    return mayHoldPrograms(declaration.body.type, packages, seen);
+    return mayHoldActions(declaration.body.type, packages, seen);
   return declaration.body.constructors.some(
     ({ fields, existentials }) =>
-      existentials.length > 0 ||
-      fields.some((field) => mayHoldPrograms(field.type, packages, seen)),
+      existentials.length > 0 || fields.some((field) => mayHoldActions(field.type, packages, seen)),
   );
 }

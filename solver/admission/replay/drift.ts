@@ -1,13 +1,13 @@
 import type { SourceLocation } from "../../bosatsu/tree/source.ts";
 import type { NamedOrder } from "./orders.ts";
-import type { Difference } from "./step.ts";
+import type { BalanceDifference } from "./step.ts";
 
-/** The first step at which the handlers departed from the specification. */
-export type Drift = Difference & {
+/** The first step at which the handlers diverged from the specification. */
+export type ModelDrift = BalanceDifference & {
   readonly order: "start" | "refused" | NamedOrder["name"] | "subset";
   /** Positions of the operations that ran before, in their order. */
   readonly after: readonly number[];
   /** The operation that drifted; `undefined` at the start. */
   readonly operation: number | undefined;
-  readonly place: SourceLocation;
+  readonly location: SourceLocation;
 };

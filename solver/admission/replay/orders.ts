@@ -1,5 +1,5 @@
-import type { Decision } from "../decide/decide.ts";
-import type { Effect, Question } from "../decide/question.ts";
+import type { AdmissionDecision } from "../decide/decide.ts";
+import type { AdmissionProblem, KeyEffect } from "../decide/question.ts";
 
 /** An order of all admitted operations, as positions. */
 export type NamedOrder = {
@@ -8,49 +8,53 @@ export type NamedOrder = {
 };
 
 /** `witness`: only the order of the write. `all`: also adversarial orders, and subsets. */
-export type ReplayOption = "witness" | "all";
+export type ReplayMode = "witness" | "all";
 
 /**
- * Returns the order of the write and two adversarial orders, which expose handlers that refuse when little
- * is left. Operations of a searched component always keep their witness order, the only one guaranteed.
+ * Returns the write order and two adversarial orders, which expose handlers that reject operations when little
+ * headroom is left. Operations of a searched component always keep their witness order, the only one guaranteed.
  */
-export function replayOrders(
-  question: Question,
-  decision: Decision,
-  wanted: ReplayOption = "all",
+export function getReplayOrders(
+  problem: AdmissionProblem,
+  decision: AdmissionDecision,
+  mode: ReplayMode = "all",
 ): readonly NamedOrder[] {
-  const arrival = admittedInOrder(decision);
-  const keep = (order: readonly number[]): readonly number[] => keepWitnesses(decision, order);
-  const witness: NamedOrder = { name: "witness", order: keep(arrival) };
-  if (wanted === "witness") return [witness];
+  const arrival = getAdmittedInOrder(decision);
+  const applyWitnesses = (order: readonly number[]): readonly number[] =>
+    preserveWitnessOrders(decision, order);
+  const witness: NamedOrder = { name: "witness", order: applyWitnesses(arrival) };
+  if (mode === "witness") return [witness];
   return [
     witness,
-    { name: "reverse", order: keep(arrival.toReversed()) },
-    { name: "debits first", order: keep(debitsFirst(question, arrival)) },
+    { name: "reverse", order: applyWitnesses(arrival.toReversed()) },
+    { name: "debits first", order: applyWitnesses(orderDebitsFirst(problem, arrival)) },
   ];
 }
 
-/** Returns the order that the write has to follow; any order would do when nothing was searched for. */
-export function witnessOrder(decision: Decision): readonly number[] {
-  return keepWitnesses(decision, admittedInOrder(decision));
+/** Returns the order that the write must follow. If nothing was searched, any order is safe. */
+export function getWitnessOrder(decision: AdmissionDecision): readonly number[] {
+  return preserveWitnessOrders(decision, getAdmittedInOrder(decision));
 }
 
 /** Returns the positions of the admitted operations, in arrival order. */
-export function admittedInOrder({ admitted }: Decision): readonly number[] {
+export function getAdmittedInOrder({ admitted }: AdmissionDecision): readonly number[] {
   const arrival: number[] = [];
-  for (const [at, is] of admitted.entries()) if (is) arrival.push(at);
+  for (const [index, isAdmitted] of admitted.entries()) if (isAdmitted) arrival.push(index);
   return arrival;
 }
 
-/** Leaves each component its places and fills them in the order of its witness. */
-function keepWitnesses(decision: Decision, order: readonly number[]): readonly number[] {
+/** Keeps the positions that each component occupies, and fills them in its witness order. */
+function preserveWitnessOrders(
+  decision: AdmissionDecision,
+  order: readonly number[],
+): readonly number[] {
   if (decision.componentOf.size === 0) return order;
   const next = decision.components.map(({ witness }) => (witness?.order ?? []).values());
-  return order.map((at) => {
-    const component = decision.componentOf.get(at);
-    if (component === undefined) return at;
+  return order.map((index) => {
+    const component = decision.componentOf.get(index);
+    if (component === undefined) return index;
     const following = next[component]?.next().value;
-    if (following === undefined) throw new Error(`operation ${at} is in no witness`);
+    if (following === undefined) throw new Error(`operation ${index} is in no witness`);
     return following;
   });
 }
@@ -59,60 +63,63 @@ function keepWitnesses(decision: Decision, order: readonly number[]): readonly n
  * Orders debits before credits where possible: an operation waits for all debits of the keys that it
  * credits. The earliest operation breaks a cycle.
  */
-function debitsFirst(question: Question, arrival: readonly number[]): readonly number[] {
-  const { debitsLeft, creditors } = countDebits(question, arrival);
-  const waits = new Int32Array(question.operations.length);
+function orderDebitsFirst(
+  problem: AdmissionProblem,
+  arrival: readonly number[],
+): readonly number[] {
+  const { debitsLeft, creditors } = countDebits(problem, arrival);
+  const waits = new Int32Array(problem.operations.length);
   const ready: number[] = [];
-  for (const at of arrival) {
+  for (const index of arrival) {
     let keys = 0;
-    for (const { key, delta } of effectsOf(question, at)) {
+    for (const { key, delta } of getEffects(problem, index)) {
       if (delta > 0 && (debitsLeft[key] ?? 0) > 0) keys += 1;
     }
-    waits[at] = keys;
-    if (keys === 0) ready.push(at);
+    waits[index] = keys;
+    if (keys === 0) ready.push(index);
   }
-  const isPlaced = new Uint8Array(question.operations.length);
-  const placed: number[] = [];
-  const place = (at: number): void => {
-    if (isPlaced[at] === 1) return;
-    isPlaced[at] = 1;
-    placed.push(at);
-    for (const { key, delta } of effectsOf(question, at)) if (delta < 0) debit(key);
+  const isScheduled = new Uint8Array(problem.operations.length);
+  const scheduled: number[] = [];
+  const schedule = (index: number): void => {
+    if (isScheduled[index] === 1) return;
+    isScheduled[index] = 1;
+    scheduled.push(index);
+    for (const { key, delta } of getEffects(problem, index)) if (delta < 0) debit(key);
   };
   const debit = (key: number): void => {
-    const left = (debitsLeft[key] ?? 0) - 1;
-    debitsLeft[key] = left;
-    if (left === 0) for (const creditor of creditors[key] ?? []) waitForOneLess(creditor);
+    const remaining = (debitsLeft[key] ?? 0) - 1;
+    debitsLeft[key] = remaining;
+    if (remaining === 0) for (const creditor of creditors[key] ?? []) decrementWaits(creditor);
   };
-  const waitForOneLess = (at: number): void => {
-    const left = (waits[at] ?? 0) - 1;
-    waits[at] = left;
-    if (left === 0) ready.push(at);
+  const decrementWaits = (index: number): void => {
+    const remaining = (waits[index] ?? 0) - 1;
+    waits[index] = remaining;
+    if (remaining === 0) ready.push(index);
   };
-  let taken = 0;
+  let readyCursor = 0;
   for (const earliest of arrival) {
-    for (; taken < ready.length; taken += 1) place(ready[taken] ?? earliest);
-    place(earliest);
+    for (; readyCursor < ready.length; readyCursor += 1) schedule(ready[readyCursor] ?? earliest);
+    schedule(earliest);
   }
-  return placed;
+  return scheduled;
 }
 
 /** Returns, for each key, how many operations debit it and which ones credit it. */
 function countDebits(
-  question: Question,
+  problem: AdmissionProblem,
   arrival: readonly number[],
 ): { readonly debitsLeft: Int32Array; readonly creditors: readonly (readonly number[])[] } {
-  const debitsLeft = new Int32Array(question.keys.length);
-  const creditors: number[][] = question.keys.map(() => []);
-  for (const at of arrival) {
-    for (const { key, delta } of effectsOf(question, at)) {
+  const debitsLeft = new Int32Array(problem.keys.length);
+  const creditors: number[][] = problem.keys.map(() => []);
+  for (const index of arrival) {
+    for (const { key, delta } of getEffects(problem, index)) {
       if (delta < 0) debitsLeft[key] = (debitsLeft[key] ?? 0) + 1;
-      else creditors[key]?.push(at);
+      else creditors[key]?.push(index);
     }
   }
   return { debitsLeft, creditors };
 }
 
-function effectsOf(question: Question, at: number): readonly Effect[] {
-  return question.operations[at]?.effects ?? [];
+function getEffects(problem: AdmissionProblem, index: number): readonly KeyEffect[] {
+  return problem.operations[index]?.effects ?? [];
 }

@@ -1,37 +1,42 @@
 import { expect, test } from "vitest";
 import {
-  batchName,
-  compiled,
-  demoFile,
-  edited,
-  handlers,
+  batchFileName,
+  compileFiles,
+  handlersFileName,
   miniLedger,
+  readDemoFile,
+  replaceInFile,
 } from "../cases/demo.testing.ts";
-import { type Decision, decide } from "../decide/decide.ts";
-import { noReservations } from "../decide/escrow.ts";
-import type { Operation, Question } from "../decide/question.ts";
-import { load } from "../judge.ts";
+import { type AdmissionDecision, decide } from "../decide/decide.ts";
+import { createReservations } from "../decide/escrow.ts";
+import type { AdmissionProblem, ProblemOperation } from "../decide/question.ts";
+import { prepareProgram } from "../decide-batch.ts";
 import { readRequests } from "../program/requests.ts";
-import { replayOrders } from "./orders.ts";
-import { replay } from "./replay.ts";
+import { getReplayOrders } from "./orders.ts";
+import { replayDecision } from "./replay.ts";
 
-test("a decision that its own replay contradicts is a fault of ours", () => {
-  const unguarded = edited(miniLedger, handlers, "if now.permits(request)", "if True");
-  const { program, ask } = load(compiled(unguarded));
-  const { requests } = readRequests(demoFile(batchName).text, program);
-  const question = ask(requests, 8);
-  const places = new Map(question.keys.map(({ key }, place) => [key, place]));
-  const everything: Decision = {
-    ...decide(question),
-    admitted: question.operations.map(() => true),
+test("replay throws if an admitted set violates a bound, which indicates a solver bug", () => {
+  const unguarded = replaceInFile(
+    miniLedger,
+    handlersFileName,
+    "if now.permits(request)",
+    "if True",
+  );
+  const { program, buildProblem } = prepareProgram(compileFiles(unguarded));
+  const { requests } = readRequests(readDemoFile(batchFileName).text, program);
+  const problem = buildProblem(requests, 8);
+  const keyIndices = new Map(problem.keys.map(({ key }, index) => [key, index]));
+  const admitAll: AdmissionDecision = {
+    ...decide(problem),
+    admitted: problem.operations.map(() => true),
   };
-  expect(() => replay({ program, question, requests, places }, everything)).toThrow(
+  expect(() => replayDecision({ program, problem, requests, keyIndices }, admitAll)).toThrow(
     '"non-negative" does not hold: witness, step 4',
   );
 });
 
 /** `A-5` takes 5 from A; `A-5 B+5` moves it to B. */
-function operationOf(text: string, keys: string): Operation {
+function parseOperation(text: string, keys: string): ProblemOperation {
   const effects = text.split(" ").map((part) => ({
     key: keys.indexOf(part.charAt(0)),
     delta: Number(part.slice(1)),
@@ -42,42 +47,44 @@ function operationOf(text: string, keys: string): Operation {
     footprint,
     touches: effects.map(({ key }) => key),
     effects,
-    barred: undefined,
+    blockedBy: undefined,
   };
 }
 
-function ordersOf(...operations: readonly string[]): Readonly<Record<string, string>> {
+function formatReplayOrders(...operations: readonly string[]): Readonly<Record<string, string>> {
   const keys = "ABCD";
-  const question: Question = {
+  const problem: AdmissionProblem = {
     keys: [...keys].map((key) => ({ key, initial: 0, limits: [] })),
     properties: [],
-    operations: operations.map((text) => operationOf(text, keys)),
+    operations: operations.map((text) => parseOperation(text, keys)),
     searchBound: 8,
   };
-  const decision: Decision = {
+  const decision: AdmissionDecision = {
     mode: "greedy",
     reasons: operations.map(() => undefined),
     componentOf: new Map(),
     components: [],
     admitted: operations.map(() => true),
-    held: noReservations(keys.length),
+    reserved: createReservations(keys.length),
   };
   return Object.fromEntries(
-    replayOrders(question, decision).map(({ name, order }) => [
+    getReplayOrders(problem, decision).map(({ name, order }) => [
       name,
-      order.map((at) => operations[at]).join(", "),
+      order.map((index) => operations[index]).join(", "),
     ]),
   );
 }
 
-test("the orders that hurt: backwards, and every key debited before it is credited", () => {
-  expect(ordersOf("A+1", "A-1 B+1", "B-1", "A-2")).toEqual({
+test("the adversarial replay orders are the reverse order and debits before credits", () => {
+  expect(formatReplayOrders("A+1", "A-1 B+1", "B-1", "A-2")).toEqual({
     witness: "A+1, A-1 B+1, B-1, A-2",
     reverse: "A-2, B-1, A-1 B+1, A+1",
     "debits first": "B-1, A-2, A-1 B+1, A+1",
   });
 });
 
-test("where operations wait for each other in a circle, the earliest goes first", () => {
-  expect(ordersOf("A-1 B+1", "B-1 A+1", "C+1")["debits first"]).toBe("C+1, A-1 B+1, B-1 A+1");
+test("the debits-first order breaks a cycle with the earliest operation", () => {
+  expect(formatReplayOrders("A-1 B+1", "B-1 A+1", "C+1")["debits first"]).toBe(
+    "C+1, A-1 B+1, B-1 A+1",
+  );
 });

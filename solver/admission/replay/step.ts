@@ -1,145 +1,151 @@
 import { add, type Int } from "../../bosatsu/evaluate/int.ts";
 import type { SourceLocation } from "../../bosatsu/tree/source.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
-import type { Effect, Question } from "../decide/question.ts";
-import { type Ran, runAction, type World } from "../program/actions.ts";
-import type { Request, Start } from "../program/ask.ts";
+import type { AdmissionProblem, KeyEffect } from "../decide/question.ts";
+import { type ActionResult, type CellStore, runAction } from "../program/actions.ts";
 import type { BalanceChange } from "../program/balances.ts";
-import type { Program } from "../program/program.ts";
+import type { OperationRequest, StartState } from "../program/build-problem.ts";
+import type { AdmissionProgram } from "../program/program.ts";
 
-/** Everything that a replay needs, and nothing that changes while it runs. */
-export type Replaying = {
-  readonly program: Program;
-  readonly question: Question;
-  readonly requests: readonly Request[];
-  /** The place of each key. */
-  readonly places: ReadonlyMap<string, number>;
-  /** What was given in place of the state that the specification starts with; it may have more keys. */
-  readonly start?: Start | undefined;
+/** The inputs of a replay, which stay constant while it runs. */
+export type ReplayContext = {
+  readonly program: AdmissionProgram;
+  readonly problem: AdmissionProblem;
+  readonly requests: readonly OperationRequest[];
+  /** The index of each key. */
+  readonly keyIndices: ReadonlyMap<string, number>;
+  /** The user-supplied state that replaces the specification's initial state. It may have more keys than the problem. */
+  readonly startState?: StartState | undefined;
 };
 
-/** A key whose balance is not what the declaration says. `undefined`: there is no such key. */
-export type Difference = {
+/** A key whose balance differs from the declared one. `undefined` means that the key does not exist. */
+export type BalanceDifference = {
   readonly key: string;
   readonly expected: Int | undefined;
   readonly got: Int | undefined;
 };
 
-export type Stepped = Ran & { readonly difference: Difference | undefined };
+export type StepResult = ActionResult & { readonly difference: BalanceDifference | undefined };
 
 /** Balances by key position: an array for speed, or a function that computes them on demand. */
 export type BalancesBefore = readonly Int[] | ((key: number) => Int);
 
 /** Returns the real state before anything has run. */
-export function startOf({ program, start }: Replaying): World {
-  return { state: start?.state ?? program.cell.cell.initial, others: noOthers };
+export function getInitialStore({ program, startState }: ReplayContext): CellStore {
+  return { state: startState?.state ?? program.cell.cell.initial, others: noOtherCells };
 }
 
-const noOthers: World["others"] = new Map();
+const noOtherCells: CellStore["others"] = new Map();
 
 /**
- * Runs one operation through its handler and compares every key with the balances before it and the
- * declared effects. What the step did not change is known to be equal and is not looked at.
+ * Runs one operation through its handler, and compares each key with its previous balance plus the declared effects.
+ * Keys that the step did not change are known to be equal and are skipped.
  */
-export function step(
-  replaying: Replaying,
-  at: number,
-  before: World,
+export function replayStep(
+  context: ReplayContext,
+  index: number,
+  before: CellStore,
   balances: BalancesBefore,
-): Stepped {
-  const { program, question, requests } = replaying;
-  const request = requests[at];
+): StepResult {
+  const { program, problem, requests } = context;
+  const request = requests[index];
   const handler = request === undefined ? undefined : program.handlers.get(request.handler);
-  if (request === undefined || handler === undefined) throw new RangeError(`no request ${at}`);
+  if (request === undefined || handler === undefined) throw new RangeError(`no request ${index}`);
   const action = program.evaluation.call(handler.run, request.input);
-  const ran = runAction(action, program.cell.cell, before, program.evaluation.call);
-  const effects = effectsOnKeys(replaying, question.operations[at]?.effects ?? []);
-  const changed = program.balances.changed(before.state, ran.world.state);
-  const difference = firstDifference(replaying, effects, changed, balances);
-  return { world: ran.world, writes: ran.writes, difference };
+  const result = runAction(action, program.cell.cell, before, program.evaluation.call);
+  const effects = dropSumEffects(context, problem.operations[index]?.effects ?? []);
+  const changed = program.balances.changed(before.state, result.store.state);
+  const difference = findFirstDifference(context, effects, changed, balances);
+  return { store: result.store, writes: result.writes, difference };
 }
 
 /** Drops the effects on sums, which come after the keys and are unknown to handlers. */
-function effectsOnKeys(
-  { question, places }: Replaying,
-  effects: readonly Effect[],
-): readonly Effect[] {
-  if (places.size === question.keys.length) return effects;
-  return effects.filter(({ key }) => key < places.size);
+function dropSumEffects(
+  { problem, keyIndices }: ReplayContext,
+  effects: readonly KeyEffect[],
+): readonly KeyEffect[] {
+  if (keyIndices.size === problem.keys.length) return effects;
+  return effects.filter(({ key }) => key < keyIndices.size);
 }
 
-/** Returns how the state that the cell really starts with differs from the specification's. */
-export function differenceAtStart(replaying: Replaying): Difference | undefined {
-  const { program, question, start } = replaying;
-  if (start !== undefined) return undefined;
+/** Returns how the cell's actual initial state differs from the specification's. */
+export function findInitialDifference(context: ReplayContext): BalanceDifference | undefined {
+  const { program, problem, startState } = context;
+  if (startState !== undefined) return undefined;
   const real: Value = program.cell.cell.initial;
   const changed = program.balances.changed(program.specification.initial, real);
-  return firstDifference(replaying, [], changed, (key) => question.keys[key]?.initial ?? 0);
+  return findFirstDifference(context, [], changed, (key) => problem.keys[key]?.initial ?? 0);
 }
 
 /** Returns the first key, in view order, whose balance is not as declared. Unknown keys come last. */
-function firstDifference(
-  { question, places, start }: Replaying,
-  effects: readonly Effect[],
+function findFirstDifference(
+  { problem, keyIndices, startState }: ReplayContext,
+  effects: readonly KeyEffect[],
   changes: readonly BalanceChange[],
   balances: BalancesBefore,
-): Difference | undefined {
-  if (isAsDeclared(question, effects, changes, balances)) return undefined;
+): BalanceDifference | undefined {
+  if (isAsDeclared(problem, effects, changes, balances)) return undefined;
   const changed = new Map(changes.map(({ key, balance }) => [key, balance]));
   const affected = new Set(effects.map(({ key }) => key));
-  let first: { readonly rank: number; readonly difference: Difference } | undefined;
-  const compare = (key: string, place: number | undefined, delta: Int): void => {
-    const was = place === undefined ? start?.balanceOf(key) : balanceBefore(balances, place);
-    const expected = was === undefined ? undefined : add(was, delta);
-    const got = changed.has(key) ? changed.get(key) : was;
-    const rank = place ?? question.keys.length;
+  let first: { readonly rank: number; readonly difference: BalanceDifference } | undefined;
+  const compare = (key: string, keyIndex: number | undefined, delta: Int): void => {
+    const previous =
+      keyIndex === undefined ? startState?.getBalance(key) : getBalanceBefore(balances, keyIndex);
+    const expected = previous === undefined ? undefined : add(previous, delta);
+    const got = changed.has(key) ? changed.get(key) : previous;
+    const rank = keyIndex ?? problem.keys.length;
     if (got === expected || (first !== undefined && first.rank <= rank)) return;
     first = { rank, difference: { key, expected, got } };
   };
-  for (const { key, delta } of effects) compare(question.keys[key]?.key ?? "", key, delta);
+  for (const { key, delta } of effects) compare(problem.keys[key]?.key ?? "", key, delta);
   for (const key of changed.keys()) {
-    const place = places.get(key);
-    if (place === undefined || !affected.has(place)) compare(key, place, 0);
+    const keyIndex = keyIndices.get(key);
+    if (keyIndex === undefined || !affected.has(keyIndex)) compare(key, keyIndex, 0);
   }
   return first?.difference;
 }
 
-function balanceBefore(balances: BalancesBefore, key: number): Int {
+function getBalanceBefore(balances: BalancesBefore, key: number): Int {
   return typeof balances === "function" ? balances(key) : (balances[key] ?? 0);
 }
 
 /** Above this many effects, a map is faster than a scan. */
-const fewEffects = 8;
+const maxScannedEffects = 8;
 
 /** Checks the common case quickly: exactly the declared keys changed, by the declared amounts. */
 function isAsDeclared(
-  { keys }: Question,
-  effects: readonly Effect[],
+  { keys }: AdmissionProblem,
+  effects: readonly KeyEffect[],
   changes: readonly BalanceChange[],
   balances: BalancesBefore,
 ): boolean {
-  if (changes.length !== effects.length || effects.length > fewEffects) return false;
+  if (changes.length !== effects.length || effects.length > maxScannedEffects) return false;
   for (const { key, delta } of effects) {
     const name = keys[key]?.key;
-    if (balanceIn(changes, name) !== add(balanceBefore(balances, key), delta)) return false;
+    if (findChangedBalance(changes, name) !== add(getBalanceBefore(balances, key), delta))
+      return false;
   }
   return true;
 }
 
-function balanceIn(changes: readonly BalanceChange[], key: string | undefined): Int | undefined {
+function findChangedBalance(
+  changes: readonly BalanceChange[],
+  key: string | undefined,
+): Int | undefined {
   for (const change of changes) if (change.key === key) return change.balance;
   return undefined;
 }
 
 /** Returns where to look for the cause: the step's last write, or the handler when it wrote nothing. */
-export function placeToBlame(
-  { program, requests }: Replaying,
-  at: number,
-  ran: Ran,
+export function findDriftLocation(
+  { program, requests }: ReplayContext,
+  index: number,
+  result: ActionResult,
 ): SourceLocation {
-  const last = ran.writes.findLast(({ cell }) => cell === program.cell.cell) ?? ran.writes.at(-1);
-  if (last !== undefined) return last.place;
-  const handler = program.handlers.get(requests[at]?.handler ?? "");
-  if (handler === undefined) throw new RangeError(`no handler of request ${at}`);
-  return handler.exported.place;
+  const last =
+    result.writes.findLast(({ cell }) => cell === program.cell.cell) ?? result.writes.at(-1);
+  if (last !== undefined) return last.location;
+  const handler = program.handlers.get(requests[index]?.handler ?? "");
+  if (handler === undefined) throw new RangeError(`no handler of request ${index}`);
+  return handler.exported.location;
 }

@@ -1,49 +1,49 @@
 import { add } from "../../bosatsu/evaluate/int.ts";
-import { connectedGroups } from "../../orders/groups.ts";
-import { thingsOf } from "../../orders/subset-table.ts";
-import type { Decision } from "../decide/decide.ts";
-import type { Drift } from "./drift.ts";
-import { admittedInOrder } from "./orders.ts";
-import { knownStates, type State } from "./states.ts";
+import { findConnectedGroups } from "../../orders/groups.ts";
+import { listElements } from "../../orders/subset-table.ts";
+import type { AdmissionDecision } from "../decide/decide.ts";
+import type { ModelDrift } from "./drift.ts";
+import { getAdmittedInOrder } from "./orders.ts";
+import { createStateInterner, type ReplayState } from "./states.ts";
 import {
   type BalancesBefore,
-  placeToBlame,
-  type Replaying,
-  type Stepped,
-  startOf,
-  step,
+  findDriftLocation,
+  getInitialStore,
+  type ReplayContext,
+  replayStep,
+  type StepResult,
 } from "./step.ts";
 
-/** How much of the batch was replayed from every subset, and how much there is. */
-export type SubsetsReplayed = {
+/** How many groups were replayed from every subset, out of how many. */
+export type SubsetReplayStats = {
   readonly groups: number;
   /** All groups of admitted operations that share keys. */
   readonly of: number;
   readonly steps: number;
 };
 
-/** Groups with more operations than this are replayed in whole orders only. */
-const groupMax = 8;
+/** Groups with more operations than this are replayed in full orders only. */
+const groupSizeMax = 8;
 
 /** Groups are replayed from all subsets, in arrival order, until this many steps are used up. */
 const subsetStepsMax = 16_384;
 
 /**
- * Replays each small group of operations that share keys, or a searched component, from every subset
- * of it that keeps its properties. This finds what only some orders show, such as a guard that is
- * stricter than its bound.
+ * Replays each small group of operations that share keys or a searched component, starting from every subset that
+ * satisfies its properties. This finds drift that appears only in some orders, such as a guard that is stricter than
+ * its bound.
  */
 export function replaySubsets(
-  replaying: Replaying,
-  decision: Decision,
-): { readonly subsets: SubsetsReplayed; readonly drift: Drift | undefined } {
-  const groups = groupsOf(replaying, decision);
+  context: ReplayContext,
+  decision: AdmissionDecision,
+): { readonly subsets: SubsetReplayStats; readonly drift: ModelDrift | undefined } {
+  const groups = groupBySharedKeys(context, decision);
   let replayed = 0;
   let steps = 0;
   for (const group of groups) {
-    if (group.length > groupMax) continue;
-    if (steps + stepsMost(group.length) > subsetStepsMax) break;
-    const result = replayFromSubsets(replaying, group, allowedIn(group, decision));
+    if (group.length > groupSizeMax) continue;
+    if (steps + countMaxSteps(group.length) > subsetStepsMax) break;
+    const result = replayFromSubsets(context, group, createAllowedCheck(group, decision));
     replayed += 1;
     steps += result.steps;
     if (result.drift !== undefined) {
@@ -54,49 +54,55 @@ export function replaySubsets(
 }
 
 /** Counts one step for each subset and each operation outside it. */
-function stepsMost(things: number): number {
-  return things * 2 ** (things - 1);
+function countMaxSteps(size: number): number {
+  return size * 2 ** (size - 1);
 }
 
-function groupsOf({ question }: Replaying, decision: Decision): readonly (readonly number[])[] {
-  const admitted = admittedInOrder(decision);
-  const memberOf = new Int32Array(question.operations.length);
-  const firstOn = new Int32Array(question.keys.length).fill(-1);
+function groupBySharedKeys(
+  { problem }: ReplayContext,
+  decision: AdmissionDecision,
+): readonly (readonly number[])[] {
+  const admitted = getAdmittedInOrder(decision);
+  const memberByOperation = new Int32Array(problem.operations.length);
+  const firstMemberByKey = new Int32Array(problem.keys.length).fill(-1);
   const links: (readonly number[])[] = [];
   for (let member = 0; member < admitted.length; member += 1) {
-    const at = admitted[member] ?? -1;
-    memberOf[at] = member;
-    for (const key of question.operations[at]?.touches ?? []) {
-      const first = firstOn[key] ?? -1;
-      if (first === -1) firstOn[key] = member;
+    const index = admitted[member] ?? -1;
+    memberByOperation[index] = member;
+    for (const key of problem.operations[index]?.touches ?? []) {
+      const first = firstMemberByKey[key] ?? -1;
+      if (first === -1) firstMemberByKey[key] = member;
       else links.push([first, member]);
     }
   }
   for (const component of decision.components) {
-    links.push(component.admitted.map((at) => memberOf[at] ?? -1));
+    links.push(component.admitted.map((index) => memberByOperation[index] ?? -1));
   }
-  return connectedGroups(admitted.length, links).map((group) =>
+  return findConnectedGroups(admitted.length, links).map((group) =>
     group.map((member) => admitted[member] ?? -1),
   );
 }
 
-/** Returns a test of whether a subset keeps the step properties. Other states carry no guarantee. */
-function allowedIn(group: readonly number[], decision: Decision): (subset: number) => boolean {
+/** Returns a test of whether a subset satisfies the step properties. Other states carry no guarantee. */
+function createAllowedCheck(
+  group: readonly number[],
+  decision: AdmissionDecision,
+): (subset: number) => boolean {
   if (decision.componentOf.size === 0) return () => true;
-  const touched = new Set(group.flatMap((at) => decision.componentOf.get(at) ?? []));
-  const searched = Array.from(touched).flatMap((at) => {
-    const component = decision.components[at];
-    if (component?.searched === undefined) return [];
-    return [{ operations: component.operations, allowed: component.searched.allowed }];
+  const touched = new Set(group.flatMap((index) => decision.componentOf.get(index) ?? []));
+  const searched = Array.from(touched).flatMap((index) => {
+    const component = decision.components[index];
+    if (component?.searchTables === undefined) return [];
+    return [{ operations: component.operations, allowed: component.searchTables.allowed }];
   });
   return (subset) =>
     searched.every(({ operations, allowed }) => {
-      let inside = 0;
-      for (const thing of thingsOf(subset)) {
-        const place = operations.indexOf(group[thing] ?? -1);
-        if (place !== -1) inside |= 1 << place;
+      let componentSubset = 0;
+      for (const element of listElements(subset)) {
+        const bit = operations.indexOf(group[element] ?? -1);
+        if (bit !== -1) componentSubset |= 1 << bit;
       }
-      return allowed[inside] === 1;
+      return allowed[componentSubset] === 1;
     });
 }
 
@@ -105,12 +111,12 @@ function allowedIn(group: readonly number[], decision: Decision): (subset: numbe
  * lead to the same state share one run of the handler.
  */
 export function replayFromSubsets(
-  replaying: Replaying,
+  context: ReplayContext,
   group: readonly number[],
   allowed: (subset: number) => boolean,
-): { readonly steps: number; readonly drift: Drift | undefined } {
-  const stateOf = knownStates();
-  const reached: (State | undefined)[] = [stateOf(startOf(replaying), 0)];
+): { readonly steps: number; readonly drift: ModelDrift | undefined } {
+  const internState = createStateInterner();
+  const reached: (ReplayState | undefined)[] = [internState(getInitialStore(context), 0)];
   // By subset: the operation that first completed it. States are released once they are expanded.
   const last = new Int8Array(2 ** group.length).fill(-1);
   let steps = 0;
@@ -118,52 +124,52 @@ export function replayFromSubsets(
     const state = reached[subset];
     if (state === undefined) continue;
     reached[subset] = undefined;
-    const balances = balancesAfter(replaying, group, subset);
-    for (const [thing, at] of group.entries()) {
-      const next = subset | (1 << thing);
+    const balances = getBalancesAfter(context, group, subset);
+    for (const [element, index] of group.entries()) {
+      const next = subset | (1 << element);
       if (next === subset || !allowed(next)) continue;
-      const stepped = stepFrom(state, replaying, at, balances);
+      const stepResult = replayStepCached(state, context, index, balances);
       steps += 1;
-      if (stepped.difference !== undefined) {
-        const after = orderTo(group, subset, last);
-        const place = placeToBlame(replaying, at, stepped);
-        const found = { order: "subset", after, operation: at, place } as const;
-        return { steps, drift: { ...stepped.difference, ...found } };
+      if (stepResult.difference !== undefined) {
+        const after = reconstructOrder(group, subset, last);
+        const location = findDriftLocation(context, index, stepResult);
+        const origin = { order: "subset", after, operation: index, location } as const;
+        return { steps, drift: { ...stepResult.difference, ...origin } };
       }
       if (last[next] === -1) {
-        last[next] = thing;
-        reached[next] = stateOf(stepped.world, state.sum + sumOf(replaying, at));
+        last[next] = element;
+        reached[next] = internState(stepResult.store, state.hash + hashEffects(context, index));
       }
     }
   }
   return { steps, drift: undefined };
 }
 
-function stepFrom(
-  { world, after }: State,
-  replaying: Replaying,
-  at: number,
+function replayStepCached(
+  { store, transitions }: ReplayState,
+  context: ReplayContext,
+  index: number,
   balances: BalancesBefore,
-): Stepped {
-  const known = after.get(at);
-  if (known !== undefined) return known;
-  const stepped = step(replaying, at, world, balances);
-  after.set(at, stepped);
-  return stepped;
+): StepResult {
+  const cached = transitions.get(index);
+  if (cached !== undefined) return cached;
+  const stepResult = replayStep(context, index, store, balances);
+  transitions.set(index, stepResult);
+  return stepResult;
 }
 
 /** Hashes an operation's effects additively, so that equal balances get equal sums. */
-function sumOf({ question }: Replaying, at: number): number {
+function hashEffects({ problem }: ReplayContext, index: number): number {
   let sum = 0;
-  for (const { key, delta } of question.operations[at]?.effects ?? []) {
+  for (const { key, delta } of problem.operations[index]?.effects ?? []) {
     const low = typeof delta === "number" ? delta : Number(BigInt.asIntN(32, delta));
-    sum += Math.imul(low, weightOf(key));
+    sum += Math.imul(low, hashKeyIndex(key));
   }
   return sum;
 }
 
 /** Hashes a key's position with MurmurHash3's finaliser. */
-function weightOf(key: number): number {
+function hashKeyIndex(key: number): number {
   let bits = Math.imul(key + 1, 0x9e3779b1);
   bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
   bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
@@ -171,29 +177,33 @@ function weightOf(key: number): number {
 }
 
 /** Returns the operations of a subset in the order in which they reached it. */
-function orderTo(group: readonly number[], subset: number, last: Int8Array): readonly number[] {
+function reconstructOrder(
+  group: readonly number[],
+  subset: number,
+  last: Int8Array,
+): readonly number[] {
   const order: number[] = [];
-  for (let left = subset; left !== 0; ) {
-    const thing = last[left] ?? -1;
-    const at = group[thing];
-    if (at === undefined) throw new Error(`subset ${left} was not reached`);
-    order.push(at);
-    left ^= 1 << thing;
+  for (let remaining = subset; remaining !== 0; ) {
+    const element = last[remaining] ?? -1;
+    const index = group[element];
+    if (index === undefined) throw new Error(`subset ${remaining} was not reached`);
+    order.push(index);
+    remaining ^= 1 << element;
   }
   return order.reverse();
 }
 
 /** Returns the balances after a subset has run. A group is small, so each lookup scans its effects. */
-function balancesAfter(
-  { question }: Replaying,
+function getBalancesAfter(
+  { problem }: ReplayContext,
   group: readonly number[],
   subset: number,
 ): BalancesBefore {
   return (key) => {
-    let balance = question.keys[key]?.initial ?? 0;
-    for (let thing = 0; subset >> thing !== 0; thing += 1) {
-      if (((subset >> thing) & 1) === 0) continue;
-      for (const effect of question.operations[group[thing] ?? -1]?.effects ?? []) {
+    let balance = problem.keys[key]?.initial ?? 0;
+    for (let element = 0; subset >> element !== 0; element += 1) {
+      if (((subset >> element) & 1) === 0) continue;
+      for (const effect of problem.operations[group[element] ?? -1]?.effects ?? []) {
         if (effect.key === key) balance = add(balance, effect.delta);
       }
     }

@@ -1,31 +1,31 @@
 import type { AdmissionKey } from "@receipts/formats/solver/admission.ts";
 import { add, subtract } from "../../bosatsu/evaluate/int.ts";
-import { heldOn } from "../decide/escrow.ts";
-import type { Holder, Holders } from "../decide/holders.ts";
-import { independentRanges } from "../decide/ranges.ts";
-import type { Judged } from "../judge.ts";
+import { getReserved } from "../decide/escrow.ts";
+import type { HolderIndex, ReservationHolder } from "../decide/holders.ts";
+import { getIndependentRanges } from "../decide/ranges.ts";
+import type { BatchDecision } from "../decide-batch.ts";
 
 /** Returns a function that builds one entry of the result's `keys`, with its fields in the schema's order. */
-export function keyEntries(
-  { question, decision }: Judged,
-  holders: Holders,
+export function createKeyEntryBuilder(
+  { problem, decision }: BatchDecision,
+  holders: HolderIndex,
   isDecided: boolean,
 ): (key: number) => AdmissionKey {
-  const ranges = isDecided ? independentRanges(question, decision) : [];
-  const ids = question.operations.map(({ id }) => id);
-  const holding = ({ operation, amount }: Holder) => ({
+  const ranges = isDecided ? getIndependentRanges(problem, decision) : [];
+  const ids = problem.operations.map(({ id }) => id);
+  const toHolderEntry = ({ operation, amount }: ReservationHolder) => ({
     id: ids[operation] ?? "",
     amount: String(amount),
   });
   return (key) => {
-    const state = question.keys[key];
+    const state = problem.keys[key];
     if (state === undefined) throw new RangeError(`no key ${key}`);
-    const low = subtract(state.initial, heldOn(decision.held, "debits", key));
-    const high = add(state.initial, heldOn(decision.held, "credits", key));
+    const low = subtract(state.initial, getReserved(decision.reserved, "debits", key));
+    const high = add(state.initial, getReserved(decision.reserved, "credits", key));
     const range = ranges[key];
     return {
       key: state.key,
-      sumOf: state.sumOf?.map((part) => question.keys[part]?.key ?? ""),
+      sumOf: state.sumOf?.map((part) => problem.keys[part]?.key ?? ""),
       initial: String(state.initial),
       final: String(subtract(add(low, high), state.initial)),
       interval: { low: String(low), high: String(high) },
@@ -34,8 +34,8 @@ export function keyEntries(
         initialAtLeast: range.low?.toString() ?? null,
         initialAtMost: range.high?.toString() ?? null,
       },
-      debits: holders.debits[key]?.map(holding) ?? [],
-      credits: holders.credits[key]?.map(holding) ?? [],
+      debits: holders.debits[key]?.map(toHolderEntry) ?? [],
+      credits: holders.credits[key]?.map(toHolderEntry) ?? [],
     };
   };
 }

@@ -1,82 +1,95 @@
 import type {
   AdmissionOperation,
-  BoundWhy,
-  PropertyWhy,
+  BoundWhyTrace,
+  PropertyWhyTrace,
 } from "@receipts/formats/solver/admission.ts";
-import { type BoundRefusal, explainer, type Refusal } from "../decide/explain.ts";
-import { type Fewest, type Holders, namedMax } from "../decide/holders.ts";
-import type { Question, Reason } from "../decide/question.ts";
-import { admittedRanges, fitsAfterWrite } from "../decide/ranges.ts";
-import type { Judged } from "../judge.ts";
-import { ageOf } from "../program/requests.ts";
+import { type BoundViolation, createExplainer, type Deferral } from "../decide/explain.ts";
+import { type HolderIndex, type MinimalHolderSet, namedHoldersMax } from "../decide/holders.ts";
+import type { AdmissionProblem, BlockingReason } from "../decide/question.ts";
+import { createFitsAfterWriteCheck, getAdmittedRanges } from "../decide/ranges.ts";
+import type { BatchDecision } from "../decide-batch.ts";
+import { getAge } from "../program/requests.ts";
 
 /** Returns a function that builds one entry of the result's `operations`, with its fields in the schema's order. */
-export function operationEntries(
-  judged: Judged,
-  holders: Holders,
-): (at: number) => AdmissionOperation {
-  const { question, decision, requests, shown, operations } = judged;
-  const explain = explainer(question, decision, holders);
-  const rangeOf = admittedRanges(question, decision);
-  const fitsAfter = fitsAfterWrite(question, decision);
-  const decided = (at: number) => {
-    const path = decision.componentOf.has(at) ? "search" : "escrow";
-    const range = rangeOf(at);
+export function createOperationEntryBuilder(
+  batchDecision: BatchDecision,
+  holders: HolderIndex,
+): (index: number) => AdmissionOperation {
+  const { problem, decision, requests, inputToJson, operations } = batchDecision;
+  const explain = createExplainer(problem, decision, holders);
+  const getRange = getAdmittedRanges(problem, decision);
+  const fitsAfter = createFitsAfterWriteCheck(problem, decision);
+  const getDecidedFields = (index: number) => {
+    const path = decision.componentOf.has(index) ? "search" : "escrow";
+    const range = getRange(index);
     const admittedIff = range && {
       amountAtLeast: range.low?.toString() ?? null,
       amountAtMost: range.high?.toString() ?? null,
       given: range.given,
     };
-    if (decision.admitted[at] === true) return { path, verdict: "admitted", admittedIff } as const;
-    const why = whyOf(explain(at), question, holders);
-    return { path, verdict: "deferred", why, admittedIff, fitsAfterWrite: fitsAfter(at) } as const;
+    if (decision.admitted[index] === true)
+      return { path, verdict: "admitted", admittedIff } as const;
+    const why = toWhyEntries(explain(index), problem, holders);
+    return {
+      path,
+      verdict: "deferred",
+      why,
+      admittedIff,
+      fitsAfterWrite: fitsAfter(index),
+    } as const;
   };
-  return (at) => {
-    const operation = question.operations[at];
-    const request = requests[at];
+  return (index) => {
+    const operation = problem.operations[index];
+    const request = requests[index];
     if (operation === undefined || request === undefined)
-      throw new RangeError(`no operation ${at}`);
+      throw new RangeError(`no operation ${index}`);
     const entry = {
       id: operation.id,
       operation: request.handler,
-      input: shown(request),
-      age: ageOf(operations?.[at]),
+      input: inputToJson(request),
+      age: getAge(operations?.[index]),
       footprint: operation.footprint.slice(),
       effects: operation.effects.map(({ key, delta }) => ({
-        key: question.keys[key]?.key ?? "",
+        key: problem.keys[key]?.key ?? "",
         delta: String(delta),
       })),
     };
     // Extending the entry avoids copying it for each operation of a large batch.
-    return Object.assign(entry, barred(judged, at) ?? decided(at));
+    return Object.assign(entry, getBlockedFields(batchDecision, index) ?? getDecidedFields(index));
   };
 }
 
-export function idAt(question: Question, at: number): string {
-  const id = question.operations[at]?.id;
-  if (id === undefined) throw new RangeError(`no operation ${at}`);
+export function getOperationId(problem: AdmissionProblem, index: number): string {
+  const id = problem.operations[index]?.id;
+  if (id === undefined) throw new RangeError(`no operation ${index}`);
   return id;
 }
 
-/** Returns the verdict of a refused or inconclusive operation, and undefined for any other. */
-function barred({ question, decision, replay: { drift }, start }: Judged, at: number) {
+/** Returns the verdict of a rejected or inconclusive operation, and undefined for any other. */
+function getBlockedFields(
+  { problem, decision, replay: { drift }, startState }: BatchDecision,
+  index: number,
+) {
   if (drift !== undefined) {
     const about =
-      drift.operation === undefined ? {} : { operation: idAt(question, drift.operation) };
+      drift.operation === undefined ? {} : { operation: getOperationId(problem, drift.operation) };
     return { verdict: "inconclusive", reason: "model drift", about } as const;
   }
-  const reason = decision.reasons[at];
+  const reason = decision.reasons[index];
   if (reason === undefined) return undefined;
   if (reason.reason === "refused") return { verdict: "refused", rule: reason.rule } as const;
-  return { verdict: "inconclusive", ...reasonOf(reason, question, start?.near) } as const;
+  return {
+    verdict: "inconclusive",
+    ...toInconclusiveFields(reason, problem, startState?.findSimilarKeys),
+  } as const;
 }
 
 type Inconclusive = Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>;
 
-function reasonOf(
-  reason: Exclude<Reason, { readonly reason: "refused" }>,
-  question: Question,
-  near: ((key: string) => readonly string[]) | undefined,
+function toInconclusiveFields(
+  reason: Exclude<BlockingReason, { readonly reason: "refused" }>,
+  problem: AdmissionProblem,
+  findSimilarKeys: ((key: string) => readonly string[]) | undefined,
 ): Pick<Inconclusive, "reason" | "about"> {
   switch (reason.reason) {
     case "unclassified write":
@@ -84,7 +97,7 @@ function reasonOf(
       return { reason: reason.reason, about: { operation: reason.operation } };
     case "unknown key": {
       const [key = ""] = reason.keys;
-      const nearest = near?.(key) ?? [];
+      const nearest = findSimilarKeys?.(key) ?? [];
       return {
         reason: "unknown key",
         about: {
@@ -98,7 +111,7 @@ function reasonOf(
       const [first = ""] = reason.violated;
       return {
         reason: `initial state violates ${first}`,
-        about: { key: question.keys[reason.key]?.key ?? "", violated: [...reason.violated] },
+        about: { key: problem.keys[reason.key]?.key ?? "", violated: [...reason.violated] },
       };
     }
     case "search bound exhausted": {
@@ -108,31 +121,42 @@ function reasonOf(
   }
 }
 
-/** Returns the bounds, or the property, that left an operation out. */
-function whyOf(refusal: Refusal, question: Question, holders: Holders): (BoundWhy | PropertyWhy)[] {
-  if (refusal.tag === "bounds") {
-    return refusal.failing.map((failing) => boundWhy(failing, question, holders));
+/** Returns the bounds, or the property, that deferred an operation. */
+function toWhyEntries(
+  deferral: Deferral,
+  problem: AdmissionProblem,
+  holders: HolderIndex,
+): (BoundWhyTrace | PropertyWhyTrace)[] {
+  if (deferral.tag === "bounds") {
+    return deferral.failing.map((failing) => toBoundWhy(failing, problem, holders));
   }
-  const { property, component, smallest, repair } = refusal;
+  const { property, component, smallest, repair } = deferral;
   const ids = (operations: readonly number[]): string[] =>
-    operations.map((at) => idAt(question, at));
+    operations.map((index) => getOperationId(problem, index));
   return [
     {
-      property: question.properties[property]?.name ?? "",
+      property: problem.properties[property]?.name ?? "",
       component,
-      with: ids(refusal.with),
+      with: ids(deferral.with),
       smallest: { count: smallest.length, ids: ids(smallest) },
       repair: repair === undefined ? null : { count: repair.length, ids: ids(repair) },
     },
   ];
 }
 
-function boundWhy(failing: BoundRefusal, question: Question, holders: Holders): BoundWhy {
-  const { limit, key, headroom, need, shortfall, side, upTo, total, smallest, repair } = failing;
-  const state = question.keys[key];
+function toBoundWhy(
+  violation: BoundViolation,
+  problem: AdmissionProblem,
+  holders: HolderIndex,
+): BoundWhyTrace {
+  const { limit, key, headroom, need, shortfall, side, upTo, total, smallest, repair } = violation;
+  const state = problem.keys[key];
   const list = holders[side][key] ?? [];
-  const holderId = (at: number): string => idAt(question, list[at]?.operation ?? -1);
-  const few = ({ count, members }: Fewest) => ({ count, ids: members?.map(holderId) });
+  const holderId = (index: number): string => getOperationId(problem, list[index]?.operation ?? -1);
+  const toIdSet = ({ count, members }: MinimalHolderSet) => ({
+    count,
+    ids: members?.map(holderId),
+  });
   return {
     bound: limit.name,
     key: state?.key ?? "",
@@ -145,10 +169,13 @@ function boundWhy(failing: BoundRefusal, question: Question, holders: Holders): 
       side,
       upTo,
       total: String(total),
-      ids: upTo <= namedMax ? list.slice(0, upTo).map((_, at) => holderId(at)) : undefined,
+      ids:
+        upTo <= namedHoldersMax
+          ? list.slice(0, upTo).map((_, index) => holderId(index))
+          : undefined,
     },
-    smallest: few(smallest),
-    repair: repair === undefined ? null : few(repair),
+    smallest: toIdSet(smallest),
+    repair: repair === undefined ? null : toIdSet(repair),
     admissibleIf: {
       depositAtLeast: side === "debits" ? String(shortfall) : undefined,
       withdrawalAtLeast: side === "credits" ? String(shortfall) : undefined,

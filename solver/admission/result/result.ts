@@ -3,20 +3,20 @@ import type {
   AdmissionComponent,
   AdmissionReplay,
 } from "@receipts/formats/solver/admission.ts";
-import type { AdmissionInParts } from "@receipts/formats/solver/admission-text.ts";
 import { starvingAge } from "@receipts/formats/solver/batch.ts";
-import { positionAt } from "../../bosatsu/tree/source.ts";
-import type { Decision } from "../decide/decide.ts";
-import { noReservations } from "../decide/escrow.ts";
-import { holdersOf } from "../decide/holders.ts";
-import { priceOf } from "../decide/price.ts";
-import { isUndecided, type Question } from "../decide/question.ts";
-import type { Judged } from "../judge.ts";
-import { ageOf } from "../program/requests.ts";
-import type { Drift } from "../replay/drift.ts";
-import { admittedInOrder, witnessOrder } from "../replay/orders.ts";
-import { keyEntries } from "./keys.ts";
-import { idAt, operationEntries } from "./operations.ts";
+import type { LazyAdmission } from "@receipts/formats/solver/encode-admission.ts";
+import { getLineAndColumn } from "../../bosatsu/tree/source.ts";
+import type { AdmissionDecision } from "../decide/decide.ts";
+import { createReservations } from "../decide/escrow.ts";
+import { computeGuaranteeCost } from "../decide/guarantee-cost.ts";
+import { indexHolders } from "../decide/holders.ts";
+import { type AdmissionProblem, isUndecided } from "../decide/question.ts";
+import type { BatchDecision } from "../decide-batch.ts";
+import { getAge } from "../program/requests.ts";
+import type { ModelDrift } from "../replay/drift.ts";
+import { getAdmittedInOrder, getWitnessOrder } from "../replay/orders.ts";
+import { createKeyEntryBuilder } from "./keys.ts";
+import { createOperationEntryBuilder, getOperationId } from "./operations.ts";
 
 export type AdmissionFiles = Pick<
   Admission,
@@ -27,33 +27,44 @@ export type AdmissionFiles = Pick<
  * Builds the result. Keys and operations are rebuilt on each iteration, because storing them would take
  * more memory than the rest of a large batch. A drift revokes every verdict.
  */
-export function resultInParts(judged: Judged, files: AdmissionFiles): AdmissionInParts {
-  const { question, replay } = judged;
+export function buildLazyResult(
+  batchDecision: BatchDecision,
+  files: AdmissionFiles,
+): LazyAdmission {
+  const { problem, replay } = batchDecision;
   const drifted = replay.drift !== undefined;
-  const decision = drifted ? nothingAdmitted(judged.decision) : judged.decision;
-  const undecided = nothingDecided(decision);
-  const price = drifted || undecided ? null : priceOf(question, decision);
-  const admitted = admittedInOrder(decision).map((at) => idAt(question, at));
-  const standing = { ...judged, decision };
-  const holders = holdersOf(question, decision.admitted);
+  const decision = drifted ? revokeAdmissions(batchDecision.decision) : batchDecision.decision;
+  const undecided = isAllInconclusive(decision);
+  const price = drifted || undecided ? null : computeGuaranteeCost(problem, decision);
+  const admitted = getAdmittedInOrder(decision).map((index) => getOperationId(problem, index));
+  const effective = { ...batchDecision, decision };
+  const holders = indexHolders(problem, decision.admitted);
   const searched = decision.components.some(({ witness }) => witness !== undefined);
   return {
-    schema: isNewer(judged, files) ? "yichus.admission/2" : "yichus.admission/1",
+    schema: needsSchemaV2(batchDecision, files) ? "yichus.admission/2" : "yichus.admission/1",
     ...files,
-    searchBound: question.searchBound,
+    searchBound: problem.searchBound,
     mode: decision.mode,
-    keys: lazyList(question.keys.length, keyEntries(standing, holders, !drifted && !undecided)),
-    operations: lazyList(question.operations.length, operationEntries(standing, holders)),
-    components: decision.components.map((component) => componentIn(question, component)),
+    keys: lazyList(
+      problem.keys.length,
+      createKeyEntryBuilder(effective, holders, !drifted && !undecided),
+    ),
+    operations: lazyList(
+      problem.operations.length,
+      createOperationEntryBuilder(effective, holders),
+    ),
+    components: decision.components.map((component) => toComponentEntry(problem, component)),
     admitted,
-    order: searched ? witnessOrder(decision).map((at) => idAt(question, at)) : "any",
-    ...(files.carried === undefined ? {} : { starving: starvingIn(judged, decision) }),
+    order: searched
+      ? getWitnessOrder(decision).map((index) => getOperationId(problem, index))
+      : "any",
+    ...(files.carried === undefined ? {} : { starving: findStarving(batchDecision, decision) }),
     rounds: { serial: admitted.length, escrow: admitted.length === 0 ? 0 : 1 },
     price,
     replay:
       files.handlers === "none" && !drifted
         ? { ...noReplay }
-        : replayIn(judged, undecided && !drifted),
+        : toReplayEntry(batchDecision, undecided && !drifted),
   };
 }
 
@@ -66,36 +77,39 @@ const noReplay = {
 } as const;
 
 /** Returns whether the result needs version 2 of the schema. */
-function isNewer({ decision }: Judged, { state, handlers, scale }: AdmissionFiles): boolean {
-  const isGiven = state !== undefined || handlers !== undefined || scale !== undefined;
-  return isGiven || decision.reasons.some((reason) => reason?.reason === "refused");
+function needsSchemaV2(
+  { decision }: BatchDecision,
+  { state, handlers, scale }: AdmissionFiles,
+): boolean {
+  const usesV2Fields = state !== undefined || handlers !== undefined || scale !== undefined;
+  return usesV2Fields || decision.reasons.some((reason) => reason?.reason === "refused");
 }
 
-function lazyList<Item>(count: number, build: (at: number) => Item): Iterable<Item> {
+function lazyList<Item>(count: number, build: (index: number) => Item): Iterable<Item> {
   return {
     *[Symbol.iterator]() {
-      for (let at = 0; at < count; at += 1) yield build(at);
+      for (let index = 0; index < count; index += 1) yield build(index);
     },
   };
 }
 
-function starvingIn(
-  { operations, replay }: Judged,
-  { reasons, admitted }: Pick<Decision, "reasons" | "admitted">,
+function findStarving(
+  { operations, replay }: BatchDecision,
+  { reasons, admitted }: Pick<AdmissionDecision, "reasons" | "admitted">,
 ): string[] {
   if (replay.drift !== undefined) return [];
-  return (operations ?? []).flatMap((operation, at) => {
-    const age = ageOf(operation) ?? 0;
-    const isLeftOut = reasons[at] === undefined && admitted[at] !== true;
-    return isLeftOut && age + 1 >= starvingAge ? [operation.id] : [];
+  return (operations ?? []).flatMap((operation, index) => {
+    const age = getAge(operation) ?? 0;
+    const isDeferred = reasons[index] === undefined && admitted[index] !== true;
+    return isDeferred && age + 1 >= starvingAge ? [operation.id] : [];
   });
 }
 
-function nothingAdmitted(decision: Decision): Decision {
+function revokeAdmissions(decision: AdmissionDecision): AdmissionDecision {
   return {
     ...decision,
     admitted: decision.admitted.map(() => false),
-    held: noReservations(decision.held.debits.length),
+    reserved: createReservations(decision.reserved.debits.length),
     components: decision.components.map((component) => ({
       ...component,
       admitted: [],
@@ -105,21 +119,22 @@ function nothingAdmitted(decision: Decision): Decision {
 }
 
 /** Returns whether the batch has operations and all are inconclusive. */
-function nothingDecided({ reasons }: Decision): boolean {
+function isAllInconclusive({ reasons }: AdmissionDecision): boolean {
   return reasons.length > 0 && reasons.every(isUndecided);
 }
 
-function componentIn(
-  question: Question,
-  component: Decision["components"][number],
+function toComponentEntry(
+  problem: AdmissionProblem,
+  component: AdmissionDecision["components"][number],
 ): AdmissionComponent {
-  const ids = (list: readonly number[]): string[] => list.map((at) => idAt(question, at));
+  const ids = (list: readonly number[]): string[] =>
+    list.map((index) => getOperationId(problem, index));
   const { witness } = component;
   return {
-    keys: component.keys.map((key) => question.keys[key]?.key ?? ""),
-    properties: component.properties.map((at) => question.properties[at]?.name ?? ""),
+    keys: component.keys.map((key) => problem.keys[key]?.key ?? ""),
+    properties: component.properties.map((index) => problem.properties[index]?.name ?? ""),
     candidates: ids(component.operations),
-    searched: component.searched !== undefined,
+    searched: component.searchTables !== undefined,
     admitted: ids(component.admitted),
     order: ids(witness?.order ?? []),
     safeOrders: witness === undefined ? null : String(witness.safeOrders),
@@ -128,29 +143,32 @@ function componentIn(
 }
 
 /** Returns the `replay` field of a result. */
-export function replayIn(
-  { question, requests, replay, texts }: Judged,
+export function toReplayEntry(
+  { problem, requests, replay, texts }: BatchDecision,
   notRun: boolean,
 ): AdmissionReplay {
   const { orders, steps, subsets, drift } = replay;
   if (drift !== undefined) {
-    return { status: "drift", orders, steps, subsets, drift: driftIn(drift) };
+    return { status: "drift", orders, steps, subsets, drift: toDriftEntry(drift) };
   }
   return { status: notRun ? "not run" : "verified", orders, steps, subsets, drift: null };
 
-  function driftIn(found: Drift): NonNullable<AdmissionReplay["drift"]> {
-    const { order, after, operation, key, expected, got, place } = found;
-    const { line, column } = positionAt(texts.get(place.path) ?? "", place.region.start);
+  function toDriftEntry(modelDrift: ModelDrift): NonNullable<AdmissionReplay["drift"]> {
+    const { order, after, operation, key, expected, got, location } = modelDrift;
+    const { line, column } = getLineAndColumn(
+      texts.get(location.path) ?? "",
+      location.region.start,
+    );
     return {
       order,
-      after: after.map((at) => idAt(question, at)),
+      after: after.map((index) => getOperationId(problem, index)),
       step: operation === undefined ? 0 : after.length + 1,
-      id: operation === undefined ? null : idAt(question, operation),
+      id: operation === undefined ? null : getOperationId(problem, operation),
       operation: operation === undefined ? null : (requests[operation]?.handler ?? null),
       key,
       expected: expected === undefined ? null : String(expected),
       got: got === undefined ? null : String(got),
-      position: { path: place.path, line, column },
+      position: { path: location.path, line, column },
     };
   }
 }

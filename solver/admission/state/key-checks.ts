@@ -1,80 +1,86 @@
-import { inMessage } from "@receipts/formats/text/message-text.ts";
-import { sourcesFault } from "../../program/fault.ts";
-import type { Question } from "../decide/question.ts";
-import { isTotalLabel } from "../layout/total-row.ts";
-import type { Start } from "../program/ask.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import { createInputError } from "../../program/input-error.ts";
+import type { AdmissionProblem } from "../decide/question.ts";
+import { isTotalLabel } from "../layout/total-label.ts";
+import type { StartState } from "../program/build-problem.ts";
 import type { Specification } from "../program/specification.ts";
-import type { ReadState } from "./read-table.ts";
+import type { ParsedState } from "./read-table.ts";
 
 /** A state that the user supplied. `keys` lists all of its keys, which is slow. */
-export type KnownKeys = Pick<Start, "balanceOf" | "near"> & {
+export type SuppliedState = Pick<StartState, "getBalance" | "findSimilarKeys"> & {
   readonly path: string;
   readonly keys: () => Iterable<string>;
 };
 
 /**
  * Returns a warning for each key that a bound names but that neither the state nor the batch has. Throws a
- * `FaultError` if the state has that key in another case or spacing, since the bound then misses its target.
+ * `InputError` if the state has that key in another case or spacing, since the bound then misses its target.
  */
-export function unmatchedBounds(
+export function checkBoundKeys(
   { bounds }: Specification,
-  state: KnownKeys,
+  state: SuppliedState,
   isInBatch: (key: string) => boolean,
 ): readonly string[] {
   const missing = bounds.flatMap(({ name, key, sum = [] }) =>
     (key === undefined ? sum : [key])
-      .filter((each) => state.balanceOf(each) === undefined && !isInBatch(each))
-      .map((each) => ({ name, key: each })),
+      .filter((boundKey) => state.getBalance(boundKey) === undefined && !isInBatch(boundKey))
+      .map((boundKey) => ({ name, key: boundKey })),
   );
   if (missing.length === 0) return [];
-  const folded = (key: string): string => key.normalize("NFKC").trim().toLowerCase();
-  const twins = new Map(Array.from(state.keys(), (key) => [folded(key), key]));
+  const normalize = (key: string): string => key.normalize("NFKC").trim().toLowerCase();
+  const byNormalizedKey = new Map(Array.from(state.keys(), (key) => [normalize(key), key]));
   return missing.map(({ name, key }) => {
-    const problem = `${state.path} has no key ${inMessage(key)}, which the limit ${inMessage(name)} names`;
-    const twin = twins.get(folded(key));
-    if (twin !== undefined) {
-      throw sourcesFault(`${problem}.`, `Keys match exactly. Did you mean ${inMessage(twin)}?`);
+    const problem = `${state.path} has no key ${quoteInput(key)}, which the limit ${quoteInput(name)} names`;
+    const lookalike = byNormalizedKey.get(normalize(key));
+    if (lookalike !== undefined) {
+      throw createInputError(
+        `${problem}.`,
+        `Keys match exactly. Did you mean ${quoteInput(lookalike)}?`,
+      );
     }
-    const near = state.near(key).map(inMessage);
-    return `${problem}${near.length === 0 ? "" : `; similar keys: ${near.join(", ")}`}.`;
+    const similar = state.findSimilarKeys(key).map(quoteInput);
+    return `${problem}${similar.length === 0 ? "" : `; similar keys: ${similar.join(", ")}`}.`;
   });
 }
 
 /**
- * Throws a `FaultError` if the batch would create a key that is blank, or that differs from an existing key
+ * Throws a `InputError` if the batch would create a key that is blank, or that differs from an existing key
  * only by surrounding spaces. Nobody would see that it is another account.
  */
-export function refuseStrayKeys({ keys, operations }: Question, state: KnownKeys): void {
+export function assertNoLookalikeKeys(
+  { keys, operations }: AdmissionProblem,
+  state: SuppliedState,
+): void {
   const created = keys.flatMap(({ key, sumOf }) =>
-    sumOf === undefined && state.balanceOf(key) === undefined ? [key] : [],
+    sumOf === undefined && state.getBalance(key) === undefined ? [key] : [],
   );
   if (created.length === 0) return;
   const padded = new Map<string, string>();
   for (const key of state.keys()) if (key !== key.trim()) padded.set(key.trim(), key);
-  const twinOf = (bare: string): string | undefined =>
-    state.balanceOf(bare) === undefined ? padded.get(bare) : bare;
+  const findLookalike = (trimmed: string): string | undefined =>
+    state.getBalance(trimmed) === undefined ? padded.get(trimmed) : trimmed;
   for (const key of created) {
-    const twin = twinOf(key.trim());
-    if (key.trim() !== "" && twin === undefined) continue;
+    const lookalike = findLookalike(key.trim());
+    if (key.trim() !== "" && lookalike === undefined) continue;
     const id = operations.find(({ footprint }) => footprint.includes(key))?.id;
     if (id === undefined) continue;
-    const subject = `The operation ${inMessage(id)}`;
-    if (twin === undefined) throw sourcesFault(`${subject} has an empty key.`);
-    throw sourcesFault(
-      `${subject} would create the key ${inMessage(key)}, but ${state.path} has ${inMessage(twin)}.`,
+    const subject = `The operation ${quoteInput(id)}`;
+    if (lookalike === undefined) throw createInputError(`${subject} has an empty key.`);
+    throw createInputError(
+      `${subject} would create the key ${quoteInput(key)}, but ${state.path} has ${quoteInput(lookalike)}.`,
       "Keys match exactly, including spaces. Use the same spelling in both files.",
     );
   }
 }
 
 /** Returns a warning if the state's last row is labelled as a total and is the sum of the others. */
-export function totalWarnings(last: ReadState["last"], state: KnownKeys): readonly string[] {
+export function checkTotalRow(last: ParsedState["last"], state: SuppliedState): readonly string[] {
   if (last === undefined || !isTotalLabel(last.key)) return [];
-  const balanceOf = (key: string): bigint => BigInt(state.balanceOf(key) ?? 0);
+  const getBalance = (key: string): bigint => BigInt(state.getBalance(key) ?? 0);
   let sum = 0n;
-  for (const key of state.keys()) if (key !== last.key) sum += balanceOf(key);
-  if (sum === 0n || sum !== balanceOf(last.key)) return [];
+  for (const key of state.keys()) if (key !== last.key) sum += getBalance(key);
+  if (sum === 0n || sum !== getBalance(last.key)) return [];
   return [
-    `${state.path}: row ${last.row}: ${inMessage(last.key)} looks like a row of totals, but is read as a key. Delete the row if it is not one.`,
+    `${state.path}: row ${last.row}: ${quoteInput(last.key)} looks like a row of totals, but is read as a key. Delete the row if it is not one.`,
   ];
 }

@@ -1,48 +1,60 @@
 import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
-import { findHeading } from "@receipts/formats/tables/find-table.ts";
-import { plainNumber } from "@receipts/formats/tables/plain-number.ts";
-import { inMessage } from "@receipts/formats/text/message-text.ts";
+import { findHeader } from "@receipts/formats/tables/find-table.ts";
+import { normalizeNumber } from "@receipts/formats/tables/normalize-number.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";
-import { shapeOf } from "../../bosatsu/evaluate/value-types.ts";
+import { getTypeShape } from "../../bosatsu/evaluate/value-types.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
-import { type ReadCell, readCell } from "../../program/cells.ts";
-import { sourcesFault } from "../../program/fault.ts";
-import { plainName } from "../../program/plain-name.ts";
-import { type Amounts, jsonUnits } from "../layout/amounts.ts";
-import { type Header, isBlank, misplacedQuote, numberStyle, rowsOf } from "../layout/rows.ts";
-import { readInt, structOf } from "../program/plain-input.ts";
-import { type Columns, columnsOf, type Entries, otherColumns } from "./columns.ts";
-import type { StateForm } from "./state-text.ts";
+import { createInputError } from "../../program/input-error.ts";
+import { normalizeName } from "../../program/normalize-name.ts";
+import { type CellResult, readCell } from "../../program/table-cells.ts";
+import { type AmountFields, parseJsonAmount } from "../layout/amounts.ts";
+import {
+  createQuoteError,
+  createRowIterator,
+  inferNumberStyle,
+  isBlank,
+  type TableHeader,
+} from "../layout/rows.ts";
+import { getStruct, readInt } from "../program/flat-input.ts";
+import {
+  type EntrySchema,
+  getUnreadColumns,
+  resolveColumns,
+  type StateColumns,
+} from "./columns.ts";
+import type { StateFileFormat } from "./encode-state.ts";
 
-export type ReadState = {
+export type ParsedState = {
   readonly state: Value;
-  readonly form: StateForm;
+  readonly form: StateFileFormat;
   /** The last row of a table. */
   readonly last?: { readonly key: string; readonly row: number } | undefined;
 };
 
-type Reading = Entries & { readonly amounts: Amounts };
+type ReadContext = EntrySchema & { readonly amounts: AmountFields };
 
-/** Reads a table of keys and their entries, row by row. Throws a `FaultError` that names the row. */
-export function readTable(source: Source, reading: Reading): ReadState {
+/** Reads a table of keys and their entries, row by row. Throws a `InputError` that names the row. */
+export function readStateTable(source: Source, context: ReadContext): ParsedState {
   const { path } = source;
-  const { entry, types, layout } = reading;
-  const header = headerOf(source, reading);
+  const { entry, types, layout } = context;
+  const header = findStateHeader(source, context);
   const { heading, separator } = header;
-  const columns = columnsOf(heading, reading);
-  if (typeof columns === "string") throw sourcesFault(`${path}: row ${header.row}: ${columns}.`);
-  const rows = rowsOf(source, header);
-  const numeric = [columns.entry].flat().filter((at) => at !== undefined);
-  const style = numberStyle(rows, numeric, { ...layout, separator });
-  const scaled = { ...style, scale: layout.scale };
-  const whole = { ...style, scale: layout.scale === undefined ? undefined : 0 };
-  const gather = gathering(path, columns, reading);
-  const isWhole = shapeOf(entry, types).tag === "Int" && (layout.scale ?? 0) === 0;
-  const balance = isWhole && typeof columns.entry === "number" ? columns.entry : -1;
+  const columns = resolveColumns(heading, context);
+  if (typeof columns === "string")
+    throw createInputError(`${path}: row ${header.row}: ${columns}.`);
+  const rows = createRowIterator(source, header);
+  const numeric = [columns.entry].flat().filter((index) => index !== undefined);
+  const style = inferNumberStyle(rows, numeric, { ...layout, separator });
+  const amountStyle = { ...style, scale: layout.scale };
+  const integerStyle = { ...style, scale: layout.scale === undefined ? undefined : 0 };
+  const builder = createStateBuilder(path, columns, context);
+  const isUnscaledInt = getTypeShape(entry, types).tag === "Int" && (layout.scale ?? 0) === 0;
+  const balance = isUnscaledInt && typeof columns.entry === "number" ? columns.entry : -1;
   const others = new Map<string, readonly ExactJson[]>();
-  const hasOthers = otherColumns(columns).length > 0;
+  const hasOthers = getUnreadColumns(columns).length > 0;
   const last = { key: "", row: 0 };
   rows((cells, row) => {
     const key = cells[columns.key] ?? "";
@@ -50,153 +62,164 @@ export function readTable(source: Source, reading: Reading): ReadState {
     last.row = row;
     if (hasOthers) others.set(key, cells);
     // Most rows are a key and some digits.
-    const quick = readInt(cells[balance]);
-    if (quick !== undefined && gather.addValue(key, quick)) return;
-    gather.add(
-      (at, type, isAmount) => readCell(cells[at] ?? "", type, types, isAmount ? scaled : whole),
+    const fastValue = readInt(cells[balance]);
+    if (fastValue !== undefined && builder.addValue(key, fastValue)) return;
+    builder.add(
+      (index, type, isAmount) =>
+        readCell(cells[index] ?? "", type, types, isAmount ? amountStyle : integerStyle),
       key,
       `row ${row}`,
     );
   });
   const mark = () => style.mark() ?? style.usualMark;
   const form = { tag: "table", columns, others, separator, mark } as const;
-  return { state: gather.gathered(), form, last };
+  return { state: builder.build(), form, last };
 }
 
-function headerOf({ path, text }: Source, entries: Entries): Header {
-  const found = headingIn(text, entries);
-  if ("heading" in found) return found;
-  if (found.code === "empty") {
-    throw sourcesFault(
+function findStateHeader({ path, text }: Source, entries: EntrySchema): TableHeader {
+  const result = findBestHeading(text, entries);
+  if ("heading" in result) return result;
+  if (result.code === "empty") {
+    throw createInputError(
       `${path}: the file is empty.`,
       "A table must start with a header row, such as `key,balance`.",
     );
   }
-  if (found.code !== "heading") throw misplacedQuote(path, found.row);
-  const columns = columnsOf(found.found, entries);
-  if (typeof columns === "string" && !found.found.some(isNumber)) {
-    throw sourcesFault(`${path}: row ${found.row}: ${columns}.`);
+  if (result.code !== "heading") throw createQuoteError(path, result.row);
+  const columns = resolveColumns(result.found, entries);
+  if (typeof columns === "string" && !result.found.some(isNumber)) {
+    throw createInputError(`${path}: row ${result.row}: ${columns}.`);
   }
-  throw sourcesFault(
-    `${path}: row ${found.row}: the header row is missing.`,
+  throw createInputError(
+    `${path}: row ${result.row}: the header row is missing.`,
     "The first row must be a header, such as `key,balance`.",
   );
 }
 
-/** Finds the heading: preferably a fitting row with numbers below it, otherwise the first fitting row. */
-function headingIn(text: string, entries: Entries): ReturnType<typeof findHeading> {
+/** Finds the header row: preferably a candidate row with numbers below it, otherwise the first candidate. */
+function findBestHeading(text: string, entries: EntrySchema): ReturnType<typeof findHeader> {
   const { keyColumn, balanceColumn } = entries.layout;
-  const hasColumns = (cells: readonly string[]) => typeof columnsOf(cells, entries) === "object";
-  if (keyColumn !== undefined || balanceColumn !== undefined) return findHeading(text, hasColumns);
-  const isFit = (cells: readonly string[]): boolean => hasColumns(cells) && !cells.some(isNumber);
+  const hasColumns = (cells: readonly string[]) =>
+    typeof resolveColumns(cells, entries) === "object";
+  if (keyColumn !== undefined || balanceColumn !== undefined) return findHeader(text, hasColumns);
+  const isCandidate = (cells: readonly string[]): boolean =>
+    hasColumns(cells) && !cells.some(isNumber);
   let above: readonly string[] = [];
-  const found = findHeading(text, (cells, next) => {
-    const isAboveNumbers = isFit(cells) && next.length === cells.length && next.some(isNumber);
-    // If the row above also fits, this one is probably data with a malformed number.
-    const isFirst = !isFit(above) || cells.some((cell) => plainName(cell) === "balance");
+  const result = findHeader(text, (cells, next) => {
+    const isAboveNumbers =
+      isCandidate(cells) && next.length === cells.length && next.some(isNumber);
+    // If the row above is also a candidate, this one is probably data with a malformed number.
+    const isFirst = !isCandidate(above) || cells.some((cell) => normalizeName(cell) === "balance");
     above = cells;
     return isAboveNumbers && isFirst;
   });
-  return "heading" in found ? found : findHeading(text, isFit);
+  return "heading" in result ? result : findHeader(text, isCandidate);
 }
 
 function isNumber(cell: string): boolean {
-  return /^[-+]?\d[\d.,eE+]*$/.test(cell) || plainNumber(cell, ".") !== undefined;
+  return /^[-+]?\d[\d.,eE+]*$/.test(cell) || normalizeNumber(cell, ".") !== undefined;
 }
 
 /** Reads rows as a database writes them in JSON: objects with a field for each column. */
-export function readRecords(
+export function readStateRecords(
   { path, rows }: { readonly path: string; readonly rows: readonly ExactJson[] },
-  reading: Reading,
-): ReadState {
-  const heading = fieldNames(rows);
-  const columns = columnsOf(heading, reading);
-  if (typeof columns === "string") throw sourcesFault(`${path}: at /0: ${columns}.`);
-  const gather = gathering(path, columns, reading);
+  context: ReadContext,
+): ParsedState {
+  const heading = collectFieldNames(rows);
+  const columns = resolveColumns(heading, context);
+  if (typeof columns === "string") throw createInputError(`${path}: at /0: ${columns}.`);
+  const builder = createStateBuilder(path, columns, context);
   const others = new Map<string, readonly ExactJson[]>();
-  const hasOthers = otherColumns(columns).length > 0;
-  const { scale = 0 } = reading.layout;
-  for (const [at, row] of rows.entries()) {
-    if (!(row instanceof Map)) throw sourcesFault(`${path}: at /${at}: expected an object.`);
-    const cell = (place: number): ExactJson | undefined => row.get(heading[place] ?? "");
+  const hasOthers = getUnreadColumns(columns).length > 0;
+  const { scale = 0 } = context.layout;
+  for (const [index, row] of rows.entries()) {
+    if (!(row instanceof Map)) throw createInputError(`${path}: at /${index}: expected an object.`);
+    const cell = (column: number): ExactJson | undefined => row.get(heading[column] ?? "");
     const json = cell(columns.key);
     const key = typeof json === "string" || typeof json === "bigint" ? String(json) : "";
     const cells = hasOthers ? heading.map((name) => row.get(name) ?? null) : undefined;
     if (cells !== undefined) others.set(key, cells);
-    gather.add(
-      (place, _, isAmount) =>
-        isAmount ? jsonUnits(cell(place), scale) : { ok: true, json: cell(place) },
+    builder.add(
+      (column, _, isAmount) =>
+        isAmount ? parseJsonAmount(cell(column), scale) : { ok: true, json: cell(column) },
       key,
-      `at /${at}`,
+      `at /${index}`,
     );
   }
-  return { state: gather.gathered(), form: { tag: "records", columns, others } };
+  return { state: builder.build(), form: { tag: "records", columns, others } };
 }
 
-function fieldNames(rows: readonly ExactJson[]): readonly string[] {
+function collectFieldNames(rows: readonly ExactJson[]): readonly string[] {
   const names = new Set<string>();
   for (const row of rows) for (const name of row instanceof Map ? row.keys() : []) names.add(name);
   return [...names];
 }
 
-type CellOf = (column: number, type: Type, isAmount: boolean) => ReadCell;
-type Fault = (why: string) => Error;
+type CellReader = (column: number, type: Type, isAmount: boolean) => CellResult;
+type RowErrorFactory = (reason: string) => Error;
 
-function gathering(
+function createStateBuilder(
   path: string,
-  columns: Columns,
-  { entry, types, amounts }: Reading,
+  columns: StateColumns,
+  { entry, types, amounts }: ReadContext,
 ): {
-  readonly add: (cell: CellOf, key: string, place: string) => void;
+  readonly add: (cell: CellReader, key: string, location: string) => void;
   /** Fast path. Returns false on failure; `add` then reports the reason. */
   readonly addValue: (key: string, value: Value) => boolean;
-  readonly gathered: () => Value;
+  readonly build: () => Value;
 } {
-  const { add, gathered } = types.gatherDict();
+  const { add, gathered: build } = types.gatherDict();
   const read =
-    typeof columns.entry === "number" ? numberIn(columns.entry) : structIn(columns.entry);
+    typeof columns.entry === "number"
+      ? createNumberReader(columns.entry)
+      : createStructReader(columns.entry);
   return {
-    gathered,
+    build,
     addValue: (key, value) => !isBlank(key) && add(key, value),
-    add: (cell, key, place) => {
-      const fault: Fault = (why) => sourcesFault(`${path}: ${place}: ${why}.`);
-      if (isBlank(key)) throw fault(`the column ${nameOf(columns.key)} is empty`);
-      const value = valueFromJson(read(cell, fault), entry, types);
+    add: (cell, key, location) => {
+      const rowError: RowErrorFactory = (reason) =>
+        createInputError(`${path}: ${location}: ${reason}.`);
+      if (isBlank(key)) throw rowError(`the column ${formatColumnName(columns.key)} is empty`);
+      const value = valueFromJson(read(cell, rowError), entry, types);
       if (!value.ok) {
         const [problem] = value.problems;
-        const [balance = ""] = columns.heading.filter((_, at) => at === columns.entry);
-        throw fault(`${problem?.pointer.slice(1) || balance}: ${problem?.message}`);
+        const [balance = ""] = columns.heading.filter((_, index) => index === columns.entry);
+        throw rowError(`${problem?.pointer.slice(1) || balance}: ${problem?.message}`);
       }
-      if (!add(key, value.value)) throw fault(`the key ${inMessage(key)} appears twice`);
+      if (!add(key, value.value)) throw rowError(`the key ${quoteInput(key)} appears twice`);
     },
   };
 
-  function nameOf(column: number): string {
-    return inMessage(columns.heading[column] ?? "");
+  function formatColumnName(column: number): string {
+    return quoteInput(columns.heading[column] ?? "");
   }
 
-  function jsonOf(found: ReadCell, column: number, fault: Fault): ExactJson | undefined {
-    if (!found.ok) throw fault(`column ${nameOf(column)}: ${found.why}`);
-    return found.json;
+  function unwrapCell(
+    result: CellResult,
+    column: number,
+    rowError: RowErrorFactory,
+  ): ExactJson | undefined {
+    if (!result.ok) throw rowError(`column ${formatColumnName(column)}: ${result.reason}`);
+    return result.json;
   }
 
-  function numberIn(column: number) {
-    return (cell: CellOf, fault: Fault): ExactJson => {
-      const json = jsonOf(cell(column, entry, amounts === "itself"), column, fault);
-      if (json === undefined) throw fault(`the column ${nameOf(column)} is empty`);
+  function createNumberReader(column: number) {
+    return (cell: CellReader, rowError: RowErrorFactory): ExactJson => {
+      const json = unwrapCell(cell(column, entry, amounts === "itself"), column, rowError);
+      if (json === undefined) throw rowError(`the column ${formatColumnName(column)} is empty`);
       return json;
     };
   }
 
-  function structIn(places: readonly (number | undefined)[]) {
-    const fields = structOf(entry, types)?.fields ?? [];
-    return (cell: CellOf, fault: Fault): ExactJson =>
+  function createStructReader(columnIndices: readonly (number | undefined)[]) {
+    const fields = getStruct(entry, types)?.fields ?? [];
+    return (cell: CellReader, rowError: RowErrorFactory): ExactJson =>
       new Map(
-        fields.flatMap(({ name, type }, at): [string, ExactJson][] => {
-          const place = places[at];
-          if (place === undefined) return [];
+        fields.flatMap(({ name, type }, index): [string, ExactJson][] => {
+          const column = columnIndices[index];
+          if (column === undefined) return [];
           const isAmount = amounts !== "itself" && amounts.has(name);
-          const json = jsonOf(cell(place, type, isAmount), place, fault);
+          const json = unwrapCell(cell(column, type, isAmount), column, rowError);
           return json === undefined ? [] : [[name, json]];
         }),
       );

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { readCase, rewriteCase } from "./case-file.testing.ts";
 
-describe("a case file is read", () => {
+describe("readCase", () => {
   const rows = [
     ["package A\nx = 1\n==> ok\n", ["c.bosatsu 1:package A|x = 1|"], "ok", ""],
     ["package A\n==> value (1, 2)\n", ["c.bosatsu 1:package A|"], "value", "(1, 2)"],
@@ -23,13 +23,13 @@ describe("a case file is read", () => {
   for (const [text, sources, kind, expected] of rows) {
     test(JSON.stringify(text), () => {
       const read = readCase("c", text);
-      const shown = read.sources.map((it) => `${it.path} 1:${it.text.replaceAll("\n", "|")}`);
-      expect({ ...read, sources: shown }).toEqual({ sources, kind, expected });
+      const summaries = read.sources.map((it) => `${it.path} 1:${it.text.replaceAll("\n", "|")}`);
+      expect({ ...read, sources: summaries }).toEqual({ sources, kind, expected });
     });
   }
 });
 
-describe("a case file is written anew", () => {
+describe("rewriteCase", () => {
   const rows = [
     ["a\n==> ok\n", "problem", "b", "a\n==> problem\nb\n"],
     ["a\n==> problem\nb\n", "ok", "", "a\n==> ok\n"],

@@ -1,9 +1,8 @@
 import type { Source } from "../tree/source.ts";
 
 /**
- * A case is a text file: sources, a line `==> kind`, and what comes out. A line `--- path` begins
- * another source, and so does a `package` line after the first; what stands above is called after
- * the case.
+ * A case is a text file with sources, a `==> kind` line, and the expected output. A `--- path` line starts another
+ * source, as does each `package` line after the first. The first source is named after the case.
  */
 export type CaseFile = {
   readonly sources: readonly Source[];
@@ -18,10 +17,14 @@ export function readCase(name: string, text: string): CaseFile {
   const [kind = "", ...rest] = head.split(" ");
   const below = text.slice(mark.index + line.length);
   const expected = kind === "value" ? `${rest.join(" ")}\n${below}` : below;
-  return { sources: sourcesOf(name, text.slice(0, mark.index)), kind, expected: expected.trim() };
+  return {
+    sources: parseSources(name, text.slice(0, mark.index)),
+    kind,
+    expected: expected.trim(),
+  };
 }
 
-/** The case with another outcome. */
+/** Returns the case text with its outcome replaced. */
 export function rewriteCase(text: string, kind: string, expected: string): string {
   const mark = text.search(/^==>/m);
   if (mark === -1) throw new Error("a case without a line ==>");
@@ -30,17 +33,17 @@ export function rewriteCase(text: string, kind: string, expected: string): strin
   return `${text.slice(0, mark)}==> ${kind}${below}`;
 }
 
-function sourcesOf(name: string, text: string): readonly Source[] {
+function parseSources(name: string, text: string): readonly Source[] {
   const parts = text.split(/^--- (.*)\n/m);
   const named: Source[] = [{ path: `${name}.bosatsu`, text: parts[0] ?? "" }];
   for (let at = 1; at < parts.length; at += 2) {
     named.push({ path: parts[at] ?? "", text: parts[at + 1] ?? "" });
   }
-  return named.filter((source) => source.text.trim() !== "").flatMap(onePackageEach);
+  return named.filter((source) => source.text.trim() !== "").flatMap(splitByPackage);
 }
 
 /** `a.bosatsu`, `a-2.bosatsu`, ... where several packages follow each other. */
-function onePackageEach({ path, text }: Source): readonly Source[] {
+function splitByPackage({ path, text }: Source): readonly Source[] {
   const starts = [...text.matchAll(/^package /gm)].map(({ index }) => index).slice(1);
   const bounds = [0, ...starts, text.length];
   return bounds.slice(0, -1).map((start, index) => ({

@@ -1,6 +1,6 @@
 import type { CheckedPackage } from "../tree/checked.ts";
 import type { ResolvedPackage } from "../tree/core.ts";
-import type { Phase } from "../tree/phase.ts";
+import type { PhaseResult } from "../tree/phase.ts";
 import type { Problem, ProblemData } from "../tree/problem.ts";
 import type { Region } from "../tree/source.ts";
 import { checkImportsAndExports } from "./lints/imports-exports.ts";
@@ -11,15 +11,15 @@ import { checkUnusedTopLevels } from "./lints/unused-top-level.ts";
 import { checkRecursion } from "./recursion/recursion.ts";
 import { checkTotality } from "./totality/totality.ts";
 import { inferValues } from "./types/check-values.ts";
-import { kindDeclarations } from "./types/declarations.ts";
+import { inferDeclarationKinds } from "./types/declarations.ts";
 import { kindOfParameters } from "./types/kind.ts";
 
 /**
  * Runs every check on a resolved package: types, totality, termination and lints. `imports` holds all
  * packages checked before, by name.
  */
-export function check(resolved: ResolvedPackage, imports: Imports): Phase<CheckedPackage> {
-  const { product, problems } = typed(resolved, imports);
+export function check(resolved: ResolvedPackage, imports: Imports): PhaseResult<CheckedPackage> {
+  const { product, problems } = inferTypes(resolved, imports);
   const unused = checkUnused(resolved);
   if (problems.length > 0) {
     return { ok: false, problems: [...problems, ...unused], partial: product };
@@ -40,17 +40,20 @@ export function check(resolved: ResolvedPackage, imports: Imports): Phase<Checke
 }
 
 /** Infers only the types of a package that is known to be correct, and skips the slower checks. */
-export function checkTypes(resolved: ResolvedPackage, imports: Imports): Phase<CheckedPackage> {
-  const { product, problems } = typed(resolved, imports);
+export function checkTypes(
+  resolved: ResolvedPackage,
+  imports: Imports,
+): PhaseResult<CheckedPackage> {
+  const { product, problems } = inferTypes(resolved, imports);
   return problems.length > 0 ? { ok: false, problems } : { ok: true, product, problems };
 }
 
 type Imports = ReadonlyMap<string, CheckedPackage>;
 
-type Typed = { readonly product: CheckedPackage; readonly problems: readonly Problem[] };
+type TypingResult = { readonly product: CheckedPackage; readonly problems: readonly Problem[] };
 
-function typed(resolved: ResolvedPackage, imports: Imports): Typed {
-  const kinded = kindDeclarations(resolved, (packageName, name) => {
+function inferTypes(resolved: ResolvedPackage, imports: Imports): TypingResult {
+  const kinded = inferDeclarationKinds(resolved, (packageName, name) => {
     const params = imports.get(packageName)?.types.get(name)?.params;
     return params && kindOfParameters(params);
   });
@@ -58,12 +61,12 @@ function typed(resolved: ResolvedPackage, imports: Imports): Typed {
   const { valueTypes, exprTypes, patternTypes, localTypes } = values;
   return {
     product: { resolved, types: kinded.types, valueTypes, exprTypes, patternTypes, localTypes },
-    problems: [...kinded.problems, ...values.problems].map((found) => placed(resolved, found)),
+    problems: [...kinded.problems, ...values.problems].map((found) => toProblem(resolved, found)),
   };
 }
 
-type Found = { readonly problem: ProblemData; readonly region: Region };
+type LocatedProblem = { readonly problem: ProblemData; readonly region: Region };
 
-function placed({ path }: ResolvedPackage, { problem, region }: Found): Problem {
+function toProblem({ path }: ResolvedPackage, { problem, region }: LocatedProblem): Problem {
   return { ...problem, path, region };
 }

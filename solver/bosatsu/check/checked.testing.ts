@@ -1,36 +1,36 @@
 import type { CheckedPackage } from "../tree/checked.ts";
 import type { Problem } from "../tree/problem.ts";
-import { positionAt } from "../tree/source.ts";
+import { getLineAndColumn } from "../tree/source.ts";
 import { predef } from "../tree/type.ts";
-import { checkedPredef, problemsOf, typedText } from "./types/typed.testing.ts";
+import { checkedPredef, describeProblems, inferStatements } from "./types/typed.testing.ts";
 
 type Check = (
   checked: CheckedPackage,
   imports: ReadonlyMap<string, CheckedPackage>,
 ) => readonly Problem[];
 
-/** Statements that have types, as a package beside Predef. They start on line 1. */
-export function checkedText(statements: string): CheckedPackage {
-  const result = typedText(statements);
-  const faults = problemsOf(result);
-  if (faults.length > 0) {
+/** Type-checks statements as a package that imports only Predef. They start on line 1. */
+export function checkStatements(statements: string): CheckedPackage {
+  const result = inferStatements(statements);
+  const typeProblems = describeProblems(result);
+  if (typeProblems.length > 0) {
     throw new Error(
-      [statements, ...faults.map(({ at, message }) => `${at} ${message}`)].join("\n"),
+      [statements, ...typeProblems.map(({ at, message }) => `${at} ${message}`)].join("\n"),
     );
   }
   const { resolved, kinded, typed } = result;
   return { ...typed, resolved, types: kinded.types };
 }
 
-export const predefAlone: ReadonlyMap<string, CheckedPackage> = new Map([[predef, checkedPredef]]);
+export const predefOnly: ReadonlyMap<string, CheckedPackage> = new Map([[predef, checkedPredef]]);
 
 export { checkedPredef };
 
-/** `Code line:column` of each problem that one check finds, and nothing of the others. */
-export function foundBy(check: Check, statements: string): readonly string[] {
+/** Returns `Code line:column` for each problem that the given check finds, ignoring the other checks. */
+export function runCheck(check: Check, statements: string): readonly string[] {
   const text = `package T\n${statements}`;
-  return check(checkedText(statements), predefAlone).map(({ code, region }) => {
-    const { line, column } = positionAt(text, region.start);
+  return check(checkStatements(statements), predefOnly).map(({ code, region }) => {
+    const { line, column } = getLineAndColumn(text, region.start);
     return `${code} ${line - 1}:${column}`;
   });
 }

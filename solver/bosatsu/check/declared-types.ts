@@ -4,7 +4,7 @@ import type {
   ResolvedPackage,
   TypeDeclaration,
 } from "../tree/core.ts";
-import { onceFor } from "../tree/once-for.ts";
+import { memoizeByObject } from "../tree/memoize.ts";
 import { substitute } from "../tree/substitute.ts";
 import type { BoundVariable, Type } from "../tree/type.ts";
 import { argumentsByName, unapply } from "../tree/type.ts";
@@ -22,7 +22,7 @@ type DeclaredConstructor = {
 };
 
 /** Joins the declarations of packages; a type of a package not among them is unknown. */
-export function declaredTypes(packages: Iterable<ResolvedPackage>): DeclaredTypes {
+export function collectDeclaredTypes(packages: Iterable<ResolvedPackage>): DeclaredTypes {
   const declared = new Map([...packages].map(({ name, types }) => [name, byName(types)]));
   return {
     type: (packageName, name) => declared.get(packageName)?.types.get(name),
@@ -31,25 +31,25 @@ export function declaredTypes(packages: Iterable<ResolvedPackage>): DeclaredType
 }
 
 /** Returns the declarations of one package by their names. */
-const byName = onceFor((declared: readonly TypeDeclaration[]) => {
+const byName = memoizeByObject((declared: readonly TypeDeclaration[]) => {
   const types = new Map<string, TypeDeclaration>();
   const constructors = new Map<string, DeclaredConstructor>();
   for (const type of declared) {
     types.set(type.name, type);
-    for (const variant of constructorsOf(type) ?? []) {
+    for (const variant of getConstructors(type) ?? []) {
       constructors.set(variant.name, { type, variant });
     }
   }
   return { types, constructors };
 });
 
-export function constructorsOf(
+export function getConstructors(
   type: TypeDeclaration | undefined,
 ): readonly ConstructorDeclaration[] | undefined {
   return type?.body.tag === "data" ? type.body.constructors : undefined;
 }
 
-export function qualified(packageName: string, name: string): string {
+export function qualifyName(packageName: string, name: string): string {
   return `${packageName}::${name}`;
 }
 
@@ -83,9 +83,9 @@ export function asDataType(declared: DeclaredTypes, type: Type): DataType | unde
  * holds, if anything, a `forall a. a`.
  */
 export function fieldTypes(data: DataType, variant: ConstructorDeclaration): readonly Type[] {
-  const given = argumentsByName(data.declaration.params, data.args);
+  const typeArguments = argumentsByName(data.declaration.params, data.args);
   return variant.fields.map(({ type }) => {
-    const instantiated = substitute(type, given);
+    const instantiated = substitute(type, typeArguments);
     const free = freeVariables(instantiated);
     const vars = data.foralls.filter(({ name }) => free.has(name));
     return vars.length === 0 ? instantiated : { tag: "forall", vars, body: instantiated };
@@ -100,7 +100,7 @@ export function typeKey(type: Type): string {
     case "variable":
       return type.name;
     case "constant":
-      return qualified(type.package, type.name);
+      return qualifyName(type.package, type.name);
     case "skolem":
       return `!${type.id}`;
     case "meta":

@@ -13,8 +13,8 @@ import { checkTotality } from "./totality/totality.ts";
 const region = { start: 0, end: 0 };
 const depth = 12_000;
 
-/** A package with one value; everything in it is an Int, as far as anyone asks. */
-function holding(value: Expr): CheckedPackage {
+/** Builds a package with one value, in which every expression has type Int. */
+function createPackageWith(value: Expr): CheckedPackage {
   const { name, path } = { name: "Test/Deep", path: "deep.bosatsu" };
   const top = { name: "deep", written: "deep", value, recursive: false, def: false, region };
   return {
@@ -42,19 +42,22 @@ function local(id: number): Expr {
   return { tag: "local", id, name: `x${id}`, region };
 }
 
-/** Wraps an expression again and again, each time with another number. */
-function nested(inner: Expr, wrap: (inner: Expr, id: number) => Expr): Expr {
-  let whole = inner;
-  for (let id = depth; id > 0; id -= 1) whole = wrap(whole, id);
-  return whole;
+/** Wraps an expression repeatedly, each time with a different id. */
+function nestDeeply(inner: Expr, wrap: (inner: Expr, id: number) => Expr): Expr {
+  let outermost = inner;
+  for (let id = depth; id > 0; id -= 1) outermost = wrap(outermost, id);
+  return outermost;
 }
 
 const shapes: readonly (readonly [string, Expr])[] = [
-  ["calls in calls", nested(one, (inner) => ({ tag: "apply", fn: inner, args: [one], region }))],
+  [
+    "calls in calls",
+    nestDeeply(one, (inner) => ({ tag: "apply", fn: inner, args: [one], region })),
+  ],
   [
     "patterns one after the other",
-    nested(local(1), (inner, id) => {
-      // A region of its own: a pattern at the place of its value would be a parameter's.
+    nestDeeply(local(1), (inner, id) => {
+      // Uses a separate region, because a pattern with its value's region would count as a parameter's.
       const bound = { id, name: `x${id}`, region };
       const pattern = { tag: "bind", local: bound, region: { start: id, end: id } } as const;
       const branch = { pattern, guard: undefined, body: inner, patternRegion: region, region };
@@ -64,7 +67,7 @@ const shapes: readonly (readonly [string, Expr])[] = [
   ],
   [
     "functions in functions",
-    nested(local(1), (inner, id) => {
+    nestDeeply(local(1), (inner, id) => {
       const parameter = { local: { id, name: `_${id}`, region }, type: undefined };
       return { tag: "lambda", params: [parameter], body: inner, region };
     }),
@@ -96,7 +99,7 @@ const shapes: readonly (readonly [string, Expr])[] = [
 
 for (const [name, value] of shapes) {
   test(`no check runs out of stack on ${name}`, () => {
-    const checked = holding(value);
+    const checked = createPackageWith(value);
     const imports = new Map([[predef, checkedPredef]]);
     expect(checkTotality(checked, imports)).toEqual([]);
     expect(checkRecursion(checked, imports)).toEqual([]);

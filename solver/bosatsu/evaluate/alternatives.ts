@@ -1,4 +1,4 @@
-import type { Pattern } from "./pattern.ts";
+import type { SlotPattern } from "./pattern.ts";
 import type { ListParts } from "./pattern-list.ts";
 import type { TextParts } from "./pattern-text.ts";
 
@@ -7,41 +7,41 @@ import type { TextParts } from "./pattern-text.ts";
  * unions that bind nothing, where the guard would not change, and those in a searched sequence, where
  * the first match is final.
  */
-export function alternativesOf(pattern: Pattern): readonly Pattern[] {
+export function expandUnions(pattern: SlotPattern): readonly SlotPattern[] {
   switch (pattern.tag) {
     case "union":
-      return bindsNames(pattern) ? pattern.alternatives.flatMap(alternativesOf) : [pattern];
+      return bindsNames(pattern) ? pattern.alternatives.flatMap(expandUnions) : [pattern];
     case "as":
-      return alternativesOf(pattern.pattern).map((inner) => ({ ...pattern, pattern: inner }));
+      return expandUnions(pattern.pattern).map((inner) => ({ ...pattern, pattern: inner }));
     case "tagged":
-      return choices(pattern.fields).map((fields) => ({ ...pattern, fields }));
+      return cartesianProduct(pattern.fields).map((fields) => ({ ...pattern, fields }));
     case "list": {
       const { head, globs } = pattern.parts;
       if (!isOpenEnded(pattern.parts)) return [pattern];
-      return choices(head).map((items) => ({ ...pattern, parts: { head: items, globs } }));
+      return cartesianProduct(head).map((items) => ({ ...pattern, parts: { head: items, globs } }));
     }
     default:
       return [pattern];
   }
 }
 
-/** Tells whether a sequence pattern has at most one glob, at its end, and so matches in only one way. */
+/** Returns whether a sequence pattern has at most one glob, at its end, and so matches in only one way. */
 export function isOpenEnded({ globs }: ListParts<unknown> | TextParts): boolean {
   return globs.length === 0 || (globs.length === 1 && globs[0]?.run.length === 0);
 }
 
 /** Returns every choice of one alternative each; the first pattern's changes last. */
-function choices(patterns: readonly Pattern[]): readonly (readonly Pattern[])[] {
-  return patterns.reduce<readonly (readonly Pattern[])[]>(
+function cartesianProduct(patterns: readonly SlotPattern[]): readonly (readonly SlotPattern[])[] {
+  return patterns.reduce<readonly (readonly SlotPattern[])[]>(
     (chosen, pattern) => {
-      const alternatives = alternativesOf(pattern);
+      const alternatives = expandUnions(pattern);
       return chosen.flatMap((before) => alternatives.map((each) => [...before, each]));
     },
     [[]],
   );
 }
 
-function bindsNames(pattern: Pattern): boolean {
+function bindsNames(pattern: SlotPattern): boolean {
   switch (pattern.tag) {
     case "bind":
     case "as":

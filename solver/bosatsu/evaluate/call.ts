@@ -10,30 +10,30 @@ import {
   simpleDepth,
 } from "./code.ts";
 import type { Constructor } from "./constructors.ts";
-import { dataOf, itemsOf, listOf } from "./data.ts";
+import { asData, listToArray, toList } from "./data.ts";
 import { fusedRun } from "./fused.ts";
 import { add, compare, equalInt, subtract } from "./int.ts";
-import { comparisonOf, leafOf, operandOf, partOf, read } from "./operand.ts";
+import { createComparison, getLeaf, readOperand, toOperand, toPart } from "./operand.ts";
 
 /** Returns code that calls a host's function. */
 export function externalCode(fn: Fn, args: readonly Code[]): Code {
-  const operands = args.map(operandOf);
+  const operands = args.map(toOperand);
   const code = combineCode(args, (values) => fn(...values), externalRun(fn, operands));
-  const sum = sumOf(fn, args);
+  const sum = matchSum(fn, args);
   if (sum !== undefined) return { tag: "simple", run: code.run, leaf: { from: "sum", sum } };
   const [left, right] = operands;
   if (left === undefined || right === undefined) return code;
-  const comparison = comparisonOf(left, right);
+  const comparison = createComparison(left, right);
   if (fn === compare) return { ...code, comparison };
   if (fn !== equalInt) return code;
   const answers = { onLess: false, onEqual: true, onGreater: false };
   return { ...code, test: { comparison, ...answers, run: code.run } };
 }
 
-function sumOf(fn: Fn, [left, right]: readonly Code[]): Sum | undefined {
+function matchSum(fn: Fn, [left, right]: readonly Code[]): Sum | undefined {
   if (left === undefined || right === undefined || (fn !== add && fn !== subtract))
     return undefined;
-  const [of, by] = [leafOf(left), leafOf(right)];
+  const [of, by] = [getLeaf(left), getLeaf(right)];
   const sign = fn === add ? 1 : -1;
   if (of?.from !== "slot") return undefined;
   if (by?.from === "slot") return { slot: of.index, other: by.index, amount: 0, sign };
@@ -44,13 +44,16 @@ function sumOf(fn: Fn, [left, right]: readonly Code[]): Sum | undefined {
 function externalRun(fn: Fn, args: readonly Operand[]): Run {
   const [a, b] = args;
   if (a !== undefined && args.length === 1) {
-    return (frame, captured) => fn(read(a, frame, captured));
+    return (frame, captured) => fn(readOperand(a, frame, captured));
   }
   if (a !== undefined && b !== undefined && args.length === 2) {
     const fused = fusedRun(fn, a, b);
-    return fused ?? ((frame, captured) => fn(read(a, frame, captured), read(b, frame, captured)));
+    return (
+      fused ??
+      ((frame, captured) => fn(readOperand(a, frame, captured), readOperand(b, frame, captured)))
+    );
   }
-  return (frame, captured) => fn(...args.map((arg) => read(arg, frame, captured)));
+  return (frame, captured) => fn(...args.map((arg) => readOperand(arg, frame, captured)));
 }
 
 /** Returns code that makes a value of a constructor with fields. */
@@ -58,7 +61,7 @@ export function constructCode(
   { index, siblings }: Pick<Constructor, "index" | "siblings">,
   args: readonly Code[],
 ): Code {
-  const run = constructRun(index, args.map(operandOf));
+  const run = constructRun(index, args.map(toOperand));
   const code = combineCode(args, (values) => construct(index, values), run);
   return siblings === 1 ? { ...code, fields: args } : code;
 }
@@ -74,29 +77,36 @@ function construct(index: number, fields: readonly Value[]): Value {
 function constructRun(index: number, fields: readonly Operand[]): Run {
   const [a, b, c, d, e] = fields;
   if (a === undefined) throw new Error("a constructor without fields is a constant");
-  if (b === undefined) return (frame, captured) => [index, read(a, frame, captured)];
+  if (b === undefined) return (frame, captured) => [index, readOperand(a, frame, captured)];
   if (c === undefined) {
-    return (frame, captured) => [index, read(a, frame, captured), read(b, frame, captured)];
+    return (frame, captured) => [
+      index,
+      readOperand(a, frame, captured),
+      readOperand(b, frame, captured),
+    ];
   }
   if (d === undefined) {
     return (frame, captured) => [
       index,
-      read(a, frame, captured),
-      read(b, frame, captured),
-      read(c, frame, captured),
+      readOperand(a, frame, captured),
+      readOperand(b, frame, captured),
+      readOperand(c, frame, captured),
     ];
   }
   if (e !== undefined && fields.length === 5) {
     return (frame, captured) => [
       index,
-      read(a, frame, captured),
-      read(b, frame, captured),
-      read(c, frame, captured),
-      read(d, frame, captured),
-      read(e, frame, captured),
+      readOperand(a, frame, captured),
+      readOperand(b, frame, captured),
+      readOperand(c, frame, captured),
+      readOperand(d, frame, captured),
+      readOperand(e, frame, captured),
     ];
   }
-  return (frame, captured) => [index, ...fields.map((field) => read(field, frame, captured))];
+  return (frame, captured) => [
+    index,
+    ...fields.map((field) => readOperand(field, frame, captured)),
+  ];
 }
 
 /** Returns a constructor as a value: constant without fields, else a function of them. */
@@ -117,15 +127,19 @@ export function listCode(items: readonly ListPart[]): Code {
 }
 
 function listRun(splices: readonly boolean[], parts: readonly Code[]): Run {
-  const operands = parts.map(operandOf);
+  const operands = parts.map(toOperand);
   const [first, second] = operands;
   if (operands.length === 2 && first && second && splices[0] === false && splices[1] === true) {
-    return (frame, captured) => [1, read(first, frame, captured), read(second, frame, captured)];
+    return (frame, captured) => [
+      1,
+      readOperand(first, frame, captured),
+      readOperand(second, frame, captured),
+    ];
   }
   return (frame, captured) =>
     joinItems(
       splices,
-      operands.map((operand) => read(operand, frame, captured)),
+      operands.map((operand) => readOperand(operand, frame, captured)),
     );
 }
 
@@ -135,8 +149,8 @@ function joinItems(splices: readonly boolean[], values: readonly Value[]): Value
     const value = values[at];
     if (value === undefined) throw new Error(`item ${at} of a list is missing`);
     if (splices[at] !== true) list = [1, value, list];
-    else if (dataOf(list)[0] === 0) list = value;
-    else list = listOf(itemsOf(value), list);
+    else if (asData(list)[0] === 0) list = value;
+    else list = toList(listToArray(value), list);
   }
   return list;
 }
@@ -147,11 +161,11 @@ export function againCode(lambda: Lambda, slots: readonly number[], parts: reado
   const changed = parts.flatMap((part, at) => {
     const slot = slots[at];
     if (slot === undefined || isSlot(part, slot)) return [];
-    return [{ slot, operand: operandOf(part) }];
+    return [{ slot, operand: toOperand(part) }];
   });
   const depth = simpleDepth(parts);
   const turn = depth === undefined ? undefined : { lambda, depth };
-  return { tag: "again", parts: parts.map(partOf), slots, lambda, turn, run: againRun(changed) };
+  return { tag: "again", parts: parts.map(toPart), slots, lambda, turn, run: againRun(changed) };
 }
 
 function isSlot(code: Code, slot: number): boolean {
@@ -166,30 +180,30 @@ function againRun(changed: readonly Change[]): Run {
   if (a === undefined) return () => again;
   if (b === undefined) {
     return (frame, captured) => {
-      frame[a.slot] = read(a.operand, frame, captured);
+      frame[a.slot] = readOperand(a.operand, frame, captured);
       return again;
     };
   }
   if (c === undefined) {
     return (frame, captured) => {
-      const first = read(a.operand, frame, captured);
-      frame[b.slot] = read(b.operand, frame, captured);
+      const first = readOperand(a.operand, frame, captured);
+      frame[b.slot] = readOperand(b.operand, frame, captured);
       frame[a.slot] = first;
       return again;
     };
   }
   if (changed.length === 3) {
     return (frame, captured) => {
-      const first = read(a.operand, frame, captured);
-      const second = read(b.operand, frame, captured);
-      frame[c.slot] = read(c.operand, frame, captured);
+      const first = readOperand(a.operand, frame, captured);
+      const second = readOperand(b.operand, frame, captured);
+      frame[c.slot] = readOperand(c.operand, frame, captured);
       frame[b.slot] = second;
       frame[a.slot] = first;
       return again;
     };
   }
   return (frame, captured) => {
-    const values = changed.map(({ operand }) => read(operand, frame, captured));
+    const values = changed.map(({ operand }) => readOperand(operand, frame, captured));
     for (const [at, { slot }] of changed.entries()) frame[slot] = values[at];
     return again;
   };
@@ -202,5 +216,5 @@ function combineCode(
 ): Extract<Code, { tag: "simple" | "combine" }> {
   const depth = simpleDepth(parts);
   if (depth !== undefined) return { tag: "simple", run, depth };
-  return { tag: "combine", parts: parts.map(partOf), combine, run };
+  return { tag: "combine", parts: parts.map(toPart), combine, run };
 }

@@ -5,33 +5,33 @@ import {
   type Closure,
   type Code,
   constantCode,
+  createFrameWith,
   type Frame,
-  filled,
-  frameOf,
   type Lambda,
   newFrame,
   nothingCaptured,
   type Run,
+  requireFilled,
 } from "./code.ts";
-import type { Meter } from "./meter.ts";
+import type { StepMeter } from "./meter.ts";
 
 /**
  * Returns code that creates a closure of `lambda`. Captured values are copied, so that a later
  * iteration of a loop cannot change them.
  */
-export function functionCode(lambda: Lambda, body: Code, meter: Meter | undefined): Code {
+export function functionCode(lambda: Lambda, body: Code, meter: StepMeter | undefined): Code {
   lambda.body = body;
   lambda.step = meter?.step;
-  lambda.enter = entryOf(lambda);
+  lambda.enter = createEntryPoint(lambda);
   const { captures } = lambda;
   const run: Run = (frame, outer) => {
     const captured: Value[] = [];
-    const closure = close(lambda, captured);
+    const closure = createClosure(lambda, captured);
     for (const capture of captures) {
       if (capture.from === "self") captured.push(closure);
       else {
         const from = capture.from === "slot" ? frame : outer;
-        captured.push(filled(from[capture.index], capture.index));
+        captured.push(requireFilled(from[capture.index], capture.index));
       }
     }
     return closure;
@@ -45,7 +45,7 @@ export function functionCode(lambda: Lambda, body: Code, meter: Meter | undefine
  * Returns a JavaScript function of the lambda's arity. Up to two parameters it is written out, for
  * speed.
  */
-function close(lambda: Lambda, captured: Captured): Closure {
+function createClosure(lambda: Lambda, captured: Captured): Closure {
   const { enter } = lambda;
   const closure = { lambda, captured };
   switch (lambda.arity) {
@@ -69,7 +69,7 @@ function close(lambda: Lambda, captured: Captured): Closure {
       return fn;
     }
     default: {
-      const fn = (...args: Value[]) => enter(frameOf(lambda.frameSize, args), captured);
+      const fn = (...args: Value[]) => enter(createFrameWith(lambda.frameSize, args), captured);
       fn.closure = closure;
       return fn;
     }
@@ -77,9 +77,9 @@ function close(lambda: Lambda, captured: Captured): Closure {
 }
 
 /** Returns a lambda's entry point, with step counting, looping and a prologue where needed. */
-function entryOf(lambda: Lambda): Run {
-  const turn = stepping(lambda.body.run, lambda.step);
-  const body = lambda.loops ? looping(turn) : turn;
+function createEntryPoint(lambda: Lambda): Run {
+  const turn = withStepCounting(lambda.body.run, lambda.step);
+  const body = lambda.loops ? withTailCallLoop(turn) : turn;
   const { prologue } = lambda;
   if (prologue.length === 0) return body;
   return (frame, captured) => {
@@ -88,7 +88,7 @@ function entryOf(lambda: Lambda): Run {
   };
 }
 
-function stepping(body: Run, step: (() => void) | undefined): Run {
+function withStepCounting(body: Run, step: (() => void) | undefined): Run {
   if (step === undefined) return body;
   return (frame, captured) => {
     step();
@@ -100,16 +100,16 @@ function stepping(body: Run, step: (() => void) | undefined): Run {
  * A loop copies its frame after this many iterations, because writes into an old object cost the
  * garbage collector extra work.
  */
-const turnsMax = 1024;
+const iterationsMax = 1024;
 
 /** Repeats the body for as long as it returns `again`, which marks a self tail call. */
-function looping(body: Run): Run {
+function withTailCallLoop(body: Run): Run {
   return (first, captured) => {
     let frame = first;
     for (let turn = 1; ; turn += 1) {
       const result = body(frame, captured);
       if (result !== again) return result;
-      if (turn % turnsMax === 0) frame = frame.slice();
+      if (turn % iterationsMax === 0) frame = frame.slice();
     }
   };
 }

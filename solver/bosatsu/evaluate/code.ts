@@ -1,8 +1,8 @@
 import type { Fn, Value } from "../tree/value.ts";
 
 /**
- * The program as it runs. Each piece can run itself on the JavaScript stack (`run`); the machine of
- * machine.ts runs the same pieces on a stack of its own by looking at their parts.
+ * The executable form of a program. Each node can run on the JavaScript stack (`run`). The interpreter in machine.ts
+ * runs the same nodes on its own stack by inspecting their parts.
  */
 
 /** The variables of one call, by slot. Slots above the parameters are filled as bindings are met. */
@@ -22,59 +22,64 @@ export type Code =
       readonly leaf?: Leaf;
       /** How deeply its parts are nested; none without parts. */
       readonly depth?: number;
-    } & Known)
-  | { readonly tag: "global"; readonly cell: Cell; readonly run: Run }
+    } & StaticFacts)
+  | { readonly tag: "global"; readonly cell: GlobalCell; readonly run: Run }
   /** `parts` are the arguments. */
-  | { readonly tag: "apply"; readonly fn: Part; readonly parts: readonly Part[]; readonly run: Run }
+  | {
+      readonly tag: "apply";
+      readonly fn: CodePart;
+      readonly parts: readonly CodePart[];
+      readonly run: Run;
+    }
   /** Puts values together without calling anything that was written in Bosatsu. */
   | ({
       readonly tag: "combine";
-      readonly parts: readonly Part[];
+      readonly parts: readonly CodePart[];
       readonly combine: (values: readonly Value[]) => Value;
       readonly run: Run;
-    } & Known)
-  /** A call of the function that is running, in tail position: new parameters, then from the top. */
+    } & StaticFacts)
+  /** A self tail call: sets the new parameters, then restarts the body. */
   | {
       readonly tag: "again";
-      readonly parts: readonly Part[];
+      readonly parts: readonly CodePart[];
       readonly slots: readonly number[];
       readonly lambda: Lambda;
-      readonly turn: Turn | undefined;
+      readonly turn: LoopBody | undefined;
       readonly run: Run;
     }
   | {
       readonly tag: "block";
-      readonly steps: readonly Step[];
+      readonly steps: readonly BlockStep[];
       readonly body: Code;
-      readonly turn: Turn | undefined;
+      readonly turn: LoopBody | undefined;
       readonly run: Run;
     }
   | ({
       readonly tag: "match";
-      readonly scrutinee: Part;
+      readonly scrutinee: CodePart;
       readonly branches: readonly Branch[];
-      readonly turn: Turn | undefined;
+      readonly turn: LoopBody | undefined;
       readonly run: Run;
-    } & Known);
+    } & StaticFacts);
 
-/** Present on code that would be simple but for its `again`s: its `run` needs little stack too. */
-export type Turn = { readonly lambda: Lambda; readonly depth: number };
+/** Present on code that is simple except for its `again` nodes. Its `run` also needs little stack. */
+export type LoopBody = { readonly lambda: Lambda; readonly depth: number };
 
-/** Code inside other code, with what lets the machine have its value at once. */
-export type Part = {
+/** A child node, with the data that lets the machine get its value immediately. */
+export type CodePart = {
   readonly code: Code;
   /** Present when the code is simple. */
   readonly operand: Operand | undefined;
   /** Present when the code is a top-level value, which may be known already. */
-  readonly cell: Cell | undefined;
+  readonly cell: GlobalCell | undefined;
 };
 
 /** Static facts about a value, which let a match branch without building it. */
-export type Known = {
+export type StaticFacts = {
   /** Present when the value is the order of two Ints. */
   readonly comparison?: Comparison;
   /** Present when the value is a Bool that the order of two Ints decides. */
-  readonly test?: Test;
+  readonly test?: Condition;
   /** Present when the value is one of a type with this one constructor: its fields. */
   readonly fields?: readonly Code[];
 };
@@ -83,7 +88,7 @@ export type Leaf =
   | { readonly from: "slot" | "captured"; readonly index: number }
   | { readonly from: "constant"; readonly value: Value }
   /** A top-level function. */
-  | { readonly from: "cell"; readonly cell: Cell }
+  | { readonly from: "cell"; readonly cell: GlobalCell }
   | { readonly from: "sum"; readonly sum: Sum };
 
 /** A slot plus or minus another slot or a constant. */
@@ -103,7 +108,7 @@ export type Operand = {
   readonly kind: 0 | 1 | 2 | 3 | 4 | 5;
   readonly index: number;
   readonly value: Value;
-  readonly cell: Cell | undefined;
+  readonly cell: GlobalCell | undefined;
   readonly sum: Sum | undefined;
   /** Works for every kind. */
   readonly run: Run;
@@ -119,7 +124,7 @@ export type Comparison = {
 };
 
 /** A condition: a comparison of two Ints with its result for each order, or else any code. */
-export type Test = {
+export type Condition = {
   readonly comparison: Comparison | undefined;
   readonly onLess: boolean;
   readonly onEqual: boolean;
@@ -127,24 +132,28 @@ export type Test = {
   readonly run: Run;
 };
 
-export type Step = { readonly slot: number; readonly value: Code };
+export type BlockStep = { readonly slot: number; readonly value: Code };
 
 export type Branch = {
-  readonly match: Match;
+  readonly match: Matcher;
   /** Present when a guard takes part in a search: `match` is then not used. */
-  readonly search: Search | undefined;
-  readonly guard: Part | undefined;
+  readonly search: MatchSearch | undefined;
+  readonly guard: CodePart | undefined;
   readonly body: Code;
 };
 
-/** Tells whether a value matches a pattern, and fills the pattern's slots. */
-export type Match = (value: Value, frame: Frame) => boolean;
+/** Returns whether a value matches a pattern, and fills the pattern's slots. */
+export type Matcher = (value: Value, frame: Frame) => boolean;
 
 /**
  * Finds the next match after position `last`, or the first for `undefined`. Fills the slots and returns
  * the new position.
  */
-export type Search = (value: Value, frame: Frame, last: Value | undefined) => Value | undefined;
+export type MatchSearch = (
+  value: Value,
+  frame: Frame,
+  last: Value | undefined,
+) => Value | undefined;
 
 /** A function's code. All but the arity is settled once the whole of its body has been translated. */
 export type Lambda = {
@@ -157,9 +166,9 @@ export type Lambda = {
   /** True when the body holds an `again`. */
   loops: boolean;
   body: Code;
-  /** Runs the whole on a frame that holds the arguments. */
+  /** Runs the function on a frame that holds the arguments. */
   enter: Run;
-  /** Present when steps are counted: taken at each call and each turn. */
+  /** Present when steps are counted. Called at each call and each loop iteration. */
   step: (() => void) | undefined;
 };
 
@@ -169,7 +178,7 @@ export type Capture =
   | { readonly from: "self" };
 
 /** A top-level value, evaluated on first use. */
-export type Cell = {
+export type GlobalCell = {
   readonly package: string;
   readonly name: string;
   value: Value | undefined;
@@ -177,7 +186,7 @@ export type Cell = {
   readonly translation: () => { readonly code: Code; readonly frameSize: number };
 };
 
-/** A function made by `close`: the machine enters its code in place of calling it. */
+/** A function made by `createClosure`: the machine enters its code in place of calling it. */
 export type Closure = Fn & {
   readonly closure: { readonly lambda: Lambda; readonly captured: Captured };
 };
@@ -200,8 +209,8 @@ export function simpleDepth(parts: readonly Code[]): number | undefined {
   return depth <= simpleDepthMax ? depth : undefined;
 }
 
-/** Returns the `Turn` of code that runs some of `first`, and then one of `last` in tail position. */
-export function turnOf(first: readonly Code[], last: readonly Code[]): Turn | undefined {
+/** Returns the `LoopBody` of code that runs some of `first`, and then one of `last` in tail position. */
+export function getLoopBody(first: readonly Code[], last: readonly Code[]): LoopBody | undefined {
   let depth = simpleDepth([...first, ...last.filter(({ tag }) => tag === "simple")]);
   let lambda: Lambda | undefined;
   for (const code of last) {
@@ -219,17 +228,17 @@ export function constantCode(value: Value): Code {
 }
 
 export function slotCode(index: number): Code {
-  const run: Run = (frame) => filled(frame[index], index);
+  const run: Run = (frame) => requireFilled(frame[index], index);
   return { tag: "simple", run, leaf: { from: "slot", index } };
 }
 
 export function capturedCode(index: number): Code {
-  const run: Run = (_, captured) => filled(captured[index], index);
+  const run: Run = (_, captured) => requireFilled(captured[index], index);
   return { tag: "simple", run, leaf: { from: "captured", index } };
 }
 
 /** A slot is read only where its binding is in scope. */
-export function filled(value: Value | undefined, slot: number): Value {
+export function requireFilled(value: Value | undefined, slot: number): Value {
   if (value === undefined) throw new Error(`slot ${slot} was read before it was filled`);
   return value;
 }
@@ -262,7 +271,7 @@ function wideFrame(size: number): Frame {
 }
 
 /** Returns a frame of at least `size` slots that begins with the arguments. */
-export function frameOf(size: number, args: readonly Value[]): Frame {
+export function createFrameWith(size: number, args: readonly Value[]): Frame {
   const frame = newFrame(size);
   for (let at = 0; at < args.length; at += 1) frame[at] = args[at];
   return frame;

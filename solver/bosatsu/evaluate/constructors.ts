@@ -15,11 +15,16 @@ export type Constructor = {
 /** By package, then by name. */
 export type Constructors = ReadonlyMap<string, ReadonlyMap<string, Constructor>>;
 
-export function constructorsOf(packages: readonly CheckedPackage[]): Constructors {
-  return new Map(packages.map(({ resolved }) => [resolved.name, inPackage(resolved)]));
+export function indexConstructors(packages: readonly CheckedPackage[]): Constructors {
+  return new Map(
+    packages.map(({ resolved }) => [resolved.name, indexPackageConstructors(resolved)]),
+  );
 }
 
-function inPackage({ name, types }: CheckedPackage["resolved"]): ReadonlyMap<string, Constructor> {
+function indexPackageConstructors({
+  name,
+  types,
+}: CheckedPackage["resolved"]): ReadonlyMap<string, Constructor> {
   const found = new Map<string, Constructor>();
   for (const type of types) {
     if (type.body.tag !== "data") continue;
@@ -33,7 +38,7 @@ function inPackage({ name, types }: CheckedPackage["resolved"]): ReadonlyMap<str
   return found;
 }
 
-export function constructorOf(constructors: Constructors, ref: ConstructorRef): Constructor {
+export function getConstructor(constructors: Constructors, ref: ConstructorRef): Constructor {
   const found = constructors.get(ref.package)?.get(ref.name);
   if (found === undefined) throw new Error(`no constructor ${ref.name} in ${ref.package}`);
   return found;

@@ -1,7 +1,15 @@
 import type { Data, Value } from "../tree/value.ts";
-import type { Code, Comparison, Frame, Match, Operand, Search, Test } from "./code.ts";
-import { dataOf } from "./data.ts";
-import { holds, operandOf, orderOf, read, runOperand, slotOperand, testOf } from "./operand.ts";
+import type { Code, Comparison, Condition, Frame, Matcher, MatchSearch, Operand } from "./code.ts";
+import { asData } from "./data.ts";
+import {
+  evaluateComparison,
+  evaluateCondition,
+  readOperand,
+  runOperand,
+  slotOperand,
+  toCondition,
+  toOperand,
+} from "./operand.ts";
 
 /** The executable nodes from which `decision.ts` builds the decision tree of a match. */
 
@@ -14,33 +22,35 @@ export type Move = { readonly from: number; readonly to: number };
 export type Case = { readonly loads: readonly Load[]; readonly next: Operand };
 
 /** The value that a node branches on, and the slot to store it in if later code needs it. */
-export type Subject = {
+export type MatchSubject = {
   readonly on: Operand;
   readonly keep?: number | undefined;
   /** Tested directly when the Bool itself is not needed. */
-  readonly condition?: Test | undefined;
+  readonly condition?: Condition | undefined;
 };
 
-export type Ending = {
+export type BranchEnding = {
   readonly moves: readonly Move[];
   readonly guard: Code | undefined;
   readonly body: Code;
 };
 
-export function leafNode({ moves, guard, body }: Ending, otherwise: Operand): Operand {
-  const last = operandOf(body);
+export function leafNode({ moves, guard, body }: BranchEnding, otherwise: Operand): Operand {
+  const last = toOperand(body);
   const next = guard === undefined ? last : guardNode(guard, last, otherwise);
   if (moves.length === 0) return next;
   return runOperand((frame, captured) => {
     move(moves, frame);
-    return read(next, frame, captured);
+    return readOperand(next, frame, captured);
   });
 }
 
 function guardNode(guard: Code, then: Operand, otherwise: Operand): Operand {
-  const test = testOf(guard);
+  const test = toCondition(guard);
   return runOperand((frame, captured) =>
-    holds(test, frame, captured) ? read(then, frame, captured) : read(otherwise, frame, captured),
+    evaluateCondition(test, frame, captured)
+      ? readOperand(then, frame, captured)
+      : readOperand(otherwise, frame, captured),
   );
 }
 
@@ -51,43 +61,43 @@ function move(moves: readonly Move[], frame: Frame): void {
 /**
  * A pattern that can match the value in `slot` in several ways, each of which is offered to the guard.
  */
-export type Searched = { readonly slot: number; readonly next: Search };
+export type SearchPattern = { readonly slot: number; readonly next: MatchSearch };
 
 export function searchNode(
-  { slot, next }: Searched,
-  { guard, body }: Ending,
+  { slot, next }: SearchPattern,
+  { guard, body }: BranchEnding,
   otherwise: Operand,
 ): Operand {
   if (guard === undefined) throw new Error("a search without a guard");
-  const test = testOf(guard);
-  const then = operandOf(body);
+  const test = toCondition(guard);
+  const then = toOperand(body);
   const on = slotOperand(slot);
   return runOperand((frame, captured) => {
-    const value = read(on, frame, captured);
-    let place = next(value, frame, undefined);
-    while (place !== undefined) {
-      if (holds(test, frame, captured)) return read(then, frame, captured);
-      place = next(value, frame, place);
+    const value = readOperand(on, frame, captured);
+    let position = next(value, frame, undefined);
+    while (position !== undefined) {
+      if (evaluateCondition(test, frame, captured)) return readOperand(then, frame, captured);
+      position = next(value, frame, position);
     }
-    return read(otherwise, frame, captured);
+    return readOperand(otherwise, frame, captured);
   });
 }
 
 export function testNode(
   slot: number,
-  match: Match,
+  match: Matcher,
   { then, otherwise }: { readonly then: Operand; readonly otherwise: Operand },
 ): Operand {
   const on = slotOperand(slot);
   return runOperand((frame, captured) =>
-    match(read(on, frame, captured), frame)
-      ? read(then, frame, captured)
-      : read(otherwise, frame, captured),
+    match(readOperand(on, frame, captured), frame)
+      ? readOperand(then, frame, captured)
+      : readOperand(otherwise, frame, captured),
   );
 }
 
 /** Tries subtrees in order until one returns something other than `pending`. */
-export function untilOne(
+export function firstResultNode(
   waysFor: (pending: Operand) => readonly Operand[],
   fail: Operand,
 ): Operand {
@@ -95,29 +105,31 @@ export function untilOne(
   const ways = waysFor(runOperand(() => pending));
   return runOperand((frame, captured) => {
     for (const way of ways) {
-      const result = read(way, frame, captured);
+      const result = readOperand(way, frame, captured);
       if (result !== pending) return result;
     }
-    return read(fail, frame, captured);
+    return readOperand(fail, frame, captured);
   });
 }
 
-export function truthNode(subject: Subject, yes: Operand, no: Operand): Operand {
+export function truthNode(subject: MatchSubject, yes: Operand, no: Operand): Operand {
   const { on, keep, condition } = subject;
   if (condition !== undefined) {
     return runOperand((frame, captured) =>
-      holds(condition, frame, captured) ? read(yes, frame, captured) : read(no, frame, captured),
+      evaluateCondition(condition, frame, captured)
+        ? readOperand(yes, frame, captured)
+        : readOperand(no, frame, captured),
     );
   }
   return runOperand((frame, captured) => {
-    const value = read(on, frame, captured);
+    const value = readOperand(on, frame, captured);
     if (keep !== undefined) frame[keep] = value;
-    return value === true ? read(yes, frame, captured) : read(no, frame, captured);
+    return value === true ? readOperand(yes, frame, captured) : readOperand(no, frame, captured);
   });
 }
 
 export function literalNode(
-  { on, keep }: Subject,
+  { on, keep }: MatchSubject,
   table: ReadonlyMap<Value, Operand>,
   other: Operand,
 ): Operand {
@@ -125,57 +137,59 @@ export function literalNode(
   if (only !== undefined && table.size === 1) {
     const [literal, next] = only;
     return runOperand((frame, captured) => {
-      const value = read(on, frame, captured);
+      const value = readOperand(on, frame, captured);
       if (keep !== undefined) frame[keep] = value;
-      return value === literal ? read(next, frame, captured) : read(other, frame, captured);
+      return value === literal
+        ? readOperand(next, frame, captured)
+        : readOperand(other, frame, captured);
     });
   }
   return runOperand((frame, captured) => {
-    const value = read(on, frame, captured);
+    const value = readOperand(on, frame, captured);
     if (keep !== undefined) frame[keep] = value;
-    return read(table.get(value) ?? other, frame, captured);
+    return readOperand(table.get(value) ?? other, frame, captured);
   });
 }
 
-export function tagNode(subject: Subject, table: readonly Case[]): Operand {
+export function tagNode(subject: MatchSubject, table: readonly Case[]): Operand {
   const [first, second] = table;
   if (first === undefined) throw new Error("a type without constructors has no values");
   if (second === undefined) return onlyNode(subject, first);
   return table.length === 2 ? eitherNode(subject, first, second) : tableNode(subject, table);
 }
 
-function onlyNode({ on, keep }: Subject, { loads, next }: Case): Operand {
+function onlyNode({ on, keep }: MatchSubject, { loads, next }: Case): Operand {
   return runOperand((frame, captured) => {
-    const value = read(on, frame, captured);
+    const value = readOperand(on, frame, captured);
     if (keep !== undefined) frame[keep] = value;
-    load(loads, dataOf(value), frame);
-    return read(next, frame, captured);
+    load(loads, asData(value), frame);
+    return readOperand(next, frame, captured);
   });
 }
 
-function eitherNode({ on, keep }: Subject, first: Case, second: Case): Operand {
+function eitherNode({ on, keep }: MatchSubject, first: Case, second: Case): Operand {
   return runOperand((frame, captured) => {
-    const value = read(on, frame, captured);
+    const value = readOperand(on, frame, captured);
     if (keep !== undefined) frame[keep] = value;
-    const data = dataOf(value);
+    const data = asData(value);
     if (data[0] === 0) {
       load(first.loads, data, frame);
-      return read(first.next, frame, captured);
+      return readOperand(first.next, frame, captured);
     }
     load(second.loads, data, frame);
-    return read(second.next, frame, captured);
+    return readOperand(second.next, frame, captured);
   });
 }
 
-function tableNode({ on, keep }: Subject, table: readonly Case[]): Operand {
+function tableNode({ on, keep }: MatchSubject, table: readonly Case[]): Operand {
   return runOperand((frame, captured) => {
-    const value = read(on, frame, captured);
+    const value = readOperand(on, frame, captured);
     if (keep !== undefined) frame[keep] = value;
-    const data = dataOf(value);
+    const data = asData(value);
     const found = table[data[0]];
     if (found === undefined) throw new Error(`no constructor ${data[0]}`);
     load(found.loads, data, frame);
-    return read(found.next, frame, captured);
+    return readOperand(found.next, frame, captured);
   });
 }
 
@@ -186,17 +200,22 @@ function load(loads: readonly Load[], data: Data, frame: Frame): void {
   }
 }
 
-export type Orders = {
+export type OrderBranches = {
   readonly onLess: Operand;
   readonly onEqual: Operand;
   readonly onGreater: Operand;
 };
 
-export function orderNode(comparison: Comparison, { onLess, onEqual, onGreater }: Orders): Operand {
+export function orderNode(
+  comparison: Comparison,
+  { onLess, onEqual, onGreater }: OrderBranches,
+): Operand {
   return runOperand((frame, captured) => {
-    const order = orderOf(comparison, frame, captured);
-    if (order < 0) return read(onLess, frame, captured);
-    return order > 0 ? read(onGreater, frame, captured) : read(onEqual, frame, captured);
+    const order = evaluateComparison(comparison, frame, captured);
+    if (order < 0) return readOperand(onLess, frame, captured);
+    return order > 0
+      ? readOperand(onGreater, frame, captured)
+      : readOperand(onEqual, frame, captured);
   });
 }
 
@@ -209,12 +228,12 @@ export function fillNode(
   if (first === undefined) return next;
   if (fills.length === 1) {
     return runOperand((frame, captured) => {
-      frame[first.slot] = read(first.operand, frame, captured);
-      return read(next, frame, captured);
+      frame[first.slot] = readOperand(first.operand, frame, captured);
+      return readOperand(next, frame, captured);
     });
   }
   return runOperand((frame, captured) => {
-    for (const { slot, operand } of fills) frame[slot] = read(operand, frame, captured);
-    return read(next, frame, captured);
+    for (const { slot, operand } of fills) frame[slot] = readOperand(operand, frame, captured);
+    return readOperand(next, frame, captured);
   });
 }

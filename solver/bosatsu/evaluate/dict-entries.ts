@@ -1,22 +1,22 @@
 import type { Opaque, Value } from "../tree/value.ts";
 import {
-  differences,
-  eachValue,
-  firstVersion,
-  noValues,
-  type Version,
-  valueAt,
+  type ArrayVersion,
+  createEmptyVersion,
+  createVersion,
+  diffVersions,
+  forEachValue,
+  getValueAt,
   withValue,
-} from "./versions.ts";
+} from "./persistent-array.ts";
 
 /**
  * The native storage of a Dict with String or Int keys: a hash map from keys to numbers, and a
  * persistent array of values. Access takes one lookup, where a search tree compares once per level.
  */
-export type Entries = Opaque & {
+export type DictEntries = Opaque & {
   readonly opaque: "entries of a Dict";
   readonly numbering: Numbering;
-  readonly values: Version;
+  readonly values: ArrayVersion;
 };
 
 /** A comparator: returns a negative number, zero or a positive number. */
@@ -30,7 +30,7 @@ type Numbering = {
   readonly order: KeyOrder;
   readonly numbers: Map<Value, number>;
   readonly keys: Value[];
-  /** At this many keys, `renumbered` checks how many are still in use. */
+  /** At this many keys, `compactNumbering` checks how many are still in use. */
   limit: number;
   /** The sorted position of each key, valid until a key is added. */
   ranks: readonly number[];
@@ -45,19 +45,19 @@ export type DictWatcher = {
   readonly listed: () => void;
 };
 
-const limitAtFirst = 64;
+const initialLimit = 64;
 
-export function noEntries(order: KeyOrder): Entries {
-  const numbering = { order, numbers: new Map(), keys: [], limit: limitAtFirst, ranks: [] };
-  return entriesOf(numbering, noValues());
+export function createEmptyEntries(order: KeyOrder): DictEntries {
+  const numbering = { order, numbers: new Map(), keys: [], limit: initialLimit, ranks: [] };
+  return createEntries(numbering, createEmptyVersion());
 }
 
 /** Returns a builder that adds many entries without copying. */
-export function gatherEntries(order: KeyOrder): {
+export function createEntriesBuilder(order: KeyOrder): {
   /** Adds an entry and returns true, or returns false if the key is present. */
   readonly add: (key: Value, value: Value) => boolean;
   /** The entries so far; nothing may be added afterwards. */
-  readonly gathered: () => Entries;
+  readonly gathered: () => DictEntries;
 } {
   const numbers = new Map<Value, number>();
   const keys: Value[] = [];
@@ -71,78 +71,82 @@ export function gatherEntries(order: KeyOrder): {
       return true;
     },
     gathered: () => {
-      const limit = Math.max(limitAtFirst, keys.length * 2);
-      return entriesOf({ order, numbers, keys, limit, ranks: [] }, firstVersion(values));
+      const limit = Math.max(initialLimit, keys.length * 2);
+      return createEntries({ order, numbers, keys, limit, ranks: [] }, createVersion(values));
     },
   };
 }
 
-function entriesOf(numbering: Numbering, values: Version): Entries {
+function createEntries(numbering: Numbering, values: ArrayVersion): DictEntries {
   return { opaque: "entries of a Dict", numbering, values };
 }
 
-export function isEntries(value: Value): value is Entries {
+export function isEntries(value: Value): value is DictEntries {
   return typeof value === "object" && "opaque" in value && value.opaque === "entries of a Dict";
 }
 
-export function entryOf({ numbering, values }: Entries, key: Value): Value | undefined {
+export function getEntry({ numbering, values }: DictEntries, key: Value): Value | undefined {
   const number = numbering.numbers.get(key);
-  return number === undefined ? undefined : valueAt(values, number);
+  return number === undefined ? undefined : getValueAt(values, number);
 }
 
-export function withEntry(entries: Entries, key: Value, value: Value): Entries {
+export function withEntry(entries: DictEntries, key: Value, value: Value): DictEntries {
   const { numbering, values } = entries;
   const number = numbering.numbers.get(key);
-  if (number !== undefined) return entriesOf(numbering, withValue(values, number, value));
-  if (numbering.keys.length >= numbering.limit) return withEntry(renumbered(entries), key, value);
+  if (number !== undefined) return createEntries(numbering, withValue(values, number, value));
+  if (numbering.keys.length >= numbering.limit)
+    return withEntry(compactNumbering(entries), key, value);
   const next = numbering.keys.length;
   numbering.numbers.set(key, next);
   numbering.keys.push(key);
-  return entriesOf(numbering, withValue(values, next, value));
+  return createEntries(numbering, withValue(values, next, value));
 }
 
-export function withoutEntry(entries: Entries, key: Value): Entries {
+export function withoutEntry(entries: DictEntries, key: Value): DictEntries {
   const { numbering, values } = entries;
   const number = numbering.numbers.get(key);
-  if (number === undefined || valueAt(values, number) === undefined) return entries;
-  return entriesOf(numbering, withValue(values, number, undefined));
+  if (number === undefined || getValueAt(values, number) === undefined) return entries;
+  return createEntries(numbering, withValue(values, number, undefined));
 }
 
 /** Renumbers the entries if most numbered keys were removed, so that those can be freed. */
-function renumbered(entries: Entries): Entries {
+function compactNumbering(entries: DictEntries): DictEntries {
   const { numbering, values } = entries;
   numbering.limit *= 2;
-  const kept: [Value, Value][] = [];
-  eachValue(values, (number, value) => kept.push([keyAt(numbering, number), value]));
-  if (kept.length * 2 > numbering.keys.length) return entries;
-  let fresh = noEntries(numbering.order);
-  fresh.numbering.limit = Math.max(limitAtFirst, kept.length * 2);
+  const liveEntries: [Value, Value][] = [];
+  forEachValue(values, (number, value) => liveEntries.push([getKey(numbering, number), value]));
+  if (liveEntries.length * 2 > numbering.keys.length) return entries;
+  let fresh = createEmptyEntries(numbering.order);
+  fresh.numbering.limit = Math.max(initialLimit, liveEntries.length * 2);
   fresh.numbering.watcher = numbering.watcher;
-  for (const [key, value] of kept) fresh = withEntry(fresh, key, value);
+  for (const [key, value] of liveEntries) fresh = withEntry(fresh, key, value);
   return fresh;
 }
 
-export function countOf({ values }: Entries): number {
+export function countEntries({ values }: DictEntries): number {
   let count = 0;
-  eachValue(values, () => {
+  forEachValue(values, () => {
     count += 1;
   });
   return count;
 }
 
 /** Returns all entries, in the order of the keys. */
-export function inOrder({ numbering, values }: Entries): readonly (readonly [key: Value, Value])[] {
-  const ranks = ranksOf(numbering);
+export function getSortedEntries({
+  numbering,
+  values,
+}: DictEntries): readonly (readonly [key: Value, Value])[] {
+  const ranks = getRanks(numbering);
   const ranked = ranks.map((): readonly [Value, Value] | undefined => undefined);
-  eachValue(values, (number, value) => {
+  forEachValue(values, (number, value) => {
     const rank = ranks[number];
     if (rank === undefined) throw new RangeError(`the number ${number} has no rank`);
-    ranked[rank] = [keyAt(numbering, number), value];
+    ranked[rank] = [getKey(numbering, number), value];
   });
   return ranked.filter((entry) => entry !== undefined);
 }
 
-function ranksOf(numbering: Numbering): readonly number[] {
+function getRanks(numbering: Numbering): readonly number[] {
   const { keys, order } = numbering;
   if (numbering.ranks.length !== keys.length) {
     const sorted = keys.map((key, number) => ({ key, number }));
@@ -154,19 +158,19 @@ function ranksOf(numbering: Numbering): readonly number[] {
   return numbering.ranks;
 }
 
-/** Tells whether both have the same keys, with values that are equal by `isSame`. */
+/** Returns whether both have the same keys, with values that are equal by `isSame`. */
 export function isSameEntries(
-  left: Entries,
-  right: Entries,
+  left: DictEntries,
+  right: DictEntries,
   isSame: (left: Value, right: Value) => boolean,
 ): boolean {
   const isSameValue = (one: Value | undefined, other: Value | undefined): boolean =>
     one !== undefined && other !== undefined && isSame(one, other);
   if (left.numbering === right.numbering) {
-    const changed = differences(left.values, right.values);
+    const changed = diffVersions(left.values, right.values);
     return changed.every(({ before, after }) => isSameValue(before, after));
   }
-  const [all, others] = [inOrder(left), inOrder(right)];
+  const [all, others] = [getSortedEntries(left), getSortedEntries(right)];
   return (
     all.length === others.length &&
     all.every(([key, value], at) => others[at]?.[0] === key && isSameValue(value, others[at]?.[1]))
@@ -177,19 +181,19 @@ export function isSameEntries(
  * Returns the keys whose values are not identical, each with its new value. Returns `undefined` unless
  * both share a numbering.
  */
-export function changesBetween(
-  before: Entries,
-  after: Entries,
+export function diffEntries(
+  before: DictEntries,
+  after: DictEntries,
 ): readonly (readonly [key: Value, after: Value | undefined])[] | undefined {
   const { numbering } = after;
   if (before.numbering !== numbering) return undefined;
-  return differences(before.values, after.values).map((changed) => [
-    keyAt(numbering, changed.number),
+  return diffVersions(before.values, after.values).map((changed) => [
+    getKey(numbering, changed.number),
     changed.after,
   ]);
 }
 
-function keyAt({ keys }: Numbering, number: number): Value {
+function getKey({ keys }: Numbering, number: number): Value {
   const key = keys[number];
   if (key === undefined) throw new RangeError(`no key has the number ${number}`);
   return key;

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are Bosatsu's interpolations.
 import { describe, expect, test } from "vitest";
-import { results } from "../run.testing.ts";
+import { evaluateExpressions } from "../run.testing.ts";
 
 const declarations = `
 operator + = add
@@ -231,15 +231,15 @@ describe("patterns", () => {
   check("def even(n: Int) -> Bool: n.mod_Int(2).eq_Int(0)", patterns, asMatch);
 });
 
-/** Both ways to run have to give what the row says. */
+/** Checks that both evaluators produce the row's expected value. */
 function check(
   before: string,
   rows: readonly (readonly [string, string])[],
   expressionOf: (row: string) => string,
 ): void {
   const expressions = rows.map(([row]) => expressionOf(row));
-  const fast = results(before, expressions);
-  const deep = results(before, expressions, { deep: true });
+  const fast = evaluateExpressions(before, expressions);
+  const deep = evaluateExpressions(before, expressions, { deep: true });
   const cases = rows.map(([row, expected], at) => ({ row, expected, at }));
   test.for(cases)("$row -> $expected", ({ expected, at }) => {
     expect(fast[at]).toBe(expected);

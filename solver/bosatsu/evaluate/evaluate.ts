@@ -3,22 +3,22 @@ import type { GlobalRef, TopLevel } from "../tree/core.ts";
 import { withoutTypes } from "../tree/expr-children.ts";
 import { predef } from "../tree/type.ts";
 import type { External, Externals, Fn, Value } from "../tree/value.ts";
-import { type Cell, type Code, frameOf, nothingCaptured } from "./code.ts";
-import { type Constructors, constructorsOf } from "./constructors.ts";
-import { inlinable } from "./inline.ts";
+import { type Code, createFrameWith, type GlobalCell, nothingCaptured } from "./code.ts";
+import { type Constructors, indexConstructors } from "./constructors.ts";
+import { asInlinable } from "./inline.ts";
 import { asLimit, EvaluationLimit, isStackOverflow } from "./limit.ts";
 import { callDeep, forceDeep } from "./machine.ts";
-import { type Meter, type MeterOptions, meterOf } from "./meter.ts";
+import { createMeter, type MeterOptions, type StepMeter } from "./meter.ts";
 import { isNativeDict, nativeDict } from "./native-dict.ts";
-import type { Notes } from "./notes.ts";
 import { resumableFn } from "./resumable.ts";
 import {
   type CallableExternal,
   type Global,
   type Inlined,
-  type Surroundings,
+  type ProgramContext,
   translate,
 } from "./translate.ts";
+import type { ValueHooks } from "./value-hooks.ts";
 
 /** A program that is ready to run. Both functions may throw `EvaluationLimit`. */
 export type Evaluation = {
@@ -36,23 +36,23 @@ export type EvaluateOptions = {
   readonly tasksMax?: number;
   /** Runs on the machine's stack from the start, without trying JavaScript's first. */
   readonly deep?: boolean | undefined;
-  readonly notes?: Notes | undefined;
+  readonly notes?: ValueHooks | undefined;
 } & MeterOptions;
 
 const tasksMaxDefault = 4_000_000;
 
 /**
- * Makes a checked program ready to run. Packages stand in dependency order, the library included.
- * Throws when a host value is missing that a package declares as external.
+ * Prepares a checked program to run. The packages must be in dependency order, including the library. Throws if the
+ * host lacks a value that a package declares as external.
  */
 export function evaluate(
   packages: readonly CheckedPackage[],
   externals: Externals,
   { tasksMax = tasksMaxDefault, deep = false, notes, ...options }: EvaluateOptions = {},
 ): Evaluation {
-  const meter = meterOf(options);
+  const meter = createMeter(options);
   const program = load(packages, externals, { meter, notes });
-  const limits = limiter(meter);
+  const limits = createLimiter(meter);
   return {
     value: (packageName, name) =>
       entryValue(lookUp(program, { package: packageName, name }), (cell) => {
@@ -83,15 +83,15 @@ function load(
   externals: Externals,
   watching: Pick<Program, "meter" | "notes">,
 ): Program {
-  refuseMissing(packages, externals);
+  assertExternalsPresent(packages, externals);
   const program: Program = {
     globals: new Map(packages.map(({ resolved }) => [resolved.name, new Map()])),
-    constructors: constructorsOf(packages),
+    constructors: indexConstructors(packages),
     ...watching,
   };
   for (const { resolved } of packages) {
     for (const value of resolved.values) {
-      const global = globalOf(value, { program, externals, package: resolved });
+      const global = createGlobalEntry(value, { program, externals, package: resolved });
       if (global !== undefined) program.globals.get(resolved.name)?.set(value.name, global);
     }
   }
@@ -101,20 +101,20 @@ function load(
 type Program = {
   readonly globals: ReadonlyMap<string, Map<string, Entry>>;
   readonly constructors: Constructors;
-  readonly meter: Meter | undefined;
-  readonly notes: Notes | undefined;
+  readonly meter: StepMeter | undefined;
+  readonly notes: ValueHooks | undefined;
 };
 
-type Entry = Global & { readonly cell?: Cell };
+type Entry = Global & { readonly cell?: GlobalCell };
 
-function refuseMissing(packages: readonly CheckedPackage[], externals: Externals): void {
-  const missing = missingExternals(packages, externals);
+function assertExternalsPresent(packages: readonly CheckedPackage[], externals: Externals): void {
+  const missing = findMissingExternals(packages, externals);
   if (missing.length > 0)
     throw new Error(`no implementation is available for the external ${missing.join(", ")}`);
 }
 
 /** Returns the declared externals that the host does not supply, as `Package::name`. */
-export function missingExternals(
+export function findMissingExternals(
   packages: readonly CheckedPackage[],
   externals: Externals,
 ): readonly string[] {
@@ -125,18 +125,18 @@ export function missingExternals(
   );
 }
 
-type Home = {
+type PackageContext = {
   readonly program: Program;
   readonly externals: Externals;
   readonly package: CheckedPackage["resolved"];
 };
 
 /** Returns the entry of a top-level value. An alias shares the entry of its original. */
-function globalOf(value: TopLevel, home: Home): Entry | undefined {
-  const { program, externals } = home;
+function createGlobalEntry(value: TopLevel, owner: PackageContext): Entry | undefined {
+  const { program, externals } = owner;
   if (value.tag === "external") {
-    const external = externals.get(home.package.name)?.get(value.name);
-    return external && { tag: "external", external: callable(external) };
+    const external = externals.get(owner.package.name)?.get(value.name);
+    return external && { tag: "external", external: toCallable(external) };
   }
   if (value.broken) return undefined;
   const inner = withoutTypes(value.value);
@@ -144,19 +144,24 @@ function globalOf(value: TopLevel, home: Home): Entry | undefined {
     const same = lookUp(program, inner);
     if (same.tag === "value" || same.external.tag === "plain") return same;
   }
-  const surroundings = surroundingsOf(home);
-  const cell = newCell(value, { home, surroundings });
+  const context = createTranslationContext(owner);
+  const cell = newCell(value, { home: owner, surroundings: context });
   const code = cellCode(cell, inner.tag === "lambda");
-  return { tag: "value", cell, code, inlined: inlining(value, { home, surroundings }) };
+  return {
+    tag: "value",
+    cell,
+    code,
+    inlined: createInliner(value, { home: owner, surroundings: context }),
+  };
 }
 
-function callable(external: External): CallableExternal {
+function toCallable(external: External): CallableExternal {
   return external.tag === "resumable"
     ? { tag: "plain", value: resumableFn(external.start) }
     : external;
 }
 
-function surroundingsOf({ program, package: { path } }: Home): Surroundings {
+function createTranslationContext({ program, package: { path } }: PackageContext): ProgramContext {
   return {
     path,
     constructors: program.constructors,
@@ -166,30 +171,36 @@ function surroundingsOf({ program, package: { path } }: Home): Surroundings {
   };
 }
 
-type Where = { readonly home: Home; readonly surroundings: Surroundings };
+type DefinitionContext = { readonly home: PackageContext; readonly surroundings: ProgramContext };
 type Defined = Extract<TopLevel, { tag: "value" }>;
 
 /** Returns a function that decides on first use whether a value can be inlined. */
-function inlining(value: Defined, { home, surroundings }: Where): () => Inlined | undefined {
+function createInliner(
+  value: Defined,
+  { home: owner, surroundings: context }: DefinitionContext,
+): () => Inlined | undefined {
   let known: { readonly inlined: Inlined | undefined } | undefined;
   return () => {
     if (known === undefined) {
-      const isNative = home.package.name === predef && isNativeDict(value.name);
-      const found = isNative ? undefined : inlinable(value);
-      known = { inlined: found && { ...found, surroundings } };
+      const isNative = owner.package.name === predef && isNativeDict(value.name);
+      const found = isNative ? undefined : asInlinable(value);
+      known = { inlined: found && { ...found, programContext: context } };
     }
     return known.inlined;
   };
 }
 
-function newCell(value: Defined, { home, surroundings }: Where): Cell {
-  const name = { package: home.package.name, name: value.name };
-  let translation: ReturnType<Cell["translation"]> | undefined;
+function newCell(
+  value: Defined,
+  { home: owner, surroundings: context }: DefinitionContext,
+): GlobalCell {
+  const name = { package: owner.package.name, name: value.name };
+  let translation: ReturnType<GlobalCell["translation"]> | undefined;
   return {
     ...name,
     value: undefined,
     translation: () => {
-      translation ??= translate(value.value, value.recursive ? name : undefined, surroundings);
+      translation ??= translate(value.value, value.recursive ? name : undefined, context);
       return translation;
     },
   };
@@ -199,23 +210,28 @@ function newCell(value: Defined, { home, surroundings }: Where): Cell {
  * Returns code that reads a top-level value. For a function that is simple, since creating one runs
  * nothing.
  */
-function cellCode(cell: Cell, isFunction: boolean): Code {
+function cellCode(cell: GlobalCell, isFunction: boolean): Code {
   const run = () => cell.value ?? force(cell);
   if (!isFunction) return { tag: "global", cell, run };
   return { tag: "simple", run, leaf: { from: "cell", cell } };
 }
 
-function force(cell: Cell): Value {
+function force(cell: GlobalCell): Value {
   const { code, frameSize } = cell.translation();
-  const made = code.run(frameOf(frameSize, []), nothingCaptured);
-  const value = nativeIn(cell, made) ?? made;
+  const evaluatedValue = code.run(createFrameWith(frameSize, []), nothingCaptured);
+  const value = findNativeVersion(cell, evaluatedValue) ?? evaluatedValue;
   cell.value = value;
   return value;
 }
 
 /** Returns the faster native version of a Predef function, if there is one. */
-function nativeIn({ package: home, name }: Cell, made: Value): Value | undefined {
-  return home === predef && typeof made === "function" ? nativeDict(name, made) : undefined;
+function findNativeVersion(
+  { package: owner, name }: GlobalCell,
+  evaluatedValue: Value,
+): Value | undefined {
+  return owner === predef && typeof evaluatedValue === "function"
+    ? nativeDict(name, evaluatedValue)
+    : undefined;
 }
 
 function lookUp(program: Program, ref: GlobalRef): Entry {
@@ -224,7 +240,7 @@ function lookUp(program: Program, ref: GlobalRef): Entry {
   return found;
 }
 
-function entryValue(entry: Entry, forceCell: (cell: Cell) => Value): Value {
+function entryValue(entry: Entry, forceCell: (cell: GlobalCell) => Value): Value {
   if (entry.tag === "external") {
     if (entry.external.tag === "plain") return entry.external.value;
     throw new Error("an external that wants to know its place has no value without one");
@@ -246,7 +262,7 @@ type Limits = {
  * in a nested run, the outer run must start over. A successful run allocates no closure here, because
  * hosts call small functions very often.
  */
-function limiter(meter: Meter | undefined): Limits {
+function createLimiter(meter: StepMeter | undefined): Limits {
   let running = 0;
   // The steps of a nested run count toward the outer one.
   const restart = () => {

@@ -1,7 +1,7 @@
 import type { Fn } from "../tree/value.ts";
 import type { Operand, Run } from "./code.ts";
 import { add, compare, equalInt, modulo, multiply, subtract } from "./int.ts";
-import { read } from "./operand.ts";
+import { readOperand } from "./operand.ts";
 
 type Fuse = (left: Operand, right: Operand) => Run;
 
@@ -10,26 +10,35 @@ type Fuse = (left: Operand, right: Operand) => Run;
  * it where a call through a variable would stay a call.
  */
 const fuses: ReadonlyMap<Fn, Fuse> = new Map<Fn, Fuse>([
-  [add, (a, b) => (frame, captured) => add(read(a, frame, captured), read(b, frame, captured))],
+  [
+    add,
+    (a, b) => (frame, captured) =>
+      add(readOperand(a, frame, captured), readOperand(b, frame, captured)),
+  ],
   [
     subtract,
-    (a, b) => (frame, captured) => subtract(read(a, frame, captured), read(b, frame, captured)),
+    (a, b) => (frame, captured) =>
+      subtract(readOperand(a, frame, captured), readOperand(b, frame, captured)),
   ],
   [
     multiply,
-    (a, b) => (frame, captured) => multiply(read(a, frame, captured), read(b, frame, captured)),
+    (a, b) => (frame, captured) =>
+      multiply(readOperand(a, frame, captured), readOperand(b, frame, captured)),
   ],
   [
     modulo,
-    (a, b) => (frame, captured) => modulo(read(a, frame, captured), read(b, frame, captured)),
+    (a, b) => (frame, captured) =>
+      modulo(readOperand(a, frame, captured), readOperand(b, frame, captured)),
   ],
   [
     compare,
-    (a, b) => (frame, captured) => compare(read(a, frame, captured), read(b, frame, captured)),
+    (a, b) => (frame, captured) =>
+      compare(readOperand(a, frame, captured), readOperand(b, frame, captured)),
   ],
   [
     equalInt,
-    (a, b) => (frame, captured) => equalInt(read(a, frame, captured), read(b, frame, captured)),
+    (a, b) => (frame, captured) =>
+      equalInt(readOperand(a, frame, captured), readOperand(b, frame, captured)),
   ],
 ]);
 

@@ -1,5 +1,5 @@
 import type { ExprOf, TopLevel } from "../tree/core.ts";
-import { expressionsIn, withoutTypes } from "../tree/expr-children.ts";
+import { listExpressions, withoutTypes } from "../tree/expr-children.ts";
 
 /** A top-level function that is short enough to inline. */
 export type Inlinable = {
@@ -18,10 +18,10 @@ export const inlinedMax = 600;
 export const slotsMax = 16;
 
 /** Returns a value's lambda if it can be inlined: it must be short and not recursive. */
-export function inlinable(value: TopLevel): Inlinable | undefined {
+export function asInlinable(value: TopLevel): Inlinable | undefined {
   if (value.tag === "external" || value.recursive) return undefined;
   const lambda = withoutTypes(value.value);
   if (lambda.tag !== "lambda") return undefined;
-  const size = expressionsIn(lambda).length;
+  const size = listExpressions(lambda).length;
   return size > sizeMax ? undefined : { lambda, size };
 }

@@ -1,8 +1,8 @@
 import { type Data, none, some, type Value } from "../tree/value.ts";
 
 /**
- * Whole numbers of any size: a `number` while it is a safe integer, else a `bigint`, never `-0`. Each
- * number has exactly one form, so that `===` is equality.
+ * An integer of any size: a `number` if it is a safe integer, otherwise a `bigint`, and never `-0`. Each integer has
+ * exactly one representation, so `===` is equality.
  */
 
 export type Int = number | bigint;
@@ -25,12 +25,9 @@ export function toBigInt(value: Value): bigint {
   throw new Error(`not an Int: ${String(value)}`);
 }
 
-/**
- * Tells whether a whole number is exact. Faster than `Number.isSafeInteger`, which also tests
- * wholeness.
- */
-export function isSafe(whole: number): boolean {
-  return whole <= Number.MAX_SAFE_INTEGER && whole >= Number.MIN_SAFE_INTEGER;
+/** Returns whether an integer is exact. Faster than `Number.isSafeInteger`, which also tests integrality. */
+export function isSafe(integer: number): boolean {
+  return integer <= Number.MAX_SAFE_INTEGER && integer >= Number.MIN_SAFE_INTEGER;
 }
 
 export function add(left: Value, right: Value): Int {
@@ -161,6 +158,6 @@ export function populationCount(value: Value): Value {
 }
 
 /** Parses decimal digits after an optional sign, nothing else. */
-export function fromText(text: string): Value {
+export function parseInteger(text: string): Value {
   return /^[+-]?[0-9]+$/.test(text) ? some(fromBigInt(BigInt(text))) : none;
 }

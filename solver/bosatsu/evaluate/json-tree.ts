@@ -20,7 +20,7 @@ export type JsonProblem = {
 };
 
 /** Appends one key or index to a JSON pointer. */
-export function below(pointer: string, step: string | number): string {
+export function appendPointer(pointer: string, step: string | number): string {
   return `${pointer}/${String(step).replaceAll("~", "~0").replaceAll("/", "~1")}`;
 }
 
@@ -29,7 +29,7 @@ export function isTreeArray(json: JsonTree): json is readonly JsonTree[] {
 }
 
 /** Names the type of a JSON value, for messages. */
-export function kindOf(json: JsonTree): string {
+export function describeJsonType(json: JsonTree): string {
   if (json === null) return "null";
   if (isTreeArray(json)) return "an array";
   if (json instanceof Map) return "an object";

@@ -3,7 +3,7 @@ export class EvaluationLimit extends Error {
   override readonly name = "EvaluationLimit";
 }
 
-/** Tells whether an error is a stack overflow. Firefox throws `InternalError` for that. */
+/** Returns whether an error is a stack overflow. Firefox throws `InternalError` for that. */
 export function isStackOverflow(thrown: unknown): boolean {
   if (!(thrown instanceof Error)) return false;
   if (thrown instanceof RangeError) return /call stack/i.test(thrown.message);

@@ -4,19 +4,19 @@ import {
   again,
   asFn,
   type Captured,
-  type Cell,
   type Closure,
   type Code,
+  type CodePart,
+  createFrameWith,
   type Frame,
-  frameOf,
+  type GlobalCell,
   isClosure,
   type Lambda,
   newFrame,
   nothingCaptured,
-  type Part,
 } from "./code.ts";
 import { EvaluationLimit } from "./limit.ts";
-import { read } from "./operand.ts";
+import { readOperand } from "./operand.ts";
 import { isResumable } from "./resumable.ts";
 
 // The fallback interpreter for code that overflows JavaScript's stack. It keeps an explicit stack and
@@ -24,7 +24,7 @@ import { isResumable } from "./resumable.ts";
 // something has to wait.
 
 /** Evaluates a top-level value on the machine. */
-export function forceDeep(cell: Cell, tasksMax: number): Value {
+export function forceDeep(cell: GlobalCell, tasksMax: number): Value {
   const machine = newMachine(tasksMax);
   force(machine, cell);
   return run(machine);
@@ -40,19 +40,19 @@ type Coded<Tag> = Extract<Code, { tag: Tag }>;
 
 /** A continuation: what to do with the value being computed. */
 type Task =
-  | { readonly tag: "store"; readonly cell: Cell }
+  | { readonly tag: "store"; readonly cell: GlobalCell }
   | { readonly tag: "host"; readonly resumption: Resumption }
-  | WaitingCode;
+  | SuspendedCode;
 
-type WaitingCode =
-  | Waiting<"callee", Coded<"apply">, undefined>
-  | Waiting<"part", Coded<"apply" | "combine" | "again">, Values>
-  | Waiting<"step", Coded<"block">, undefined>
-  | Waiting<"scrutinee", Coded<"match">, undefined>
-  | Waiting<"guard", Coded<"match">, Tried>;
+type SuspendedCode =
+  | SuspendedNode<"callee", Coded<"apply">, undefined>
+  | SuspendedNode<"part", Coded<"apply" | "combine" | "again">, Values>
+  | SuspendedNode<"step", Coded<"block">, undefined>
+  | SuspendedNode<"scrutinee", Coded<"match">, undefined>
+  | SuspendedNode<"guard", Coded<"match">, MatchAttempt>;
 
 /** Code that waits for the value of its piece number `at`. All have one shape, which is quicker to read. */
-type Waiting<Tag, Of, Held> = {
+type SuspendedNode<Tag, Of, Held> = {
   readonly tag: Tag;
   readonly code: Of;
   readonly frame: Frame;
@@ -65,7 +65,7 @@ type Waiting<Tag, Of, Held> = {
 type Values = { readonly fn: Fn | undefined; readonly values: Frame };
 
 /** The value that is matched, and the last solution of a search in it. */
-type Tried = { readonly value: Value; readonly found: Value | undefined };
+type MatchAttempt = { readonly value: Value; readonly found: Value | undefined };
 
 /** Either about to run `next`, or, without one, holding the `value` that the last task waits for. */
 type Machine = {
@@ -107,7 +107,7 @@ function goTo(machine: Machine, code: Code, frame: Frame, captured: Captured): v
   machine.captured = captured;
 }
 
-function give(machine: Machine, value: Value): void {
+function returnValue(machine: Machine, value: Value): void {
   machine.next = undefined;
   machine.value = value;
 }
@@ -124,24 +124,26 @@ function enter(machine: Machine, code: Code): void {
   const { frame, captured } = machine;
   switch (code.tag) {
     case "match":
-      if (code.turn !== undefined) endTurn(machine, code.turn.lambda, code.run(frame, captured));
+      if (code.turn !== undefined)
+        finishIteration(machine, code.turn.lambda, code.run(frame, captured));
       else enterMatch(machine, code);
       break;
     case "apply":
       enterApply(machine, code);
       break;
     case "simple":
-      give(machine, code.run(frame, captured));
+      returnValue(machine, code.run(frame, captured));
       break;
     case "again":
-      if (code.turn !== undefined) endTurn(machine, code.lambda, code.run(frame, captured));
-      else parts(machine, code, 0, { fn: undefined, values: newFrame(code.parts.length) });
+      if (code.turn !== undefined) finishIteration(machine, code.lambda, code.run(frame, captured));
+      else evaluateParts(machine, code, 0, { fn: undefined, values: newFrame(code.parts.length) });
       break;
     case "combine":
-      parts(machine, code, 0, { fn: undefined, values: exactly(code.parts.length) });
+      evaluateParts(machine, code, 0, { fn: undefined, values: allocateExact(code.parts.length) });
       break;
     case "block":
-      if (code.turn !== undefined) endTurn(machine, code.turn.lambda, code.run(frame, captured));
+      if (code.turn !== undefined)
+        finishIteration(machine, code.turn.lambda, code.run(frame, captured));
       else steps(machine, code, 0);
       break;
     case "global":
@@ -152,7 +154,7 @@ function enter(machine: Machine, code: Code): void {
 
 function enterMatch(machine: Machine, code: Coded<"match">): void {
   const { frame, captured } = machine;
-  const value = atHand(code.scrutinee, frame, captured);
+  const value = tryGetValue(code.scrutinee, frame, captured);
   if (value !== undefined) {
     branch(machine, code, 0, { value, found: undefined });
   } else {
@@ -163,7 +165,7 @@ function enterMatch(machine: Machine, code: Coded<"match">): void {
 
 function enterApply(machine: Machine, code: Coded<"apply">): void {
   const { frame, captured } = machine;
-  const fn = atHand(code.fn, frame, captured);
+  const fn = tryGetValue(code.fn, frame, captured);
   if (fn !== undefined) {
     apply(machine, code, asFn(fn));
   } else {
@@ -178,27 +180,27 @@ function resume(machine: Machine, task: Task): void {
   else resumeCode(machine, task);
 }
 
-function resumeCode(machine: Machine, task: WaitingCode): void {
+function resumeCode(machine: Machine, task: SuspendedCode): void {
   const { value } = machine;
   machine.frame = task.frame;
   machine.captured = task.captured;
   switch (task.tag) {
     case "part":
       task.held.values[task.at] = value;
-      parts(machine, task.code, task.at + 1, task.held);
+      evaluateParts(machine, task.code, task.at + 1, task.held);
       break;
     case "callee":
       apply(machine, task.code, asFn(value));
       break;
     case "step":
-      task.frame[pieceAt(task.code.steps, task.at).slot] = value;
+      task.frame[getPiece(task.code.steps, task.at).slot] = value;
       steps(machine, task.code, task.at + 1);
       break;
     case "scrutinee":
       branch(machine, task.code, 0, { value, found: undefined });
       break;
     case "guard": {
-      const { body, search } = pieceAt(task.code.branches, task.at);
+      const { body, search } = getPiece(task.code.branches, task.at);
       if (value === true) machine.next = body;
       else branch(machine, task.code, search === undefined ? task.at + 1 : task.at, task.held);
       break;
@@ -207,28 +209,32 @@ function resumeCode(machine: Machine, task: WaitingCode): void {
 }
 
 /** Returns the value of a part that is simple or known already. */
-function atHand({ operand, cell }: Part, frame: Frame, captured: Captured): Value | undefined {
-  return operand === undefined ? cell?.value : read(operand, frame, captured);
+function tryGetValue(
+  { operand, cell }: CodePart,
+  frame: Frame,
+  captured: Captured,
+): Value | undefined {
+  return operand === undefined ? cell?.value : readOperand(operand, frame, captured);
 }
 
-function force(machine: Machine, cell: Cell): void {
+function force(machine: Machine, cell: GlobalCell): void {
   if (cell.value !== undefined) {
-    give(machine, cell.value);
+    returnValue(machine, cell.value);
   } else {
     const { code, frameSize } = cell.translation();
     push(machine, { tag: "store", cell });
-    goTo(machine, code, frameOf(frameSize, []), nothingCaptured);
+    goTo(machine, code, createFrameWith(frameSize, []), nothingCaptured);
   }
 }
 
 function call(machine: Machine, fn: Fn, args: readonly Value[]): void {
   if (isClosure(fn)) {
-    enterClosure(machine, fn, frameOf(fn.closure.lambda.frameSize, args));
+    enterClosure(machine, fn, createFrameWith(fn.closure.lambda.frameSize, args));
   } else if (isResumable(fn)) {
     const resumption = fn.start(...args);
     hostStep(machine, { tag: "host", resumption }, resumption.next());
   } else {
-    give(machine, fn(...args));
+    returnValue(machine, fn(...args));
   }
 }
 
@@ -242,7 +248,7 @@ function enterClosure(machine: Machine, { closure }: Closure, frame: Frame): voi
 /** Returns a native function's result, or makes the call that it waits for. */
 function hostStep(machine: Machine, task: Task, step: IteratorResult<PendingCall, Value>): void {
   if (step.done === true) {
-    give(machine, step.value);
+    returnValue(machine, step.value);
   } else {
     push(machine, task);
     call(machine, step.value.fn, step.value.args);
@@ -250,12 +256,14 @@ function hostStep(machine: Machine, task: Task, step: IteratorResult<PendingCall
 }
 
 function apply(machine: Machine, code: Coded<"apply">, fn: Fn): void {
-  const values = isClosure(fn) ? newFrame(fn.closure.lambda.frameSize) : exactly(code.parts.length);
-  parts(machine, code, 0, { fn, values });
+  const values = isClosure(fn)
+    ? newFrame(fn.closure.lambda.frameSize)
+    : allocateExact(code.parts.length);
+  evaluateParts(machine, code, 0, { fn, values });
 }
 
 /** Evaluates the parts from `from` on, then applies or combines them. */
-function parts(
+function evaluateParts(
   machine: Machine,
   code: Coded<"apply" | "combine" | "again">,
   from: number,
@@ -265,8 +273,8 @@ function parts(
   const { fn, values } = held;
   const all = code.parts;
   for (let at = from; at < all.length; at += 1) {
-    const part = pieceAt(all, at);
-    const value = atHand(part, frame, captured);
+    const part = getPiece(all, at);
+    const value = tryGetValue(part, frame, captured);
     if (value === undefined) {
       push(machine, { tag: "part", code, frame, captured, at, held });
       machine.next = part.code;
@@ -276,19 +284,19 @@ function parts(
   }
   if (fn !== undefined) {
     if (isClosure(fn)) enterClosure(machine, fn, values);
-    else call(machine, fn, whole(values));
+    else call(machine, fn, asFilled(values));
   } else if (code.tag === "combine") {
-    give(machine, code.combine(whole(values)));
+    returnValue(machine, code.combine(asFilled(values)));
   } else if (code.tag === "again") {
-    for (let at = 0; at < all.length; at += 1) frame[pieceAt(code.slots, at)] = values[at];
-    endTurn(machine, code.lambda, again);
+    for (let at = 0; at < all.length; at += 1) frame[getPiece(code.slots, at)] = values[at];
+    finishIteration(machine, code.lambda, again);
   }
 }
 
-/** Gives a function's result, or after `again` starts its body anew on the running frame. */
-function endTurn(machine: Machine, lambda: Lambda, result: Value): void {
+/** Returns a function's result, or restarts its body on the current frame after `again`. */
+function finishIteration(machine: Machine, lambda: Lambda, result: Value): void {
   if (result !== again) {
-    give(machine, result);
+    returnValue(machine, result);
   } else {
     lambda.step?.();
     machine.next = lambda.body;
@@ -298,7 +306,7 @@ function endTurn(machine: Machine, lambda: Lambda, result: Value): void {
 function steps(machine: Machine, code: Coded<"block">, from: number): void {
   const { frame, captured } = machine;
   for (let at = from; at < code.steps.length; at += 1) {
-    const { slot, value } = pieceAt(code.steps, at);
+    const { slot, value } = getPiece(code.steps, at);
     if (value.tag !== "simple") {
       push(machine, { tag: "step", code, frame, captured, at, held: undefined });
       machine.next = value;
@@ -310,16 +318,16 @@ function steps(machine: Machine, code: Coded<"block">, from: number): void {
 }
 
 /** Tries the branches from `from` on, up to a guard that has to be run here. */
-function branch(machine: Machine, code: Coded<"match">, from: number, tried: Tried): void {
+function branch(machine: Machine, code: Coded<"match">, from: number, attempt: MatchAttempt): void {
   const { frame, captured } = machine;
-  const { value } = tried;
-  let { found } = tried;
+  const { value } = attempt;
+  let { found } = attempt;
   // A checked match is total.
   for (let at = from; ; ) {
-    const { match, search, guard, body } = pieceAt(code.branches, at);
+    const { match, search, guard, body } = getPiece(code.branches, at);
     if (search !== undefined) found = search(value, frame, found);
     const fits = search === undefined ? match(value, frame) : found !== undefined;
-    const holds = fits && (guard === undefined || atHand(guard, frame, captured));
+    const holds = fits && (guard === undefined || tryGetValue(guard, frame, captured));
     if (holds === true) {
       machine.next = body;
       return;
@@ -334,19 +342,19 @@ function branch(machine: Machine, code: Coded<"match">, from: number, tried: Tri
   }
 }
 
-/** Returns room for exactly `count` values: an array that grows takes room for seventeen. */
-function exactly(count: number): Frame {
+/** Allocates exactly `count` slots, because an array that grows reserves room for seventeen. */
+function allocateExact(count: number): Frame {
   if (count === 1) return [undefined];
   if (count === 2) return [undefined, undefined];
   return count === 3 ? [undefined, undefined, undefined] : [];
 }
 
-/** Returns what `exactly` made, once every place of it is filled. */
-function whole(values: Frame): readonly Value[] {
+/** Returns an array from `allocateExact` once every slot is filled. */
+function asFilled(values: Frame): readonly Value[] {
   return values as readonly Value[];
 }
 
-function pieceAt<Piece>(pieces: readonly Piece[], at: number): Piece {
+function getPiece<Piece>(pieces: readonly Piece[], at: number): Piece {
   const piece = pieces[at];
   if (piece === undefined) throw new Error(`code of ${pieces.length} pieces has no piece ${at}`);
   return piece;

@@ -1,13 +1,13 @@
 import { EvaluationLimit } from "./limit.ts";
 
 /**
- * Counts the steps of a run: calls of functions of the program, and turns of its loops. The count does
- * not depend on which stack runs it.
+ * Counts the steps of a run: calls of the program's functions, and loop iterations. The count does not depend on which
+ * stack runs it.
  */
-export type Meter = {
+export type StepMeter = {
   /** Counts a step. Throws `EvaluationLimit` over the limit or after cancellation. */
   readonly step: () => void;
-  /** Begins to count anew. */
+  /** Resets the count. */
   readonly restart: () => void;
 };
 
@@ -19,10 +19,10 @@ export type MeterOptions = {
 };
 
 /** The number of steps between polls of `cancelled`. */
-const stepsBetween = 4096;
+const pollInterval = 4096;
 
 /** Returns a meter, or `undefined` if neither option is set, so that programs then run at full speed. */
-export function meterOf({ stepsMax, cancelled }: MeterOptions): Meter | undefined {
+export function createMeter({ stepsMax, cancelled }: MeterOptions): StepMeter | undefined {
   if (stepsMax === undefined && cancelled === undefined) return undefined;
   let steps = 0;
   return {
@@ -31,7 +31,7 @@ export function meterOf({ stepsMax, cancelled }: MeterOptions): Meter | undefine
       if (stepsMax !== undefined && steps > stepsMax) {
         throw new EvaluationLimit(`the program takes more than ${stepsMax} steps`);
       }
-      if (cancelled !== undefined && steps % stepsBetween === 0 && cancelled()) {
+      if (cancelled !== undefined && steps % pollInterval === 0 && cancelled()) {
         throw new EvaluationLimit("the run was cancelled");
       }
     },

@@ -1,26 +1,26 @@
 import type { Data, Fn, Value } from "../tree/value.ts";
 import { none, some } from "../tree/value.ts";
-import { dataOf, fieldOf, listOf } from "./data.ts";
+import { asData, getField, toList } from "./data.ts";
 import {
+  createEmptyEntries,
+  createEntriesBuilder,
+  type DictEntries,
   type DictWatcher,
-  type Entries,
-  entryOf,
-  gatherEntries,
-  inOrder,
+  getEntry,
+  getSortedEntries,
   isEntries,
   type KeyOrder,
-  noEntries,
   withEntry,
   withoutEntry,
 } from "./dict-entries.ts";
-import { textOf } from "./hosts/arguments.ts";
+import { asString } from "./hosts/arguments.ts";
 import { compare } from "./int.ts";
-import { compareText, orderOfTexts } from "./text.ts";
+import { compareCodePoints, compareText } from "./text.ts";
 
 /** `cmp_String`. A dictionary that is ordered by this very function can be searched without calling it. */
-export const compareStrings: Fn = (left, right) => compareText(textOf(left), textOf(right));
+export const compareStrings: Fn = (left, right) => compareText(asString(left), asString(right));
 
-const byText: KeyOrder = (left, right) => orderOfTexts(textOf(left), textOf(right));
+const byText: KeyOrder = (left, right) => compareCodePoints(asString(left), asString(right));
 
 const byInt: KeyOrder = (left, right) => compare(left, right)[0] - 1;
 
@@ -28,8 +28,8 @@ const byInt: KeyOrder = (left, right) => compare(left, right)[0] - 1;
  * Returns the native order for `Order(cmp_String)` or `Order(cmp_Int)`, under which equal keys are
  * `===`.
  */
-function knownOrder(dict: Data): KeyOrder | undefined {
-  const fn = dataOf(fieldOf(dict, 1))[1];
+function getNativeOrder(dict: Data): KeyOrder | undefined {
+  const fn = asData(getField(dict, 1))[1];
   if (fn === compareStrings) return byText;
   return fn === compare ? byInt : undefined;
 }
@@ -39,18 +39,18 @@ export function gatherDict(empty: Value): {
   readonly add: (key: string, value: Value) => boolean;
   readonly gathered: () => Value;
 } {
-  const { add, gathered } = gatherEntries(byText);
-  return { add, gathered: () => dictOf(empty, gathered()) };
+  const { add, gathered } = createEntriesBuilder(byText);
+  return { add, gathered: () => withEntries(empty, gathered()) };
 }
 
 /** Attaches a watcher to a dictionary from `gatherDict`, and to all that are derived from it. */
 export function watchDict(dict: Value, watcher: DictWatcher): void {
-  const held = fieldOf(dataOf(dict), 2);
-  if (!isEntries(held)) throw new TypeError("only a native dictionary can be watched");
-  held.numbering.watcher = watcher;
+  const storage = getField(asData(dict), 2);
+  if (!isEntries(storage)) throw new TypeError("only a native dictionary can be watched");
+  storage.numbering.watcher = watcher;
 }
 
-/** Tells whether `nativeDict` replaces this Predef function. */
+/** Returns whether `nativeDict` replaces this Predef function. */
 export function isNativeDict(name: string): boolean {
   return ["get_key", "add_key", "remove_key", "items"].includes(name);
 }
@@ -64,33 +64,33 @@ export function nativeDict(name: string, written: Fn): Fn | undefined {
   switch (name) {
     case "get_key":
       return (dict: Value, key: Value) => {
-        const entries = entriesIn(dict);
+        const entries = getNativeEntries(dict);
         if (entries === undefined) return written(dict, key);
-        const value = entryOf(entries, key);
+        const value = getEntry(entries, key);
         if (value !== undefined) return some(value);
         entries.numbering.watcher?.missed(key);
         return none;
       };
     case "add_key":
       return (dict: Value, key: Value, value: Value) => {
-        const entries = entriesIn(dict);
+        const entries = getNativeEntries(dict);
         if (entries === undefined) return written(dict, key, value);
-        return dictOf(dict, withEntry(entries, key, value));
+        return withEntries(dict, withEntry(entries, key, value));
       };
     case "remove_key":
       return (dict: Value, key: Value) => {
-        const entries = entriesIn(dict);
+        const entries = getNativeEntries(dict);
         if (entries === undefined) return written(dict, key);
         const left = withoutEntry(entries, key);
         if (left === entries) entries.numbering.watcher?.missed(key);
-        return dictOf(dict, left);
+        return withEntries(dict, left);
       };
     case "items":
       return (dict: Value) => {
-        const entries = entriesIn(dict);
+        const entries = getNativeEntries(dict);
         if (entries === undefined) return written(dict);
         entries.numbering.watcher?.listed();
-        return listOf(inOrder(entries).map(([key, value]) => [0, key, value]));
+        return toList(getSortedEntries(entries).map(([key, value]) => [0, key, value]));
       };
     default:
       return undefined;
@@ -101,14 +101,14 @@ export function nativeDict(name: string, written: Fn): Fn | undefined {
  * Returns a Dict's native entries, if its order allows them. An empty Dict from Predef holds a `Leaf`
  * instead.
  */
-function entriesIn(dict: Value): Entries | undefined {
-  const data = dataOf(dict);
-  const held = fieldOf(data, 2);
-  if (isEntries(held)) return held;
-  const order = knownOrder(data);
-  return order === undefined ? undefined : noEntries(order);
+function getNativeEntries(dict: Value): DictEntries | undefined {
+  const data = asData(dict);
+  const storage = getField(data, 2);
+  if (isEntries(storage)) return storage;
+  const order = getNativeOrder(data);
+  return order === undefined ? undefined : createEmptyEntries(order);
 }
 
-function dictOf(dict: Value, entries: Entries): Data {
-  return [0, fieldOf(dataOf(dict), 1), entries];
+function withEntries(dict: Value, entries: DictEntries): Data {
+  return [0, getField(asData(dict), 1), entries];
 }

@@ -2,16 +2,16 @@ import type { Data, Value } from "../tree/value.ts";
 import {
   type Captured,
   type Code,
+  type CodePart,
   type Comparison,
+  type Condition,
   type Frame,
-  filled,
-  type Known,
   type Leaf,
   type Operand,
-  type Part,
   type Run,
+  requireFilled,
+  type StaticFacts,
   type Sum,
-  type Test,
 } from "./code.ts";
 import { compare, isSafe } from "./int.ts";
 
@@ -25,7 +25,7 @@ const fromConstant = 3;
 const fromCell = 4;
 const fromSum = 5;
 
-export function read(operand: Operand, frame: Frame, captured: Captured): Value {
+export function readOperand(operand: Operand, frame: Frame, captured: Captured): Value {
   const { kind } = operand;
   if (kind === fromRun) return operand.run(frame, captured);
   let value: Value | undefined;
@@ -48,7 +48,7 @@ function smallSum(sum: Sum | undefined, frame: Frame): number | undefined {
 }
 
 /** Recognizes an operand of the form slot plus constant. */
-export function stepOf({
+export function matchIncrement({
   sum,
 }: Operand): { readonly slot: number; readonly by: number } | undefined {
   if (sum === undefined || sum.other !== -1) return undefined;
@@ -56,60 +56,60 @@ export function stepOf({
 }
 
 /** Returns an operand. All are made here, so that they have one shape, which `read` depends on for its speed. */
-function made(kind: Operand["kind"], run: Run, from: Partial<Operand> = {}): Operand {
+function createOperand(kind: Operand["kind"], run: Run, from: Partial<Operand> = {}): Operand {
   const { index = 0, value = false, cell, sum } = from;
   return { kind, index, value, cell, sum, run };
 }
 
-export function operandOf(code: Code): Operand {
+export function toOperand(code: Code): Operand {
   const { run } = code;
-  const leaf = leafOf(code);
+  const leaf = getLeaf(code);
   switch (leaf?.from) {
     case "slot":
-      return made(fromSlot, run, leaf);
+      return createOperand(fromSlot, run, leaf);
     case "captured":
-      return made(fromCaptured, run, leaf);
+      return createOperand(fromCaptured, run, leaf);
     case "constant":
-      return made(fromConstant, run, leaf);
+      return createOperand(fromConstant, run, leaf);
     case "cell":
-      return made(fromCell, run, leaf);
+      return createOperand(fromCell, run, leaf);
     case "sum":
-      return made(fromSum, run, leaf);
+      return createOperand(fromSum, run, leaf);
     default:
       return runOperand(run);
   }
 }
 
-export function partOf(code: Code): Part {
+export function toPart(code: Code): CodePart {
   return {
     code,
-    operand: code.tag === "simple" ? operandOf(code) : undefined,
+    operand: code.tag === "simple" ? toOperand(code) : undefined,
     cell: code.tag === "global" ? code.cell : undefined,
   };
 }
 
-export function leafOf(code: Code): Leaf | undefined {
+export function getLeaf(code: Code): Leaf | undefined {
   return code.tag === "simple" ? code.leaf : undefined;
 }
 
-export function knownOf(code: Code): Known {
+export function getStaticFacts(code: Code): StaticFacts {
   return code.tag === "simple" || code.tag === "combine" || code.tag === "match" ? code : {};
 }
 
-export function constantIn({ kind, value }: Operand): Value | undefined {
+export function getConstant({ kind, value }: Operand): Value | undefined {
   return kind === fromConstant ? value : undefined;
 }
 
 export function runOperand(run: Run): Operand {
-  return made(fromRun, run);
+  return createOperand(fromRun, run);
 }
 
 export function slotOperand(index: number): Operand {
-  const run: Run = (frame) => filled(frame[index], index);
-  return made(fromSlot, run, { index });
+  const run: Run = (frame) => requireFilled(frame[index], index);
+  return createOperand(fromSlot, run, { index });
 }
 
-export function comparisonOf(left: Operand, right: Operand): Comparison {
+export function createComparison(left: Operand, right: Operand): Comparison {
   const isPlain =
     left.kind === fromSlot && right.kind === fromConstant && typeof right.value === "number";
   return {
@@ -121,14 +121,18 @@ export function comparisonOf(left: Operand, right: Operand): Comparison {
 }
 
 /** Compares two Ints, and returns a negative number, zero or a positive number. */
-export function orderOf(comparison: Comparison, frame: Frame, captured: Captured): number {
+export function evaluateComparison(
+  comparison: Comparison,
+  frame: Frame,
+  captured: Captured,
+): number {
   const { left, right, slot } = comparison;
   if (slot !== -1) {
     const value = frame[slot];
     if (typeof value === "number") return value - comparison.amount;
   }
-  const a = read(left, frame, captured);
-  const b = read(right, frame, captured);
+  const a = readOperand(left, frame, captured);
+  const b = readOperand(right, frame, captured);
   // Both are safe integers, so that the difference is never rounded to zero.
   return typeof a === "number" && typeof b === "number" ? a - b : exactOrder(a, b);
 }
@@ -138,10 +142,10 @@ function exactOrder(left: Value, right: Value): number {
   return order[0] - 1;
 }
 
-export function testOf(code: Code): Test {
+export function toCondition(code: Code): Condition {
   const { run } = code;
   return (
-    knownOf(code).test ?? {
+    getStaticFacts(code).test ?? {
       comparison: undefined,
       onLess: false,
       onEqual: false,
@@ -151,10 +155,10 @@ export function testOf(code: Code): Test {
   );
 }
 
-export function holds(test: Test, frame: Frame, captured: Captured): boolean {
+export function evaluateCondition(test: Condition, frame: Frame, captured: Captured): boolean {
   const { comparison } = test;
   if (comparison === undefined) return test.run(frame, captured) === true;
-  const order = orderOf(comparison, frame, captured);
+  const order = evaluateComparison(comparison, frame, captured);
   if (order < 0) return test.onLess;
   return order > 0 ? test.onGreater : test.onEqual;
 }

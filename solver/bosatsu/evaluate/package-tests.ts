@@ -1,20 +1,20 @@
 import type { CheckedPackage } from "../tree/checked.ts";
 import { predef, type Type } from "../tree/type.ts";
 import { type Externals, emptyList, type Value } from "../tree/value.ts";
+import type { AssertionTracker } from "./assertion-locations.ts";
 import { asFn } from "./code.ts";
-import { dataOf, fieldOf } from "./data.ts";
-import { evaluate, missingExternals } from "./evaluate.ts";
+import { asData, getField } from "./data.ts";
+import { evaluate, findMissingExternals } from "./evaluate.ts";
 import { type ProgHost, runProg } from "./hosts/prog.ts";
 import { EvaluationLimit } from "./limit.ts";
-import { neededBy } from "./needed.ts";
-import { type TestLine, testLines } from "./test-lines.ts";
-import type { TestPlaces } from "./test-places.ts";
+import { flattenTest, type TestLine } from "./test-lines.ts";
+import { collectTransitiveImports } from "./transitive-imports.ts";
 
 /** The outcome of a package's tests. */
 export type TestedPackage =
   | { readonly tag: "tested"; readonly package: string; readonly lines: readonly TestLine[] }
   | { readonly tag: "untested"; readonly package: string }
-  /** They could not be run to their end. */
+  /** The tests could not run to completion. */
   | { readonly tag: "fault"; readonly package: string; readonly message: string };
 
 export type TestHost = {
@@ -23,7 +23,7 @@ export type TestHost = {
   /** See `EvaluateOptions`. */
   readonly deep?: boolean;
   /** Records the source positions of assertions, if given. */
-  readonly places?: TestPlaces | undefined;
+  readonly places?: AssertionTracker | undefined;
 };
 
 /**
@@ -39,15 +39,15 @@ export function testPackage(
   const entry = findEntry(tested);
   if (entry.tag === "none") return { tag: "untested", package: name };
   if (entry.tag === "fault") return { ...entry, package: name };
-  const needed = neededBy(packages, name);
-  const missing = missingExternals(needed, host.externals);
+  const needed = collectTransitiveImports(packages, name);
+  const missing = findMissingExternals(needed, host.externals);
   if (missing.length > 0) {
     const message = `no implementation is available for the external ${missing.join(", ")}`;
     return { tag: "fault", package: name, message };
   }
   try {
     const test = testValue(entry, name, needed, host);
-    return { tag: "tested", package: name, lines: testLines(test, host.places) };
+    return { tag: "tested", package: name, lines: flattenTest(test, host.places) };
   } catch (thrown) {
     if (!(thrown instanceof EvaluationLimit)) throw thrown;
     return { tag: "fault", package: name, message: thrown.message };
@@ -89,7 +89,7 @@ function testValue(
   const value = evaluation.value(packageName, entry);
   if (tag === "Test") return value;
   // A ProgTest holds a function of the arguments of a command line.
-  const program = evaluation.call(asFn(fieldOf(dataOf(value), 1)), emptyList);
+  const program = evaluation.call(asFn(getField(asData(value), 1)), emptyList);
   const outcome = runProg(program, prog, evaluation.call);
   if (outcome.ok) return outcome.value;
   return [0, false, `${packageName}::${entry} failed with an uncaught error`];

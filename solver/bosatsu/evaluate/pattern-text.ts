@@ -1,7 +1,7 @@
-import type { Frame, Match, Search } from "./code.ts";
-import { textOf } from "./hosts/arguments.ts";
-import { globAt, type ListParts } from "./pattern-list.ts";
-import { findText, standsAt, unitsAt, unitsBefore } from "./text.ts";
+import type { Frame, Matcher, MatchSearch } from "./code.ts";
+import { asString } from "./hosts/arguments.ts";
+import { getGlob, type ListParts } from "./pattern-list.ts";
+import { findText, occursAt, unitsAt, unitsBefore } from "./text.ts";
 
 /** Matches string patterns, with the same search as `pattern-list.ts`. */
 
@@ -15,32 +15,34 @@ export type TextParts = ListParts<TextPiece>;
 
 type Glob = TextParts["globs"][number];
 
-export function textMatch({ head, globs }: TextParts): Match {
+export function createTextMatcher({ head, globs }: TextParts): Matcher {
   return (value, frame) => {
-    const text = textOf(value);
-    const end = runAt(head, { text, frame }, 0);
+    const text = asString(value);
+    const end = matchRunAt(head, { text, frame }, 0);
     if (end === -1) return false;
-    return globs.length === 0 ? end === text.length : globsFrom(globs, 0, { text, frame }, end);
+    return globs.length === 0
+      ? end === text.length
+      : matchGlobsFrom(globs, 0, { text, frame }, end);
   };
 }
 
-/** Lengthens the first glob. The place of a solution is where the run after it begins. */
-export function textSearch({ globs }: TextParts): Search {
-  const first = globAt(globs, 0);
+/** Lengthens the first glob. A solution's position is the offset where the run after that glob starts. */
+export function createTextSearch({ globs }: TextParts): MatchSearch {
+  const first = getGlob(globs, 0);
   return (value, frame, last) => {
-    const text = textOf(value);
+    const text = asString(value);
     const subject = { text, frame };
     const from = typeof last === "number" ? last + unitsAt(text, last) : 0;
     const found = findRun(first.run, subject, from);
     if (found === undefined) return undefined;
-    fill(first, subject, 0, found.start);
-    return globsFrom(globs, 1, subject, found.end) ? found.start : undefined;
+    bindGlob(first, subject, 0, found.start);
+    return matchGlobsFrom(globs, 1, subject, found.end) ? found.start : undefined;
   };
 }
 
 type Subject = { readonly text: string; readonly frame: Frame };
 
-function globsFrom(
+function matchGlobsFrom(
   globs: TextParts["globs"],
   first: number,
   subject: Subject,
@@ -48,20 +50,20 @@ function globsFrom(
 ): boolean {
   let at = start;
   for (let index = first; index < globs.length - 1; index += 1) {
-    const glob = globAt(globs, index);
+    const glob = getGlob(globs, index);
     const found = findRun(glob.run, subject, at);
     if (found === undefined) return false;
-    fill(glob, subject, at, found.start);
+    bindGlob(glob, subject, at, found.start);
     at = found.end;
   }
-  const last = globAt(globs, globs.length - 1);
-  const begin = runBeforeEnd(last.run, subject, at);
+  const last = getGlob(globs, globs.length - 1);
+  const begin = matchRunAtEnd(last.run, subject, at);
   if (begin === -1) return false;
-  fill(last, subject, at, begin);
+  bindGlob(last, subject, at, begin);
   return true;
 }
 
-function fill(
+function bindGlob(
   { slot }: Glob | TextPiece,
   { text, frame }: Subject,
   start: number,
@@ -84,7 +86,7 @@ function findRun(
       start = findText(text, first.text, start);
       if (start === -1) return undefined;
     }
-    const end = runAt(run, subject, start);
+    const end = matchRunAt(run, subject, start);
     if (end !== -1) return { start, end };
     if (start === text.length) return undefined;
     start += unitsAt(text, start);
@@ -93,12 +95,12 @@ function findRun(
 }
 
 /** Matches the run at `start`, and returns its end or -1. */
-function runAt(run: readonly TextPiece[], subject: Subject, start: number): number {
+function matchRunAt(run: readonly TextPiece[], subject: Subject, start: number): number {
   let at = start;
   for (const piece of run) {
     const units = pieceUnits(piece, subject.text, at);
     if (units === 0) return -1;
-    fill(piece, subject, at, at + units);
+    bindGlob(piece, subject, at, at + units);
     at += units;
   }
   return at;
@@ -107,19 +109,19 @@ function runAt(run: readonly TextPiece[], subject: Subject, start: number): numb
 /** Returns the number of code units that the piece matches at `at`, or 0. */
 function pieceUnits(piece: TextPiece, text: string, at: number): number {
   if (piece.tag === "char") return at < text.length ? unitsAt(text, at) : 0;
-  const stands = text.startsWith(piece.text, at) && standsAt(text, piece.text, at);
+  const stands = text.startsWith(piece.text, at) && occursAt(text, piece.text, at);
   return stands ? piece.text.length : 0;
 }
 
 /** Matches the run at the end of the text, no earlier than `from`. Returns its start or -1. */
-function runBeforeEnd(run: readonly TextPiece[], subject: Subject, from: number): number {
+function matchRunAtEnd(run: readonly TextPiece[], subject: Subject, from: number): number {
   const { text } = subject;
   let at = text.length;
   for (const piece of run.toReversed()) {
     const end = at;
     at -= piece.tag === "text" ? piece.text.length : unitsBefore(text, at);
     if (pieceUnits(piece, text, at) === 0) return -1;
-    fill(piece, subject, at, end);
+    bindGlob(piece, subject, at, end);
   }
   return at < from ? -1 : at;
 }

@@ -1,11 +1,11 @@
-import type { Match } from "./code.ts";
-import { dataOf, fieldOf } from "./data.ts";
+import type { Matcher } from "./code.ts";
+import { asData, getField } from "./data.ts";
 import { equalFloat } from "./float.ts";
-import { type ListParts, listMatch } from "./pattern-list.ts";
-import { type TextParts, textMatch } from "./pattern-text.ts";
+import { createListMatcher, type ListParts } from "./pattern-list.ts";
+import { createTextMatcher, type TextParts } from "./pattern-text.ts";
 
 /** A pattern with its names turned into slots and its constructors into tags. */
-export type Pattern =
+export type SlotPattern =
   | { readonly tag: "any" }
   | { readonly tag: "bind"; readonly slot: number }
   /** Int, String or Char. */
@@ -17,19 +17,19 @@ export type Pattern =
       readonly tag: "tagged";
       readonly index: number;
       readonly siblings: number;
-      readonly fields: readonly Pattern[];
+      readonly fields: readonly SlotPattern[];
     }
-  | { readonly tag: "list"; readonly parts: ListParts<Pattern> }
+  | { readonly tag: "list"; readonly parts: ListParts<SlotPattern> }
   | { readonly tag: "text"; readonly parts: TextParts }
-  | { readonly tag: "as"; readonly slot: number; readonly pattern: Pattern }
-  | { readonly tag: "union"; readonly alternatives: readonly Pattern[] };
+  | { readonly tag: "as"; readonly slot: number; readonly pattern: SlotPattern }
+  | { readonly tag: "union"; readonly alternatives: readonly SlotPattern[] };
 
-export const anything: Pattern = { tag: "any" };
+export const wildcardPattern: SlotPattern = { tag: "any" };
 
 /** The match of a pattern that tests nothing and binds nothing. */
-const matchesAll: Match = () => true;
+const matchesAll: Matcher = () => true;
 
-export function isIrrefutable(pattern: Pattern): boolean {
+export function isIrrefutable(pattern: SlotPattern): boolean {
   switch (pattern.tag) {
     case "any":
     case "bind":
@@ -45,7 +45,7 @@ export function isIrrefutable(pattern: Pattern): boolean {
   }
 }
 
-export function matchOf(pattern: Pattern): Match {
+export function createMatcher(pattern: SlotPattern): Matcher {
   switch (pattern.tag) {
     case "any":
       return matchesAll;
@@ -64,88 +64,88 @@ export function matchOf(pattern: Pattern): Match {
     case "tagged":
       return taggedMatch(pattern.index, pattern.siblings, pattern.fields);
     case "list":
-      return listMatch(mapItems(pattern.parts));
+      return createListMatcher(mapItems(pattern.parts));
     case "text":
-      return textMatch(pattern.parts);
+      return createTextMatcher(pattern.parts);
     case "as":
-      return asMatch(pattern.slot, matchOf(pattern.pattern));
+      return asMatch(pattern.slot, createMatcher(pattern.pattern));
     case "union": {
-      const alternatives = pattern.alternatives.map(matchOf);
+      const alternatives = pattern.alternatives.map(createMatcher);
       return (value, frame) => alternatives.some((match) => match(value, frame));
     }
   }
 }
 
-export function mapItems(parts: ListParts<Pattern>): ListParts<Match> {
+export function mapItems(parts: ListParts<SlotPattern>): ListParts<Matcher> {
   return {
-    head: parts.head.map(matchOf),
-    globs: parts.globs.map(({ slot, run }) => ({ slot, run: run.map(matchOf) })),
+    head: parts.head.map(createMatcher),
+    globs: parts.globs.map(({ slot, run }) => ({ slot, run: run.map(createMatcher) })),
   };
 }
 
-function bindMatch(slot: number): Match {
+function bindMatch(slot: number): Matcher {
   return (value, frame) => {
     frame[slot] = value;
     return true;
   };
 }
 
-function asMatch(slot: number, match: Match): Match {
+function asMatch(slot: number, match: Matcher): Matcher {
   return (value, frame) => {
     frame[slot] = value;
     return match(value, frame);
   };
 }
 
-function taggedMatch(index: number, siblings: number, fields: readonly Pattern[]): Match {
+function taggedMatch(index: number, siblings: number, fields: readonly SlotPattern[]): Matcher {
   const match = fieldsMatch(fields);
   if (siblings === 1) return match;
-  return (value, frame) => dataOf(value)[0] === index && match(value, frame);
+  return (value, frame) => asData(value)[0] === index && match(value, frame);
 }
 
-type At<Thing> = { readonly at: number; readonly thing: Thing };
+type Indexed<Item> = { readonly at: number; readonly thing: Item };
 
 /** Names are bound first: that cannot fail, and what is bound by a failed match is never read. */
-function fieldsMatch(fields: readonly Pattern[]): Match {
-  const binds: At<number>[] = [];
-  const tests: At<Match>[] = [];
+function fieldsMatch(fields: readonly SlotPattern[]): Matcher {
+  const binds: Indexed<number>[] = [];
+  const tests: Indexed<Matcher>[] = [];
   for (const [index, field] of fields.entries()) {
     const at = index + 1;
     if (field.tag === "bind") binds.push({ at, thing: field.slot });
-    else if (field.tag !== "any") tests.push({ at, thing: matchOf(field) });
+    else if (field.tag !== "any") tests.push({ at, thing: createMatcher(field) });
   }
   const bind = bindFields(binds);
   if (tests.length === 0) return bind;
   return (value, frame) => {
     bind(value, frame);
-    const data = dataOf(value);
+    const data = asData(value);
     for (const { at, thing } of tests) {
-      if (!thing(fieldOf(data, at), frame)) return false;
+      if (!thing(getField(data, at), frame)) return false;
     }
     return true;
   };
 }
 
 /** Binds fields to slots. Unrolled for one and two names. */
-function bindFields(binds: readonly At<number>[]): Match {
+function bindFields(binds: readonly Indexed<number>[]): Matcher {
   const [first, second] = binds;
   if (first === undefined) return matchesAll;
   if (second === undefined) {
     return (value, frame) => {
-      frame[first.thing] = dataOf(value)[first.at];
+      frame[first.thing] = asData(value)[first.at];
       return true;
     };
   }
   if (binds.length === 2) {
     return (value, frame) => {
-      const data = dataOf(value);
+      const data = asData(value);
       frame[first.thing] = data[first.at];
       frame[second.thing] = data[second.at];
       return true;
     };
   }
   return (value, frame) => {
-    const data = dataOf(value);
+    const data = asData(value);
     for (const { at, thing } of binds) frame[thing] = data[at];
     return true;
   };

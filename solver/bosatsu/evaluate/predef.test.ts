@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { results, run } from "../run.testing.ts";
+import { evaluateExpressions, run } from "../run.testing.ts";
 
 const bool = [
   ["and(True, False)", "False"],
@@ -123,8 +123,8 @@ const tables = { bool, int, float, text, list, dict };
 for (const [name, rows] of Object.entries(tables)) {
   describe(name, () => {
     const expressions = rows.map(([expression]) => expression);
-    const fast = results(declarations, expressions);
-    const deep = results(declarations, expressions, { deep: true });
+    const fast = evaluateExpressions(declarations, expressions);
+    const deep = evaluateExpressions(declarations, expressions, { deep: true });
     test.for(rows.map(([expression, expected], at) => ({ expression, expected, at })))(
       "$expression -> $expected",
       ({ expected, at }) => {
@@ -135,7 +135,7 @@ for (const [name, rows] of Object.entries(tables)) {
   });
 }
 
-test("trace shows its prefix and the parts of the value once, and gives the value back", () => {
+test("trace prints its prefix and the value once, and returns the value", () => {
   const lines: string[] = [];
   const options = { trace: (line: string) => lines.push(line) };
   const running = run('v = trace("sum", Some((1, "a", True)))', options);
@@ -144,7 +144,7 @@ test("trace shows its prefix and the parts of the value once, and gives the valu
   expect(lines).toEqual(['sum: #1(#0(1, "a", true))']);
 });
 
-test("trace can show a value that is deeper than the stack", () => {
+test("trace can print a value nested deeper than the stack", () => {
   const lines: string[] = [];
   const options = { trace: (line: string) => lines.push(line) };
   run('v = trace("list", range(100000))', options).value("v");

@@ -1,9 +1,9 @@
 import { predef } from "../tree/type.ts";
 import { type Externals, type Fn, none, some, type Value } from "../tree/value.ts";
 import { assemble } from "./assemble.ts";
-import { isData, itemsOf } from "./data.ts";
+import { isData, listToArray } from "./data.ts";
 import { compareFloat, equalFloat } from "./float.ts";
-import { externalsOf, floatOf, textOf } from "./hosts/arguments.ts";
+import { asFloat, asString, defineExternals } from "./hosts/arguments.ts";
 import * as int from "./int.ts";
 import { EvaluationLimit } from "./limit.ts";
 import { compareStrings } from "./native-dict.ts";
@@ -12,7 +12,7 @@ import * as text from "./text.ts";
 /** Returns the native functions of Predef. `trace` receives one line for each traced value. */
 export function predefExternals(trace: (line: string) => void): Externals {
   const traced = (prefix: Value, value: Value) => {
-    trace(`${textOf(prefix)}: ${show(value)}`);
+    trace(`${asString(prefix)}: ${formatUntyped(value)}`);
     return value;
   };
   const values = {
@@ -23,7 +23,7 @@ export function predefExternals(trace: (line: string) => void): Externals {
     trace: traced,
     todo,
   };
-  return new Map([[predef, externalsOf(values)]]);
+  return new Map([[predef, defineExternals(values)]]);
 }
 
 function todo(): never {
@@ -48,55 +48,55 @@ const intValues: Readonly<Record<string, Fn>> = {
   not_Int: int.bitNot,
   popcount_Int: int.populationCount,
   int_to_String: (value) => String(value),
-  string_to_Int: (value) => int.fromText(textOf(value)),
+  string_to_Int: (value) => int.parseInteger(asString(value)),
 };
 
 const floatValues: Readonly<Record<string, Fn>> = {
-  addf: (left, right) => floatOf(left) + floatOf(right),
-  subf: (left, right) => floatOf(left) - floatOf(right),
-  mulf: (left, right) => floatOf(left) * floatOf(right),
-  divf: (left, right) => floatOf(left) / floatOf(right),
-  cmp_Float64: (left, right) => compareFloat(floatOf(left), floatOf(right)),
-  eq_Float64: (left, right) => equalFloat(floatOf(left), floatOf(right)),
+  addf: (left, right) => asFloat(left) + asFloat(right),
+  subf: (left, right) => asFloat(left) - asFloat(right),
+  mulf: (left, right) => asFloat(left) * asFloat(right),
+  divf: (left, right) => asFloat(left) / asFloat(right),
+  cmp_Float64: (left, right) => compareFloat(asFloat(left), asFloat(right)),
+  eq_Float64: (left, right) => equalFloat(asFloat(left), asFloat(right)),
 };
 
 const charValues: Readonly<Record<string, Fn>> = {
   char_to_String: (char) => char,
-  char_to_Int: (char) => textOf(char).codePointAt(0) ?? 0,
+  char_to_Int: (char) => asString(char).codePointAt(0) ?? 0,
   int_to_Char: (value) => charAt(value),
-  cmp_Char: (left, right) => text.compareText(textOf(left), textOf(right)),
+  cmp_Char: (left, right) => text.compareText(asString(left), asString(right)),
   eq_Char: (left, right) => left === right,
 };
 
 const stringValues: Readonly<Record<string, Fn>> = {
-  char_List_to_String: (chars) => itemsOf(chars).join(""),
-  concat_String: (parts) => itemsOf(parts).join(""),
+  char_List_to_String: (chars) => listToArray(chars).join(""),
+  concat_String: (parts) => listToArray(parts).join(""),
   cmp_String: compareStrings,
   eq_String: (left, right) => left === right,
-  length_String: (value) => text.codePointCount(textOf(value)),
+  length_String: (value) => text.codePointCount(asString(value)),
   uncons_String: (value) => {
-    const whole = textOf(value);
-    if (whole === "") return none;
-    const units = text.unitsAt(whole, 0);
-    return some([0, whole.slice(0, units), whole.slice(units)]);
+    const fullText = asString(value);
+    if (fullText === "") return none;
+    const units = text.unitsAt(fullText, 0);
+    return some([0, fullText.slice(0, units), fullText.slice(units)]);
   },
   tail_or_empty_String: (value) => {
-    const whole = textOf(value);
-    return whole.slice(whole === "" ? 0 : text.unitsAt(whole, 0));
+    const fullText = asString(value);
+    return fullText.slice(fullText === "" ? 0 : text.unitsAt(fullText, 0));
   },
   partition_String: (value, separator) => {
-    const [whole, part] = [textOf(value), textOf(separator)];
-    return split(whole, part, part === "" ? -1 : text.findText(whole, part, 0));
+    const [fullText, part] = [asString(value), asString(separator)];
+    return split(fullText, part, part === "" ? -1 : text.findText(fullText, part, 0));
   },
   rpartition_String: (value, separator) => {
-    const [whole, part] = [textOf(value), textOf(separator)];
-    return split(whole, part, part === "" ? -1 : text.findLastText(whole, part));
+    const [fullText, part] = [asString(value), asString(separator)];
+    return split(fullText, part, part === "" ? -1 : text.findLastText(fullText, part));
   },
 };
 
-function split(whole: string, separator: string, at: number): Value {
+function split(fullText: string, separator: string, at: number): Value {
   if (at === -1) return none;
-  return some([0, whole.slice(0, at), whole.slice(at + separator.length)]);
+  return some([0, fullText.slice(0, at), fullText.slice(at + separator.length)]);
 }
 
 /** Returns the Char of a code point, or `None` for a surrogate or a number out of range. */
@@ -107,7 +107,7 @@ function charAt(value: Value): Value {
 }
 
 /** Formats a value without knowing its type, so constructors appear as numbers. */
-function show(value: Value): string {
+function formatUntyped(value: Value): string {
   return assemble({ value }, (part) => parts(part.value));
 }
 

@@ -1,7 +1,7 @@
 import type { CoreBranch, CorePattern, Expr, ExprOf, Guard, Local } from "../tree/core.ts";
 import { predef } from "../tree/type.ts";
 
-/** What random programs are made of: choices, types, and core without places. */
+/** Building blocks for random programs: choices, types, and core nodes without source locations. */
 
 export type Type =
   | { readonly tag: "int" | "bool" | "text" | "order" }
@@ -11,16 +11,16 @@ export type Type =
 
 export type Variable = { readonly type: Type; readonly mention: Expr };
 
-export type Random = {
+export type RandomSource = {
   readonly below: (count: number) => number;
   readonly pick: <Thing>(things: readonly Thing[]) => Thing;
   readonly newLocal: () => Local;
-  /** Gives the numbers of locals out again, as another package would. */
+  /** Restarts the numbering of locals, as another package would. */
   readonly forgetLocals: () => void;
 };
 
 /** Reads the tape as choices. Beyond its end every choice is the first one, which is the simplest. */
-export function randomFrom(tape: readonly number[]): Random {
+export function createRandom(tape: readonly number[]): RandomSource {
   let read = 0;
   let locals = 0;
   const below = (count: number) => {
@@ -51,7 +51,7 @@ export const bool: Type = { tag: "bool" };
 export const text: Type = { tag: "text" };
 const order: Type = { tag: "order" };
 
-export function randomType(random: Random, depth: number): Type {
+export function randomType(random: RandomSource, depth: number): Type {
   const kind = random.below(depth === 0 ? 4 : 9);
   if (kind < 4) return random.pick([int, bool, text, order]);
   if (kind === 4 || kind === 8) return { tag: "list", of: randomType(random, depth - 1) };
@@ -110,6 +110,6 @@ export function branch(pattern: CorePattern, guard: Guard | undefined, body: Exp
   return { pattern, guard, body, patternRegion: region, region };
 }
 
-export function intLiteral(random: Random): ExprOf<"literal"> {
+export function intLiteral(random: RandomSource): ExprOf<"literal"> {
   return literal(random.pick([0n, 1n, 2n, 1n, 0n, -1n, 9007199254740991n, 18446744073709551616n]));
 }

@@ -11,7 +11,7 @@ import {
   literal,
   match,
   mention,
-  type Random,
+  type RandomSource,
   randomType,
   region,
   sameType,
@@ -20,39 +20,47 @@ import {
   variable,
   wildcard,
 } from "./random-core.testing.ts";
-import { patternOf } from "./random-pattern.testing.ts";
+import { randomPattern } from "./random-pattern.testing.ts";
 
 // Generates random well-typed expressions for the evaluator's property tests.
 
-/** What may be mentioned, and how many levels an expression may still have. */
-export type At = { readonly variables: readonly Variable[]; readonly depth: number };
+/** The variables in scope, and the remaining depth of the expression. */
+export type GeneratorContext = { readonly variables: readonly Variable[]; readonly depth: number };
 
-export function expr(random: Random, wanted: Type, at: At): Expr {
-  if (at.depth === 0) return leaf(random, wanted, at);
-  const inner = { ...at, depth: at.depth - 1 };
-  const ways: readonly ((random: Random, wanted: Type, at: At) => Expr)[] = [
-    leaf,
-    built,
-    built,
-    matched,
-    matched,
-    blocked,
-    called,
-    looped,
+export function randomExpr(
+  random: RandomSource,
+  resultType: Type,
+  context: GeneratorContext,
+): Expr {
+  if (context.depth === 0) return randomLeaf(random, resultType, context);
+  const inner = { ...context, depth: context.depth - 1 };
+  const ways: readonly ((
+    random: RandomSource,
+    resultType: Type,
+    context: GeneratorContext,
+  ) => Expr)[] = [
+    randomLeaf,
+    randomConstruction,
+    randomConstruction,
+    randomMatch,
+    randomMatch,
+    randomBlock,
+    randomCall,
+    randomLoop,
   ];
-  return random.pick(ways)(random, wanted, inner);
+  return random.pick(ways)(random, resultType, inner);
 }
 
-function leaf(random: Random, wanted: Type, at: At): Expr {
-  const known = at.variables.filter((each) => sameType(each.type, wanted));
+function randomLeaf(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
+  const known = context.variables.filter((each) => sameType(each.type, resultType));
   // The newest names are those that a pattern or a loop has just bound.
   return known.length > 0 && random.below(4) > 0
     ? random.pick(known.slice(random.below(2) === 0 ? -2 : 0)).mention
-    : plain(random, wanted, at);
+    : randomPlainValue(random, resultType, context);
 }
 
-function plain(random: Random, wanted: Type, at: At): Expr {
-  switch (wanted.tag) {
+function randomPlainValue(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
+  switch (resultType.tag) {
     case "int":
       return intLiteral(random);
     case "bool":
@@ -66,81 +74,100 @@ function plain(random: Random, wanted: Type, at: At): Expr {
         tag: "list",
         items: Array.from({ length: random.below(5) }, () => ({
           tag: "item",
-          value: plain(random, wanted.of, at),
+          value: randomPlainValue(random, resultType.of, context),
         })),
         region,
       };
     case "option":
       return random.below(3) === 0
         ? constructorExpr("None")
-        : apply(constructorExpr("Some"), plain(random, wanted.of, at));
+        : apply(constructorExpr("Some"), randomPlainValue(random, resultType.of, context));
     case "pair":
       return apply(
         constructorExpr("Tuple2"),
-        plain(random, wanted.left, at),
-        plain(random, wanted.right, at),
+        randomPlainValue(random, resultType.left, context),
+        randomPlainValue(random, resultType.right, context),
       );
     case "fn":
-      return lambda(random, wanted, { ...at, depth: 0 });
+      return randomLambda(random, resultType, { ...context, depth: 0 });
   }
 }
 
-/** By what makes or combines values of the type. */
-export function built(random: Random, wanted: Type, at: At): Expr {
-  switch (wanted.tag) {
+/** Generates an expression that constructs or combines values of the type. */
+export function randomConstruction(
+  random: RandomSource,
+  resultType: Type,
+  context: GeneratorContext,
+): Expr {
+  switch (resultType.tag) {
     case "int":
       return apply(
         host(random.pick(["add", "sub", "mul", "mod_Int"])),
-        expr(random, int, at),
-        expr(random, int, at),
+        randomExpr(random, int, context),
+        randomExpr(random, int, context),
       );
     case "bool":
       return random.below(2) === 0
-        ? apply(host("eq_Int"), expr(random, int, at), expr(random, int, at))
-        : compared(random, bool, at);
+        ? apply(host("eq_Int"), randomExpr(random, int, context), randomExpr(random, int, context))
+        : randomComparison(random, bool, context);
     case "order":
-      return apply(host("cmp_Int"), expr(random, int, at), expr(random, int, at));
+      return apply(
+        host("cmp_Int"),
+        randomExpr(random, int, context),
+        randomExpr(random, int, context),
+      );
     case "text":
-      return apply(host("int_to_String"), expr(random, int, at));
+      return apply(host("int_to_String"), randomExpr(random, int, context));
     case "list":
       return {
         tag: "list",
         items: Array.from({ length: random.below(4) }, () =>
           random.below(3) === 0
-            ? { tag: "splice", value: expr(random, wanted, at) }
-            : { tag: "item", value: expr(random, wanted.of, at) },
+            ? { tag: "splice", value: randomExpr(random, resultType, context) }
+            : { tag: "item", value: randomExpr(random, resultType.of, context) },
         ),
         region,
       };
     case "option":
-      return apply(constructorExpr("Some"), expr(random, wanted.of, at));
+      return apply(constructorExpr("Some"), randomExpr(random, resultType.of, context));
     case "pair":
       return apply(
         constructorExpr("Tuple2"),
-        expr(random, wanted.left, at),
-        expr(random, wanted.right, at),
+        randomExpr(random, resultType.left, context),
+        randomExpr(random, resultType.right, context),
       );
     case "fn":
-      return lambda(random, wanted, at);
+      return randomLambda(random, resultType, context);
   }
 }
 
-/** On the order of two Ints, the form that an `if` on it has. */
-function compared(random: Random, wanted: Type, at: At): Expr {
-  const scrutinee = apply(host("cmp_Int"), expr(random, int, at), expr(random, int, at));
-  const asked = branch(
+/** Generates a match on the comparison of two Ints, in the form that an `if` desugars to. */
+function randomComparison(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
+  const scrutinee = apply(
+    host("cmp_Int"),
+    randomExpr(random, int, context),
+    randomExpr(random, int, context),
+  );
+  const randomCondition = branch(
     constructorPattern(random.pick(["LT", "EQ", "GT"])),
     undefined,
-    expr(random, wanted, at),
+    randomExpr(random, resultType, context),
   );
-  return match(scrutinee, [asked, branch(wildcard, undefined, expr(random, wanted, at))]);
+  return match(scrutinee, [
+    randomCondition,
+    branch(wildcard, undefined, randomExpr(random, resultType, context)),
+  ]);
 }
 
-function lambda(random: Random, wanted: Extract<Type, { tag: "fn" }>, at: At): Expr {
-  const params = wanted.params.map((param) => ({ local: random.newLocal(), type: param }));
-  const body = expr(random, wanted.result, {
-    ...at,
-    variables: [...at.variables, ...params.map((each) => variable(each.local, each.type))],
+function randomLambda(
+  random: RandomSource,
+  resultType: Extract<Type, { tag: "fn" }>,
+  context: GeneratorContext,
+): Expr {
+  const params = resultType.params.map((param) => ({ local: random.newLocal(), type: param }));
+  const body = randomExpr(random, resultType.result, {
+    ...context,
+    variables: [...context.variables, ...params.map((each) => variable(each.local, each.type))],
   });
   return {
     tag: "lambda",
@@ -150,36 +177,41 @@ function lambda(random: Random, wanted: Extract<Type, { tag: "fn" }>, at: At): E
   };
 }
 
-function called(random: Random, wanted: Type, at: At): Expr {
-  const known = at.variables.flatMap(({ type: fn, mention }) =>
-    fn.tag === "fn" && sameType(fn.result, wanted) ? { fn, mention } : [],
+function randomCall(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
+  const known = context.variables.flatMap(({ type: fn, mention }) =>
+    fn.tag === "fn" && sameType(fn.result, resultType) ? { fn, mention } : [],
   );
   if (known.length > 0 && random.below(3) > 0) {
     const { fn, mention } = random.pick(known);
-    return apply(mention, ...fn.params.map((param) => expr(random, param, at)));
+    return apply(mention, ...fn.params.map((param) => randomExpr(random, param, context)));
   }
   const params = Array.from({ length: 1 + random.below(5) }, () => randomType(random, 1));
-  const fn = lambda(random, { tag: "fn", params, result: wanted }, at);
-  return apply(fn, ...params.map((param) => expr(random, param, at)));
+  const fn = randomLambda(random, { tag: "fn", params, result: resultType }, context);
+  return apply(fn, ...params.map((param) => randomExpr(random, param, context)));
 }
 
-function blocked(random: Random, wanted: Type, at: At): Expr {
+function randomBlock(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
   const bindings = [];
-  let { variables } = at;
+  let { variables } = context;
   for (let count = 1 + random.below(3); count > 0; count -= 1) {
     const local = random.newLocal();
     const of = randomType(random, 1);
-    const value = expr(random, of, { ...at, variables });
+    const value = randomExpr(random, of, { ...context, variables });
     bindings.push({ local, value, recursive: false, def: false, region });
     variables = [...variables, variable(local, of)];
   }
-  return { tag: "block", bindings, body: expr(random, wanted, { ...at, variables }), region };
+  return {
+    tag: "block",
+    bindings,
+    body: randomExpr(random, resultType, { ...context, variables }),
+    region,
+  };
 }
 
 /** A def that counts down from a small number; calls of itself may stand anywhere in it. */
-function looped(random: Random, wanted: Type, at: At): Expr {
+function randomLoop(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
   const [go, count, sum] = [random.newLocal(), random.newLocal(), random.newLocal()];
-  const around = [...at.variables, variable(count, int), variable(sum, wanted)];
+  const around = [...context.variables, variable(count, int), variable(sum, resultType)];
   const less = apply(host("sub"), mention(count), literal(1n));
   const step = random.newLocal();
   const self: Expr = {
@@ -189,11 +221,11 @@ function looped(random: Random, wanted: Type, at: At): Expr {
     region,
   };
   const again: Variable = {
-    type: { tag: "fn", params: [wanted], result: wanted },
+    type: { tag: "fn", params: [resultType], result: resultType },
     mention: self,
   };
-  const inside = { variables: [...around, again], depth: Math.min(at.depth, 2) };
-  const next = expr(random, wanted, inside);
+  const inside = { variables: [...around, again], depth: Math.min(context.depth, 2) };
+  const next = randomExpr(random, resultType, inside);
   const onward = random.below(2) === 0 ? apply(mention(go), less, next) : next;
   const isAbove = match(apply(host("cmp_Int"), mention(count), literal(0n)), [
     branch(constructorPattern("GT"), undefined, constructorExpr("True")),
@@ -201,19 +233,23 @@ function looped(random: Random, wanted: Type, at: At): Expr {
   ]);
   const body = match(mention(count), [
     branch(wildcard, { tag: "condition", condition: isAbove }, onward),
-    branch(wildcard, undefined, expr(random, wanted, { ...inside, variables: around })),
+    branch(wildcard, undefined, randomExpr(random, resultType, { ...inside, variables: around })),
   ]);
   const params = [count, sum].map((local) => ({ local, type: undefined }));
   const value: Expr = { tag: "lambda", params, body, region };
   return {
     tag: "block",
     bindings: [{ local: go, value, recursive: true, def: true, region }],
-    body: apply(mention(go), literal(BigInt(random.below(3))), expr(random, wanted, at)),
+    body: apply(
+      mention(go),
+      literal(BigInt(random.below(3))),
+      randomExpr(random, resultType, context),
+    ),
     region,
   };
 }
 
-/** Where a pattern can fit in several ways. */
+/** Types on which a pattern can match in several ways. */
 const searchable: readonly Type[] = [
   { tag: "list", of: int },
   { tag: "option", of: { tag: "pair", left: int, right: int } },
@@ -221,34 +257,44 @@ const searchable: readonly Type[] = [
   { tag: "text" },
 ];
 
-export function matched(random: Random, wanted: Type, at: At): Expr {
-  if (random.below(4) === 0) return compared(random, wanted, at);
+export function randomMatch(
+  random: RandomSource,
+  resultType: Type,
+  context: GeneratorContext,
+): Expr {
+  if (random.below(4) === 0) return randomComparison(random, resultType, context);
   const of = random.below(2) === 0 ? randomType(random, 2) : random.pick(searchable);
   const branches = Array.from({ length: 1 + random.below(3) }, () => {
-    const { pattern, variables } = patternOf(random, of, 3);
-    const inside = { ...at, variables: [...at.variables, ...variables] };
-    if (random.below(2) === 0) return branch(pattern, undefined, expr(random, wanted, inside));
-    const asked = guardOf(random, inside);
-    const body = { ...inside, variables: [...inside.variables, ...asked.variables] };
-    return branch(pattern, asked.guard, expr(random, wanted, body));
+    const { pattern, variables } = randomPattern(random, of, 3);
+    const inside = { ...context, variables: [...context.variables, ...variables] };
+    if (random.below(2) === 0)
+      return branch(pattern, undefined, randomExpr(random, resultType, inside));
+    const randomCondition = randomGuard(random, inside);
+    const body = { ...inside, variables: [...inside.variables, ...randomCondition.variables] };
+    return branch(pattern, randomCondition.guard, randomExpr(random, resultType, body));
   });
-  const last = branch(wildcard, undefined, expr(random, wanted, at));
-  const scrutinee = random.below(3) > 0 ? plain(random, of, at) : expr(random, of, at);
+  const last = branch(wildcard, undefined, randomExpr(random, resultType, context));
+  const scrutinee =
+    random.below(3) > 0 ? randomPlainValue(random, of, context) : randomExpr(random, of, context);
   return match(scrutinee, [...branches, last]);
 }
 
-function guardOf(random: Random, at: At): { guard: Guard; variables: readonly Variable[] } {
-  const less = { ...at, depth: Math.min(at.depth, 2) };
+function randomGuard(
+  random: RandomSource,
+  context: GeneratorContext,
+): { guard: Guard; variables: readonly Variable[] } {
+  const less = { ...context, depth: Math.min(context.depth, 2) };
   if (random.below(3) < 2) {
-    const condition = random.below(2) === 0 ? expr(random, bool, less) : asked(random, less);
+    const condition =
+      random.below(2) === 0 ? randomExpr(random, bool, less) : randomCondition(random, less);
     return { guard: { tag: "condition", condition }, variables: [] };
   }
   const of = randomType(random, 1);
-  const { pattern, variables } = patternOf(random, of, 2);
-  const value = expr(random, of, less);
+  const { pattern, variables } = randomPattern(random, of, 2);
+  const value = randomExpr(random, of, less);
   const guard =
     random.below(2) === 0
-      ? guardOf(random, { ...less, variables: [...at.variables, ...variables] })
+      ? randomGuard(random, { ...less, variables: [...context.variables, ...variables] })
       : undefined;
   return {
     guard: { tag: "matches", value, pattern, guard: guard?.guard, region },
@@ -256,16 +302,16 @@ function guardOf(random: Random, at: At): { guard: Guard; variables: readonly Va
   };
 }
 
-function textLiteral(random: Random, texts: readonly string[]): Expr {
+function textLiteral(random: RandomSource, texts: readonly string[]): Expr {
   return { tag: "literal", literal: { tag: "string", value: random.pick(texts) }, region };
 }
 
-/** On one of the newest names, so that it holds for some of the ways in which a pattern fits. */
-function asked(random: Random, at: At): Expr {
-  const known = at.variables.filter(({ type }) => type.tag === "int" || type.tag === "text");
-  if (known.length === 0) return expr(random, bool, at);
+/** Generates a condition on one of the newest names, so that it holds for only some of a pattern's matches. */
+function randomCondition(random: RandomSource, context: GeneratorContext): Expr {
+  const known = context.variables.filter(({ type }) => type.tag === "int" || type.tag === "text");
+  if (known.length === 0) return randomExpr(random, bool, context);
   const { type, mention } = random.pick(known.slice(-2));
   return type.tag === "int"
     ? apply(host("eq_Int"), mention, intLiteral(random))
-    : apply(host("eq_String"), mention, plain(random, type, at));
+    : apply(host("eq_String"), mention, randomPlainValue(random, type, context));
 }

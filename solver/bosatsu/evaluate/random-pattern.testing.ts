@@ -2,7 +2,7 @@ import type { CoreListItem, CorePattern, CoreStringPart } from "../tree/core.ts"
 import {
   constructorPattern,
   intLiteral,
-  type Random,
+  type RandomSource,
   region,
   sameType,
   type Type,
@@ -15,44 +15,47 @@ import {
 // Generates random well-typed patterns for the evaluator's property tests.
 
 /** A pattern with the names that it binds. */
-export type Made = { readonly pattern: CorePattern; readonly variables: readonly Variable[] };
+export type GeneratedPattern = {
+  readonly pattern: CorePattern;
+  readonly variables: readonly Variable[];
+};
 
-export function patternOf(random: Random, of: Type, depth: number): Made {
+export function randomPattern(random: RandomSource, of: Type, depth: number): GeneratedPattern {
   const way = random.below(depth === 0 ? 2 : 8);
   if (way === 0) return { pattern: wildcard, variables: [] };
   if (way === 1) return bindPattern(random, of);
   if (way === 2) {
-    const inner = patternOf(random, of, depth - 1);
+    const inner = randomPattern(random, of, depth - 1);
     const local = random.newLocal();
     const pattern: CorePattern = { tag: "as", pattern: inner.pattern, local, region };
     return { pattern, variables: [...inner.variables, variable(local, of)] };
   }
   const isUnion = way === 3 || (way === 4 && of.tag === "pair");
-  return isUnion ? unionOf(random, of, depth) : shapeOf(random, of, depth);
+  return isUnion ? randomUnion(random, of, depth) : randomStructuralPattern(random, of, depth);
 }
 
-function bindPattern(random: Random, of: Type): Made {
+function bindPattern(random: RandomSource, of: Type): GeneratedPattern {
   const local = random.newLocal();
   return { pattern: { tag: "bind", local, region }, variables: [variable(local, of)] };
 }
 
 /** Alternatives without names, or, for pairs, two that bind one name on either side. */
-function unionOf(random: Random, of: Type, depth: number): Made {
+function randomUnion(random: RandomSource, of: Type, depth: number): GeneratedPattern {
   if (of.tag === "pair" && sameType(of.left, of.right)) {
-    const held = bindPattern(random, of.left);
+    const binding = bindPattern(random, of.left);
     const sides = [
-      [held.pattern, wildcard],
-      [wildcard, held.pattern],
+      [binding.pattern, wildcard],
+      [wildcard, binding.pattern],
     ].map((args) => constructorPattern("Tuple2", ...args));
-    return { pattern: { tag: "union", alternatives: sides, region }, variables: held.variables };
+    return { pattern: { tag: "union", alternatives: sides, region }, variables: binding.variables };
   }
   const alternatives = Array.from({ length: 2 }, () =>
-    nameless(patternOf(random, of, depth - 1).pattern),
+    withoutNames(randomPattern(random, of, depth - 1).pattern),
   );
   return { pattern: { tag: "union", alternatives, region }, variables: [] };
 }
 
-function shapeOf(random: Random, of: Type, depth: number): Made {
+function randomStructuralPattern(random: RandomSource, of: Type, depth: number): GeneratedPattern {
   switch (of.tag) {
     case "int":
       return { pattern: intLiteral(random), variables: [] };
@@ -66,13 +69,13 @@ function shapeOf(random: Random, of: Type, depth: number): Made {
       return listPattern(random, of, depth);
     case "option": {
       if (random.below(3) === 0) return { pattern: constructorPattern("None"), variables: [] };
-      const { pattern, variables } = patternOf(random, of.of, depth - 1);
+      const { pattern, variables } = randomPattern(random, of.of, depth - 1);
       return { pattern: constructorPattern("Some", pattern), variables };
     }
     case "pair": {
       const [left, right] = [
-        patternOf(random, of.left, depth - 1),
-        patternOf(random, of.right, depth - 1),
+        randomPattern(random, of.left, depth - 1),
+        randomPattern(random, of.right, depth - 1),
       ];
       return {
         pattern: constructorPattern("Tuple2", left.pattern, right.pattern),
@@ -85,28 +88,28 @@ function shapeOf(random: Random, of: Type, depth: number): Made {
 }
 
 function listPattern(
-  random: Random,
+  random: RandomSource,
   list: Type & { readonly tag: "list" | "option" },
   depth: number,
-): Made {
+): GeneratedPattern {
   const items: CoreListItem[] = [];
   const variables: Variable[] = [];
   for (let count = random.below(6); count > 0; count -= 1) {
     const last = items.at(-1);
-    if (last?.tag !== "glob" && !isPassedOver(items) && random.below(2) === 0) {
+    if (last?.tag !== "glob" && !wouldMakeGlobsAdjacent(items) && random.below(2) === 0) {
       const local = random.below(2) === 0 ? random.newLocal() : undefined;
       items.push({ tag: "glob", local, region });
       if (local !== undefined) variables.push(variable(local, list));
     } else {
-      const made = patternOf(random, list.of, depth - 1);
-      items.push({ tag: "item", pattern: made.pattern });
-      variables.push(...made.variables);
+      const generated = randomPattern(random, list.of, depth - 1);
+      items.push({ tag: "item", pattern: generated.pattern });
+      variables.push(...generated.variables);
     }
   }
   return { pattern: { tag: "list", items, region }, variables };
 }
 
-function textPattern(random: Random): Made {
+function textPattern(random: RandomSource): GeneratedPattern {
   const parts: CoreStringPart[] = [];
   const variables: Variable[] = [];
   for (let count = random.below(5); count > 0; count -= 1) {
@@ -122,31 +125,31 @@ function textPattern(random: Random): Made {
   }
   return { pattern: { tag: "string", parts, region }, variables };
 }
-/** Two globs with only `_` between, the first without a name, would come to stand side by side. */
-function isPassedOver(items: readonly CoreListItem[]): boolean {
+/** Detects two globs with only `_` between them, the first unnamed, which would count as adjacent. */
+function wouldMakeGlobsAdjacent(items: readonly CoreListItem[]): boolean {
   const at = items.findLastIndex(({ tag }) => tag === "glob");
   const between = items.slice(at + 1);
   const isAny = (item: CoreListItem) => item.tag === "item" && item.pattern.tag === "wildcard";
   return at !== -1 && between.every(isAny);
 }
 
-function nameless(pattern: CorePattern): CorePattern {
+function withoutNames(pattern: CorePattern): CorePattern {
   switch (pattern.tag) {
     case "bind":
       return wildcard;
     case "as":
     case "annotated":
-      return nameless(pattern.pattern);
+      return withoutNames(pattern.pattern);
     case "constructor":
-      return { ...pattern, args: pattern.args.map(nameless) };
+      return { ...pattern, args: pattern.args.map(withoutNames) };
     case "union":
-      return { ...pattern, alternatives: pattern.alternatives.map(nameless) };
+      return { ...pattern, alternatives: pattern.alternatives.map(withoutNames) };
     case "list": {
       const items = pattern.items.map(
         (item): CoreListItem =>
           item.tag === "glob"
             ? { ...item, local: undefined }
-            : { ...item, pattern: nameless(item.pattern) },
+            : { ...item, pattern: withoutNames(item.pattern) },
       );
       return { ...pattern, items };
     }

@@ -3,31 +3,31 @@ import type { CheckedPackage } from "../tree/checked.ts";
 import type { Expr, TopLevel } from "../tree/core.ts";
 import {
   bool,
+  createRandom,
   int,
-  type Random,
-  randomFrom,
+  type RandomSource,
   randomType,
   region,
   type Type,
   text,
   type Variable,
 } from "./random-core.testing.ts";
-import { built, expr, matched } from "./random-expr.testing.ts";
+import { randomConstruction, randomExpr, randomMatch } from "./random-expr.testing.ts";
 
 /** Random programs in core. Each choice follows the types, so that all of them are well typed. */
 
 export const randomPackage = "Test/Random";
 
 /**
- * Short functions `f0` to `f2`, then `v0` to `v2`. Each may mention those before it. Locals of each have
- * the numbers of the others', since any of them might be of another package.
+ * Short functions `f0` to `f2`, then values `v0` to `v2`. Each may refer to earlier ones. They reuse each other's
+ * local ids, since any of them could come from another package.
  */
 export const randomProgram: fc.Arbitrary<CheckedPackage> = fc
   .array(fc.nat({ max: 999 }), { minLength: 20, maxLength: 800, size: "max" })
-  .map(programOf);
+  .map(buildProgram);
 
-function programOf(tape: readonly number[]): CheckedPackage {
-  const random = randomFrom(tape);
+function buildProgram(tape: readonly number[]): CheckedPackage {
+  const random = createRandom(tape);
   const values: TopLevel[] = [];
   let variables: readonly Variable[] = [];
   const define = (name: string, type: Type, value: Expr): void => {
@@ -38,7 +38,7 @@ function programOf(tape: readonly number[]): CheckedPackage {
   };
   for (let at = 0; at < 3; at += 1) {
     const type = shortFunctionType(random);
-    define(`f${at}`, type, built(random, type, { variables, depth: 2 }));
+    define(`f${at}`, type, randomConstruction(random, type, { variables, depth: 2 }));
   }
   for (let at = 0; at < 3; at += 1) {
     // Functions cannot be compared.
@@ -46,7 +46,11 @@ function programOf(tape: readonly number[]): CheckedPackage {
       at === 1
         ? randomType(random, 2)
         : random.pick([int, { tag: "list", of: int }, text] as const);
-    define(`v${at}`, type, (at === 2 ? matched : expr)(random, type, { variables, depth: 4 }));
+    define(
+      `v${at}`,
+      type,
+      (at === 2 ? randomMatch : randomExpr)(random, type, { variables, depth: 4 }),
+    );
   }
   return {
     resolved: {
@@ -67,7 +71,7 @@ function programOf(tape: readonly number[]): CheckedPackage {
   };
 }
 
-function shortFunctionType(random: Random): Type {
+function shortFunctionType(random: RandomSource): Type {
   const params = Array.from({ length: 1 + random.below(4) }, () => randomType(random, 1));
   const result = random.pick([int, int, bool, text, { tag: "list", of: int }] as const);
   return { tag: "fn", params, result };

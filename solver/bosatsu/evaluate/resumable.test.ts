@@ -41,13 +41,13 @@ deep = depth(50_000)
 describe.each([false, true])("with the machine's stack from the start: %s", (deep) => {
   const running = run(body, { externals, deep });
 
-  test("a host's function is given what the calls it asks for result in", () => {
+  test("a resumable host function receives the results of the calls that it yields", () => {
     expect(running.text("called")).toBe("18");
     expect(running.text("applied")).toBe("7");
     expect(running.text("nested")).toBe("16");
   });
 
-  test("calls through a host may nest beyond JavaScript's stack", () => {
+  test("calls through a host function can nest deeper than JavaScript's stack", () => {
     expect(running.text("deep")).toBe("50000");
   });
 });

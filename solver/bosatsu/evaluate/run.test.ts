@@ -3,19 +3,19 @@ import { run } from "../run.testing.ts";
 import type { SourceLocation } from "../tree/source.ts";
 import type { External, Externals, Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
-import { itemsOf } from "./data.ts";
+import { listToArray } from "./data.ts";
 import { EvaluationLimit } from "./limit.ts";
 
 describe("externals", () => {
-  test("a missing one is named before anything runs", () => {
+  test("a missing external is reported before anything runs", () => {
     const body = "external def f(n: Int) -> Int\n\nexternal g: Int\n\nv = f(g)";
-    const externals = hosted({ g: { tag: "plain", value: 1 } });
+    const externals = toExternals({ g: { tag: "plain", value: 1 } });
     expect(() => run(body, { externals })).toThrow(
       "no implementation is available for the external Test/Run::f",
     );
   });
 
-  test("a located one learns where it is mentioned, once a mention", () => {
+  test("a located external receives the source position of each use, once per use", () => {
     const body = `external def here(n: Int) -> String
 
 external spot: String
@@ -26,15 +26,15 @@ v = [here(1), [here(n) for n in [2, 3]] matches [_, *_], spot, again(4), again(5
       "[here(n) for n in [2, 3]] matches [_, *_]",
       "*[here(n) for n in [2, 3]]",
     );
-    const places: SourceLocation[] = [];
-    const note = (external: (place: SourceLocation) => Value): External => ({
+    const locations: SourceLocation[] = [];
+    const note = (external: (location: SourceLocation) => Value): External => ({
       tag: "located",
-      at: (place) => {
-        places.push(place);
-        return external(place);
+      at: (location) => {
+        locations.push(location);
+        return external(location);
       },
     });
-    const externals = hosted({
+    const externals = toExternals({
       here: note(
         ({ region }) =>
           (n: Value) =>
@@ -44,34 +44,34 @@ v = [here(1), [here(n) for n in [2, 3]] matches [_, *_], spot, again(4), again(5
     });
     const running = run(body, { externals });
     const text = `package Test/Run\n\n${body}\n`;
-    const at = (part: string) => text.indexOf(part);
-    expect(itemsOf(running.value("v"))).toEqual([
-      `1@${at("here(1)")}`,
-      `2@${at("here(n)")}`,
-      `3@${at("here(n)")}`,
-      `run.bosatsu:${at("spot, ")}-${at(", again(4)")}`,
-      `4@${at("here\n\nv")}`,
-      `5@${at("here\n\nv")}`,
+    const index = (part: string) => text.indexOf(part);
+    expect(listToArray(running.value("v"))).toEqual([
+      `1@${index("here(1)")}`,
+      `2@${index("here(n)")}`,
+      `3@${index("here(n)")}`,
+      `run.bosatsu:${index("spot, ")}-${index(", again(4)")}`,
+      `4@${index("here\n\nv")}`,
+      `5@${index("here\n\nv")}`,
     ]);
-    expect(places.map(({ region }) => text.slice(region.start, region.end)).sort()).toEqual(
+    expect(locations.map(({ region }) => text.slice(region.start, region.end)).sort()).toEqual(
       ["here", "here(1)", "here(n)", "spot"].sort(),
     );
   });
 
-  test("a host's function is called with what it is given, and its results are used", () => {
+  test("a host function receives its arguments, and its result is used", () => {
     const body = "external def pick(n: Int) -> (Int, Int) -> Int\n\nv = pick(2)(5, 7)";
     const pick = (n: Value) => (_: Value, second: Value) => [0, n, second] as const;
-    const running = run(body, { externals: hosted({ pick: { tag: "plain", value: pick } }) });
+    const running = run(body, { externals: toExternals({ pick: { tag: "plain", value: pick } }) });
     expect(running.value("v")).toEqual([0, 2, 7]);
   });
 });
 
-function hosted(externals: Readonly<Record<string, External>>): Externals {
+function toExternals(externals: Readonly<Record<string, External>>): Externals {
   return new Map([["Test/Run", new Map(Object.entries(externals))]]);
 }
 
 describe("top-level values", () => {
-  test("are worked out when they are asked for, and once", () => {
+  test("a top-level value is evaluated on first use, and only once", () => {
     const lines: string[] = [];
     const body = 'a = trace("a", 1)\n\nb = trace("b", add(a, a))\n\nc = trace("c", 9)';
     const running = run(body, { trace: (line) => lines.push(line) });
@@ -80,7 +80,7 @@ describe("top-level values", () => {
     expect(lines).toEqual(["a: 1", "b: 2"]);
   });
 
-  test("a name that does not exist is refused", () => {
+  test("requesting an unknown name throws", () => {
     expect(() => run("v = 1").value("w")).toThrow("no value Test/Run::w");
   });
 });
@@ -172,29 +172,31 @@ const deepRows = [
   ["length_List([*range(100000), *range(100000)])", "200000"],
 ] as const;
 
-describe("depth", () => {
-  const running = run([deepBody, ...deepRows.map(([row], at) => `v${at} = ${row}`)].join("\n\n"));
+describe("deep recursion", () => {
+  const running = run(
+    [deepBody, ...deepRows.map(([row], index) => `v${index} = ${row}`)].join("\n\n"),
+  );
 
-  test.for(deepRows.map(([row, expected], at) => ({ row, expected, at })))(
+  test.for(deepRows.map(([row, expected], index) => ({ row, expected, at: index })))(
     "$row -> $expected",
-    ({ expected, at }) => {
-      expect(running.text(`v${at}`)).toBe(expected);
+    ({ expected, at: index }) => {
+      expect(running.text(`v${index}`)).toBe(expected);
     },
   );
 
-  test("a function that a host calls may get deep as well", () => {
+  test("a function called by the host can recurse deeply", () => {
     const sumTo = asFn(running.value("sum_to"));
     expect(running.evaluation.call(sumTo, 100000)).toBe(5000050000);
     expect(running.evaluation.call(sumTo, 3)).toBe(6);
   });
 
-  test("a value that is deep can be shown", () => {
+  test("a deeply nested value can be formatted", () => {
     expect(run(`${deepBody}\n\nv = nat(50000, Zero)`).text("v")).toMatch(
       /^(Succ\(){50000}Zero\)+$/,
     );
   });
 
-  test("calls one after the other, of what the host has and of the program's own", () => {
+  test("handles long sequences of calls to host and program functions", () => {
     const calls = ".add(1).next()".repeat(10_000);
     const body = `def next(n: Int) -> Int: n.sub(2)\n\nv = 0${calls}\n\nw = 0${".add(1)".repeat(10_000)}`;
     const chains = run(body);
@@ -202,38 +204,40 @@ describe("depth", () => {
     expect(run(body, { deep: true }).text("w")).toBe("10000");
   });
 
-  test("a loop keeps to one frame of JavaScript's stack", () => {
-    // A machine's stack could not overflow, so an answer from the fast path proves nothing: the
-    // function is called directly here.
+  test("a loop uses a single JavaScript stack frame", () => {
+    // The machine's stack cannot overflow, so a result from the evaluator would prove nothing. The function is
+    // therefore called directly.
     expect(asFn(running.value("count"))(1000000)).toBe(0);
     expect(() => asFn(running.value("sum_to"))(1000000)).toThrow(RangeError);
   });
 });
 
-describe("size", () => {
-  test("a list of 10,000 items and a block of 10,000 bindings", () => {
-    const numbers = Array.from({ length: 10_000 }, (_, at) => at);
-    const bindings = numbers.map((at) => `  x${at} = ${at === 0 ? "0" : `x${at - 1}.add(1)`}`);
+describe("large programs and limits", () => {
+  test("evaluates a list of 10,000 items and a block of 10,000 bindings", () => {
+    const numbers = Array.from({ length: 10_000 }, (_, index) => index);
+    const bindings = numbers.map(
+      (index) => `  x${index} = ${index === 0 ? "0" : `x${index - 1}.add(1)`}`,
+    );
     const body = `xs = [${numbers.join(", ")}]\n\ndef f():\n${bindings.join("\n")}\n  x9999\n\nv = f()`;
     const running = run(body);
-    expect(itemsOf(running.value("xs"))).toEqual(numbers);
+    expect(listToArray(running.value("xs"))).toEqual(numbers);
     expect(running.value("v")).toBe(9999);
   });
 
-  test("a chain of 10,000 top-level values", () => {
-    const values = Array.from({ length: 10_000 }, (_, at) =>
-      at === 0 ? "x0 = 0" : `x${at} = x${at - 1}.add(1)`,
+  test("evaluates a chain of 10,000 top-level values", () => {
+    const values = Array.from({ length: 10_000 }, (_, index) =>
+      index === 0 ? "x0 = 0" : `x${index} = x${index - 1}.add(1)`,
     );
     expect(run(values.join("\n")).value("x9999")).toBe(9999);
   });
 
-  test("the depth of calls has a limit of its own, which is told", () => {
+  test("exceeding the call depth limit is reported", () => {
     const running = run(`${deepBody}\n\nv = sum_to(200000)`, { tasksMax: 100_000 });
     const message = "calls are nested more than 100000 deep";
     expect(() => running.value("v")).toThrow(new EvaluationLimit(message));
   });
 
-  test.for([false, true])("so have steps, the same on either stack (deep: %s)", (deep) => {
+  test.for([false, true])("the step limit is the same on either stack (deep: %s)", (deep) => {
     const body = `${deepBody}\n\nv = sum_to(9)\n\nw = count(9)\n\nfar = sum_to(50000)`;
     // Ten calls each; and a host's calls count as well.
     const message = "the program takes more than 9 steps";
@@ -248,18 +252,18 @@ describe("size", () => {
   });
 
   test.for([false, true])("a run can be cancelled (deep: %s)", (deep) => {
-    let asked = 0;
+    let pollCount = 0;
     const cancelled = () => {
-      asked += 1;
-      return asked === 3;
+      pollCount += 1;
+      return pollCount === 3;
     };
     const running = run(`${deepBody}\n\nv = count(1000000)`, { deep, cancelled });
     expect(() => running.value("v")).toThrow(new EvaluationLimit("the run was cancelled"));
-    expect(asked).toBe(3);
+    expect(pollCount).toBe(3);
     expect(running.value("v")).toBe(0);
   });
 
-  test("a host may ask for values while it serves a run, however deep that is", () => {
+  test("a host function can request values during a run at any depth", () => {
     const host: { ask: (n: Value) => Value } = { ask: () => 0 };
     const body = `external def ask(n: Int) -> Int
 
@@ -272,21 +276,21 @@ def square(n: Int) -> Int: n.mul(n)
 
 v = down(50000)`;
     const ask: External = { tag: "plain", value: (n) => host.ask(n ?? 0) };
-    const running = run(body, { externals: hosted({ ask }) });
+    const running = run(body, { externals: toExternals({ ask }) });
     const square = asFn(running.value("square"));
     host.ask = (n) => running.evaluation.call(square, n);
     expect(running.value("v")).toBe((50000 * 50001 * 100001) / 6);
   });
 
-  test("a host that never stops is a limit", () => {
+  test("a host function that recurses forever raises a limit error", () => {
     const forever = (n: Value): Value => forever(n);
     const running = run("external def f(n: Int) -> Int\n\nv = f(1)", {
-      externals: hosted({ f: { tag: "plain", value: (n) => forever(n ?? 0) } }),
+      externals: toExternals({ f: { tag: "plain", value: (n) => forever(n ?? 0) } }),
     });
     expect(() => running.value("v")).toThrow(EvaluationLimit);
   });
 
-  test("a number beyond all bounds is a limit, not a crash", () => {
+  test("an oversized number raises a limit error instead of crashing", () => {
     const running = run("v = shift_left_Int(1, 1000000000000)");
     expect(() => running.value("v")).toThrow(EvaluationLimit);
   });

@@ -1,11 +1,11 @@
 import type { LocalId } from "../tree/core.ts";
 import { type Capture, type Code, capturedCode, type Lambda, slotCode } from "./code.ts";
-import { leafOf } from "./operand.ts";
+import { getLeaf } from "./operand.ts";
 
 /** Where the variables of the function that is being translated live. */
-export type Scope = {
+export type FunctionScope = {
   /** The function around this one. */
-  readonly parent: Scope | undefined;
+  readonly parent: FunctionScope | undefined;
   readonly lambda: Lambda;
   slots: Map<LocalId, number>;
   /** Variables that are always the same: parameters of inlined functions. */
@@ -19,7 +19,11 @@ export type Scope = {
   top: number;
 };
 
-export function newScope(parent: Scope | undefined, arity: number, self?: LocalId): Scope {
+export function createFunctionScope(
+  parent: FunctionScope | undefined,
+  arity: number,
+  self?: LocalId,
+): FunctionScope {
   const lambda: Lambda = {
     arity,
     frameSize: arity,
@@ -50,7 +54,7 @@ const untranslated: Code = {
 };
 
 /** Allocates a variable's slot. Alternatives of a pattern share their variables. */
-export function bind(scope: Scope, id: LocalId): number {
+export function bind(scope: FunctionScope, id: LocalId): number {
   const known = scope.slots.get(id);
   if (known !== undefined) return known;
   const slot = scope.depth;
@@ -61,8 +65,8 @@ export function bind(scope: Scope, id: LocalId): number {
 }
 
 /** Makes a variable an alias, if the code only reads a slot or a constant. Returns whether it did. */
-export function bindTo(scope: Scope, id: LocalId, code: Code): boolean {
-  const leaf = leafOf(code);
+export function bindTo(scope: FunctionScope, id: LocalId, code: Code): boolean {
+  const leaf = getLeaf(code);
   if (leaf?.from === "slot") scope.slots.set(id, leaf.index);
   else if (leaf?.from === "constant") scope.constants.set(id, code);
   else return false;
@@ -73,7 +77,7 @@ export function bindTo(scope: Scope, id: LocalId, code: Code): boolean {
  * Hides the current variables while an inlined body is translated, since its ids may collide with them.
  * Returns a function that restores them.
  */
-export function enterInlined(scope: Scope): () => void {
+export function enterInlined(scope: FunctionScope): () => void {
   const { slots, constants, self, depth } = scope;
   scope.slots = new Map();
   scope.constants = new Map();
@@ -81,13 +85,13 @@ export function enterInlined(scope: Scope): () => void {
   return () => Object.assign(scope, { slots, constants, self, depth });
 }
 
-function use(scope: Scope, end: number): void {
+function use(scope: FunctionScope, end: number): void {
   scope.top = Math.max(scope.top, end);
   scope.lambda.frameSize = Math.max(scope.lambda.frameSize, end);
 }
 
 /** Returns an allocator of slots from `start` on. */
-export function freshFrom(scope: Scope, start: number): () => number {
+export function createSlotAllocator(scope: FunctionScope, start: number): () => number {
   let next = start;
   return () => {
     const slot = next;
@@ -97,15 +101,15 @@ export function freshFrom(scope: Scope, start: number): () => number {
   };
 }
 
-export function localCode(scope: Scope, id: LocalId): Code {
+export function localCode(scope: FunctionScope, id: LocalId): Code {
   const slot = scope.slots.get(id);
   if (slot !== undefined) return slotCode(slot);
-  return constantOf(scope, id) ?? capturedCode(capture(scope, id));
+  return findConstant(scope, id) ?? capturedCode(capture(scope, id));
 }
 
 /** Returns the constant that a variable is bound to here or further out. It need not be captured. */
-function constantOf(scope: Scope, id: LocalId): Code | undefined {
-  for (let at: Scope | undefined = scope; at !== undefined; at = at.parent) {
+function findConstant(scope: FunctionScope, id: LocalId): Code | undefined {
+  for (let at: FunctionScope | undefined = scope; at !== undefined; at = at.parent) {
     if (at.slots.has(id) || at.self === id) return undefined;
     const constant = at.constants.get(id);
     if (constant !== undefined) return constant;
@@ -114,17 +118,17 @@ function constantOf(scope: Scope, id: LocalId): Code | undefined {
 }
 
 /** Returns an outer variable's index among the captured values, adding it on first use. */
-export function capture(scope: Scope, id: LocalId): number {
+export function capture(scope: FunctionScope, id: LocalId): number {
   const known = scope.captured.get(id);
   if (known !== undefined) return known;
   const { captures } = scope.lambda;
-  captures.push(source(scope, id));
+  captures.push(resolveCapture(scope, id));
   const index = captures.length - 1;
   scope.captured.set(id, index);
   return index;
 }
 
-function source(scope: Scope, id: LocalId): Capture {
+function resolveCapture(scope: FunctionScope, id: LocalId): Capture {
   if (scope.self === id) return { from: "self" };
   const { parent } = scope;
   if (parent === undefined) throw new Error(`local ${id} is not bound anywhere around its mention`);

@@ -1,6 +1,6 @@
 import type { Value } from "../tree/value.ts";
-import { dataOf, fieldOf, itemsOf } from "./data.ts";
-import type { AssertionPlace, TestPlaces } from "./test-places.ts";
+import type { AssertionLocation, AssertionTracker } from "./assertion-locations.ts";
+import { asData, getField, listToArray } from "./data.ts";
 
 /** A line of a test report: a suite or an assertion, with its nesting depth. */
 export type TestLine =
@@ -11,7 +11,7 @@ export type TestLine =
       readonly passed: boolean;
       readonly message: string;
       /** `undefined` unless positions were recorded. */
-      readonly place: AssertionPlace | undefined;
+      readonly place: AssertionLocation | undefined;
     };
 
 /** `passed` and `failed` count its assertions at any depth. */
@@ -27,36 +27,36 @@ export type FailedAssertion = {
 const assertion = 0;
 
 /** Flattens a `Test` value into lines, without recursion, since suites may nest deeply. */
-export function testLines(test: Value, places?: TestPlaces): readonly TestLine[] {
+export function flattenTest(test: Value, locations?: AssertionTracker): readonly TestLine[] {
   const lines: TestLine[] = [];
   const suites: Suite[] = [];
   const left: { readonly value: Value; readonly depth: number }[] = [{ value: test, depth: 0 }];
   for (let next = left.pop(); next !== undefined; next = left.pop()) {
     const { depth } = next;
-    const data = dataOf(next.value);
+    const data = asData(next.value);
     suites.length = depth;
     if (data[0] === assertion) {
-      const passed = fieldOf(data, 1) === true;
-      const message = String(fieldOf(data, 2));
-      lines.push({ tag: "assertion", depth, passed, message, place: places?.of(data) });
+      const passed = getField(data, 1) === true;
+      const message = String(getField(data, 2));
+      lines.push({ tag: "assertion", depth, passed, message, place: locations?.of(data) });
       for (const suite of suites) suite[passed ? "passed" : "failed"] += 1;
     } else {
-      const name = String(fieldOf(data, 1));
+      const name = String(getField(data, 1));
       const suite: Suite = { tag: "suite", depth, name, passed: 0, failed: 0 };
       lines.push(suite);
       suites.push(suite);
-      const inside = itemsOf(fieldOf(data, 2)).map((value) => ({ value, depth: depth + 1 }));
+      const inside = listToArray(getField(data, 2)).map((value) => ({ value, depth: depth + 1 }));
       for (const each of inside.reverse()) left.push(each);
     }
   }
   return lines;
 }
 
-export function passedIn(lines: readonly TestLine[]): number {
+export function countPassed(lines: readonly TestLine[]): number {
   return lines.filter((line) => line.tag === "assertion" && line.passed).length;
 }
 
-export function failuresIn(lines: readonly TestLine[]): readonly FailedAssertion[] {
+export function collectFailures(lines: readonly TestLine[]): readonly FailedAssertion[] {
   const failures: FailedAssertion[] = [];
   const suites: string[] = [];
   for (const line of lines) {

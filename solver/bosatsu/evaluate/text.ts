@@ -6,14 +6,16 @@ import { equal, greater, less } from "./int.ts";
  * code units that lies between two code points. A surrogate without its partner counts as one.
  */
 
-/** Returns how many code units the code point at `at` takes; `at` is before the end. */
-export function unitsAt(text: string, at: number): 1 | 2 {
-  return isHigh(text.charCodeAt(at)) && isLow(text.charCodeAt(at + 1)) ? 2 : 1;
+/** Returns the number of code units in the code point at `offset`, which must be before the end. */
+export function unitsAt(text: string, offset: number): 1 | 2 {
+  return isHigh(text.charCodeAt(offset)) && isLow(text.charCodeAt(offset + 1)) ? 2 : 1;
 }
 
-/** Returns how many code units the code point before `at` takes; `at` is after the start. */
-export function unitsBefore(text: string, at: number): 1 | 2 {
-  return at > 1 && isLow(text.charCodeAt(at - 1)) && isHigh(text.charCodeAt(at - 2)) ? 2 : 1;
+/** Returns the number of code units in the code point before `offset`, which must be after the start. */
+export function unitsBefore(text: string, offset: number): 1 | 2 {
+  return offset > 1 && isLow(text.charCodeAt(offset - 1)) && isHigh(text.charCodeAt(offset - 2))
+    ? 2
+    : 1;
 }
 
 function isHigh(unit: number): boolean {
@@ -26,7 +28,7 @@ function isLow(unit: number): boolean {
 
 export function codePointCount(text: string): number {
   let count = 0;
-  for (let at = 0; at < text.length; at += unitsAt(text, at)) count += 1;
+  for (let offset = 0; offset < text.length; offset += unitsAt(text, offset)) count += 1;
   return count;
 }
 
@@ -35,57 +37,57 @@ export function codePointCount(text: string): number {
  * U+E000..U+FFFF.
  */
 export function compareText(left: string, right: string): Data {
-  const order = orderOfTexts(left, right);
+  const order = compareCodePoints(left, right);
   if (order === 0) return equal;
   return order < 0 ? less : greater;
 }
 
 /** Compares like `compareText`, but returns a negative number, zero or a positive number. */
-export function orderOfTexts(left: string, right: string): number {
+export function compareCodePoints(left: string, right: string): number {
   const shared = Math.min(left.length, right.length);
-  for (let at = 0; at < shared; at += 1) {
-    const a = left.charCodeAt(at);
-    const b = right.charCodeAt(at);
+  for (let offset = 0; offset < shared; offset += 1) {
+    const a = left.charCodeAt(offset);
+    const b = right.charCodeAt(offset);
     if (a === b) continue;
-    return a < 0xd800 && b < 0xd800 ? a - b : orderFrom(left, right, at);
+    return a < 0xd800 && b < 0xd800 ? a - b : compareFrom(left, right, offset);
   }
-  return left.length === right.length ? 0 : orderFrom(left, right, shared);
+  return left.length === right.length ? 0 : compareFrom(left, right, shared);
 }
 
-/** Compares strings that first differ at `at`. */
-function orderFrom(left: string, right: string, at: number): number {
+/** Compares strings that first differ at `offset`. */
+function compareFrom(left: string, right: string, offset: number): number {
   // The differing units may be the second halves of two code points that begin alike.
   const isInside =
-    at > 0 &&
-    isHigh(left.charCodeAt(at - 1)) &&
-    (isLow(left.charCodeAt(at)) || isLow(right.charCodeAt(at)));
-  const from = isInside ? at - 1 : at;
+    offset > 0 &&
+    isHigh(left.charCodeAt(offset - 1)) &&
+    (isLow(left.charCodeAt(offset)) || isLow(right.charCodeAt(offset)));
+  const from = isInside ? offset - 1 : offset;
   return codePointOrEnd(left, from) - codePointOrEnd(right, from);
 }
 
-function codePointOrEnd(text: string, at: number): number {
-  return text.codePointAt(at) ?? -1;
+function codePointOrEnd(text: string, offset: number): number {
+  return text.codePointAt(offset) ?? -1;
 }
 
-/** Returns the first place at or after `from` where `part` stands as whole code points, or -1. */
+/** Returns the first offset at or after `from` where `part` occurs as whole code points, or -1. */
 export function findText(text: string, part: string, from: number): number {
-  let at = text.indexOf(part, from);
-  while (at !== -1 && !standsAt(text, part, at)) at = text.indexOf(part, at + 1);
-  return at;
+  let offset = text.indexOf(part, from);
+  while (offset !== -1 && !occursAt(text, part, offset)) offset = text.indexOf(part, offset + 1);
+  return offset;
 }
 
-/** Returns the last place where `part` stands as whole code points, or -1. */
+/** Returns the last offset where `part` occurs as whole code points, or -1. */
 export function findLastText(text: string, part: string): number {
-  let at = text.lastIndexOf(part);
-  while (at > 0 && !standsAt(text, part, at)) at = text.lastIndexOf(part, at - 1);
-  return at === 0 && !standsAt(text, part, 0) ? -1 : at;
+  let offset = text.lastIndexOf(part);
+  while (offset > 0 && !occursAt(text, part, offset)) offset = text.lastIndexOf(part, offset - 1);
+  return offset === 0 && !occursAt(text, part, 0) ? -1 : offset;
 }
 
-/** Tells whether an occurrence of `part` at `at` splits no surrogate pair. */
-export function standsAt(text: string, part: string, at: number): boolean {
-  return isBetween(text, at) && isBetween(text, at + part.length);
+/** Returns whether an occurrence of `part` at `offset` splits no surrogate pair. */
+export function occursAt(text: string, part: string, offset: number): boolean {
+  return isCodePointBoundary(text, offset) && isCodePointBoundary(text, offset + part.length);
 }
 
-function isBetween(text: string, at: number): boolean {
-  return !(at > 0 && isLow(text.charCodeAt(at)) && isHigh(text.charCodeAt(at - 1)));
+function isCodePointBoundary(text: string, offset: number): boolean {
+  return !(offset > 0 && isLow(text.charCodeAt(offset)) && isHigh(text.charCodeAt(offset - 1)));
 }

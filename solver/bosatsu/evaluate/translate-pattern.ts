@@ -1,9 +1,9 @@
 import type { CoreListItem, CorePattern, CoreStringPart, Local } from "../tree/core.ts";
 import type { Literal } from "../tree/syntax.ts";
 import { isOpenEnded } from "./alternatives.ts";
-import { type Constructors, constructorOf } from "./constructors.ts";
+import { type Constructors, getConstructor } from "./constructors.ts";
 import { fromBigInt } from "./int.ts";
-import { anything, type Pattern } from "./pattern.ts";
+import { type SlotPattern, wildcardPattern } from "./pattern.ts";
 import type { ListParts } from "./pattern-list.ts";
 import type { TextParts, TextPiece } from "./pattern-text.ts";
 
@@ -13,16 +13,16 @@ export type PatternContext = {
   readonly slotOf: (local: Local) => number;
 };
 
-export function toPattern(pattern: CorePattern, context: PatternContext): Pattern {
+export function toPattern(pattern: CorePattern, context: PatternContext): SlotPattern {
   switch (pattern.tag) {
     case "wildcard":
-      return anything;
+      return wildcardPattern;
     case "bind":
       return { tag: "bind", slot: context.slotOf(pattern.local) };
     case "literal":
       return literalPattern(pattern.literal);
     case "constructor": {
-      const { index, siblings, isBool } = constructorOf(context.constructors, pattern.ref);
+      const { index, siblings, isBool } = getConstructor(context.constructors, pattern.ref);
       if (isBool) return { tag: "boolean", value: index === 1 };
       const fields = pattern.args.map((arg) => toPattern(arg, context));
       return { tag: "tagged", index, siblings, fields };
@@ -44,7 +44,7 @@ export function toPattern(pattern: CorePattern, context: PatternContext): Patter
   }
 }
 
-function literalPattern(literal: Literal): Pattern {
+function literalPattern(literal: Literal): SlotPattern {
   switch (literal.tag) {
     case "int": {
       const value = fromBigInt(literal.value);
@@ -58,9 +58,12 @@ function literalPattern(literal: Literal): Pattern {
   }
 }
 
-function listParts(items: readonly CoreListItem[], context: PatternContext): ListParts<Pattern> {
-  const head: Pattern[] = [];
-  const globs: { readonly slot: number | undefined; readonly run: Pattern[] }[] = [];
+function listParts(
+  items: readonly CoreListItem[],
+  context: PatternContext,
+): ListParts<SlotPattern> {
+  const head: SlotPattern[] = [];
+  const globs: { readonly slot: number | undefined; readonly run: SlotPattern[] }[] = [];
   for (const item of items) {
     const glob = globs.at(-1);
     if (item.tag === "glob") {
@@ -71,7 +74,7 @@ function listParts(items: readonly CoreListItem[], context: PatternContext): Lis
       glob?.run.length === 0
     ) {
       // `*_, _` matches the same lists as `_, *_`.
-      (globs.at(-2)?.run ?? head).push(anything);
+      (globs.at(-2)?.run ?? head).push(wildcardPattern);
     } else {
       (glob?.run ?? head).push(toPattern(item.pattern, context));
     }
@@ -83,19 +86,19 @@ function listParts(items: readonly CoreListItem[], context: PatternContext): Lis
 const nestedItemsMax = 8;
 
 /** Turns a short `[a, b, *rest]` into nested constructor patterns, which decision trees can test. */
-function listPattern(parts: ListParts<Pattern>): Pattern {
+function listPattern(parts: ListParts<SlotPattern>): SlotPattern {
   const { head, globs } = parts;
   const [glob] = globs;
   if (!isOpenEnded(parts) || head.length > nestedItemsMax) return { tag: "list", parts };
-  return head.reduceRight<Pattern>(
+  return head.reduceRight<SlotPattern>(
     (tail, item) => ({ tag: "tagged", index: 1, siblings: 2, fields: [item, tail] }),
     restPattern(glob),
   );
 }
 
-function restPattern(glob: ListParts<Pattern>["globs"][number] | undefined): Pattern {
+function restPattern(glob: ListParts<SlotPattern>["globs"][number] | undefined): SlotPattern {
   if (glob === undefined) return { tag: "tagged", index: 0, siblings: 2, fields: [] };
-  return glob.slot === undefined ? anything : { tag: "bind", slot: glob.slot };
+  return glob.slot === undefined ? wildcardPattern : { tag: "bind", slot: glob.slot };
 }
 
 function textParts(parts: readonly CoreStringPart[], context: PatternContext): TextParts {

@@ -8,25 +8,26 @@ import { blockCode } from "./block.ts";
 import { againCode, constructCode, constructorValue, externalCode, listCode } from "./call.ts";
 import { functionCode as closureCode } from "./closure.ts";
 import { asFn, type Code, constantCode, type Run } from "./code.ts";
-import { type Constructors, constructorOf } from "./constructors.ts";
+import { type Constructors, getConstructor } from "./constructors.ts";
 import { type Inlinable, inlinedMax, slotsMax } from "./inline.ts";
 import { fromBigInt } from "./int.ts";
 import { matchCode, type SourceBranch } from "./match.ts";
-import type { Meter } from "./meter.ts";
-import type { Notes } from "./notes.ts";
-import { anything, type Pattern } from "./pattern.ts";
+import type { StepMeter } from "./meter.ts";
+import { type SlotPattern, wildcardPattern } from "./pattern.ts";
 import { isResumable } from "./resumable.ts";
 import {
   bind,
   bindTo,
   capture,
+  createFunctionScope,
+  createSlotAllocator,
   enterInlined,
-  freshFrom,
+  type FunctionScope,
   localCode,
-  newScope,
-  type Scope,
 } from "./scope.ts";
+import { type DefName, findSelfCallArgs, type SelfCall } from "./self-call.ts";
 import { toPattern } from "./translate-pattern.ts";
+import type { ValueHooks } from "./value-hooks.ts";
 
 /** What a top-level name stands for. */
 export type Global =
@@ -34,103 +35,96 @@ export type Global =
   | { readonly tag: "external"; readonly external: CallableExternal };
 
 /** An inlinable function, with the context of the package that defines it. */
-export type Inlined = Inlinable & { readonly surroundings: Surroundings };
+export type Inlined = Inlinable & { readonly programContext: ProgramContext };
 
 /** A resumable external has been made a function by now. */
 export type CallableExternal = Exclude<External, { readonly tag: "resumable" }>;
 
 /** What translation needs to know about the program around an expression. */
-export type Surroundings = {
+export type ProgramContext = {
   /** The source of the package. */
   readonly path: string;
   readonly global: (ref: GlobalRef) => Global;
   readonly constructors: Constructors;
   /** Present when the steps of the program are counted. */
-  readonly meter: Meter | undefined;
-  readonly notes: Notes | undefined;
+  readonly meter: StepMeter | undefined;
+  readonly notes: ValueHooks | undefined;
 };
 
 export type Translation = { readonly code: Code; readonly frameSize: number };
 
 /**
- * Turns the expression of a top-level value into code. Every variable gets its place here, so that
- * running never looks a name up. `self` is the value's name when it may call itself.
+ * Translates the expression of a top-level value to code. Every variable is assigned its storage here, so that no name
+ * is looked up at run time. `self` is the value's name if it may call itself.
  */
 export function translate(
   expr: Expr,
   self: GlobalRef | undefined,
-  surroundings: Surroundings,
+  programContext: ProgramContext,
 ): Translation {
-  const scope = newScope(undefined, 0);
-  const at: At = { scope, surroundings, tail: undefined, room: { left: inlinedMax } };
+  const scope = createFunctionScope(undefined, 0);
+  const context: TranslationContext = {
+    scope,
+    programContext,
+    tail: undefined,
+    budget: { left: inlinedMax },
+  };
   const fn = withoutTypes(expr);
   const code =
     fn.tag === "lambda" && self !== undefined
-      ? lambdaCode(fn, at, { head: { tag: "global", ...self }, outer: [], groups: 0 })
-      : valueCode(expr, at);
+      ? lambdaCode(fn, context, { head: { tag: "global", ...self }, outer: [], groups: 0 })
+      : valueCode(expr, context);
   return { code, frameSize: scope.lambda.frameSize };
 }
 
-/** Where an expression stands. `tail` says what a call of the running function looks like there. */
-type At = {
-  readonly scope: Scope;
-  readonly surroundings: Surroundings;
+/** The context of an expression. `tail` describes what a self call looks like there. */
+type TranslationContext = {
+  readonly scope: FunctionScope;
+  readonly programContext: ProgramContext;
   /** `undefined` also where something is left to do after the expression. */
   readonly tail: SelfCall | undefined;
   /** The remaining inlining budget of this top-level value, in expressions. */
-  readonly room: { left: number };
+  readonly budget: { left: number };
 };
 
-type SelfCall = {
-  readonly head: DefName;
-  /** How many argument groups the def has. */
-  readonly groups: number;
-  /** The slots of the parameters of all groups. */
-  readonly slots: readonly number[];
-};
-
-type DefName =
-  | { readonly tag: "local"; readonly id: LocalId }
-  | { readonly tag: "global"; readonly package: string; readonly name: string };
-
-function valueCode(expr: Expr, at: At): Code {
+function valueCode(expr: Expr, context: TranslationContext): Code {
   switch (expr.tag) {
     case "local":
-      return localCode(at.scope, expr.id);
+      return localCode(context.scope, expr.id);
     case "global":
-      return globalCode(at.surroundings, expr, expr.region);
+      return globalCode(context.programContext, expr, expr.region);
     case "constructor":
-      return constantCode(constructorAlone(expr, at.surroundings));
+      return constantCode(bareConstructorValue(expr, context.programContext));
     case "literal":
       return constantCode(literalValue(expr.literal));
     case "lambda":
-      return lambdaCode(expr, at, undefined);
+      return lambdaCode(expr, context, undefined);
     case "apply":
-      return callCode(expr, at);
+      return callCode(expr, context);
     case "block":
-      return blockOf(expr.bindings, expr.body, at);
+      return translateBlock(expr.bindings, expr.body, context);
     case "list": {
       const items = expr.items.map(({ tag, value }) => ({
         splice: tag === "splice",
-        code: itemCode(value, at),
+        code: itemCode(value, context),
       }));
       return listCode(items);
     }
     case "match":
-      return matchOf(expr, at);
+      return translateMatch(expr, context);
     case "annotate":
-      return valueCode(expr.value, at);
+      return valueCode(expr.value, context);
     case "generic":
-      return valueCode(expr.body, at);
+      return valueCode(expr.body, context);
   }
 }
 
 /** Returns the value of a constructor that is not called here. */
-function constructorAlone(
+function bareConstructorValue(
   { ref, region }: ExprOf<"constructor">,
-  { constructors, notes, path }: Surroundings,
+  { constructors, notes, path }: ProgramContext,
 ): Value {
-  const { index, arity, isBool } = constructorOf(constructors, ref);
+  const { index, arity, isBool } = getConstructor(constructors, ref);
   if (isBool) return index === 1;
   const value = constructorValue(index, arity);
   const note = notes?.constructed(ref, [], { path, region });
@@ -138,29 +132,32 @@ function constructorAlone(
   return (...fields) => note(value(...fields));
 }
 
-function itemCode(item: Expr, at: At): Code {
-  const { notes, path } = at.surroundings;
-  const code = valueCode(item, notTail(at));
+function itemCode(item: Expr, context: TranslationContext): Code {
+  const { notes, path } = context.programContext;
+  const code = valueCode(item, notTail(context));
   const note = notes?.listed(item, { path, region: item.region });
   return note === undefined ? code : externalCode(note, [code]);
 }
 
-function notTail(at: At): At {
-  return { ...at, tail: undefined };
+function notTail(context: TranslationContext): TranslationContext {
+  return { ...context, tail: undefined };
 }
 
 function literalValue(literal: Literal): Value {
   return literal.tag === "int" ? fromBigInt(literal.value) : literal.value;
 }
 
-function globalCode(surroundings: Surroundings, ref: GlobalRef, region: Region): Code {
-  const global = surroundings.global(ref);
+function globalCode(programContext: ProgramContext, ref: GlobalRef, region: Region): Code {
+  const global = programContext.global(ref);
   if (global.tag === "value") return global.code;
-  return constantCode(externalValue(global.external, { path: surroundings.path, region }));
+  return constantCode(externalValue(global.external, { path: programContext.path, region }));
 }
 
-function externalValue(external: CallableExternal, place: { path: string; region: Region }): Value {
-  return external.tag === "plain" ? external.value : external.at(place);
+function externalValue(
+  external: CallableExternal,
+  location: { path: string; region: Region },
+): Value {
+  return external.tag === "plain" ? external.value : external.at(location);
 }
 
 /** The function of a def: `outer` are the parameters of the groups around this one. */
@@ -172,14 +169,14 @@ type Def = {
 
 type Lambda = ExprOf<"lambda">;
 
-function lambdaCode(expr: Lambda, at: At, def: Def | undefined): Code {
-  const { meter } = at.surroundings;
+function lambdaCode(expr: Lambda, context: TranslationContext, def: Def | undefined): Code {
+  const { meter } = context.programContext;
   const isLocalDef = def?.head.tag === "local" && def.groups === 0;
   const self = isLocalDef && def.head.tag === "local" ? def.head.id : undefined;
-  const scope = newScope(at.scope, expr.params.length, self);
+  const scope = createFunctionScope(context.scope, expr.params.length, self);
   const params = expr.params.map(({ local }) => local.id);
   const slots = params.map((id) => bind(scope, id));
-  const inside = { ...at, scope, tail: undefined };
+  const inside = { ...context, scope, tail: undefined };
   if (def === undefined) return closureCode(scope.lambda, valueCode(expr.body, inside), meter);
   const groups = def.groups + 1;
   const next = withoutTypes(expr.body);
@@ -194,7 +191,7 @@ function lambdaCode(expr: Lambda, at: At, def: Def | undefined): Code {
 }
 
 /** A parameter of an outer group becomes a variable, so that a call of the whole def can set it. */
-function bindOuter(scope: Scope, id: LocalId): number {
+function bindOuter(scope: FunctionScope, id: LocalId): number {
   const index = capture(scope, id);
   const slot = bind(scope, id);
   scope.lambda.prologue.push({ slot, capture: index });
@@ -203,20 +200,20 @@ function bindOuter(scope: Scope, id: LocalId): number {
 
 type Apply = ExprOf<"apply">;
 
-function callCode(expr: Apply, at: At): Code {
-  const { scope } = at;
+function callCode(expr: Apply, context: TranslationContext): Code {
+  const { scope } = context;
   const { top } = scope;
   scope.top = scope.depth;
-  const code = chainCode(expr, at);
+  const code = chainCode(expr, context);
   scope.top = Math.max(top, scope.top);
   return code;
 }
 
 /** Goes down the first arguments of a chain such as `a.f().g()` and back up without a deep stack. */
-function chainCode(expr: Apply, at: At): Code {
-  const { scope, tail } = at;
-  const selfArgs = tail && selfCallArgs(expr, tail);
-  const inside = notTail(at);
+function chainCode(expr: Apply, context: TranslationContext): Code {
+  const { scope, tail } = context;
+  const selfArgs = tail && findSelfCallArgs(expr, tail);
+  const inside = notTail(context);
   if (tail !== undefined && selfArgs !== undefined) {
     scope.lambda.loops = true;
     const parts = selfArgs.map((arg) => valueCode(arg, inside));
@@ -229,47 +226,54 @@ function chainCode(expr: Apply, at: At): Code {
     call = first;
   }
   const [first, ...rest] = call.args;
-  const innermost = callOf(call, first ? [valueCode(first, inside)] : [], rest, inside);
+  const innermost = translateCall(call, first ? [valueCode(first, inside)] : [], rest, inside);
   return outer.reduceRight(
-    (code, each) => callOf(each, [code], each.args.slice(1), inside),
+    (code, each) => translateCall(each, [code], each.args.slice(1), inside),
     innermost,
   );
 }
 
 /** Translates a call whose first argument has been translated. */
-function callOf(
+function translateCall(
   { fn: callee, args: written, region }: Apply,
   first: readonly Code[],
   rest: readonly Expr[],
-  at: At,
+  context: TranslationContext,
 ): Code {
-  const { scope, surroundings } = at;
-  const args = [...first, ...rest.map((arg) => valueCode(arg, at))];
+  const { scope, programContext } = context;
+  const args = [...first, ...rest.map((arg) => valueCode(arg, context))];
   const fn = withoutTypes(callee);
   if (fn.tag === "constructor") {
-    const made = constructCode(constructorOf(surroundings.constructors, fn.ref), args);
-    const { notes, path } = surroundings;
+    const construction = constructCode(getConstructor(programContext.constructors, fn.ref), args);
+    const { notes, path } = programContext;
     const note = notes?.constructed(fn.ref, written, { path, region });
-    return note === undefined ? made : externalCode(note, [made]);
+    return note === undefined ? construction : externalCode(note, [construction]);
   }
   if (fn.tag === "global") {
-    const global = surroundings.global(fn);
+    const global = programContext.global(fn);
     if (global.tag === "external") {
-      const place = { path: surroundings.path, region };
-      const host = asFn(externalValue(global.external, place));
+      const location = { path: programContext.path, region };
+      const host = asFn(externalValue(global.external, location));
       return isResumable(host) ? applyCode(constantCode(host), args) : externalCode(host, args);
     }
     const inlined = global.inlined();
-    if (inlined !== undefined && fitsHere(inlined, args, at)) return inlinedCode(inlined, args, at);
+    if (inlined !== undefined && canInline(inlined, args, context))
+      return inlinedCode(inlined, args, context);
   }
-  const code = valueCode(fn, at);
+  const code = valueCode(fn, context);
   const isSelf = fn.tag === "local" && fn.id === scope.self && args.length === scope.lambda.arity;
   return isSelf ? applySelfCode(code, scope.lambda, args) : applyCode(code, args);
 }
 
-function fitsHere({ lambda, size }: Inlined, args: readonly Code[], { scope, room }: At): boolean {
+function canInline(
+  { lambda, size }: Inlined,
+  args: readonly Code[],
+  { scope, budget }: TranslationContext,
+): boolean {
   return (
-    lambda.params.length === args.length && size <= room.left && scope.top + args.length <= slotsMax
+    lambda.params.length === args.length &&
+    size <= budget.left &&
+    scope.top + args.length <= slotsMax
   );
 }
 
@@ -278,28 +282,31 @@ function fitsHere({ lambda, size }: Inlined, args: readonly Code[], { scope, roo
  * arguments needs. An argument that is a variable or a constant is used directly.
  */
 function inlinedCode(
-  { lambda, size, surroundings }: Inlined,
+  { lambda, size, programContext }: Inlined,
   args: readonly Code[],
-  { scope, room }: At,
+  { scope, budget }: TranslationContext,
 ): Code {
-  room.left -= size;
+  budget.left -= size;
   const leave = enterInlined(scope);
   scope.depth = scope.top;
-  const steps = lambda.params.flatMap(({ local }, at) => {
-    const value = args[at];
-    if (value === undefined) throw new Error(`argument ${at} of an inlined call is missing`);
+  const steps = lambda.params.flatMap(({ local }, context) => {
+    const value = args[context];
+    if (value === undefined) throw new Error(`argument ${context} of an inlined call is missing`);
     return bindTo(scope, local.id, value) ? [] : [{ slot: bind(scope, local.id), value }];
   });
-  if (surroundings.meter !== undefined) {
-    steps.push({ slot: freshFrom(scope, scope.top)(), value: countingCode(surroundings.meter) });
+  if (programContext.meter !== undefined) {
+    steps.push({
+      slot: createSlotAllocator(scope, scope.top)(),
+      value: countingCode(programContext.meter),
+    });
   }
-  const body = valueCode(lambda.body, { scope, surroundings, tail: undefined, room });
+  const body = valueCode(lambda.body, { scope, programContext, tail: undefined, budget });
   leave();
   return steps.length === 0 ? body : blockCode(steps, body);
 }
 
 /** Counts the step that the call would have been. */
-function countingCode({ step }: Meter): Code {
+function countingCode({ step }: StepMeter): Code {
   const run: Run = () => {
     step();
     return false;
@@ -307,87 +314,81 @@ function countingCode({ step }: Meter): Code {
   return { tag: "simple", run };
 }
 
-/** Returns the arguments of all groups when the expression calls the def that `tail` describes. */
-function selfCallArgs(expr: Expr, tail: SelfCall): readonly Expr[] | undefined {
-  const groups: (readonly Expr[])[] = [];
-  let head = withoutTypes(expr);
-  while (head.tag === "apply") {
-    groups.unshift(head.args);
-    head = withoutTypes(head.fn);
-  }
-  return groups.length === tail.groups && isNamed(head, tail.head) ? groups.flat() : undefined;
-}
-
-function isNamed(expr: Expr, name: DefName): boolean {
-  if (name.tag === "local") return expr.tag === "local" && expr.id === name.id;
-  return expr.tag === "global" && expr.package === name.package && expr.name === name.name;
-}
-
-function blockOf(bindings: readonly Binding[], body: Expr, at: At): Code {
-  const { scope } = at;
+function translateBlock(
+  bindings: readonly Binding[],
+  body: Expr,
+  context: TranslationContext,
+): Code {
+  const { scope } = context;
   const { depth } = scope;
   const steps = bindings.map((binding) => {
-    const value = bindingCode(binding, notTail(at));
+    const value = bindingCode(binding, notTail(context));
     return { slot: bind(scope, binding.local.id), value };
   });
-  const result = valueCode(body, at);
+  const result = valueCode(body, context);
   scope.depth = depth;
   return blockCode(steps, result);
 }
 
-function bindingCode({ value, recursive, local }: Binding, at: At): Code {
+function bindingCode({ value, recursive, local }: Binding, context: TranslationContext): Code {
   const fn = withoutTypes(value);
   return recursive && fn.tag === "lambda"
-    ? lambdaCode(fn, at, { head: { tag: "local", id: local.id }, outer: [], groups: 0 })
-    : valueCode(value, at);
+    ? lambdaCode(fn, context, { head: { tag: "local", id: local.id }, outer: [], groups: 0 })
+    : valueCode(value, context);
 }
 
 /**
  * Translates a match. The decision tree's slots lie above those of the patterns, the guards and the
  * scrutinee, which are live at the same time. Bodies may reuse them.
  */
-function matchOf(expr: ExprOf<"match">, at: At): Code {
-  const { scope } = at;
+function translateMatch(expr: ExprOf<"match">, context: TranslationContext): Code {
+  const { scope } = context;
   const { top: before } = scope;
   scope.top = scope.depth;
-  const scrutinee = valueCode(expr.scrutinee, notTail(at));
+  const scrutinee = valueCode(expr.scrutinee, notTail(context));
   let free = scope.top;
   scope.top = Math.max(before, scope.top);
   const branches = expr.branches.map((branch) => {
-    const { top, ...source } = branchOf(branch, at);
+    const { top, ...source } = translateBranch(branch, context);
     free = Math.max(free, top);
     return source;
   });
-  return matchCode(scrutinee, branches, freshFrom(scope, free));
+  return matchCode(scrutinee, branches, createSlotAllocator(scope, free));
 }
 
-function branchOf(branch: CoreBranch, at: At): SourceBranch & { readonly top: number } {
-  const { scope } = at;
+function translateBranch(
+  branch: CoreBranch,
+  context: TranslationContext,
+): SourceBranch & { readonly top: number } {
+  const { scope } = context;
   const { depth, top } = scope;
   scope.top = depth;
-  const pattern = patternOf(branch.pattern, at);
-  const guard = branch.guard && guardCode(branch.guard, notTail(at));
+  const pattern = translatePattern(branch.pattern, context);
+  const guard = branch.guard && guardCode(branch.guard, notTail(context));
   const used = scope.top;
-  const body = valueCode(branch.body, at);
+  const body = valueCode(branch.body, context);
   scope.depth = depth;
   scope.top = Math.max(top, scope.top);
   return { pattern, guard, body, top: used };
 }
 
-function patternOf(pattern: CoreBranch["pattern"], { scope, surroundings }: At): Pattern {
+function translatePattern(
+  pattern: CoreBranch["pattern"],
+  { scope, programContext }: TranslationContext,
+): SlotPattern {
   const slotOf = ({ id }: { readonly id: LocalId }) => bind(scope, id);
-  return toPattern(pattern, { constructors: surroundings.constructors, slotOf });
+  return toPattern(pattern, { constructors: programContext.constructors, slotOf });
 }
 
 /** The names that a `matches` binds keep their slots for the branch's body. */
-function guardCode(guard: Guard, at: At): Code {
-  if (guard.tag === "condition") return valueCode(guard.condition, at);
-  const value = valueCode(guard.value, at);
-  const pattern = patternOf(guard.pattern, at);
-  const inner = guard.guard && guardCode(guard.guard, at);
+function guardCode(guard: Guard, context: TranslationContext): Code {
+  if (guard.tag === "condition") return valueCode(guard.condition, context);
+  const value = valueCode(guard.value, context);
+  const pattern = translatePattern(guard.pattern, context);
+  const inner = guard.guard && guardCode(guard.guard, context);
   const branches = [
     { pattern, guard: inner, body: constantCode(true) },
-    { pattern: anything, guard: undefined, body: constantCode(false) },
+    { pattern: wildcardPattern, guard: undefined, body: constantCode(false) },
   ];
-  return matchCode(value, branches, freshFrom(at.scope, at.scope.top));
+  return matchCode(value, branches, createSlotAllocator(context.scope, context.scope.top));
 }

@@ -1,17 +1,23 @@
 import type { Type } from "../tree/type.ts";
 import { none, some, type Value } from "../tree/value.ts";
-import { listOf } from "./data.ts";
+import { toList } from "./data.ts";
 import { fromBigInt } from "./int.ts";
-import { below, isTreeArray, type JsonProblem, type JsonTree, kindOf } from "./json-tree.ts";
-import { type Shape, shapeOf, type ValueTypes, type Variant } from "./value-types.ts";
+import {
+  appendPointer,
+  describeJsonType,
+  isTreeArray,
+  type JsonProblem,
+  type JsonTree,
+} from "./json-tree.ts";
+import { getTypeShape, type TypeShape, type ValueTypes, type Variant } from "./value-types.ts";
 
 export type DecodedValue =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problems: readonly JsonProblem[] };
 
 /**
- * Reads JSON as a value of the type; the inverse of `valueJson`, which lists the forms. Nothing is
- * rounded, left out or guessed: every place that does not fit is a problem.
+ * Decodes JSON as a value of the type; the inverse of `valueToJson`, which lists the forms. Nothing is rounded,
+ * omitted or guessed: every mismatch is reported as a problem.
  */
 export function valueFromJson(json: JsonTree, type: Type, types: ValueTypes): DecodedValue {
   const problems: JsonProblem[] = [];
@@ -19,80 +25,80 @@ export function valueFromJson(json: JsonTree, type: Type, types: ValueTypes): De
   return value === undefined || problems.length > 0 ? { ok: false, problems } : { ok: true, value };
 }
 
-type At = {
+type DecodeContext = {
   readonly types: ValueTypes;
   /** Filled on the way. */
   readonly problems: JsonProblem[];
   /** The parent. The pointer is built only when there is a problem. */
-  readonly above: At | undefined;
+  readonly above: DecodeContext | undefined;
   readonly step: string | number;
 };
 
-function inside(at: At, step: string | number): At {
-  return { types: at.types, problems: at.problems, above: at, step };
+function descend(context: DecodeContext, step: string | number): DecodeContext {
+  return { types: context.types, problems: context.problems, above: context, step };
 }
 
-function pointerOf({ above, step }: At): string {
-  return above === undefined ? "" : below(pointerOf(above), step);
+function getPointer({ above, step }: DecodeContext): string {
+  return above === undefined ? "" : appendPointer(getPointer(above), step);
 }
 
 /** Decodes one value, or returns `undefined` after reporting a problem. */
-function decode(json: JsonTree, type: Type, at: At): Value | undefined {
-  const shape = shapeOf(type, at.types);
+function decode(json: JsonTree, type: Type, context: DecodeContext): Value | undefined {
+  const shape = getTypeShape(type, context.types);
   switch (shape.tag) {
     case "Int":
-      return decodeInt(json, at);
+      return decodeInt(json, context);
     case "Float64":
-      return decodeFloat(json, at);
+      return decodeFloat(json, context);
     case "String":
-      return isText(json) ? json : wrong(at, "a string", json);
+      return isText(json) ? json : reportMismatch(context, "a string", json);
     case "Char":
       return isText(json) && [...json].length === 1
         ? json
-        : wrong(at, "a string of one character", json);
+        : reportMismatch(context, "a string of one character", json);
     case "Bool":
-      return typeof json === "boolean" ? json : wrong(at, "true or false", json);
+      return typeof json === "boolean" ? json : reportMismatch(context, "true or false", json);
     case "List":
-      return decodeList(json, shape.item, at);
+      return decodeList(json, shape.item, context);
     case "Option":
-      return decodeOption(json, shape.item, at);
+      return decodeOption(json, shape.item, context);
     case "tuple":
-      return decodeTuple(json, shape.items, at);
+      return decodeTuple(json, shape.items, context);
     case "Dict":
-      return decodeDict(json, shape, at);
+      return decodeDict(json, shape, context);
     case "data":
-      return decodeData(json, shape, at);
+      return decodeData(json, shape, context);
     default:
-      return noForm(at, shape);
+      return reportUnrepresentable(context, shape);
   }
 }
 
-/** Tells whether JSON is a valid String, which has no lone surrogates. */
+/** Returns whether JSON is a valid String, which has no lone surrogates. */
 function isText(json: JsonTree): json is string {
   return typeof json === "string" && json.isWellFormed();
 }
 
-function wrong(at: At, expected: string, json: JsonTree): undefined {
-  const found = typeof json === "string" ? JSON.stringify(json) : kindOf(json);
-  report(at, "wrong type", `expected ${expected}, found ${found}`);
+function reportMismatch(context: DecodeContext, expected: string, json: JsonTree): undefined {
+  const found = typeof json === "string" ? JSON.stringify(json) : describeJsonType(json);
+  report(context, "wrong type", `expected ${expected}, found ${found}`);
 }
 
-function report(at: At, code: JsonProblem["code"], message: string): void {
-  at.problems.push({ code, pointer: pointerOf(at), message });
+function report(context: DecodeContext, code: JsonProblem["code"], message: string): void {
+  context.problems.push({ code, pointer: getPointer(context), message });
 }
 
-function noForm(at: At, shape: Shape): undefined {
+function reportUnrepresentable(context: DecodeContext, shape: TypeShape): undefined {
   const name = "name" in shape ? shape.name : "a function";
-  report(at, "no JSON form", `cannot represent ${name} in JSON`);
+  report(context, "no JSON form", `cannot represent ${name} in JSON`);
 }
 
 /** Decodes a JSON integer, or its decimal digits as a string. */
-function decodeInt(json: JsonTree, at: At): Value | undefined {
+function decodeInt(json: JsonTree, context: DecodeContext): Value | undefined {
   if (typeof json === "bigint") return fromBigInt(json);
   if (typeof json === "string" && /^-?(?:0|[1-9][0-9]*)$/.test(json)) {
     return fromBigInt(BigInt(json));
   }
-  return wrong(at, "an integer, as a number or a decimal string", json);
+  return reportMismatch(context, "an integer, as a number or a decimal string", json);
 }
 
 const specialFloats: ReadonlyMap<JsonTree, number> = new Map([
@@ -101,106 +107,119 @@ const specialFloats: ReadonlyMap<JsonTree, number> = new Map([
   ["-Infinity", Number.NEGATIVE_INFINITY],
 ]);
 
-function decodeFloat(json: JsonTree, at: At): Value | undefined {
+function decodeFloat(json: JsonTree, context: DecodeContext): Value | undefined {
   if (typeof json === "number") return json;
   if (typeof json === "bigint") return Number(json);
-  return specialFloats.get(json) ?? wrong(at, 'a number, "NaN", "Infinity" or "-Infinity"', json);
+  return (
+    specialFloats.get(json) ??
+    reportMismatch(context, 'a number, "NaN", "Infinity" or "-Infinity"', json)
+  );
 }
 
-function decodeList(json: JsonTree, item: Type, at: At): Value | undefined {
-  if (!isTreeArray(json)) return wrong(at, "an array", json);
+function decodeList(json: JsonTree, item: Type, context: DecodeContext): Value | undefined {
+  if (!isTreeArray(json)) return reportMismatch(context, "an array", json);
   const types = json.map(() => item);
-  const items = decodeAll(json, types, at);
-  return items && listOf(items);
+  const items = decodeAll(json, types, context);
+  return items && toList(items);
 }
 
 /** Decodes one value for each type, or `undefined` when one of them has a problem. */
 function decodeAll(
   items: readonly JsonTree[],
   types: readonly Type[],
-  at: At,
+  context: DecodeContext,
 ): readonly Value[] | undefined {
   const values: Value[] = [];
   for (const [index, type] of types.entries()) {
     const item = items[index];
     if (item === undefined) throw new Error(`${items.length} items for ${types.length} types`);
-    const value = decode(item, type, inside(at, index));
+    const value = decode(item, type, descend(context, index));
     if (value !== undefined) values.push(value);
   }
   return values.length === types.length ? values : undefined;
 }
 
-function decodeTuple(json: JsonTree, types: readonly Type[], at: At): Value | undefined {
-  if (!isTreeArray(json)) return wrong(at, `an array of ${types.length}`, json);
+function decodeTuple(
+  json: JsonTree,
+  types: readonly Type[],
+  context: DecodeContext,
+): Value | undefined {
+  if (!isTreeArray(json)) return reportMismatch(context, `an array of ${types.length}`, json);
   if (json.length !== types.length) {
-    report(at, "wrong type", `expected an array of ${types.length}, found one of ${json.length}`);
+    report(
+      context,
+      "wrong type",
+      `expected an array of ${types.length}, found one of ${json.length}`,
+    );
     return undefined;
   }
-  const items = decodeAll(json, types, at);
+  const items = decodeAll(json, types, context);
   return items && [0, ...items];
 }
 
 /** Decodes `null` or the value; where the value may be `null` itself, an array of none or one. */
-function decodeOption(json: JsonTree, item: Type, at: At): Value | undefined {
-  if (shapeOf(item, at.types).tag !== "Option") {
+function decodeOption(json: JsonTree, item: Type, context: DecodeContext): Value | undefined {
+  if (getTypeShape(item, context.types).tag !== "Option") {
     if (json === null) return none;
-    const value = decode(json, item, at);
+    const value = decode(json, item, context);
     return value === undefined ? undefined : some(value);
   }
   if (!isTreeArray(json) || json.length > 1) {
-    return wrong(at, "an array of zero or one items, for a nested Option", json);
+    return reportMismatch(context, "an array of zero or one items, for a nested Option", json);
   }
   const [only] = json;
   if (only === undefined) return none;
-  const value = decode(only, item, inside(at, 0));
+  const value = decode(only, item, descend(context, 0));
   return value === undefined ? undefined : some(value);
 }
 
 function decodeDict(
   json: JsonTree,
-  { key, value: held }: Extract<Shape, { tag: "Dict" }>,
-  at: At,
+  { key, value: inner }: Extract<TypeShape, { tag: "Dict" }>,
+  context: DecodeContext,
 ): Value | undefined {
-  if (shapeOf(key, at.types).tag !== "String") {
-    report(at, "no JSON form", "a Dict is read from JSON only when its keys are Strings");
+  if (getTypeShape(key, context.types).tag !== "String") {
+    report(context, "no JSON form", "a Dict is read from JSON only when its keys are Strings");
     return undefined;
   }
-  if (!(json instanceof Map)) return wrong(at, "an object", json);
+  if (!(json instanceof Map)) return reportMismatch(context, "an object", json);
   const entries: [string, Value][] = [];
   for (const [name, item] of json) {
-    const place = inside(at, name);
-    const value = isText(name) ? decode(item, held, place) : wrong(place, "a string key", name);
+    const childContext = descend(context, name);
+    const value = isText(name)
+      ? decode(item, inner, childContext)
+      : reportMismatch(childContext, "a string key", name);
     if (value !== undefined) entries.push([name, value]);
   }
-  return entries.length === json.size ? at.types.dictOf(entries) : undefined;
+  return entries.length === json.size ? context.types.dictOf(entries) : undefined;
 }
 
-/** A struct is an object of its fields; any other constructor is named, see `valueJson`. */
+/** Decodes a struct from an object of its fields. Any other constructor is named; see `valueToJson`. */
 function decodeData(
   json: JsonTree,
-  { name, constructors }: Extract<Shape, { tag: "data" }>,
-  at: At,
+  { name, constructors }: Extract<TypeShape, { tag: "data" }>,
+  context: DecodeContext,
 ): Value | undefined {
   const [only] = constructors;
   if (only !== undefined && constructors.length === 1 && only.name === name) {
-    return decodeFields(json, only, 0, at);
+    return decodeFields(json, only, 0, context);
   }
-  const named = constructorIn(json);
+  const named = findConstructor(json);
   const index = constructors.findIndex((variant) => variant.name === named?.name);
   const variant = constructors[index];
   if (named === undefined || variant === undefined) {
-    const choice = constructors.map(writtenAs).join(", ");
-    return wrong(at, `a constructor of ${name} (${choice})`, json);
+    const choice = constructors.map(describeJsonForm).join(", ");
+    return reportMismatch(context, `a constructor of ${name} (${choice})`, json);
   }
   if (variant.fields.length === 0 && named.fields === undefined) return [index];
   if (variant.fields.length === 0 || named.fields === undefined) {
-    return wrong(at, writtenAs(variant), json);
+    return reportMismatch(context, describeJsonForm(variant), json);
   }
-  const place = inside(at, variant.name);
-  return decodeFields(named.fields, variant, index, place);
+  const childContext = descend(context, variant.name);
+  return decodeFields(named.fields, variant, index, childContext);
 }
 
-function constructorIn(
+function findConstructor(
   json: JsonTree,
 ): { readonly name: string; readonly fields: JsonTree | undefined } | undefined {
   if (typeof json === "string") return { name: json, fields: undefined };
@@ -209,7 +228,7 @@ function constructorIn(
   return { name, fields };
 }
 
-function writtenAs({ name, fields }: Variant): string {
+function describeJsonForm({ name, fields }: Variant): string {
   return fields.length === 0 ? JSON.stringify(name) : `{${JSON.stringify(name)}: {...}}`;
 }
 
@@ -217,22 +236,24 @@ function decodeFields(
   json: JsonTree,
   { name, fields }: Variant,
   index: number,
-  at: At,
+  context: DecodeContext,
 ): Value | undefined {
-  if (!(json instanceof Map)) return wrong(at, `an object with the fields of ${name}`, json);
+  if (!(json instanceof Map))
+    return reportMismatch(context, `an object with the fields of ${name}`, json);
   for (const key of json.keys()) {
     if (fields.some((field) => field.name === key)) continue;
-    const place = inside(at, key);
-    report(place, "unknown field", `${name} has no field ${JSON.stringify(key)}`);
+    const childContext = descend(context, key);
+    report(childContext, "unknown field", `${name} has no field ${JSON.stringify(key)}`);
   }
   const values: Value[] = [];
   for (const field of fields) {
-    const place = inside(at, field.name);
+    const childContext = descend(context, field.name);
     const item = json.get(field.name);
-    const value = item === undefined ? at.types.defaultOf(field) : decode(item, field.type, place);
+    const value =
+      item === undefined ? context.types.defaultOf(field) : decode(item, field.type, childContext);
     if (value !== undefined) values.push(value);
     else if (item === undefined) {
-      report(place, "missing field", `the field ${field.name} of ${name} is missing`);
+      report(childContext, "missing field", `the field ${field.name} of ${name} is missing`);
     }
   }
   return values.length === fields.length ? [index, ...values] : undefined;

@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import { run } from "../run.testing.ts";
 import type { JsonTree } from "./json-tree.ts";
 import { valueFromJson } from "./value-from-json.ts";
-import { valueJson } from "./value-json.ts";
-import { valueText } from "./value-text.ts";
+import { valueToJson } from "./value-json.ts";
+import { formatValueLiteral } from "./value-text.ts";
 
 /** A value named after its type, so that a row can ask for the type by that name. */
 const declarations = `
@@ -68,7 +68,7 @@ function tree(text: string): JsonTree {
 function decoded(name: string, json: JsonTree): string {
   const type = running.type(name);
   const result = valueFromJson(json, type, running.types);
-  if (result.ok) return valueText(result.value, type, running.types);
+  if (result.ok) return formatValueLiteral(result.value, type, running.types);
   return result.problems.map((each) => `${each.code} ${each.pointer}: ${each.message}`).join("; ");
 }
 
@@ -101,12 +101,12 @@ const forms = [
   ["dict", '{"10":"1","9":"2","__proto__":"3"}', '{"10": 1, "9": 2, "__proto__": 3}'],
 ] as const;
 
-describe("forms", () => {
+describe("JSON forms of values", () => {
   test.for(forms)("%s %s is %s", ([name, json, literal]) => {
     expect(decoded(name, tree(json))).toBe(literal);
     const result = valueFromJson(tree(json), running.type(name), running.types);
     if (!result.ok) throw new Error("seen above");
-    const back = valueJson(result.value, running.type(name), running.types);
+    const back = valueToJson(result.value, running.type(name), running.types);
     if (!back.ok) throw new Error(back.problem.message);
     expect(tree(back.text)).toEqual(tree(json));
   });
@@ -121,10 +121,10 @@ describe("forms", () => {
     expect(decoded(name, tree(json))).toBe(literal);
   });
 
-  test("the text has a line for each part", () => {
+  test("the JSON text has one line per field or item", () => {
     const source = 'v = {"k": [(1, None), (2, Some(Some([True])))], "none": []}';
-    const shown = run(source);
-    const encoded = valueJson(shown.value("v"), shown.type("v"), shown.types);
+    const program = run(source);
+    const encoded = valueToJson(program.value("v"), program.type("v"), program.types);
     expect(encoded).toEqual({
       ok: true,
       text: `{
@@ -147,18 +147,18 @@ describe("forms", () => {
     });
   });
 
-  test("a dictionary with other keys is written as pairs, in the order of its keys", () => {
-    const shown = run("v = empty_Dict(Order(cmp_Int)).add_key(10, 1).add_key(9, 2)");
-    const encoded = valueJson(shown.value("v"), shown.type("v"), shown.types);
+  test("a dictionary with non-string keys is encoded as pairs in key order", () => {
+    const program = run("v = empty_Dict(Order(cmp_Int)).add_key(10, 1).add_key(9, 2)");
+    const encoded = valueToJson(program.value("v"), program.type("v"), program.types);
     expect(encoded.ok && tree(encoded.text)).toEqual([
       ["9", "2"],
       ["10", "1"],
     ]);
   });
 
-  test("what JSON cannot hold is named with its place", () => {
-    const shown = run("v = [(1, x -> add(x, 1))]");
-    expect(valueJson(shown.value("v"), shown.type("v"), shown.types)).toEqual({
+  test("a value that JSON cannot represent is reported with its pointer", () => {
+    const program = run("v = [(1, x -> add(x, 1))]");
+    expect(valueToJson(program.value("v"), program.type("v"), program.types)).toEqual({
       ok: false,
       problem: {
         code: "no JSON form",
@@ -171,7 +171,7 @@ describe("forms", () => {
 
 const digits = "an integer, as a number or a decimal string";
 
-describe("problems", () => {
+describe("decoding errors", () => {
   test.for([
     ["int", "1.5", `wrong type : expected ${digits}, found a non-integer number`],
     ["int", '"01"', `wrong type : expected ${digits}, found "01"`],
@@ -222,7 +222,7 @@ describe("problems", () => {
   });
 });
 
-test("law: any text as a key, any number and any text as a value come back as they were", () => {
+test("property: arbitrary string keys, numbers and strings round-trip through JSON", () => {
   const text = fc.string({ unit: "grapheme" });
   fc.assert(
     fc.property(fc.array(fc.tuple(text, fc.bigInt()), { maxLength: 8 }), (entries) => {
@@ -230,7 +230,7 @@ test("law: any text as a key, any number and any text as a value come back as th
       const type = running.type("dict");
       const result = valueFromJson(json, type, running.types);
       if (!result.ok) throw new Error(JSON.stringify(result.problems));
-      const back = valueJson(result.value, type, running.types);
+      const back = valueToJson(result.value, type, running.types);
       if (!back.ok) throw new Error(back.problem.message);
       const expected = new Map([...json].map(([key, value]) => [key, String(value)]));
       expect(tree(back.text)).toEqual(expected);

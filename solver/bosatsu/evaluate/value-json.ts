@@ -1,9 +1,9 @@
 import { type Type, tupleType } from "../tree/type.ts";
 import type { Value } from "../tree/value.ts";
 import { assemble } from "./assemble.ts";
-import { dataOf, fieldOf, itemsOf } from "./data.ts";
-import { below, type JsonProblem } from "./json-tree.ts";
-import { type Shape, shapeOf, type ValueTypes, type Variant } from "./value-types.ts";
+import { asData, getField, listToArray } from "./data.ts";
+import { appendPointer, type JsonProblem } from "./json-tree.ts";
+import { getTypeShape, type TypeShape, type ValueTypes, type Variant } from "./value-types.ts";
 
 export type EncodedValue =
   | { readonly ok: true; readonly text: string }
@@ -23,7 +23,7 @@ export type EncodedValue =
  * | struct | an object of its fields, in order |
  * | enum | "Name" without fields, else {"Name": {its fields}} |
  */
-export function valueJson(
+export function valueToJson(
   value: Value,
   type: Type,
   valueTypes: ValueTypes,
@@ -31,17 +31,17 @@ export function valueJson(
 ): EncodedValue {
   const types = { ...valueTypes, ints };
   let problem: JsonProblem | undefined;
-  const root: Part = { value, type, pointer: "", indent: "\n" };
+  const root: EncodeItem = { value, type, pointer: "", indent: "\n" };
   const text = assemble(root, (part) => {
-    const shape = shapeOf(part.type, types);
+    const shape = getTypeShape(part.type, types);
     const pieces = encode(part, shape, types);
-    if (pieces === undefined) problem ??= noForm(part, shape);
+    if (pieces === undefined) problem ??= createUnrepresentableProblem(part, shape);
     return pieces ?? [];
   });
   return problem === undefined ? { ok: true, text } : { ok: false, problem };
 }
 
-type Part = {
+type EncodeItem = {
   readonly value: Value;
   readonly type: Type;
   readonly pointer: string;
@@ -51,9 +51,9 @@ type Part = {
 
 type Types = ValueTypes & { readonly ints: "text" | "numbers" };
 
-type Pieces = readonly (string | Part)[];
+type Pieces = readonly (string | EncodeItem)[];
 
-function noForm({ pointer }: Part, shape: Shape): JsonProblem {
+function createUnrepresentableProblem({ pointer }: EncodeItem, shape: TypeShape): JsonProblem {
   const name = "name" in shape ? shape.name : "a function";
   return {
     code: "no JSON form",
@@ -62,13 +62,13 @@ function noForm({ pointer }: Part, shape: Shape): JsonProblem {
   };
 }
 
-function encode(part: Part, shape: Shape, types: Types): Pieces | undefined {
+function encode(part: EncodeItem, shape: TypeShape, types: Types): Pieces | undefined {
   const { value } = part;
   switch (shape.tag) {
     case "Int":
       return [types.ints === "text" ? `"${String(value)}"` : String(value)];
     case "Float64":
-      return [floatText(value)];
+      return [formatFloat(value)];
     case "String":
     case "Char":
     case "Bool":
@@ -76,11 +76,11 @@ function encode(part: Part, shape: Shape, types: Types): Pieces | undefined {
     case "List":
       return array(
         part,
-        itemsOf(value).map((item) => ({ value: item, type: shape.item })),
+        listToArray(value).map((item) => ({ value: item, type: shape.item })),
       );
     case "tuple": {
-      const data = dataOf(value);
-      const items = shape.items.map((type, at) => ({ value: fieldOf(data, at + 1), type }));
+      const data = asData(value);
+      const items = shape.items.map((type, at) => ({ value: getField(data, at + 1), type }));
       return array(part, items);
     }
     case "Option":
@@ -96,23 +96,23 @@ function encode(part: Part, shape: Shape, types: Types): Pieces | undefined {
 
 type Typed = { readonly value: Value; readonly type: Type };
 
-function array(part: Part, items: readonly Typed[]): Pieces {
+function array(part: EncodeItem, items: readonly Typed[]): Pieces {
   const indent = `${part.indent}  `;
   const lines = items.map(
-    (item, at): Pieces => [{ ...item, pointer: below(part.pointer, at), indent }],
+    (item, at): Pieces => [{ ...item, pointer: appendPointer(part.pointer, at), indent }],
   );
   return container("[]", lines, part.indent);
 }
 
 function object(
-  { pointer, indent: outer }: Part,
+  { pointer, indent: outer }: EncodeItem,
   fields: readonly (Typed & { readonly name: string })[],
 ): Pieces {
   const indent = `${outer}  `;
   const lines = fields.map(
     ({ name, value, type }): Pieces => [
       `${JSON.stringify(name)}: `,
-      { value, type, pointer: below(pointer, name), indent },
+      { value, type, pointer: appendPointer(pointer, name), indent },
     ],
   );
   return container("{}", lines, outer);
@@ -124,52 +124,61 @@ function container(brackets: "[]" | "{}", lines: readonly Pieces[], indent: stri
   return [brackets.charAt(0), ...inner, `${indent}${brackets.charAt(1)}`];
 }
 
-function optionPieces(part: Part, item: Type, types: ValueTypes): Pieces {
-  const data = dataOf(part.value);
-  const isNested = shapeOf(item, types).tag === "Option";
+function optionPieces(part: EncodeItem, item: Type, types: ValueTypes): Pieces {
+  const data = asData(part.value);
+  const isNested = getTypeShape(item, types).tag === "Option";
   if (data[0] === 0) return [isNested ? "[]" : "null"];
-  const held = { value: fieldOf(data, 1), type: item };
-  return isNested ? array(part, [held]) : [{ ...part, ...held }];
+  const inner = { value: getField(data, 1), type: item };
+  return isNested ? array(part, [inner]) : [{ ...part, ...inner }];
 }
 
 function dictPieces(
-  part: Part,
-  { key, value: held }: Extract<Shape, { tag: "Dict" }>,
+  part: EncodeItem,
+  { key, value: inner }: Extract<TypeShape, { tag: "Dict" }>,
   types: ValueTypes,
 ): Pieces {
   const entries = types.entriesOf(part.value);
-  if (shapeOf(key, types).tag === "String") {
+  if (getTypeShape(key, types).tag === "String") {
     return object(
       part,
-      entries.map(([name, value]) => ({ name: String(name), value, type: held })),
+      entries.map(([name, value]) => ({ name: String(name), value, type: inner })),
     );
   }
-  const pair = tupleType([key, held]);
+  const pair = tupleType([key, inner]);
   return array(
     part,
     entries.map(([name, value]) => ({ value: [0, name, value], type: pair })),
   );
 }
 
-function dataPieces(part: Part, { name, constructors }: Extract<Shape, { tag: "data" }>): Pieces {
-  const data = dataOf(part.value);
+function dataPieces(
+  part: EncodeItem,
+  { name, constructors }: Extract<TypeShape, { tag: "data" }>,
+): Pieces {
+  const data = asData(part.value);
   const variant = constructors[data[0]];
   if (variant === undefined) throw new Error(`${name} has no constructor ${data[0]}`);
   if (constructors.length === 1 && variant.name === name)
-    return object(part, fieldsOf(part, variant));
+    return object(part, getTypedFields(part, variant));
   if (variant.fields.length === 0) return [JSON.stringify(variant.name)];
   const indent = `${part.indent}  `;
-  const inside = { ...part, pointer: below(part.pointer, variant.name), indent };
-  const line = [`${JSON.stringify(variant.name)}: `, ...object(inside, fieldsOf(part, variant))];
+  const inside = { ...part, pointer: appendPointer(part.pointer, variant.name), indent };
+  const line = [
+    `${JSON.stringify(variant.name)}: `,
+    ...object(inside, getTypedFields(part, variant)),
+  ];
   return container("{}", [line], part.indent);
 }
 
-function fieldsOf({ value }: Part, { fields }: Variant): readonly (Typed & { name: string })[] {
-  const data = dataOf(value);
-  return fields.map(({ name, type }, at) => ({ name, type, value: fieldOf(data, at + 1) }));
+function getTypedFields(
+  { value }: EncodeItem,
+  { fields }: Variant,
+): readonly (Typed & { name: string })[] {
+  const data = asData(value);
+  return fields.map(({ name, type }, at) => ({ name, type, value: getField(data, at + 1) }));
 }
 
-function floatText(value: Value): string {
+function formatFloat(value: Value): string {
   if (typeof value !== "number") throw new Error(`not a Float64: ${String(value)}`);
   if (Object.is(value, -0)) return "-0.0";
   return Number.isFinite(value) ? String(value) : `"${value}"`;

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are Bosatsu's interpolations.
 import { expect, test } from "vitest";
-import { results } from "../run.testing.ts";
+import { evaluateExpressions } from "../run.testing.ts";
 
 const declarations = `
 struct Empty
@@ -66,14 +66,14 @@ const others = [
 ] as const;
 
 const rows = [...literals.map((literal) => [literal, literal] as const), ...others];
-const shown = results(
+const formatted = evaluateExpressions(
   declarations,
   rows.map(([expression]) => expression),
 );
 
-test.for(rows.map(([expression, expected], at) => ({ expression, expected, at })))(
+test.for(rows.map(([expression, expected], index) => ({ expression, expected, at: index })))(
   "$expression -> $expected",
-  ({ expected, at }) => {
-    expect(shown[at]).toBe(expected);
+  ({ expected, at: index }) => {
+    expect(formatted[index]).toBe(expected);
   },
 );

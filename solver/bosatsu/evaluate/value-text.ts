@@ -1,17 +1,17 @@
 import type { Type } from "../tree/type.ts";
 import type { Value } from "../tree/value.ts";
 import { assemble } from "./assemble.ts";
-import { dataOf, fieldOf, itemsOf } from "./data.ts";
-import { type Shape, shapeOf, type ValueTypes, type Variant } from "./value-types.ts";
+import { asData, getField, listToArray } from "./data.ts";
+import { getTypeShape, type TypeShape, type ValueTypes, type Variant } from "./value-types.ts";
 
 /**
  * Formats a value as a Bosatsu literal of its type, constructors with positional fields. What has no
  * literal stands in angle brackets: `<function>`, `<IO>` for a host's value, `<a>` where the type is
  * unknown.
  */
-export function valueText(value: Value, type: Type, types: ValueTypes): string {
+export function formatValueLiteral(value: Value, type: Type, types: ValueTypes): string {
   return assemble<Typed>({ value, type }, (part) =>
-    pieces(part.value, shapeOf(part.type, types), types),
+    pieces(part.value, getTypeShape(part.type, types), types),
   );
 }
 
@@ -19,40 +19,40 @@ type Typed = { readonly value: Value; readonly type: Type };
 
 type Piece = string | Typed;
 
-function pieces(value: Value, shape: Shape, types: ValueTypes): readonly Piece[] {
+function pieces(value: Value, shape: TypeShape, types: ValueTypes): readonly Piece[] {
   switch (shape.tag) {
     case "Int":
       return [String(value)];
     case "Float64":
-      return [floatText(value)];
+      return [formatFloat(value)];
     case "String":
-      return [quoted(String(value), '"')];
+      return [quoteText(String(value), '"')];
     case "Char":
-      return [`.${quoted(String(value), "'")}`];
+      return [`.${quoteText(String(value), "'")}`];
     case "Bool":
       return [value === true ? "True" : "False"];
     case "List":
-      return inside(
+      return wrapItems(
         "[",
-        itemsOf(value).map((item) => [{ value: item, type: shape.item }]),
+        listToArray(value).map((item) => [{ value: item, type: shape.item }]),
         "]",
       );
     case "tuple":
       return tuplePieces(value, shape.items);
     case "Option": {
-      const data = dataOf(value);
+      const data = asData(value);
       if (data[0] === 0) return ["None"];
-      return ["Some(", { value: fieldOf(data, 1), type: shape.item }, ")"];
+      return ["Some(", { value: getField(data, 1), type: shape.item }, ")"];
     }
     case "Dict": {
       const entries = types
         .entriesOf(value)
-        .map(([key, held]): Piece[] => [
+        .map(([key, inner]): Piece[] => [
           { value: key, type: shape.key },
           ": ",
-          { value: held, type: shape.value },
+          { value: inner, type: shape.value },
         ]);
-      return inside("{", entries, "}");
+      return wrapItems("{", entries, "}");
     }
     case "data":
       return dataPieces(value, shape.constructors);
@@ -64,29 +64,29 @@ function pieces(value: Value, shape: Shape, types: ValueTypes): readonly Piece[]
   }
 }
 
-function inside(open: string, items: readonly (readonly Piece[])[], close: string): Piece[] {
+function wrapItems(open: string, items: readonly (readonly Piece[])[], close: string): Piece[] {
   return [open, ...items.flatMap((item, at) => (at === 0 ? item : [", ", ...item])), close];
 }
 
 function tuplePieces(value: Value, items: readonly Type[]): readonly Piece[] {
-  const data = dataOf(value);
-  const parts = items.map((type, at): Piece[] => [{ value: fieldOf(data, at + 1), type }]);
-  return inside("(", parts, items.length === 1 ? ",)" : ")");
+  const data = asData(value);
+  const parts = items.map((type, at): Piece[] => [{ value: getField(data, at + 1), type }]);
+  return wrapItems("(", parts, items.length === 1 ? ",)" : ")");
 }
 
 function dataPieces(value: Value, constructors: readonly Variant[]): readonly Piece[] {
-  const data = dataOf(value);
+  const data = asData(value);
   const variant = constructors[data[0]];
   if (variant === undefined) throw new Error(`a type of ${constructors.length} has no ${data[0]}`);
   if (variant.fields.length === 0) return [variant.name];
   const fields = variant.fields.map(({ type }, at): Piece[] => [
-    { value: fieldOf(data, at + 1), type },
+    { value: getField(data, at + 1), type },
   ]);
-  return inside(`${variant.name}(`, fields, ")");
+  return wrapItems(`${variant.name}(`, fields, ")");
 }
 
 /** Formats a Float64 with a point or an exponent, since without one it would be an Int. */
-function floatText(value: Value): string {
+function formatFloat(value: Value): string {
   if (typeof value !== "number") throw new Error(`not a Float64: ${String(value)}`);
   if (Number.isNaN(value)) return ".NaN";
   if (!Number.isFinite(value)) return value > 0 ? "∞" : "-∞";
@@ -102,7 +102,7 @@ const shortEscapes: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Escapes the quote, what begins an interpolation, and what does not print. */
-function quoted(text: string, quote: string): string {
+function quoteText(text: string, quote: string): string {
   const inner = text.replaceAll(/[\\"']|\$(?=\.?\{)|[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/gu, (special) => {
     if (special === "$" || special === quote) return `\\${special}`;
     if (special === '"' || special === "'") return special;

@@ -4,12 +4,12 @@ import { substitute } from "../tree/substitute.ts";
 import { applyType, argumentsByName, predef, type Type, unapply } from "../tree/type.ts";
 import type { Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
-import { dataOf, fieldOf, itemsOf } from "./data.ts";
+import { asData, getField, listToArray } from "./data.ts";
 import type { Evaluation } from "./evaluate.ts";
 import { gatherDict } from "./native-dict.ts";
 
 /** The structure of a type. Values carry no types at run time, so printing and decoding follow this. */
-export type Shape =
+export type TypeShape =
   | { readonly tag: "Int" | "Float64" | "String" | "Char" | "Bool" }
   | { readonly tag: "List" | "Option"; readonly item: Type }
   /** No items is Unit. */
@@ -31,21 +31,21 @@ export type Variant = {
   }[];
 };
 
-/** The types of a program, and what reading and showing dictionaries takes. */
+/** The types of a program, and the helpers for decoding and formatting dictionaries. */
 export type ValueTypes = {
   readonly declaration: (packageName: string, name: string) => TypeDeclaration | undefined;
   /** Key and value of each entry, in the order of the keys. */
   readonly entriesOf: (dict: Value) => readonly (readonly [Value, Value])[];
   /** A dictionary with String keys. The last of equal keys wins. */
   readonly dictOf: (entries: Iterable<readonly [string, Value]>) => Value;
-  /** Returns a builder for a large dictionary, which refuses duplicate keys. */
+  /** Returns a builder for a large dictionary, which rejects duplicate keys. */
   readonly gatherDict: () => ReturnType<typeof gatherDict>;
   /** Returns a field's default value, if it has one. */
   readonly defaultOf: (field: Variant["fields"][number]) => Value | undefined;
-  readonly shapes: WeakMap<Type, Shape>;
+  readonly shapes: WeakMap<Type, TypeShape>;
 };
 
-export function valueTypes(
+export function createValueTypes(
   packages: readonly CheckedPackage[],
   evaluation: Evaluation,
 ): ValueTypes {
@@ -59,7 +59,7 @@ export function valueTypes(
     evaluation.call(asFn(evaluation.value(predef, name)), ...args);
   return {
     declaration: (packageName, name) => declarations.get(packageName)?.get(name),
-    entriesOf: (dict) => itemsOf(call("items", dict)).map(entryOf),
+    entriesOf: (dict) => listToArray(call("items", dict)).map(toEntry),
     dictOf: (entries) => {
       let dict = call("empty_Dict", evaluation.value(predef, "string_Order"));
       for (const [key, value] of entries) dict = call("add_key", dict, key, value);
@@ -71,12 +71,12 @@ export function valueTypes(
   };
 }
 
-function entryOf(pair: Value): readonly [Value, Value] {
-  const data = dataOf(pair);
-  return [fieldOf(data, 1), fieldOf(data, 2)];
+function toEntry(pair: Value): readonly [Value, Value] {
+  const data = asData(pair);
+  return [getField(data, 1), getField(data, 2)];
 }
 
-export function shapeOf(type: Type, types: ValueTypes): Shape {
+export function getTypeShape(type: Type, types: ValueTypes): TypeShape {
   const known = types.shapes.get(type);
   if (known !== undefined) return known;
   const shape = newShape(type, types);
@@ -84,10 +84,10 @@ export function shapeOf(type: Type, types: ValueTypes): Shape {
   return shape;
 }
 
-function newShape(type: Type, types: ValueTypes): Shape {
-  if (type.tag === "forall" || type.tag === "exists") return shapeOf(type.body, types);
+function newShape(type: Type, types: ValueTypes): TypeShape {
+  if (type.tag === "forall" || type.tag === "exists") return getTypeShape(type.body, types);
   if (type.tag === "meta" && type.meta.solution !== undefined) {
-    return shapeOf(type.meta.solution, types);
+    return getTypeShape(type.meta.solution, types);
   }
   const { head, args } = unapply(type);
   if (head.tag !== "constant") {
@@ -103,7 +103,7 @@ function newShape(type: Type, types: ValueTypes): Shape {
     : declaredShape(declaration, args, types);
 }
 
-function predefShape(name: string, args: readonly Type[]): Shape | undefined {
+function predefShape(name: string, args: readonly Type[]): TypeShape | undefined {
   const [first, second] = args;
   switch (name) {
     case "Int":
@@ -129,18 +129,21 @@ function declaredShape(
   { name, params, body }: TypeDeclaration,
   args: readonly Type[],
   types: ValueTypes,
-): Shape {
-  const given = argumentsByName(params, args);
+): TypeShape {
+  const typeArguments = argumentsByName(params, args);
   switch (body.tag) {
     case "external":
       return { tag: "external", name };
     case "alias":
-      return shapeOf(applyType(substitute(body.type, given), ...args.slice(params.length)), types);
+      return getTypeShape(
+        applyType(substitute(body.type, typeArguments), ...args.slice(params.length)),
+        types,
+      );
     case "data":
       return {
         tag: "data",
         name,
-        constructors: body.constructors.map((each) => variantOf(each, given)),
+        constructors: body.constructors.map((each) => instantiateVariant(each, typeArguments)),
       };
   }
 }
@@ -148,15 +151,15 @@ function declaredShape(
 /**
  * Substitutes type arguments into a constructor's fields. Its existentials have other names, and stay.
  */
-function variantOf(
+function instantiateVariant(
   { name, fields }: ConstructorDeclaration,
-  given: ReadonlyMap<string, Type>,
+  typeArguments: ReadonlyMap<string, Type>,
 ): Variant {
   return {
     name,
     fields: fields.map((field) => ({
       name: field.name,
-      type: substitute(field.type, given),
+      type: substitute(field.type, typeArguments),
       default: field.default,
     })),
   };

@@ -1,12 +1,12 @@
-import { evaluate, missingExternals } from "../evaluate/evaluate.ts";
+import { evaluate, findMissingExternals } from "../evaluate/evaluate.ts";
 import { libraryExternals } from "../evaluate/externals.ts";
 import { EvaluationLimit } from "../evaluate/limit.ts";
-import { neededBy } from "../evaluate/needed.ts";
-import { valueText } from "../evaluate/value-text.ts";
-import { valueTypes } from "../evaluate/value-types.ts";
-import { typeText } from "../report/type-text.ts";
+import { collectTransitiveImports } from "../evaluate/transitive-imports.ts";
+import { formatValueLiteral } from "../evaluate/value-text.ts";
+import { createValueTypes } from "../evaluate/value-types.ts";
+import { formatType } from "../report/type-text.ts";
 import type { Source } from "../tree/source.ts";
-import { ask } from "./ask.ts";
+import { compileExpression } from "./compile-expression.ts";
 
 /** Evaluates an expression, and returns its value and type as text, or the error. */
 export function evaluateExpression(
@@ -14,19 +14,24 @@ export function evaluateExpression(
   expression: string,
   trace: (line: string) => void,
 ): { readonly text: string } | { readonly fault: string } {
-  const asked = ask(sources, expression);
-  if (!asked.ok) return { fault: asked.faults.map((it) => `${it}\n`).join("") };
-  const { name, packages, type } = asked;
-  const owner = asked.package.resolved.name;
-  const needed = neededBy(packages, owner);
+  const compiledExpression = compileExpression(sources, expression);
+  if (!compiledExpression.ok)
+    return { fault: compiledExpression.errors.map((it) => `${it}\n`).join("") };
+  const { name, packages, type } = compiledExpression;
+  const owner = compiledExpression.package.resolved.name;
+  const needed = collectTransitiveImports(packages, owner);
   const externals = libraryExternals(trace);
-  const missing = missingExternals(needed, externals);
+  const missing = findMissingExternals(needed, externals);
   if (missing.length > 0)
     return { fault: `No implementation is available for the external ${missing.join(", ")}.\n` };
   try {
     const evaluation = evaluate(needed, externals);
-    const value = valueText(evaluation.value(owner, name), type, valueTypes(packages, evaluation));
-    return { text: `${value}: ${typeText(type)}\n` };
+    const value = formatValueLiteral(
+      evaluation.value(owner, name),
+      type,
+      createValueTypes(packages, evaluation),
+    );
+    return { text: `${value}: ${formatType(type)}\n` };
   } catch (thrown) {
     if (!(thrown instanceof EvaluationLimit)) throw thrown;
     return { fault: `${thrown.message}.\n` };

@@ -1,14 +1,16 @@
 import { expect, test } from "vitest";
-import { noSource } from "./ask.ts";
-import { answerLine, type Session } from "./session.ts";
+import { emptySource } from "./compile-expression.ts";
+import { handleReplLine, type ReplSession } from "./session.ts";
 
-/** What is said to each line, faults by their first line. */
-function talk(...lines: readonly string[]): readonly string[] {
-  let session: Session = { sources: [noSource], begun: "" };
+/** Returns the response to each line, with errors cut to their first line. */
+function runLines(...lines: readonly string[]): readonly string[] {
+  let session: ReplSession = { sources: [emptySource], pendingInput: "" };
   return lines.map((line) => {
-    const answer = answerLine(session, line, () => {});
+    const answer = handleReplLine(session, line, () => {});
     session =
-      answer.session.sources.length === 0 ? { sources: [noSource], begun: "" } : answer.session;
+      answer.session.sources.length === 0
+        ? { sources: [emptySource], pendingInput: "" }
+        : answer.session;
     return answer.text?.trim() ?? answer.fault?.split("\n")[0] ?? "";
   });
 }
@@ -47,6 +49,6 @@ test.each([
   ],
   ["a function has no text", ["x -> x"], [expect.stringContaining("forall a. a -> a")]],
   ["an unknown word", [":help"], ["Unknown command. Use :type EXPRESSION, :forget or :quit."]],
-])("%s", (_, lines, answers) => {
-  expect(talk(...lines)).toEqual(answers);
+])("%s", (_, lines, responses) => {
+  expect(runLines(...lines)).toEqual(responses);
 });

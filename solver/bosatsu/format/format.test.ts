@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { assertLaw } from "../../law.testing.ts";
+import { assertProperty } from "../../property.testing.ts";
 import { librarySources } from "../library/sources.ts";
 import { format } from "./format.ts";
 
-function formatted(text: string): string {
+function formatText(text: string): string {
   const result = format({ path: "a.bosatsu", text });
   if (!result.ok) throw new Error(result.problems.map(({ code }) => code).join());
   return result.text;
@@ -12,7 +12,7 @@ function formatted(text: string): string {
 
 const texts = `x = 'a  =b \${ f( 1 ) }  # no'\ny = "\n   z"`;
 
-describe("one style", () => {
+describe("formatting rules", () => {
   const rows: readonly (readonly [title: string, written: string, styled: string])[] = [
     ["spaces around signs", "x=1\nf  =  y->y", "x = 1\nf = y -> y"],
     [
@@ -45,33 +45,33 @@ describe("one style", () => {
     ],
     ["texts stay as they are", texts, texts],
   ];
-  test.each(rows)("%s", (_, written, styled) => {
-    expect(formatted(`package A\n\n${written}`)).toBe(`package A\n\n${styled}\n`);
+  test.each(rows)("%s", (_, input, expected) => {
+    expect(formatText(`package A\n\n${input}`)).toBe(`package A\n\n${expected}\n`);
   });
 });
 
-test("however a source of the library is spaced, the same text comes out", () => {
+test("a library source formats to the same text regardless of its spacing", () => {
   const spacing = fc.record({
     source: fc.constantFrom(...librarySources),
     indent: fc.constantFrom(" ", "   ", "    ", "\t"),
     blank: fc.integer({ min: 0, max: 2 }),
     end: fc.constantFrom("\n", "\r\n", "  \n"),
   });
-  assertLaw(
+  assertProperty(
     fc.property(spacing, ({ source, indent, blank, end }) => {
-      const styled = formatted(source.text);
-      expect(formatted(styled)).toBe(styled);
-      const respaced = styled
+      const expected = formatText(source.text);
+      expect(formatText(expected)).toBe(expected);
+      const respaced = expected
         .replaceAll(/^(?: {2})+/gm, (spaces) => indent.repeat(spaces.length / 2))
         .replaceAll("\n\n", "\n".repeat(blank + 2))
         .replaceAll("\n", end);
-      expect(formatted(respaced)).toBe(styled);
+      expect(formatText(respaced)).toBe(expected);
     }),
     { numRuns: 60 },
   );
 });
 
-test("what cannot be parsed is refused with its problems", () => {
+test("a source that does not parse is rejected with its problems", () => {
   expect(format({ path: "a.bosatsu", text: "package A\nx = (" })).toMatchObject({
     ok: false,
     problems: [{ code: "ParseFailure" }],

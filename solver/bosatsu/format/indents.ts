@@ -1,4 +1,4 @@
-import type { Line } from "./pieces.ts";
+import type { TokenLine } from "./tokens.ts";
 
 /** What is open at a line: a block or a bracket, with the indents that were met in it, outermost first. */
 type Context = {
@@ -12,7 +12,7 @@ type Context = {
  * bracket stay together, and deeper ones stay deeper. A comment goes with the line of code below it,
  * unless it ends the block above.
  */
-export function levelsOf(lines: readonly Line[]): readonly number[] {
+export function computeIndentLevels(lines: readonly TokenLine[]): readonly number[] {
   const levels: number[] = [];
   const contexts: Context[] = [{ level: -1, indents: [] }];
   for (const [index, line] of lines.entries()) {
@@ -25,11 +25,11 @@ export function levelsOf(lines: readonly Line[]): readonly number[] {
   return levels;
 }
 
-function isComment({ pieces }: Line): boolean {
-  return pieces[0]?.tag === "comment";
+function isComment({ tokens }: TokenLine): boolean {
+  return tokens[0]?.tag === "comment";
 }
 
-function codeLevel(line: Line, contexts: readonly Context[]): number {
+function codeLevel(line: TokenLine, contexts: readonly Context[]): number {
   const closing = leadingClosers(line);
   if (closing > 0) return contexts[contexts.length - closing]?.level ?? 0;
   const context = innermost(contexts);
@@ -39,7 +39,11 @@ function codeLevel(line: Line, contexts: readonly Context[]): number {
   return context.level + indents.length;
 }
 
-function commentLevel(lines: readonly Line[], index: number, contexts: readonly Context[]): number {
+function commentLevel(
+  lines: readonly TokenLine[],
+  index: number,
+  contexts: readonly Context[],
+): number {
   const comment = lines[index];
   const next = lines.slice(index).find((line) => !isComment(line));
   const { level, indents } = innermost(contexts);
@@ -56,13 +60,13 @@ function innermost(contexts: readonly Context[]): Context {
   return context;
 }
 
-function leadingClosers({ pieces }: Line): number {
-  const other = pieces.findIndex(({ tag }) => tag !== "close");
-  return other === -1 ? pieces.length : other;
+function leadingClosers({ tokens }: TokenLine): number {
+  const other = tokens.findIndex(({ tag }) => tag !== "close");
+  return other === -1 ? tokens.length : other;
 }
 
-function followBrackets({ pieces }: Line, level: number, contexts: Context[]): void {
-  for (const { tag } of pieces) {
+function followBrackets({ tokens }: TokenLine, level: number, contexts: Context[]): void {
+  for (const { tag } of tokens) {
     if (tag === "open") contexts.push({ level, indents: [] });
     else if (tag === "close") contexts.pop();
   }

@@ -1,13 +1,13 @@
 import type { Compilation } from "../compile.ts";
 import { libraryNames } from "../library-selection.ts";
 import { contextualWords, reservedWords } from "../parse/keyword.ts";
-import { typeText } from "../report/type-text.ts";
-import { shippedPackage } from "../shipped-library.ts";
+import { formatType } from "../report/type-text.ts";
+import { loadLibraryPackage } from "../shipped-library.ts";
 import type { CheckedPackage } from "../tree/checked.ts";
 import type { Region } from "../tree/source.ts";
 import { predef } from "../tree/type.ts";
 
-/** A name that could stand at an offset. */
+/** A name that could be inserted at an offset. */
 export type Completion = {
   readonly name: string;
   readonly kind: "value" | "constructor" | "type" | "local" | "keyword";
@@ -20,11 +20,11 @@ export type Completion = {
 const keywords: readonly string[] = [...reservedWords, ...contextualWords].sort();
 
 /**
- * Returns the names that begin with what is written before the offset, nearest first: local names, what the
- * file defines and imports, Predef, then what other packages export. The text may be newer than the
- * compilation, and not parse: people ask in the middle of a word.
+ * Returns the names that start with the text before the offset, nearest first: local names, the file's definitions and
+ * imports, Predef, then other packages' exports. The text may be newer than the compilation and may not parse, since
+ * completion is requested mid-word.
  */
-export function completionsAt(
+export function findCompletions(
   compilation: Compilation,
   { path, text, offset }: { readonly path: string; readonly text: string; readonly offset: number },
 ): { readonly replaces: Region; readonly items: readonly Completion[] } {
@@ -53,12 +53,12 @@ function* candidates(compilation: Compilation, path: string, before: string): It
     yield* defined(own);
     yield* imported(own, packages);
   }
-  yield* exported(packages.get(predef) ?? shippedPackage(predef), null);
+  yield* exported(packages.get(predef) ?? loadLibraryPackage(predef), null);
   for (const name of keywords) yield { name, kind: "keyword", type: "", from: null };
   const others = new Set([...packages.keys(), ...libraryNames()]);
   for (const name of others) {
     if (name === own?.resolved.name || name === predef) continue;
-    yield* exported(packages.get(name) ?? shippedPackage(name), name);
+    yield* exported(packages.get(name) ?? loadLibraryPackage(name), name);
   }
 }
 
@@ -94,7 +94,7 @@ function* defined({ resolved, valueTypes }: CheckedPackage): Iterable<Completion
     const name = value.tag === "value" ? value.written : value.name;
     const type = valueTypes.get(value.name);
     if (name !== undefined) {
-      yield { name, kind: "value", type: type === undefined ? "" : typeText(type), from: null };
+      yield { name, kind: "value", type: type === undefined ? "" : formatType(type), from: null };
     }
   }
   for (const { name, body } of resolved.types) {
@@ -115,7 +115,7 @@ function* exported(
       yield {
         name: item.name,
         kind: "value",
-        type: type === undefined ? "" : typeText(type),
+        type: type === undefined ? "" : formatType(type),
         from,
       };
       continue;
@@ -129,7 +129,7 @@ function* exported(
 }
 
 /** Returns where to insert which text, so that a name of a package is imported. */
-export function importEdit(
+export function createImportEdit(
   text: string,
   { name, from }: { readonly name: string; readonly from: string },
 ): { readonly at: number; readonly text: string } {

@@ -1,16 +1,16 @@
 import type { TypedFile } from "../compile.ts";
 import type { CheckedPackage, KindedType } from "../tree/checked.ts";
 import type { ConstructorDeclaration, ConstructorRef, GlobalRef, TopLevel } from "../tree/core.ts";
-import { variantsOf } from "../tree/core.ts";
+import { getVariants } from "../tree/core.ts";
 import type { Region, SourceLocation } from "../tree/source.ts";
 import { predef } from "../tree/type.ts";
 import type { Alias } from "./fold-aliases.ts";
-import { aliasOf } from "./fold-aliases.ts";
+import { toAlias } from "./fold-aliases.ts";
 
 // Finds the declarations behind the names in a file, for hover and go-to-definition.
 
 /** A file to look into, with the packages that it can name. */
-export type Focus = {
+export type InspectedFile = {
   readonly file: TypedFile;
   readonly text: string;
   /** By package name, the file's own too. */
@@ -23,25 +23,31 @@ export type DeclaredConstructor = {
   readonly variant: ConstructorDeclaration;
 };
 
-export function constructorAt(focus: Focus, ref: ConstructorRef): DeclaredConstructor | undefined {
+export function findConstructorByRef(
+  focus: InspectedFile,
+  ref: ConstructorRef,
+): DeclaredConstructor | undefined {
   for (const kinded of focus.packages.get(ref.package)?.types.values() ?? []) {
-    const variant = variantsOf(kinded.declaration).find(({ name }) => name === ref.name);
+    const variant = getVariants(kinded.declaration).find(({ name }) => name === ref.name);
     if (variant !== undefined) return { kinded, variant };
   }
   return undefined;
 }
 
 /** Looks up a constructor in the file, then in its imports, then in Predef. */
-export function constructorNamed(focus: Focus, name: string): DeclaredConstructor | undefined {
+export function findConstructorByName(
+  focus: InspectedFile,
+  name: string,
+): DeclaredConstructor | undefined {
   const { resolved } = focus.file.checked;
-  const own = constructorAt(focus, { package: resolved.name, name });
+  const own = findConstructorByRef(focus, { package: resolved.name, name });
   if (own !== undefined) return own;
   const imported = resolved.imports.find((it) => it.upper && it.local === name);
-  return constructorAt(focus, imported ?? { package: predef, name });
+  return findConstructorByRef(focus, imported ?? { package: predef, name });
 }
 
 /** Returns a top-level value by its unique name. */
-export function topLevelAt(focus: Focus, ref: GlobalRef): TopLevel | undefined {
+export function findTopLevel(focus: InspectedFile, ref: GlobalRef): TopLevel | undefined {
   const values = focus.packages.get(ref.package)?.resolved.values ?? [];
   return values.find(({ name }) => name === ref.name);
 }
@@ -51,7 +57,7 @@ export function writtenName(value: TopLevel): string | undefined {
 }
 
 /** Finds a name within its declaration, or returns the whole region if it is not there. */
-export function nameWithin(text: string, region: Region, name: string): Region {
+export function findNameRegion(text: string, region: Region, name: string): Region {
   const word = /^\w+$/.test(name) ? new RegExp(`(?<!\\w)${name}(?!\\w)`, "g") : undefined;
   const stretch = text.slice(region.start, region.end);
   const at = word === undefined ? stretch.indexOf(name) : (word.exec(stretch)?.index ?? -1);
@@ -59,25 +65,25 @@ export function nameWithin(text: string, region: Region, name: string): Region {
   return { start: region.start + at, end: region.start + at + name.length };
 }
 
-/** Returns the name of a declaration in a package, as a place to go to. */
-export function placeIn(
-  focus: Focus,
+/** Returns the location of a declaration's name in a package. */
+export function getDeclarationLocation(
+  focus: InspectedFile,
   packageName: string,
   { region, name }: { readonly region: Region; readonly name: string },
 ): SourceLocation | undefined {
   const path = focus.packages.get(packageName)?.resolved.path;
   const text = path === undefined ? undefined : focus.texts.get(path);
   if (path === undefined || text === undefined) return undefined;
-  return { path, region: nameWithin(text, region, name) };
+  return { path, region: findNameRegion(text, region, name) };
 }
 
 /** Returns the aliases that the file declares or imports. */
-export function aliasesOf(focus: Focus): readonly Alias[] {
+export function getAliases(focus: InspectedFile): readonly Alias[] {
   const { resolved } = focus.file.checked;
 
   const imported = resolved.imports.flatMap(({ package: owner, name, local }) => {
     const declaration = focus.packages.get(owner)?.types.get(name)?.declaration;
-    return declaration === undefined ? [] : aliasOf(declaration, local);
+    return declaration === undefined ? [] : toAlias(declaration, local);
   });
-  return [...resolved.types.flatMap((type) => aliasOf(type, type.name)), ...imported];
+  return [...resolved.types.flatMap((type) => toAlias(type, type.name)), ...imported];
 }

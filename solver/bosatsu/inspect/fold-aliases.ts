@@ -3,7 +3,7 @@ import { mapParts } from "../check/types/type-walk.ts";
 import type { TypeDeclaration } from "../tree/core.ts";
 import type { Type } from "../tree/type.ts";
 import { applyType, constant, predef, prune, type Quantified } from "../tree/type.ts";
-import { constantsIn, freeVariables } from "../tree/type-leaves.ts";
+import { collectConstants, freeVariables } from "../tree/type-leaves.ts";
 
 /** A type alias under the name by which a file knows it. */
 export type Alias = {
@@ -19,31 +19,31 @@ export type Alias = {
  */
 export function foldAliases(type: Type, aliases: readonly Alias[]): Type {
   const telling = aliases
-    .filter(({ type: meaning }) => sizeOf(meaning) > 1 && namesType(meaning))
-    .toSorted((one, other) => sizeOf(other.type) - sizeOf(one.type));
-  return telling.length === 0 ? type : folded(type, telling);
+    .filter(({ type: expansion }) => getTypeSize(expansion) > 1 && namesType(expansion))
+    .toSorted((one, other) => getTypeSize(other.type) - getTypeSize(one.type));
+  return telling.length === 0 ? type : foldRecursively(type, telling);
 }
 
-function folded(type: Type, aliases: readonly Alias[]): Type {
+function foldRecursively(type: Type, aliases: readonly Alias[]): Type {
   for (const alias of aliases) {
-    const args = argumentsFor(alias, type);
+    const args = matchAlias(alias, type);
     if (args === undefined) continue;
     const head = constant(alias.name, alias.package);
-    return applyType(head, ...args.map((argument) => folded(argument, aliases)));
+    return applyType(head, ...args.map((argument) => foldRecursively(argument, aliases)));
   }
-  return mapParts(prune(type), (part) => folded(part, aliases));
+  return mapParts(prune(type), (part) => foldRecursively(part, aliases));
 }
 
-/** Tells whether a type stands in it that is neither a function nor a tuple. */
+/** Returns whether a type stands in it that is neither a function nor a tuple. */
 function namesType(type: Type): boolean {
-  return constantsIn(type).some(
+  return collectConstants(type).some(
     (it) => it.package !== predef || !/^(?:Fn|Tuple)\d+$|^Unit$/.test(it.name),
   );
 }
 
-function sizeOf(type: Type): number {
-  if (type.tag === "apply") return sizeOf(type.fn) + sizeOf(type.argument);
-  if (type.tag === "forall" || type.tag === "exists") return 1 + sizeOf(type.body);
+function getTypeSize(type: Type): number {
+  if (type.tag === "apply") return getTypeSize(type.fn) + getTypeSize(type.argument);
+  if (type.tag === "forall" || type.tag === "exists") return 1 + getTypeSize(type.body);
   return 1;
 }
 
@@ -51,9 +51,10 @@ function sizeOf(type: Type): number {
  * Returns the arguments at which the alias is this type; a parameter that it does not mention cannot be
  * known.
  */
-function argumentsFor({ params, type: meaning }: Alias, type: Type): readonly Type[] | undefined {
+function matchAlias({ params, type: expansion }: Alias, type: Type): readonly Type[] | undefined {
   const found = new Map<string, Type>();
-  if (!fits({ params: new Set(params), found, bound: new Map() }, meaning, type)) return undefined;
+  if (!fits({ params: new Set(params), found, bound: new Map() }, expansion, type))
+    return undefined;
   const args = params.flatMap((name) => found.get(name) ?? []);
   return args.length === params.length ? args : undefined;
 }
@@ -65,23 +66,23 @@ type Matching = {
   readonly bound: ReadonlyMap<string, string>;
 };
 
-function fits(matching: Matching, meaning: Type, given: Type): boolean {
-  const type = prune(given);
-  switch (meaning.tag) {
+function fits(matching: Matching, expansion: Type, actual: Type): boolean {
+  const type = prune(actual);
+  switch (expansion.tag) {
     case "variable":
-      return fitsVariable(matching, meaning.name, type);
+      return fitsVariable(matching, expansion.name, type);
 
     case "apply":
       return (
         type.tag === "apply" &&
-        fits(matching, meaning.fn, type.fn) &&
-        fits(matching, meaning.argument, type.argument)
+        fits(matching, expansion.fn, type.fn) &&
+        fits(matching, expansion.argument, type.argument)
       );
     case "forall":
     case "exists":
-      return fitsQuantified(matching, meaning, type);
+      return fitsQuantified(matching, expansion, type);
     default:
-      return sameType(meaning, type);
+      return sameType(expansion, type);
   }
 }
 
@@ -96,17 +97,17 @@ function fitsVariable({ params, found, bound }: Matching, name: string, type: Ty
   return known === undefined || sameType(known, type);
 }
 
-function fitsQuantified(matching: Matching, meaning: Quantified, type: Type): boolean {
-  if (type.tag !== meaning.tag || type.vars.length !== meaning.vars.length) return false;
+function fitsQuantified(matching: Matching, expansion: Quantified, type: Type): boolean {
+  if (type.tag !== expansion.tag || type.vars.length !== expansion.vars.length) return false;
   const bound = new Map(matching.bound);
-  for (const [index, { name }] of meaning.vars.entries()) {
+  for (const [index, { name }] of expansion.vars.entries()) {
     bound.set(name, type.vars[index]?.name ?? name);
   }
-  return fits({ ...matching, bound }, meaning.body, type.body);
+  return fits({ ...matching, bound }, expansion.body, type.body);
 }
 
 /** Returns a declaration as an alias under the given name, or nothing if it declares no alias. */
-export function aliasOf(
+export function toAlias(
   { package: owner, params, body }: TypeDeclaration,
   name: string,
 ): readonly Alias[] {

@@ -1,11 +1,14 @@
 import { expect, test } from "vitest";
 import { inspectSources } from "./inspect-sources.ts";
 
-const sound = { path: "a.bosatsu", text: "package A\nexport x\nx = 1\n" };
-const faulty = { path: "b.bosatsu", text: "package B\nfrom A import x\ny = (\n  z = x\n  1)\n" };
+const validSource = { path: "a.bosatsu", text: "package A\nexport x\nx = 1\n" };
+const sourceWithLint = {
+  path: "b.bosatsu",
+  text: "package B\nfrom A import x\ny = (\n  z = x\n  1)\n",
+};
 
-test("an inspection is plain data, and of the texts that it was asked about", () => {
-  const found = inspectSources([sound, faulty], "b.bosatsu", 38);
+test("an inspection is plain data, and reflects the sources that were passed", () => {
+  const found = inspectSources([validSource, sourceWithLint], "b.bosatsu", 38);
   expect(found).toEqual({
     kind: "value",
     name: "x",
@@ -17,6 +20,6 @@ test("an inspection is plain data, and of the texts that it was asked about", ()
   });
   expect(structuredClone(found)).toEqual(found);
   const changed = { path: "a.bosatsu", text: "package A\nexport x\nx = 'text'\n" };
-  expect(inspectSources([changed, faulty], "b.bosatsu", 38)?.type).toBe("String");
-  expect(inspectSources([sound, faulty], "c.bosatsu", 38)).toBeUndefined();
+  expect(inspectSources([changed, sourceWithLint], "b.bosatsu", 38)?.type).toBe("String");
+  expect(inspectSources([validSource, sourceWithLint], "c.bosatsu", 38)).toBeUndefined();
 });

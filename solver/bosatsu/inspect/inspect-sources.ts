@@ -8,13 +8,13 @@ export function inspectSources(
   path: string,
   offset: number,
 ): Inspection | undefined {
-  return inspect(compiled(sources), path, offset);
+  return inspect(compileCached(sources), path, offset);
 }
 
 let last: { readonly sources: readonly Source[]; readonly compilation: Compilation } | undefined;
 
 /** Compiles the sources, and caches the last compilation, since an editor asks many times. */
-export function compiled(sources: readonly Source[]): Compilation {
+export function compileCached(sources: readonly Source[]): Compilation {
   if (last === undefined || !sameTexts(last.sources, sources)) {
     last = {
       sources: sources.map((source) => ({ ...source })),

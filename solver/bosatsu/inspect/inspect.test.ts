@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { type Compilation, compile } from "../compile.ts";
-import { positionAt, type SourceLocation } from "../tree/source.ts";
+import { getLineAndColumn, type SourceLocation } from "../tree/source.ts";
 import { inspect } from "./inspect.ts";
 
 const cursor = "‸";
 
 /** The name at the cursor: kind, name and type, then the type here and without aliases if they differ. */
-function at(marked: string, ...others: readonly string[]): string | undefined {
+function inspectAtCursor(marked: string, ...others: readonly string[]): string | undefined {
   const offset = marked.indexOf(cursor);
   const text = `package Main\n${marked.replace(cursor, "")}`;
   const sources = [text, ...others].map((each, index) => ({
@@ -21,14 +21,14 @@ function at(marked: string, ...others: readonly string[]): string | undefined {
     `${kind} ${name}: ${type}`,
     ...(here === null ? [] : [`here ${here}`]),
     ...(expanded === null ? [] : [`is ${expanded}`]),
-    ...(definition === null ? [] : [`from ${placeText(compilation, definition)}`]),
+    ...(definition === null ? [] : [`from ${formatLocation(compilation, definition)}`]),
   ].join("; ");
 }
 
-/** The library's lines change. */
-function placeText({ texts }: Compilation, { path, region }: SourceLocation): string {
+/** Formats a location. Omits the line for the library, whose line numbers change. */
+function formatLocation({ texts }: Compilation, { path, region }: SourceLocation): string {
   if (path.startsWith("library/")) return path;
-  return `${path}:${positionAt(texts.get(path) ?? "", region.start).line}`;
+  return `${path}:${getLineAndColumn(texts.get(path) ?? "", region.start).line}`;
 }
 
 describe("names", () => {
@@ -63,7 +63,7 @@ describe("names", () => {
     ["a comment", "x = 1 # ‸x", undefined],
     ["a keyword", "‸def f(x): x", undefined],
   ] as const)("%s", ([, text, expected]) => {
-    expect(at(text)).toBe(expected);
+    expect(inspectAtCursor(text)).toBe(expected);
   });
 });
 
@@ -100,7 +100,7 @@ describe("patterns", () => {
     ],
     ["nothing", "def f(Yes(‸_) | No): 1", "pattern : Int"],
   ] as const)("%s", ([, text, expected]) => {
-    expect(at(types + text)).toBe(expected);
+    expect(inspectAtCursor(types + text)).toBe(expected);
   });
 });
 
@@ -140,7 +140,7 @@ describe("records", () => {
       "local left: Int; from 0.bosatsu:3",
     ],
   ] as const)("%s", ([, text, expected]) => {
-    expect(at(types + text)).toBe(expected);
+    expect(inspectAtCursor(types + text)).toBe(expected);
   });
 });
 
@@ -160,7 +160,7 @@ describe("aliases", () => {
     ["one that names no type", "‸x = add", "value x: (Int, Int) -> Int; from 0.bosatsu:5"],
     ["one that renames a type", "‸x = 1", "value x: Int; from 0.bosatsu:5"],
   ] as const)("%s", ([, text, expected]) => {
-    expect(at(types + text)).toBe(expected);
+    expect(inspectAtCursor(types + text)).toBe(expected);
   });
 });
 
@@ -195,21 +195,21 @@ describe("files with errors", () => {
     ["text that is no statement", "x = = 1\n‸y = 2", "value y: Int; from 0.bosatsu:3"],
     ["a lint", "def f(x):\n  unused = ‸x\n  1", "local x: a; from 0.bosatsu:2"],
   ] as const)("%s", ([, text, expected]) => {
-    expect(at(text)).toBe(expected);
+    expect(inspectAtCursor(text)).toBe(expected);
   });
 });
 
-test("a name of another file", () => {
+test("resolves a name defined in another file", () => {
   const money =
     "package Money\nexport Coin(), double\nstruct Coin(size: Int)\ndef double(Coin(n)): Coin(n.mul(2))";
-  expect(at("from Money import Coin, double as twice\nx = ‸twice(Coin(1))", money)).toBe(
-    "value twice: Coin -> Coin; from 1.bosatsu:4",
-  );
-  expect(at("from Money import ‸Coin\nx = Coin(1)", money)).toBe(
+  expect(
+    inspectAtCursor("from Money import Coin, double as twice\nx = ‸twice(Coin(1))", money),
+  ).toBe("value twice: Coin -> Coin; from 1.bosatsu:4");
+  expect(inspectAtCursor("from Money import ‸Coin\nx = Coin(1)", money)).toBe(
     "constructor Coin: Int -> Coin; from 1.bosatsu:3",
   );
 });
 
-test("a path that was not given", () => {
+test("finds nothing for a path that is not among the sources", () => {
   expect(inspect(compile([]), "a.bosatsu", 0)).toBeUndefined();
 });

@@ -1,21 +1,21 @@
 import type { Compilation } from "../compile.ts";
-import { typeText } from "../report/type-text.ts";
+import { formatType } from "../report/type-text.ts";
 import type { Region, SourceLocation } from "../tree/source.ts";
 import type { Type } from "../tree/type.ts";
 import { coreOccurrences } from "./core-occurrences.ts";
-import type { Focus } from "./definitions.ts";
-import { aliasesOf } from "./definitions.ts";
+import type { InspectedFile } from "./definitions.ts";
+import { getAliases } from "./definitions.ts";
 import { type Alias, foldAliases } from "./fold-aliases.ts";
 import type { Occurrence, OccurrenceKind } from "./occurrence.ts";
+import { syntaxOccurrences } from "./syntax-occurrences.ts";
 import { typeOccurrences } from "./type-occurrences.ts";
-import { writtenOccurrences } from "./written-occurrences.ts";
 
 /** What an editor can say about the name at an offset. Plain data. */
 export type Inspection = {
   readonly kind: OccurrenceKind;
   /** Empty for a literal, a list or a pattern without a name. */
   readonly name: string;
-  /** What the answer is about, in UTF-16 offsets. */
+  /** The inspected region, in UTF-16 offsets. */
   readonly region: Region;
   /** The type as one would write it, with the aliases that the file knows; `_` for what is open. */
   readonly type: string;
@@ -36,23 +36,26 @@ export function inspect(
   path: string,
   offset: number,
 ): Inspection | undefined {
-  const focus = focusOn(compilation, path);
+  const focus = getInspectedFile(compilation, path);
   if (focus === undefined) return undefined;
   let best: Occurrence | undefined;
-  for (const source of [coreOccurrences(focus), writtenOccurrences(focus)]) {
+  for (const source of [coreOccurrences(focus), syntaxOccurrences(focus)]) {
     for (const each of source) if (isBetter(each, best, offset)) best = each;
   }
-  return best?.type && inspection(best, best.type, aliasesOf(focus));
+  return best?.type && toInspection(best, best.type, getAliases(focus));
 }
 
 /** Yields every name in a file, with what it means; nothing where the file could not be read at all. */
-export function* occurrencesIn(compilation: Compilation, path: string): Iterable<Occurrence> {
-  const focus = focusOn(compilation, path);
+export function* findOccurrences(compilation: Compilation, path: string): Iterable<Occurrence> {
+  const focus = getInspectedFile(compilation, path);
   if (focus === undefined) return;
-  for (const source of [coreOccurrences, writtenOccurrences, typeOccurrences]) yield* source(focus);
+  for (const source of [coreOccurrences, syntaxOccurrences, typeOccurrences]) yield* source(focus);
 }
 
-function focusOn({ packages, texts, typed }: Compilation, path: string): Focus | undefined {
+function getInspectedFile(
+  { packages, texts, typed }: Compilation,
+  path: string,
+): InspectedFile | undefined {
   const file = typed.get(path);
   const text = texts.get(path);
   if (file === undefined || text === undefined) return undefined;
@@ -82,14 +85,14 @@ function rank({ region, name, here }: Occurrence, offset: number): readonly numb
   ];
 }
 
-function inspection(
+function toInspection(
   { kind, name, region, here, definition }: Occurrence,
   type: Type,
   aliases: readonly Alias[],
 ): Inspection {
-  const written = (it: Type): string => typeText(foldAliases(it, aliases));
+  const written = (it: Type): string => formatType(foldAliases(it, aliases));
   const text = written(type);
-  const expanded = typeText(type);
+  const expanded = formatType(type);
   const used = here === undefined ? text : written(here);
   return {
     kind,

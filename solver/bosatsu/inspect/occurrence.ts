@@ -1,9 +1,9 @@
-import { signatureOf } from "../check/types/constructors.ts";
+import { buildSignature } from "../check/types/constructors.ts";
 import type { FieldDeclaration, Local } from "../tree/core.ts";
 import type { Region, SourceLocation } from "../tree/source.ts";
 import type { Type } from "../tree/type.ts";
-import type { DeclaredConstructor, Focus } from "./definitions.ts";
-import { placeIn, topLevelAt, writtenName } from "./definitions.ts";
+import type { DeclaredConstructor, InspectedFile } from "./definitions.ts";
+import { findTopLevel, getDeclarationLocation, writtenName } from "./definitions.ts";
 
 /** `expression` and `pattern` have no name: a literal, a list or `_`. */
 export type OccurrenceKind =
@@ -34,7 +34,7 @@ export type Use = { readonly region: Region; readonly here?: Type | undefined };
 
 type Global = { readonly package: string; readonly name: string; readonly written: string };
 
-export function globalUse(focus: Focus, ref: Global, { region, here }: Use): Occurrence {
+export function globalUse(focus: InspectedFile, ref: Global, { region, here }: Use): Occurrence {
   return {
     kind: "value",
     name: ref.written,
@@ -42,15 +42,15 @@ export function globalUse(focus: Focus, ref: Global, { region, here }: Use): Occ
     type: focus.packages.get(ref.package)?.valueTypes.get(ref.name) ?? here,
     here,
     definition: () => {
-      const value = topLevelAt(focus, ref);
+      const value = findTopLevel(focus, ref);
       const name = value && writtenName(value);
       if (value === undefined || name === undefined) return undefined;
-      return placeIn(focus, ref.package, { region: value.region, name });
+      return getDeclarationLocation(focus, ref.package, { region: value.region, name });
     },
   };
 }
 
-export function localUse(focus: Focus, local: Local, { region, here }: Use): Occurrence {
+export function localUse(focus: InspectedFile, local: Local, { region, here }: Use): Occurrence {
   const { checked } = focus.file;
   const definition: SourceLocation = { path: checked.resolved.path, region: local.region };
   return {
@@ -64,7 +64,7 @@ export function localUse(focus: Focus, local: Local, { region, here }: Use): Occ
 }
 
 export function constructorUse(
-  focus: Focus,
+  focus: InspectedFile,
   declared: DeclaredConstructor,
   { region, here }: Use,
 ): Occurrence {
@@ -73,20 +73,20 @@ export function constructorUse(
     kind: "constructor",
     name,
     region,
-    type: signatureOf(declared.kinded, declared.variant).type,
+    type: buildSignature(declared.kinded, declared.variant).type,
     here,
-    definition: () => placeIn(focus, owner, declared.variant),
+    definition: () => getDeclarationLocation(focus, owner, declared.variant),
   };
 }
 
 /** The type of a field is written with the variables of what declares it. */
 export function fieldUse(
-  focus: Focus,
+  focus: InspectedFile,
   { variant }: DeclaredConstructor,
   field: FieldDeclaration,
   { region, here }: Use,
 ): Occurrence {
-  const definition = () => placeIn(focus, variant.package, field);
+  const definition = () => getDeclarationLocation(focus, variant.package, field);
   return { kind: "field", name: field.name, region, type: field.type, here, definition };
 }
 

@@ -1,24 +1,29 @@
-import { partsOf } from "../tree/syntax-parts.ts";
+import { walkSyntax } from "../tree/syntax-parts.ts";
 import { predef } from "../tree/type.ts";
-import type { Focus } from "./definitions.ts";
-import { nameWithin, placeIn } from "./definitions.ts";
+import type { InspectedFile } from "./definitions.ts";
+import { findNameRegion, getDeclarationLocation } from "./definitions.ts";
 import type { Occurrence } from "./occurrence.ts";
 
 /** Yields the names of types: where they are declared, imported, exported and written in other types. */
-export function* typeOccurrences(focus: Focus): Iterable<Occurrence> {
+export function* typeOccurrences(focus: InspectedFile): Iterable<Occurrence> {
   const { syntax, checked } = focus.file;
   const { resolved } = checked;
   for (const { name, region } of resolved.types) {
-    yield typeUse(focus, { package: resolved.name, name }, nameWithin(focus.text, region, name));
+    yield typeUse(
+      focus,
+      { package: resolved.name, name },
+      findNameRegion(focus.text, region, name),
+    );
   }
   for (const { package: owner, name, upper, region } of resolved.imports) {
-    if (upper) yield typeUse(focus, { package: owner, name }, nameWithin(focus.text, region, name));
+    if (upper)
+      yield typeUse(focus, { package: owner, name }, findNameRegion(focus.text, region, name));
   }
   for (const item of syntax.exports?.items ?? []) {
     if (item.tag !== "type") continue;
     yield typeUse(focus, { package: resolved.name, name: item.name.text }, item.name.region);
   }
-  for (const { tag, node } of partsOf(syntax.statements)) {
+  for (const { tag, node } of walkSyntax(syntax.statements)) {
     if (tag === "type" && node.tag === "constant") {
       yield typeUse(focus, ownerOf(focus, node.name), node.region);
     }
@@ -28,7 +33,7 @@ export function* typeOccurrences(focus: Focus): Iterable<Occurrence> {
 type TypeName = { readonly package: string; readonly name: string };
 
 /** Looks up a type in the file, then in its imports, then in Predef. */
-function ownerOf({ file }: Focus, name: string): TypeName {
+function ownerOf({ file }: InspectedFile, name: string): TypeName {
   const { resolved } = file.checked;
   if (resolved.types.some((it) => it.name === name)) return { package: resolved.name, name };
   const imported = resolved.imports.find((it) => it.upper && it.local === name);
@@ -36,14 +41,14 @@ function ownerOf({ file }: Focus, name: string): TypeName {
 }
 
 function typeUse(
-  focus: Focus,
+  focus: InspectedFile,
   { package: owner, name }: TypeName,
   region: Occurrence["region"],
 ): Occurrence {
   const definition = () => {
     const types = focus.packages.get(owner)?.resolved.types ?? [];
     const declared = types.find((it) => it.name === name);
-    return declared && placeIn(focus, owner, declared);
+    return declared && getDeclarationLocation(focus, owner, declared);
   };
   return { kind: "type", name, region, type: undefined, here: undefined, definition };
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { compile } from "../compile.ts";
-import { positionAt } from "../tree/source.ts";
-import { completionsAt, importEdit } from "./complete.ts";
-import { definitionAt, usesOf } from "./uses.ts";
+import { getLineAndColumn } from "../tree/source.ts";
+import { createImportEdit, findCompletions } from "./complete.ts";
+import { findDefinitionAt, findUses } from "./uses.ts";
 
 const shop = `package Shop
 export Item(), price_of, free
@@ -33,10 +33,13 @@ const compilation = compile(sources, { lints: "warn" });
 /** Where the name that stands after the mark is defined and used, as file:line:column. */
 function usesFrom(path: string, before: string): readonly string[] {
   const text = compilation.texts.get(path) ?? "";
-  const place = definitionAt(compilation, path, text.indexOf(before) + before.length);
-  if (place === undefined) return [];
-  return usesOf(compilation, place).map((use) => {
-    const { line, column } = positionAt(compilation.texts.get(use.path) ?? "", use.region.start);
+  const definition = findDefinitionAt(compilation, path, text.indexOf(before) + before.length);
+  if (definition === undefined) return [];
+  return findUses(compilation, definition).map((use) => {
+    const { line, column } = getLineAndColumn(
+      compilation.texts.get(use.path) ?? "",
+      use.region.start,
+    );
     return `${use.path.replace(".bosatsu", "")} ${line}:${column} ${use.text}`;
   });
 }
@@ -68,10 +71,10 @@ test.each([
   expect(usesFrom(path, before)).toEqual(uses);
 });
 
-test("names come nearest first, and say where they would be imported from", () => {
+test("completions are sorted nearest first, and name the package to import from", () => {
   const text = `${till}\nlater = it\nmore = rend`;
   const at = (end: string) =>
-    completionsAt(compilation, {
+    findCompletions(compilation, {
       path: "till.bosatsu",
       text,
       offset: text.indexOf(end) + end.length,
@@ -95,6 +98,6 @@ test.each([
   ["package A\nfrom P/Q import (\n  x,\n)\n", "package A\nfrom P/Q import (y, \n  x,\n)\n"],
   ["package A\nfrom B import x\n", "package A\nfrom P/Q import y\nfrom B import x\n"],
 ])("an import is added to %j", (before, after) => {
-  const { at, text } = importEdit(before, { name: "y", from: "P/Q" });
+  const { at, text } = createImportEdit(before, { name: "y", from: "P/Q" });
   expect(before.slice(0, at) + text + before.slice(at)).toBe(after);
 });

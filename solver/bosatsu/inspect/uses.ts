@@ -1,49 +1,49 @@
 import type { Compilation } from "../compile.ts";
 import type { Region, SourceLocation } from "../tree/source.ts";
-import { occurrencesIn } from "./inspect.ts";
+import { findOccurrences } from "./inspect.ts";
 
 /** Returns where the name at an offset is defined, if anywhere. */
-export function definitionAt(
+export function findDefinitionAt(
   compilation: Compilation,
   path: string,
   offset: number,
 ): SourceLocation | undefined {
   let best: { readonly region: Region; readonly place: SourceLocation } | undefined;
-  for (const { name, region, definition } of occurrencesIn(compilation, path)) {
+  for (const { name, region, definition } of findOccurrences(compilation, path)) {
     if (name === "" || offset < region.start || offset > region.end) continue;
     // Where two names meet, the one that begins here is meant.
     if (best !== undefined && best.region.start >= region.start) continue;
-    const place = definition();
-    if (place !== undefined) best = { region, place };
+    const location = definition();
+    if (location !== undefined) best = { region, place: location };
   }
   return best?.place;
 }
 
 /**
- * Returns the definition at `place` and all its uses, sorted by file and position. For a name that an import
- * renames, `text` is the new name.
+ * Returns a definition and all its uses, sorted by file and position. For a name that an import renames, `text` is the
+ * new name.
  */
-export function usesOf(
+export function findUses(
   compilation: Compilation,
-  place: SourceLocation,
+  location: SourceLocation,
 ): readonly (SourceLocation & { text: string })[] {
   const found = new Map<string, SourceLocation & { text: string }>();
   for (const path of compilation.typed.keys()) {
     const text = compilation.texts.get(path) ?? "";
-    for (const { name, region, definition } of occurrencesIn(compilation, path)) {
-      if (name === "" || !samePlace(definition(), place)) continue;
-      const shown = text.slice(region.start, region.end);
-      found.set(`${path}:${region.start}`, { path, region, text: shown });
+    for (const { name, region, definition } of findOccurrences(compilation, path)) {
+      if (name === "" || !isSameLocation(definition(), location)) continue;
+      const sourceText = text.slice(region.start, region.end);
+      found.set(`${path}:${region.start}`, { path, region, text: sourceText });
     }
   }
-  return [...found.values()].sort(byPlace);
+  return [...found.values()].sort(compareLocations);
 }
 
-function samePlace(one: SourceLocation | undefined, other: SourceLocation): boolean {
+function isSameLocation(one: SourceLocation | undefined, other: SourceLocation): boolean {
   return one?.path === other.path && one.region.start === other.region.start;
 }
 
-function byPlace(left: SourceLocation, right: SourceLocation): number {
+function compareLocations(left: SourceLocation, right: SourceLocation): number {
   if (left.path !== right.path) return left.path < right.path ? -1 : 1;
   return left.region.start - right.region.start;
 }

@@ -7,7 +7,7 @@ import {
   type Cursor,
   fail,
   isSpace,
-  type Mode,
+  type ParseMode,
   plainMode,
   regionFrom,
   skipBlank,
@@ -20,7 +20,7 @@ import { standsAlone } from "./operator.ts";
 import { readString } from "./string.ts";
 
 /** Parses a literal, a name, a lambda, or an expression that begins with a keyword or a bracket. */
-export function readAtom(cursor: Cursor, mode: Mode): Expression {
+export function readAtom(cursor: Cursor, mode: ParseMode): Expression {
   if (lambdaAhead(cursor)) return readLambda(cursor, mode);
   switch (cursor.text[cursor.at]) {
     case "(":
@@ -37,7 +37,7 @@ export function readAtom(cursor: Cursor, mode: Mode): Expression {
   }
 }
 
-function readStringExpression(cursor: Cursor, mode: Mode): Expression {
+function readStringExpression(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
   const parts = readString(cursor, (tag): InterpolationPart => {
     skipBlank(cursor);
@@ -49,7 +49,7 @@ function readStringExpression(cursor: Cursor, mode: Mode): Expression {
   return plainString(parts, region) ?? { tag: "interpolation", parts, region };
 }
 
-function readWord(cursor: Cursor, mode: Mode): Expression {
+function readWord(cursor: Cursor, mode: ParseMode): Expression {
   if (atKeyword(cursor, "if")) return readIf(cursor, mode);
   if (atKeyword(cursor, "match")) return readMatch(cursor, mode, "match");
   if (atKeyword(cursor, "recur")) return readMatch(cursor, mode, "recur");
@@ -61,7 +61,7 @@ function readWord(cursor: Cursor, mode: Mode): Expression {
     }
     return { tag: "constructor", name: upper.text, region: upper.region };
   }
-  refuseGluedKeyword(cursor);
+  rejectGluedKeyword(cursor);
   const name = isKeywordAt(cursor.text, cursor.at) ? undefined : takeValueName(cursor);
   if (name !== undefined) return { tag: "name", name: name.text, region: name.region };
   return fail(cursor, "an expression", { hint: atomHint(cursor) });
@@ -74,7 +74,7 @@ function atLoop(cursor: Cursor): boolean {
 }
 
 /** `if(a): b` would be a call of a function `if` with an annotation. */
-function refuseGluedKeyword(cursor: Cursor): void {
+function rejectGluedKeyword(cursor: Cursor): void {
   const word = lowerAt(cursor.text, cursor.at);
   if (word !== "if" && word !== "match" && word !== "recur" && word !== "elif") return;
   const line = /^[a-z]+\(.*\)[ \t]*:/.exec(cursor.text.slice(cursor.at).split("\n", 1)[0] ?? "");

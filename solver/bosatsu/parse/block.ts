@@ -6,7 +6,7 @@ import {
   expect,
   fail,
   insideOpenEnded,
-  type Mode,
+  type ParseMode,
   plainMode,
   regionFrom,
   skipBlank,
@@ -24,7 +24,7 @@ import {
   nextCodeLine,
   readBlock,
   readValue,
-  refuseMixedIndent,
+  rejectMixedIndent,
 } from "./layout.ts";
 import { bindingAhead } from "./look-ahead.ts";
 import { expectValueName } from "./name.ts";
@@ -35,7 +35,7 @@ import { readDefParameters, readType } from "./type-ref.ts";
  * Parses bindings and defs at one indent, and the value they lead to. Without any it is just that
  * value.
  */
-export function readBlockStatements(cursor: Cursor, mode: Mode): Expression {
+export function readBlockStatements(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
   const statements: BlockStatement[] = [];
   for (;;) {
@@ -56,7 +56,7 @@ function beginsLine(text: string, at: number): boolean {
   return text.slice(text.lastIndexOf("\n", at - 1) + 1, at).trim() === "";
 }
 
-function readBlockStatement(cursor: Cursor, mode: Mode): BlockStatement | undefined {
+function readBlockStatement(cursor: Cursor, mode: ParseMode): BlockStatement | undefined {
   if (atKeyword(cursor, "def")) return { tag: "def", def: readDef(cursor, mode.indent) };
   const operator = bindingAhead(cursor);
   if (operator === undefined) return undefined;
@@ -74,7 +74,7 @@ function moveToNextStatement(cursor: Cursor, indent: string, blamed: number): vo
   if (line !== undefined && isDeeper(line.indent, indent)) failIndent(cursor, line);
   const ends = line?.indent !== indent || /[)\]}]/.test(cursor.text.charAt(line.at));
   if (ends) {
-    refuseMixedIndent(cursor, line, indent);
+    rejectMixedIndent(cursor, line, indent);
     failWithoutValue(cursor, blamed);
   }
   moveToLine(cursor, line, indent);

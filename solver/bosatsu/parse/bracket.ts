@@ -8,7 +8,7 @@ import {
   headMode,
   inside,
   isSpace,
-  type Mode,
+  type ParseMode,
   plainMode,
   regionFrom,
   skipBlank,
@@ -25,7 +25,7 @@ import { standsAlone } from "./operator.ts";
 import { readBindPattern } from "./pattern.ts";
 
 /** Parses `( ... )`: a tuple, a block, or an expression, which then leaves no node of its own. */
-export function readParens(cursor: Cursor, mode: Mode): Expression {
+export function readParens(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
   return inside(cursor, "the parentheses", () => {
     cursor.at += 1;
@@ -68,7 +68,7 @@ function statementAhead(cursor: Cursor): boolean {
 }
 
 /** Parses `[a, *b]` or `[e for p in source if condition]`. */
-export function readList(cursor: Cursor, mode: Mode): Expression {
+export function readList(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
   return inside(cursor, "the list", () => {
     cursor.at += 1;
@@ -89,13 +89,13 @@ export function readList(cursor: Cursor, mode: Mode): Expression {
   });
 }
 
-function readListItem(cursor: Cursor, mode: Mode): ListItem {
+function readListItem(cursor: Cursor, mode: ParseMode): ListItem {
   const tag = take(cursor, "*") ? "splice" : "item";
   return { tag, value: cursor.rules.expression(cursor, plainMode(mode.indent)) };
 }
 
 /** Parses `{k: v, ...}` or `{k: v for p in source if condition}`. */
-export function readDict(cursor: Cursor, mode: Mode): Expression {
+export function readDict(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
   return inside(cursor, "the dict", () => {
     cursor.at += 1;
@@ -116,7 +116,7 @@ export function readDict(cursor: Cursor, mode: Mode): Expression {
 
 function readEntry(
   cursor: Cursor,
-  mode: Mode,
+  mode: ParseMode,
 ): { readonly key: Expression; readonly value: Expression } {
   const key = cursor.rules.expression(cursor, headMode(mode.indent));
   skipBlank(cursor);
@@ -125,7 +125,7 @@ function readEntry(
   return { key, value: cursor.rules.expression(cursor, headMode(mode.indent)) };
 }
 
-/** Tells whether `for` stands here after white space. */
+/** Returns whether `for` stands here after white space. */
 function forFollows(cursor: Cursor): boolean {
   const at = afterBlank(cursor.text, cursor.at);
   return at > cursor.at && isWordAt(cursor.text, at, "for");
@@ -141,11 +141,11 @@ type ComprehensionTail = {
   readonly condition: Expression | undefined;
 };
 
-function readComprehension(cursor: Cursor, mode: Mode, close: "]" | "}"): ComprehensionTail {
+function readComprehension(cursor: Cursor, mode: ParseMode, close: "]" | "}"): ComprehensionTail {
   skipBlank(cursor);
   return inside(cursor, "the `for`", () => {
     // A ternary here would take the `if` of the comprehension.
-    const sourceMode: Mode = { ...plainMode(mode.indent), ternary: "absent" };
+    const sourceMode: ParseMode = { ...plainMode(mode.indent), ternary: "absent" };
     cursor.at += "for".length;
     skipBlank(cursor);
     const pattern = readBindPattern(cursor);
@@ -175,7 +175,7 @@ function comprehensionHint(cursor: Cursor): string | undefined {
 }
 
 /** Parses `Money { cents: 5, currency, ..base }`; the cursor is behind the constructor's name. */
-export function readRecord(cursor: Cursor, mode: Mode, name: Name): Expression {
+export function readRecord(cursor: Cursor, mode: ParseMode, name: Name): Expression {
   const { start } = name.region;
   return inside(cursor, `the fields of \`${name.text}\``, () => {
     cursor.at = afterSpaces(cursor.text, cursor.at) + 1;
@@ -183,7 +183,7 @@ export function readRecord(cursor: Cursor, mode: Mode, name: Name): Expression {
     const fields: { name: Name; value: Expression }[] = [];
     let base: Expression | undefined;
     while (!take(cursor, "}")) {
-      refuseDots(cursor);
+      rejectDots(cursor);
       if (take(cursor, "..")) {
         base = readBase(cursor, mode);
         break;
@@ -195,14 +195,14 @@ export function readRecord(cursor: Cursor, mode: Mode, name: Name): Expression {
   });
 }
 
-function refuseDots(cursor: Cursor): void {
+function rejectDots(cursor: Cursor): void {
   if (!startsWith(cursor, "...")) return;
   fail(cursor, "the name of a field, or `..` and a record", {
     hint: "`...` omits fields in a pattern. To copy fields from a record, write `..record`.",
   });
 }
 
-function readBase(cursor: Cursor, mode: Mode): Expression {
+function readBase(cursor: Cursor, mode: ParseMode): Expression {
   skipBlank(cursor);
   const base = cursor.rules.expression(cursor, headMode(mode.indent));
   skipBlank(cursor);
@@ -213,7 +213,7 @@ function readBase(cursor: Cursor, mode: Mode): Expression {
 
 function readField(
   cursor: Cursor,
-  mode: Mode,
+  mode: ParseMode,
 ): { readonly name: Name; readonly value: Expression } {
   const name = expectValueName(cursor, "the name of a field, or `..` and a record");
   const end = cursor.at;

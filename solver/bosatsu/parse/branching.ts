@@ -7,7 +7,7 @@ import {
   headMode,
   insideOpenEnded,
   isSpace,
-  type Mode,
+  type ParseMode,
   plainMode,
   regionFrom,
   skipSpaces,
@@ -15,7 +15,7 @@ import {
   takeKeyword,
   takeWord,
 } from "./cursor.ts";
-import { plainHintAt } from "./hint.ts";
+import { findLikelyHint } from "./hint.ts";
 import { type Brackets, readItems } from "./items.ts";
 import {
   atLineEnd,
@@ -32,7 +32,7 @@ import { readBindPattern, readMatchPattern } from "./pattern.ts";
 type Condition = { readonly condition: Expression; readonly body: Expression };
 
 /** Parses `if` with its `elif`s and the `else`, which is never missing. */
-export function readIf(cursor: Cursor, mode: Mode): Expression {
+export function readIf(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
   return insideOpenEnded(cursor, "the `if`", () => {
     takeKeyword(cursor, "if");
@@ -51,7 +51,7 @@ export function readIf(cursor: Cursor, mode: Mode): Expression {
   });
 }
 
-function readCondition(cursor: Cursor, mode: Mode, word: string): Condition {
+function readCondition(cursor: Cursor, mode: ParseMode, word: string): Condition {
   const condition = cursor.rules.expression(cursor, headMode(mode.indent));
   readColon(cursor, word);
   return {
@@ -64,7 +64,7 @@ function readCondition(cursor: Cursor, mode: Mode, word: string): Condition {
 function readColon(cursor: Cursor, word: string): void {
   skipSpaces(cursor);
   const hint = `Add \`:\` before the body of the \`${word}\`.`;
-  expect(cursor, ":", plainHintAt(cursor.text, cursor.at) ?? hint);
+  expect(cursor, ":", findLikelyHint(cursor.text, cursor.at) ?? hint);
 }
 
 /** Goes to the line of the next `elif` or `else` and gives its indent. The `if` began at `start`. */
@@ -97,7 +97,7 @@ function moveToAlternative(
 /** Parses a `match`, `recur` or `loop`, starting at the keyword. */
 export function readMatch(
   cursor: Cursor,
-  mode: Mode,
+  mode: ParseMode,
   kind: "match" | "recur" | "loop",
 ): Expression {
   const start = cursor.at;
@@ -112,7 +112,7 @@ export function readMatch(
   });
 }
 
-function readBranches(cursor: Cursor, mode: Mode): readonly Branch[] {
+function readBranches(cursor: Cursor, mode: ParseMode): readonly Branch[] {
   const branches: Branch[] = [];
   do {
     branches.push(readBranch(cursor, mode));
@@ -133,7 +133,7 @@ function moveToNextCase(cursor: Cursor, indent: string): boolean {
   return true;
 }
 
-function readBranch(cursor: Cursor, mode: Mode): Branch {
+function readBranch(cursor: Cursor, mode: ParseMode): Branch {
   const start = cursor.at;
   return insideOpenEnded(cursor, "the `case`", () => {
     if (!takeWord(cursor, "case")) {
@@ -150,7 +150,7 @@ function readBranch(cursor: Cursor, mode: Mode): Branch {
   });
 }
 
-function readGuard(cursor: Cursor, mode: Mode): Expression | undefined {
+function readGuard(cursor: Cursor, mode: ParseMode): Expression | undefined {
   const end = cursor.at;
   skipSpaces(cursor);
   if (cursor.at === end || !takeKeyword(cursor, "if")) return undefined;
@@ -160,13 +160,13 @@ function readGuard(cursor: Cursor, mode: Mode): Expression | undefined {
 const parameters: Brackets = { open: "(", close: ")", construct: "the parameters" };
 
 /** Parses `x -> e` or `(x, y) -> e`. */
-export function readLambda(cursor: Cursor, mode: Mode): Expression {
+export function readLambda(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
   return insideOpenEnded(cursor, "the lambda", () => {
     const params = readLambdaParameters(cursor);
     skipSpaces(cursor);
     expect(cursor, "->");
-    const bodyMode: Mode = { ...plainMode(mode.indent), annotation: mode.annotation };
+    const bodyMode: ParseMode = { ...plainMode(mode.indent), annotation: mode.annotation };
     const body = readBlock(cursor, bodyMode, "the body of the lambda");
     return { tag: "lambda", params, body, region: regionFrom(cursor, start) };
   });

@@ -1,8 +1,8 @@
 import type { ParseProblem } from "../tree/problem-parse.ts";
-import { positionAt, type Region } from "../tree/source.ts";
+import { getLineAndColumn, type Region } from "../tree/source.ts";
 import type { Expression } from "../tree/syntax.ts";
-import { foundAt } from "./found.ts";
-import { plainHintAt, sureHintAt } from "./hint.ts";
+import { describeTokenAt } from "./describe-token.ts";
+import { findCertainHint, findLikelyHint } from "./hint.ts";
 import type { Keyword } from "./keyword.ts";
 
 /**
@@ -29,13 +29,13 @@ type Construct = { readonly construct: string; readonly start: number };
 
 /** The two recursive entry points of the grammar, passed here to avoid an import cycle. */
 type Rules = {
-  readonly expression: (cursor: Cursor, mode: Mode) => Expression;
+  readonly expression: (cursor: Cursor, mode: ParseMode) => Expression;
   /** A block whose first statement begins at the cursor, at the indent of the mode. */
-  readonly block: (cursor: Cursor, mode: Mode) => Expression;
+  readonly block: (cursor: Cursor, mode: ParseMode) => Expression;
 };
 
 /** How an expression is read at some place. */
-export type Mode = {
+export type ParseMode = {
   /** The exact white space that begins each line of the current block. */
   readonly indent: string;
   /** False where a `:` after the expression opens a block or ends a key. */
@@ -49,16 +49,16 @@ export type Mode = {
   readonly matchesElse: boolean;
 };
 
-export function plainMode(indent: string): Mode {
+export function plainMode(indent: string): ParseMode {
   return { indent, annotation: true, ternary: "allowed", matchesElse: true };
 }
 
 /** Returns the mode for an expression that is followed by a `:` other than an annotation. */
-export function headMode(indent: string): Mode {
+export function headMode(indent: string): ParseMode {
   return { indent, annotation: false, ternary: "allowed", matchesElse: true };
 }
 
-export function cursorOf(text: string, rules: Rules): Cursor {
+export function createCursor(text: string, rules: Rules): Cursor {
   return {
     text,
     at: 0,
@@ -77,16 +77,16 @@ export function cursorOf(text: string, rules: Rules): Cursor {
 const nestingMax = 250;
 
 /** Reads a construct: a failure on the way names it and says where it began. */
-export function inside<Product>(cursor: Cursor, construct: string, read: () => Product): Product {
+export function inside<Result>(cursor: Cursor, construct: string, read: () => Result): Result {
   return enclose(cursor, { construct, start: cursor.at }, read);
 }
 
 /** Like `inside`, for what no bracket ends: a failure just after it still belongs to it. */
-export function insideOpenEnded<Product>(
+export function insideOpenEnded<Result>(
   cursor: Cursor,
   construct: string,
-  read: () => Product,
-): Product {
+  read: () => Result,
+): Result {
   const opened = { construct, start: cursor.at };
   const product = enclose(cursor, opened, read);
   if (cursor.closed === undefined || cursor.closed.end < cursor.at) {
@@ -95,7 +95,7 @@ export function insideOpenEnded<Product>(
   return product;
 }
 
-function enclose<Product>(cursor: Cursor, construct: Construct, read: () => Product): Product {
+function enclose<Result>(cursor: Cursor, construct: Construct, read: () => Result): Result {
   if (cursor.open.length >= nestingMax) {
     fail(cursor, `at most ${nestingMax} levels of nesting`, {
       found: "one more",
@@ -109,7 +109,7 @@ function enclose<Product>(cursor: Cursor, construct: Construct, read: () => Prod
 }
 
 /** Thrown by `fail`, caught in recovery.ts only: it carries one problem up to the next statement. */
-export class Stop extends Error {
+export class ParseAbort extends Error {
   readonly problem: ParseProblem & { readonly region: Region };
 
   constructor(problem: ParseProblem & { readonly region: Region }) {
@@ -125,26 +125,26 @@ type FailureDetails = {
   readonly hint?: string | undefined;
 };
 
-/** Gives up on the current statement. A hint that the text itself makes certain goes before the given one. */
+/** Abandons the current statement. A hint that the text makes certain takes precedence over the given one. */
 export function fail(cursor: Cursor, expected: string, details: FailureDetails = {}): never {
   const at = details.at ?? cursor.at;
-  const there = foundAt(cursor.text, at);
-  throw new Stop({
+  const there = describeTokenAt(cursor.text, at);
+  throw new ParseAbort({
     code: "ParseFailure",
     expected,
     found: details.found ?? there.found,
-    inside: constructAt(cursor, at),
+    inside: findConstruct(cursor, at),
     hint:
-      sureHintAt(cursor.text, at) ??
+      findCertainHint(cursor.text, at) ??
       templateHint(cursor) ??
       details.hint ??
-      plainHintAt(cursor.text, at) ??
+      findLikelyHint(cursor.text, at) ??
       quoteHint(cursor, at),
     region: { start: at, end: there.end },
   });
 }
 
-function constructAt(cursor: Cursor, at: number): ParseProblem["inside"] {
+function findConstruct(cursor: Cursor, at: number): ParseProblem["inside"] {
   const { closed } = cursor;
   const innermost = cursor.open.findLast(({ start }) => start < at);
   const endedTooEarly =
@@ -158,7 +158,7 @@ function constructAt(cursor: Cursor, at: number): ParseProblem["inside"] {
   return {
     construct: construct.construct,
     start: construct.start,
-    position: positionAt(cursor.text, construct.start),
+    position: getLineAndColumn(cursor.text, construct.start),
   };
 }
 
@@ -173,7 +173,7 @@ function quoteHint(cursor: Cursor, at: number): string | undefined {
   const { longString, text } = cursor;
   if (longString === undefined || longString.end > at) return undefined;
   if (text.slice(longString.end, at).includes("\n")) return undefined;
-  const { line, column } = positionAt(text, longString.start);
+  const { line, column } = getLineAndColumn(text, longString.start);
   return `The string starting at ${line}:${column} ends on this line. Is its closing quote missing on an earlier line?`;
 }
 
@@ -204,7 +204,7 @@ export function regionFrom(cursor: Cursor, start: number): Region {
   return { start, end: cursor.at };
 }
 
-/** Tells whether the word stands here and spaces follow it. */
+/** Returns whether the word stands here and spaces follow it. */
 export function atKeyword(cursor: Cursor, word: Keyword): boolean {
   return startsWith(cursor, word) && isSpace(cursor.text[cursor.at + word.length]);
 }

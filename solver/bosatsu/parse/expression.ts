@@ -11,7 +11,7 @@ import {
   fail,
   inside,
   isSpace,
-  type Mode,
+  type ParseMode,
   plainMode,
   regionFrom,
   skipBlank,
@@ -28,7 +28,7 @@ import { readMatchPattern } from "./pattern.ts";
 import { readAnnotation } from "./type-ref.ts";
 
 /** Parses an expression without the bindings of a block: what may stand on the right of `=`. */
-export function readExpression(cursor: Cursor, mode: Mode): Expression {
+export function readExpression(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
   const plain = readOperations(cursor, mode);
   if (mode.ternary === "absent") return plain;
@@ -39,7 +39,7 @@ export function readExpression(cursor: Cursor, mode: Mode): Expression {
 /** `e matches p if g else f` means `True if (e matches p if g) else f`. */
 function readMatchesElse(
   cursor: Cursor,
-  mode: Mode,
+  mode: ParseMode,
   condition: Expression,
   start: number,
 ): Expression {
@@ -55,7 +55,7 @@ function readMatchesElse(
   return { tag: "ternary", condition, otherwise, region };
 }
 
-function readTernary(cursor: Cursor, mode: Mode, then: Expression, start: number): Expression {
+function readTernary(cursor: Cursor, mode: ParseMode, then: Expression, start: number): Expression {
   if (!spacesThenKeyword(cursor, "if")) return then;
   skipSpaces(cursor);
   if (mode.ternary === "refused") {
@@ -63,7 +63,7 @@ function readTernary(cursor: Cursor, mode: Mode, then: Expression, start: number
       hint: "Write `a if (b if c else d) else e`, or `a if c else (b if d else e)`.",
     });
   }
-  const inner: Mode = { ...mode, ternary: "refused" };
+  const inner: ParseMode = { ...mode, ternary: "refused" };
   return inside(cursor, "the `... if ... else ...`", () => {
     takeKeyword(cursor, "if");
     const condition = readExpression(cursor, { ...inner, matchesElse: false });
@@ -83,7 +83,7 @@ function failWithoutElse(cursor: Cursor): never {
   return fail(cursor, "`else` on the same line", { hint });
 }
 
-/** Tells whether spaces, the word and spaces stand here. Does not move. */
+/** Returns whether spaces, the word and spaces stand here. Does not move. */
 function spacesThenKeyword(cursor: Cursor, word: Keyword): boolean {
   return isSpace(cursor.text[cursor.at]) && spacesMayPrecede(cursor, word);
 }
@@ -91,7 +91,7 @@ function spacesThenKeyword(cursor: Cursor, word: Keyword): boolean {
 /** An operand with the place it takes, its own parentheses included. */
 type Operand = { readonly value: Expression; readonly start: number; readonly end: number };
 
-function readOperations(cursor: Cursor, mode: Mode): Expression {
+function readOperations(cursor: Cursor, mode: ParseMode): Expression {
   const first = readOperand(cursor, mode);
   const rest: { operator: InfixOperator; operand: Operand }[] = [];
   for (;;) {
@@ -134,13 +134,18 @@ function combine(left: Operand, { token, at }: InfixOperator, right: Operand): O
   return { value, start, end };
 }
 
-function readOperand(cursor: Cursor, mode: Mode): Operand {
+function readOperand(cursor: Cursor, mode: ParseMode): Operand {
   const start = cursor.at;
   const value = readMatches(cursor, mode, readAnnotated(cursor, mode), start);
   return { value, start, end: cursor.at };
 }
 
-function readMatches(cursor: Cursor, mode: Mode, first: Expression, start: number): Expression {
+function readMatches(
+  cursor: Cursor,
+  mode: ParseMode,
+  first: Expression,
+  start: number,
+): Expression {
   let value = first;
   while (spacesMayPrecede(cursor, "matches")) {
     skipSpaces(cursor);
@@ -160,14 +165,14 @@ function spacesMayPrecede(cursor: Cursor, word: string): boolean {
   return cursor.text.startsWith(word, at) && isSpace(cursor.text[at + word.length]);
 }
 
-function readMatchesGuard(cursor: Cursor, mode: Mode): Expression | undefined {
+function readMatchesGuard(cursor: Cursor, mode: ParseMode): Expression | undefined {
   if (!spacesThenKeyword(cursor, "if")) return undefined;
   skipSpaces(cursor);
   takeKeyword(cursor, "if");
   return readExpression(cursor, { ...mode, ternary: "allowed", matchesElse: false });
 }
 
-function readAnnotated(cursor: Cursor, mode: Mode): Expression {
+function readAnnotated(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
   const value = readApplied(cursor, mode);
   const type = mode.annotation ? readAnnotation(cursor) : undefined;
@@ -176,7 +181,7 @@ function readAnnotated(cursor: Cursor, mode: Mode): Expression {
 }
 
 /** Parses an atom and the calls behind it. */
-function readApplied(cursor: Cursor, mode: Mode): Expression {
+function readApplied(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
   let value = readAtom(cursor, mode);
   for (;;) {
@@ -190,7 +195,7 @@ function readApplied(cursor: Cursor, mode: Mode): Expression {
   }
 }
 
-function readCall(cursor: Cursor, mode: Mode, fn: Expression, start: number): Expression {
+function readCall(cursor: Cursor, mode: ParseMode, fn: Expression, start: number): Expression {
   const open = cursor.at;
   const items = readArguments(cursor, mode);
   const unit: Expression = { tag: "tuple", items: [], region: regionFrom(cursor, open) };
@@ -207,7 +212,7 @@ function readCall(cursor: Cursor, mode: Mode, fn: Expression, start: number): Ex
 
 const callArguments: Brackets = { open: "(", close: ")", construct: "the arguments" };
 
-function readArguments(cursor: Cursor, mode: Mode): readonly Expression[] {
+function readArguments(cursor: Cursor, mode: ParseMode): readonly Expression[] {
   const argumentMode = plainMode(mode.indent);
   return readItems(cursor, callArguments, () => readExpression(cursor, argumentMode)).items;
 }
@@ -229,7 +234,12 @@ function methodFollows(cursor: Cursor): boolean {
 }
 
 /** Parses `.name(args)` or `.(expression)(args)`. */
-function readMethod(cursor: Cursor, mode: Mode, receiver: Expression, start: number): Expression {
+function readMethod(
+  cursor: Cursor,
+  mode: ParseMode,
+  receiver: Expression,
+  start: number,
+): Expression {
   cursor.at += 1;
   const fn = startsWith(cursor, "(") ? readFunction(cursor, mode) : readMethodName(cursor);
   if (!startsWith(cursor, "(")) {
@@ -256,7 +266,7 @@ function readMethodName(cursor: Cursor): Expression {
   });
 }
 
-function readFunction(cursor: Cursor, mode: Mode): Expression {
+function readFunction(cursor: Cursor, mode: ParseMode): Expression {
   return inside(cursor, "the function in parentheses", () => {
     expect(cursor, "(");
     skipBlank(cursor);

@@ -8,7 +8,7 @@ type Habit = {
   readonly hint: string;
 };
 
-export function habitHintAt(before: string, here: string): string | undefined {
+export function findHabitHint(before: string, here: string): string | undefined {
   return habits.find((row) => row.before.test(before) && (row.here?.test(here) ?? true))?.hint;
 }
 

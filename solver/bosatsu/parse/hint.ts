@@ -1,9 +1,9 @@
-import { habitHintAt } from "./habits.ts";
+import { findHabitHint } from "./habits.ts";
 
 /** Hints for syntax errors, derived only from the text around the error. */
 
 /** Returns a hint for a mistake that the text identifies with certainty. */
-export function sureHintAt(text: string, at: number): string | undefined {
+export function findCertainHint(text: string, at: number): string | undefined {
   const before = lineBefore(text, at);
   const here = text.slice(at, at + 40);
   if (here.startsWith("#") && before.trim() !== "") {
@@ -22,11 +22,11 @@ export function sureHintAt(text: string, at: number): string | undefined {
   if (/^_[a-zA-Z0-9]/.test(here)) {
     return "A name begins with a letter. `_` alone is the pattern that matches anything.";
   }
-  return habitHintAt(before, here);
+  return findHabitHint(before, here);
 }
 
 /** Returns the first likely cause, for use when the failing rule has no hint. */
-export function plainHintAt(text: string, at: number): string | undefined {
+export function findLikelyHint(text: string, at: number): string | undefined {
   const before = lineBefore(text, at);
   const here = text.slice(at, at + 20);
   if (here.startsWith("=") && /^\w+[ \t]*$/.test(before) && afterOperator(text, at)) {
@@ -36,9 +36,9 @@ export function plainHintAt(text: string, at: number): string | undefined {
   return table.find((row) => row.here.test(here) && (row.before?.test(before) ?? true))?.hint;
 }
 
-type Likely = { readonly here: RegExp; readonly before?: RegExp; readonly hint: string };
+type HintRule = { readonly here: RegExp; readonly before?: RegExp; readonly hint: string };
 
-const atLineStart: readonly Likely[] = [
+const atLineStart: readonly HintRule[] = [
   {
     here: /^\.[a-z`(]/,
     hint: "To continue a method chain, end the previous line with `\\`.",
@@ -57,7 +57,7 @@ const atLineStart: readonly Likely[] = [
   },
 ];
 
-const withinLine: readonly Likely[] = [
+const withinLine: readonly HintRule[] = [
   {
     here: /^=(?![-/%*+<>!$&^|?~.=])/,
     hint: "`=` binds a name at the start of a statement. To compare, use `matches` or a function such as `eq_Int`. Functions have no named or default arguments.",
@@ -120,7 +120,7 @@ const withinLine: readonly Likely[] = [
   },
 ];
 
-/** Tells whether the last line of code above ends with an operator. */
+/** Returns whether the last line of code above ends with an operator. */
 function afterOperator(text: string, at: number): boolean {
   const above = text.slice(0, text.lastIndexOf("\n", at - 1) + 1).trimEnd();
   return /[-/%*+<>!$&^|?~.=]$/.test(above);

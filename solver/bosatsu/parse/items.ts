@@ -1,4 +1,4 @@
-import { positionAt } from "../tree/source.ts";
+import { getLineAndColumn } from "../tree/source.ts";
 import { type Cursor, expect, fail, inside, skipBlank, startsWith, take } from "./cursor.ts";
 
 export type Brackets = {
@@ -72,7 +72,7 @@ function unclosedHint(cursor: Cursor, close: string): string | undefined {
   const lineStart = text.lastIndexOf("\n", at - 1) + 1;
   const newStatement = bracket.start < lineStart && /[a-zA-Z_]/.test(text.charAt(lineStart));
   if (newStatement || at === text.length) {
-    const { line, column } = positionAt(text, bracket.start);
+    const { line, column } = getLineAndColumn(text, bracket.start);
     return `Is the closing \`${close}\` missing for the bracket at ${line}:${column}?`;
   }
   return /\s[\w"'([{`]$/.test(text.slice(at - 1, at + 1)) ? "Is a comma missing?" : undefined;

@@ -4,11 +4,11 @@ import {
   type Cursor,
   fail,
   lineEnd,
-  type Mode,
+  type ParseMode,
   plainMode,
   skipSpaces,
 } from "./cursor.ts";
-import { plainHintAt } from "./hint.ts";
+import { findLikelyHint } from "./hint.ts";
 
 type CodeLine = {
   readonly indent: string;
@@ -72,27 +72,27 @@ export function moveToLine(cursor: Cursor, line: CodeLine, indent: string): void
  * Reads what a `:`, `=`, `<-` or `->` opens: the rest of the line, at the same indent, or deeper
  * lines, whose white space becomes the indent.
  */
-export function readOpened<Product>(
+export function readOpened<Result>(
   cursor: Cursor,
-  mode: Mode,
+  mode: ParseMode,
   what: string,
-  read: (mode: Mode, onOwnLines: boolean) => Product,
-): Product {
+  read: (mode: ParseMode, onOwnLines: boolean) => Result,
+): Result {
   if (!atLineEnd(cursor)) return read(mode, false);
   const line = nextCodeLine(cursor.text, cursor.at);
   if (line === undefined) return fail(cursor, what);
   if (!isDeeper(line.indent, mode.indent)) {
-    refuseMixedIndent(cursor, line, mode.indent);
+    rejectMixedIndent(cursor, line, mode.indent);
     return fail(cursor, `${what}, indented`, {
       at: line.at,
-      found: shallowFound(cursor, line, mode.indent),
+      found: describeShallowLine(cursor, line, mode.indent),
     });
   }
   moveToLine(cursor, line, line.indent);
   return read({ ...mode, indent: line.indent }, true);
 }
 
-function shallowFound(cursor: Cursor, line: CodeLine, indent: string): string {
+function describeShallowLine(cursor: Cursor, line: CodeLine, indent: string): string {
   const word = /^[_a-zA-Z0-9]+/.exec(cursor.text.slice(line.at, lineEnd(cursor.text, line.at)));
   const what = word === null ? "a line" : `\`${word[0]}\``;
   return line.indent === indent
@@ -105,7 +105,7 @@ export function isDeeper(indent: string, outer: string): boolean {
 }
 
 /** Fails if a line mixes tabs and spaces differently from the lines above. */
-export function refuseMixedIndent(
+export function rejectMixedIndent(
   cursor: Cursor,
   line: CodeLine | undefined,
   indent: string,
@@ -123,25 +123,25 @@ export function refuseMixedIndent(
 }
 
 /** Parses the block after a `:` or `->`. */
-export function readBlock(cursor: Cursor, mode: Mode, what: string) {
+export function readBlock(cursor: Cursor, mode: ParseMode, what: string) {
   return readOpened(cursor, mode, what, (inner, onOwnLines) => {
     const block = cursor.rules.block(cursor, inner);
-    if (onOwnLines) refuseMoreLines(cursor, inner.indent);
+    if (onOwnLines) rejectMoreLines(cursor, inner.indent);
     return block;
   });
 }
 
 /** Parses the value of a binding: an expression, which may stand deeper on the next line. */
-export function readValue(cursor: Cursor, mode: Mode) {
+export function readValue(cursor: Cursor, mode: ParseMode) {
   return readOpened(cursor, plainMode(mode.indent), "an expression", (inner, onOwnLines) => {
     const value = cursor.rules.expression(cursor, inner);
-    if (onOwnLines) refuseMoreLines(cursor, inner.indent);
+    if (onOwnLines) rejectMoreLines(cursor, inner.indent);
     return value;
   });
 }
 
 /** Fails if another line follows a block's value at the same indent or deeper. */
-function refuseMoreLines(cursor: Cursor, indent: string): void {
+function rejectMoreLines(cursor: Cursor, indent: string): void {
   const { text } = cursor;
   const end = afterSpaces(text, cursor.at);
   if (text[end] !== "\n") return;
@@ -162,7 +162,7 @@ export function failIndent(cursor: Cursor, line: CodeLine): never {
     at: line.at,
     found: "more indentation",
     hint:
-      plainHintAt(cursor.text, line.at) ??
+      findLikelyHint(cursor.text, line.at) ??
       "An indented block can follow only `:`, `=`, `<-`, `->` or an opening bracket.",
   });
 }

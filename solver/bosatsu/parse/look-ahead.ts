@@ -1,7 +1,6 @@
 /**
- * Scans that decide what begins here without reading it: a pattern and an expression can look alike
- * up to the `=`, `<-` or `->` behind them. What a scan finds is kept, so that all scans together take
- * time proportional to the text.
+ * Lookahead scans that decide what starts at the cursor without parsing it: a pattern and an expression can look alike
+ * up to the following `=`, `<-` or `->`. Results are cached, so that all scans together take linear time.
  */
 import { afterBlank, afterSpaces, type Cursor, isSpace, lineEnd } from "./cursor.ts";
 import { lowerAt, upperAt, valueNameEnd } from "./name.ts";
@@ -17,13 +16,13 @@ export function bindingAhead(cursor: Cursor): "=" | "<-" | undefined {
   return standsAlone(cursor.text, at, "<-") ? "<-" : undefined;
 }
 
-/** Tells whether a lambda begins here: a pattern, then `->`. */
+/** Returns whether a lambda begins here: a pattern, then `->`. */
 export function lambdaAhead(cursor: Cursor): boolean {
   const end = patternEnd(cursor, cursor.at);
   return end !== -1 && standsAlone(cursor.text, afterSpaces(cursor.text, end), "->");
 }
 
-/** Tells whether the `(` at the cursor and its `)` stand directly before the `->` of a lambda. */
+/** Returns whether the `(` at the cursor and its `)` stand directly before the `->` of a lambda. */
 export function parametersAhead(cursor: Cursor): boolean {
   const end = bracketEnd(cursor, cursor.at);
   return end !== -1 && standsAlone(cursor.text, afterSpaces(cursor.text, end), "->");

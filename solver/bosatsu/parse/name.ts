@@ -69,7 +69,7 @@ export function expectValueName(cursor: Cursor, what: string): Name {
 }
 
 export function takeUpperName(cursor: Cursor): Name | undefined {
-  return taken(cursor, upperAt(cursor.text, cursor.at));
+  return consumeName(cursor, upperAt(cursor.text, cursor.at));
 }
 
 export function expectUpperName(cursor: Cursor, what: string): Name {
@@ -78,22 +78,22 @@ export function expectUpperName(cursor: Cursor, what: string): Name {
 
 /** Parses a type variable. */
 export function expectLowerName(cursor: Cursor, what: string): Name {
-  const name = taken(cursor, lowerAt(cursor.text, cursor.at));
+  const name = consumeName(cursor, lowerAt(cursor.text, cursor.at));
   return name ?? fail(cursor, what, { hint: caseHint(cursor, "lower") });
 }
 
-function taken(cursor: Cursor, word: string | undefined): Name | undefined {
+function consumeName(cursor: Cursor, word: string | undefined): Name | undefined {
   if (word === undefined) return undefined;
   const start = cursor.at;
   cursor.at += word.length;
   return { text: word, region: regionFrom(cursor, start) };
 }
 
-function caseHint(cursor: Cursor, wanted: "lower" | "upper"): string | undefined {
+function caseHint(cursor: Cursor, expectedCase: "lower" | "upper"): string | undefined {
   const word = wordAt(/[a-zA-Z][_a-zA-Z0-9]*/y, cursor.text, cursor.at);
   if (word === undefined) return undefined;
   const [first, rest] = [word.charAt(0), word.slice(1)];
-  return wanted === "lower"
+  return expectedCase === "lower"
     ? `Values, fields and type variables start with a lowercase letter: \`${first.toLowerCase()}${rest}\`.`
     : `Types, constructors and packages start with an uppercase letter: \`${first.toUpperCase()}${rest}\`.`;
 }

@@ -8,7 +8,7 @@ type Node = {
 };
 
 /** Everything in a tree that has a region, parents before their parts. */
-export function nodesOf(tree: unknown): readonly Node[] {
+export function collectNodes(tree: unknown): readonly Node[] {
   const nodes: Node[] = [];
   collect(tree, [], nodes);
   return nodes;
@@ -17,7 +17,7 @@ export function nodesOf(tree: unknown): readonly Node[] {
 /** Adds what is found to `nodes`, and the outermost regions to `siblings`. */
 function collect(value: unknown, siblings: Region[], nodes: Node[]): void {
   if (typeof value !== "object" || value === null) return;
-  const region = regionOf(value);
+  const region = getRegion(value);
   const parts: Region[] = region === undefined ? siblings : [];
   if (region !== undefined) {
     siblings.push(region);
@@ -29,7 +29,7 @@ function collect(value: unknown, siblings: Region[], nodes: Node[]): void {
   }
 }
 
-function regionOf(value: object): Region | undefined {
+function getRegion(value: object): Region | undefined {
   if (!("region" in value)) return undefined;
   const { region } = value;
   const isRegion =

@@ -17,13 +17,13 @@ export function operatorAt(text: string, at: number): string | undefined {
   return reserved.includes(token) ? undefined : token;
 }
 
-/** Tells whether the token stands here as itself and not as the beginning of an operator. */
+/** Returns whether the token stands here as itself and not as the beginning of an operator. */
 export function standsAlone(text: string, at: number, token: "=" | "<-" | "->"): boolean {
   return text.startsWith(token, at) && !isOperatorCharacter(text[at + token.length]);
 }
 
 /**
- * Tells whether `left` binds tighter than `right`. A longer operator is tighter than its own beginning.
+ * Returns whether `left` binds tighter than `right`. A longer operator is tighter than its own beginning.
  */
 export function isTighter(left: string, right: string): boolean {
   const shared = Math.min(left.length, right.length);
@@ -36,9 +36,8 @@ export function isTighter(left: string, right: string): boolean {
 }
 
 /**
- * Puts a chain of operands together. Not a full precedence reading, and the language is defined by it: a
- * tighter operator only takes the operand gathered since the last looser one, so that
- * `20 == 2 + 3 * 4` is `20 == ((2 + 3) * 4)`.
+ * Combines a chain of operands. This is not full precedence parsing, and it defines the language: a tighter operator
+ * takes only the operand gathered since the last looser one, so `20 == 2 + 3 * 4` is `20 == ((2 + 3) * 4)`.
  */
 export function reduceChain<Operand, Operator extends { readonly token: string }>(
   first: Operand,

@@ -4,24 +4,27 @@ import { parse } from "./parse.ts";
 import { packageText, statementText } from "./tree-text.testing.ts";
 
 /** Rows of source and tree. A row that begins with `x = ` shows the value alone. */
-function trees(title: string, rows: readonly (readonly [source: string, tree: string])[]): void {
+function describeTrees(
+  title: string,
+  rows: readonly (readonly [source: string, tree: string])[],
+): void {
   describe(title, () => {
     for (const [source, tree] of rows) {
       test(source, () => {
-        expect(treeOf(source)).toBe(tree);
+        expect(parseToText(source)).toBe(tree);
       });
     }
   });
 }
 
-function treeOf(source: string): string {
+function parseToText(source: string): string {
   const phase = parse({ path: "test.bosatsu", text: `package Test\n${source}\n` });
   if (!phase.ok) return phase.problems.map((problem) => JSON.stringify(problem)).join("\n");
   const text = phase.product.statements.map(statementText).join("\n");
   return /^x =\s/.test(source) ? text.replace(/^\(= x (.*)\)$/s, "$1") : text;
 }
 
-trees("numbers", [
+describeTrees("numbers", [
   ["x = 0", "0"],
   ["x = 1_000", "1000"],
   ["x = -7", "-7"],
@@ -50,7 +53,7 @@ trees("numbers", [
   ["x = -1.f()", "(.f -1)"],
 ]);
 
-trees("strings and characters", [
+describeTrees("strings and characters", [
   ["x = ''", '""'],
   ['x = "a\'b"', '"a\'b"'],
   ["x = 'a\"b'", '"a\\"b"'],
@@ -69,7 +72,7 @@ trees("strings and characters", [
   ["x = .'\\''", '."\'"'],
 ]);
 
-trees("names", [
+describeTrees("names", [
   ["x = `a b`", "a b"],
   ["x = operator  +", "+"],
   ["x = `+`(1, 2)", "(+ 1 2)"],
@@ -82,7 +85,7 @@ trees("names", [
   ["x = case.match()", "(.match case)"],
 ]);
 
-trees("operators", [
+describeTrees("operators", [
   ["x = 1 + 2", "(+ 1 2)"],
   ["x = 1+2", "(+ 1 2)"],
   ["x = 1 -2", "(- 1 2)"],
@@ -112,7 +115,7 @@ trees("operators", [
   ["x = a | b -> c", "(-> ((| a b)) c)"],
 ]);
 
-trees("calls", [
+describeTrees("calls", [
   ["x = f(a, b,)", "(f a b)"],
   ["x = f()", "(f (()))"],
   ["x = f(())", "(f ())"],
@@ -128,7 +131,7 @@ trees("calls", [
   ["x = Money()", "(Money (()))"],
 ]);
 
-trees("annotation, matches, ternary", [
+describeTrees("annotation, matches, ternary", [
   ["x = a: Int", "(: a Int)"],
   ["x = a :Int", "(: a Int)"],
   ["x = f(a: Int, b)", "(f (: a Int) b)"],
@@ -156,7 +159,7 @@ trees("annotation, matches, ternary", [
   ["x = 1 + 2 if c else 3 * 4", "(? c (+ 1 2) (* 3 4))"],
 ]);
 
-trees("lambdas", [
+describeTrees("lambdas", [
   ["x = y -> y", "(-> (y) y)"],
   ["x = y->y", "(-> (y) y)"],
   ["x = (a, b) -> a", "(-> (a b) a)"],
@@ -177,7 +180,7 @@ trees("lambdas", [
   ["x = `operator` -> 1", "(-> (operator) 1)"],
 ]);
 
-trees("tuples, lists, dicts, records", [
+describeTrees("tuples, lists, dicts, records", [
   ["x = ()", "()"],
   ["x = (a)", "a"],
   ["x = (a,)", "(tuple a)"],
@@ -209,7 +212,7 @@ trees("tuples, lists, dicts, records", [
   ["x = Money {\n  cents: 5, # five\n  ..base\n}.f()", "(.f Money{cents: 5, ..base})"],
 ]);
 
-trees("patterns", [
+describeTrees("patterns", [
   ["_ = x", "(= _ x)"],
   ["(a, b) = x", "(= (tuple a b) x)"],
   ["(a,) = x", "(= (tuple a) x)"],
@@ -244,7 +247,7 @@ trees("patterns", [
   ["(A\n  # or\n  | B) = x", "(= (| A B) x)"],
 ]);
 
-trees("types", [
+describeTrees("types", [
   ["a: List[Int] = x", "(= (: a List[Int]) x)"],
   ["a: f[a, b,] = x", "(= (: a f[a b]) x)"],
   ["a: (Int) = x", "(= (: a Int) x)"],
@@ -261,7 +264,7 @@ trees("types", [
   ["a: (forall f: +* -> *. f[a])[b] = x", "(= (: a (forall [f:(co * -> *)] f[a])[b]) x)"],
 ]);
 
-trees("blocks", [
+describeTrees("blocks", [
   ["x =\n  3", "3"],
   ["x =   \n\n\t\n  # three\n  3", "3"],
   ["x = (\n  a = 1\n  b = a\n  f(a, b)\n)", "(block (= a 1) (= b a) (f a b))"],
@@ -292,7 +295,7 @@ trees("blocks", [
   ["def f(y):\n  y\n  # after\n # at last", "(def f(y) y)"],
 ]);
 
-trees("if", [
+describeTrees("if", [
   ["x = if a: 1\nelse: 2", "(if a 1 2)"],
   ["x = if a:\n  1\nelse:\n  2", "(if a 1 2)"],
   ["x =\n  if a: 1\n  elif b: 2\n  elif c: 3\n  else: 4", "(if a 1 b 2 c 3 4)"],
@@ -307,7 +310,7 @@ trees("if", [
   ["x = if a if b else c: 1\nelse: 2", "(if (? b a c) 1 2)"],
 ]);
 
-trees("match", [
+describeTrees("match", [
   ["x = match a:\n  case B: 1", "(match a (B 1))"],
   ["x = match a: case B: 1\ncase C: 2", "(match a (B 1) (C 2))"],
   ["x = match a:\n  # first\n  case B: 1\n\n  # second\n  case _:\n    2", "(match a (B 1) (_ 2))"],
@@ -330,7 +333,7 @@ trees("match", [
   ["x = match M { a }:\n  case M { a: b }: b", "(match M{a: a} (M{a: b} b))"],
 ]);
 
-trees("defs", [
+describeTrees("defs", [
   ["def f(a, b: Int)(c) -> Int: a", "(def f(a (: b Int))(c) -> Int a)"],
   ["def f(): 3", "(def f(()) 3)"],
   [
@@ -343,7 +346,7 @@ trees("defs", [
   ["def f(M(a, _), [b, *_]): a", "(def f(M(a _) [b *_]) a)"],
 ]);
 
-trees("types declared", [
+describeTrees("types declared", [
   ["struct A", "(struct A)"],
   ["struct A(b, c: Int)", "(struct A b (c: Int))"],
   ["struct A(\n  b: Int = 3, # three\n  c = f(b),\n)", "(struct A (b: Int = 3) (c = (f b)))"],
@@ -367,7 +370,7 @@ trees("types declared", [
   ["external def f[a](h: A[a], n: Int) -> a", "(external f[a] (-> A[a] Int a))"],
 ]);
 
-test("a whole file keeps the order of its parts", () => {
+test("parsing a whole file keeps its parts in order", () => {
   const text = `# about
   # this
 
@@ -403,7 +406,7 @@ exposes
 (def f(y) y)`);
 });
 
-test("a file may hold nothing but its package", () => {
+test("a file may contain only its package line", () => {
   const phase = parse({ path: "a.bosatsu", text: "package A" });
   expect(phase.ok && packageText(phase.product)).toBe("package A");
 });

@@ -1,9 +1,9 @@
-import type { Phase } from "../tree/phase.ts";
+import type { PhaseResult } from "../tree/phase.ts";
 import type { Problem } from "../tree/problem.ts";
 import type { Source } from "../tree/source.ts";
 import type { Exposes, Import, PackageSyntax, Statement } from "../tree/syntax.ts";
 import { readBlockStatements } from "./block.ts";
-import { type Cursor, cursorOf } from "./cursor.ts";
+import { type Cursor, createCursor } from "./cursor.ts";
 import { readExpression } from "./expression.ts";
 import {
   exportAhead,
@@ -15,23 +15,23 @@ import {
   readPackageLine,
 } from "./header.ts";
 import { codeLineFrom, failStatementIndent, nextCodeLine } from "./layout.ts";
-import { attempt } from "./recovery.ts";
+import { readWithRecovery } from "./recovery.ts";
 import { readStatement } from "./statement.ts";
 
 /** The longest source file, in UTF-16 code units. */
 export const sourceLengthMax = 2 ** 20;
 
 /**
- * Reads one file as it is written: no names are looked up and nothing is rewritten, except that
- * chains of operators become calls. Gives the tree, or every problem found, in the order of the text.
+ * Parses one file as written: no names are resolved and nothing is rewritten, except that operator chains become
+ * calls. Returns the tree, or all problems in source order.
  */
-export function parse(source: Source): Phase<PackageSyntax> {
+export function parse(source: Source): PhaseResult<PackageSyntax> {
   const { path, text } = source;
   if (text.length > sourceLengthMax) return { ok: false, problems: [tooLong(source)] };
-  const cursor = cursorOf(text, { expression: readExpression, block: readBlockStatements });
+  const cursor = createCursor(text, { expression: readExpression, block: readBlockStatements });
   const problems: Problem[] = [];
-  const read = <Product>(readOne: (cursor: Cursor) => Product): Product | undefined =>
-    attempt(cursor, path, problems, () => readOne(cursor));
+  const read = <Result>(readOne: (cursor: Cursor) => Result): Result | undefined =>
+    readWithRecovery(cursor, path, problems, () => readOne(cursor));
 
   toFirstLine(cursor);
   const firstLine = cursor.at;
@@ -72,7 +72,7 @@ function toFirstLine(cursor: Cursor): void {
   cursor.at = codeLineFrom(cursor.text, 0)?.at ?? cursor.text.length;
 }
 
-type Read = <Product>(readOne: (cursor: Cursor) => Product) => Product | undefined;
+type Read = <Result>(readOne: (cursor: Cursor) => Result) => Result | undefined;
 
 /** Moves to the next top-level statement, and returns whether there is one. */
 function moveToStatement(cursor: Cursor, read: Read): boolean {

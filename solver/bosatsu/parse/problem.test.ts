@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "./parse.ts";
 
-/** Line and column of each problem with what was found there; the cases show the words. */
+/** Returns the line, column and offending token of each problem. The case files cover the messages. */
 function problems(text: string): readonly string[] {
   return parse({ path: "test.bosatsu", text }).problems.map((problem) => {
     if (problem.code !== "ParseFailure") throw new Error(problem.code);
@@ -10,7 +10,7 @@ function problems(text: string): readonly string[] {
   });
 }
 
-describe("problems that a case file cannot hold", () => {
+describe("syntax errors that a case file cannot express", () => {
   const rows: readonly (readonly [title: string, text: string, ...problems: readonly string[]])[] =
     [
       ["CR LF between items is white space", "package A\nx = [1,\r\n 2]\n"],
@@ -36,7 +36,7 @@ describe("problems that a case file cannot hold", () => {
   }
 });
 
-describe("after a problem reading goes on at the next statement", () => {
+describe("after a syntax error, parsing resumes at the next statement", () => {
   const rows: readonly (readonly [text: string, ...problems: readonly string[]])[] = [
     ["x = )\ny = ]\nz = 1", "2:5 `)`", "3:5 `]`"],
     ["def f(x):\n  x x\n  y y\n\ndef g(x):\n  x x\n", "3:5 `x`", "7:5 `x`"],
@@ -52,7 +52,7 @@ describe("after a problem reading goes on at the next statement", () => {
   }
 });
 
-describe("size", () => {
+describe("large inputs", () => {
   const count = 10_000;
   const each = (separator: string, item: (index: number) => string): string =>
     Array.from({ length: count }, (_, index) => item(index)).join(separator);
@@ -92,7 +92,7 @@ describe("size", () => {
     ternaries: (depth) => `x = ${"(a if b else ".repeat(depth)}c${")".repeat(depth)}`,
   };
   for (const [title, at] of Object.entries(deep)) {
-    test(`${title} inside one another, up to a limit`, () => {
+    test(`${title} can be nested up to a limit`, () => {
       expect(problems(`package A\n${at(100)}\n`)).toEqual([]);
       expect(problems(`package A\n${at(count)}\n`)).toEqual([expect.stringMatching(/ one more$/)]);
     });

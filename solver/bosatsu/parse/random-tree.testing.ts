@@ -1,6 +1,6 @@
 /**
- * Trees of everything that source can say, each made from a row of choices: equal choices give equal
- * trees, and when they run out the first way is taken, which always ends. All regions are empty.
+ * Generates trees of every syntactic form from a sequence of choices. Equal choices give equal trees. When the choices
+ * run out, the first option is taken, which always terminates. All regions are empty.
  */
 import type { Region } from "../tree/source.ts";
 import type {
@@ -24,7 +24,7 @@ import type {
 } from "../tree/syntax.ts";
 import type { Kind, Variance } from "../tree/type.ts";
 
-/** A number from 0 up to, and without, the count. */
+/** Returns an integer from 0 up to, but excluding, `count`. */
 type Choose = (count: number) => number;
 
 export function chooseFrom(choices: readonly number[]): Choose {
@@ -116,16 +116,16 @@ function valueName(choose: Choose): Name {
 }
 
 function valueText(choose: Choose): string {
-  const way = choose(8);
-  if (way === 6) return oneOf(choose, ...operators);
-  return way === 7 ? text(choose) : oneOf(choose, ...lowerWords);
+  const variant = choose(8);
+  if (variant === 6) return oneOf(choose, ...operators);
+  return variant === 7 ? text(choose) : oneOf(choose, ...lowerWords);
 }
 
 function packageName(choose: Choose): Name {
   return named(list(choose, 1, () => oneOf(choose, ...upperWords)).join("/"));
 }
 
-/** Never empty; of what makes strings hard. */
+/** Generates a non-empty text from characters that are hard to quote. */
 function text(choose: Choose): string {
   const character = () =>
     oneOf(
@@ -274,10 +274,10 @@ function pieces<Hole>(choose: Choose, hole: () => Hole) {
 // Expressions
 
 function expression(choose: Choose): Expression {
-  const way = choose(20);
-  if (way < 5) return leaf(choose);
-  if (way < 9) return apply(choose);
-  return way < 15 ? collection(choose, way) : branching(choose, way);
+  const variant = choose(20);
+  if (variant < 5) return leaf(choose);
+  if (variant < 9) return apply(choose);
+  return variant < 15 ? collection(choose, variant) : branching(choose, variant);
 }
 
 function expressions(choose: Choose, least: number): readonly Expression[] {
@@ -313,8 +313,8 @@ function apply(choose: Choose): Expression {
   }
 }
 
-function collection(choose: Choose, way: number): Expression {
-  switch (way) {
+function collection(choose: Choose, variant: number): Expression {
+  switch (variant) {
     case 9:
       return { tag: "tuple", items: expressions(choose, 0), region };
     case 10:
@@ -357,8 +357,8 @@ function comprehension(choose: Choose): Expression {
   return { tag: "list-comprehension", splice, element: expression(choose), ...tail };
 }
 
-function branching(choose: Choose, way: number): Expression {
-  switch (way) {
+function branching(choose: Choose, variant: number): Expression {
+  switch (variant) {
     case 15: {
       const params = list(choose, 1, () => pattern(choose));
       return { tag: "lambda", params, body: block(choose), region };
@@ -372,7 +372,7 @@ function branching(choose: Choose, way: number): Expression {
         tag: "match",
         kind: oneOf(choose, "match", "recur", "loop"),
         scrutinee: expression(choose),
-        branches: list(choose, 1, () => branchOf(choose)),
+        branches: list(choose, 1, () => matchBranch(choose)),
         region,
       };
     case 18:
@@ -382,7 +382,7 @@ function branching(choose: Choose, way: number): Expression {
   }
 }
 
-function branchOf(choose: Choose): Branch {
+function matchBranch(choose: Choose): Branch {
   const guard = maybe(choose, () => expression(choose));
   return { pattern: pattern(choose), guard, body: block(choose), region };
 }
@@ -447,16 +447,16 @@ function def(choose: Choose): Def {
 // Statements
 
 function statement(choose: Choose): Statement {
-  const way = choose(8);
-  if (way < 2) {
+  const variant = choose(8);
+  if (variant < 2) {
     return { tag: "binding", pattern: pattern(choose), value: expression(choose), region };
   }
-  if (way < 4) return { tag: "def", def: def(choose), region };
-  if (way === 7) return externalValue(choose);
+  if (variant < 4) return { tag: "def", def: def(choose), region };
+  if (variant === 7) return externalValue(choose);
   const name = upperName(choose);
   const parameters = list(choose, 0, () => declaredParameter(choose));
   const typeParameters = parameters.length === 0 ? undefined : parameters;
-  switch (way) {
+  switch (variant) {
     case 4:
       return { tag: "struct", name, typeParameters, fields: fields(choose), region };
     case 5: {

@@ -1,21 +1,21 @@
 import type { Problem } from "../tree/problem.ts";
-import { type Cursor, Stop } from "./cursor.ts";
+import { type Cursor, ParseAbort } from "./cursor.ts";
 
 /**
  * Reads one statement. When it fails, notes the problem and moves to the next line that can begin a
  * statement, so that one run reports independent mistakes.
  */
-export function attempt<Product>(
+export function readWithRecovery<Result>(
   cursor: Cursor,
   path: string,
   problems: Problem[],
-  read: () => Product,
-): Product | undefined {
+  read: () => Result,
+): Result | undefined {
   const start = cursor.at;
   try {
     return read();
   } catch (stop) {
-    if (!(stop instanceof Stop)) throw stop;
+    if (!(stop instanceof ParseAbort)) throw stop;
     problems.push({ ...stop.problem, path });
     cursor.open.length = 0;
     cursor.closed = undefined;
@@ -25,13 +25,13 @@ export function attempt<Product>(
     cursor.at =
       cursor.text[failedAt] === "\r"
         ? cursor.text.length
-        : nextStart(cursor.text, Math.max(failedAt, start + 1));
+        : findNextStatement(cursor.text, Math.max(failedAt, start + 1));
     return undefined;
   }
 }
 
 /** Returns the first line at the left edge, from the offset on, that looks like a new statement. */
-function nextStart(text: string, from: number): number {
+function findNextStatement(text: string, from: number): number {
   const start = /^(?!(?:case|elif|else)\b)[a-zA-Z_([`"']/gm;
   start.lastIndex = from;
   return start.exec(text)?.index ?? text.length;

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: this is how a Bosatsu string names a value inside it.
 import { describe, expect, test } from "vitest";
-import { nodesOf } from "./nodes.testing.ts";
+import { collectNodes } from "./nodes.testing.ts";
 import { parse } from "./parse.ts";
 
 /** What the nodes of one tag cover, in the order of the tree. */
@@ -8,7 +8,7 @@ function covered(source: string, tag: string): readonly string[] {
   const text = `package Test\n${source}\n`;
   const phase = parse({ path: "test.bosatsu", text });
   if (!phase.ok) return phase.problems.map((problem) => JSON.stringify(problem));
-  return nodesOf(phase.product)
+  return collectNodes(phase.product)
     .filter((node) => node.tag === tag)
     .map(({ region }) => text.slice(region.start, region.end));
 }

@@ -1,6 +1,6 @@
 /**
- * Writes trees as source, for the law that reading gives them back. Parentheses only stand where the form is
- * looser than its place, so that the precedence of the forms is put to the test too.
+ * Prints trees as source, for the round-trip property test. Parentheses appear only where a form binds more loosely
+ * than its position requires, so that precedence is tested too.
  */
 import type {
   BlockStatement,
@@ -23,7 +23,7 @@ import type {
 import type { Kind, Variance } from "../tree/type.ts";
 import { operatorAt } from "./operator.ts";
 
-export function packageSource(syntax: PackageSyntax): string {
+export function printPackage(syntax: PackageSyntax): string {
   const lines = [`package ${syntax.name.text}`];
   for (const { package: from, items } of syntax.imports) {
     lines.push(`from ${from.text} import (${items.map(importItem).join(", ")})`);
@@ -70,10 +70,12 @@ function statement(it: Statement): string {
 
 function externalValue(it: Extract<Statement, { tag: "external-value" }>): string {
   const name = valueName(it.name.text);
-  const { typeParameters, type: written } = it;
-  if (written.tag !== "function") return `external ${name}: ${type(written)}`;
-  const params = written.params.map((param, index) => `p${index}: ${type(param)}`).join(", ");
-  return `external def ${name}${declared(typeParameters)}(${params}) -> ${type(written.result)}`;
+  const { typeParameters, type: printExpression } = it;
+  if (printExpression.tag !== "function") return `external ${name}: ${type(printExpression)}`;
+  const params = printExpression.params
+    .map((param, index) => `p${index}: ${type(param)}`)
+    .join(", ");
+  return `external def ${name}${declared(typeParameters)}(${params}) -> ${type(printExpression.result)}`;
 }
 
 function orNothing<Item>(items: readonly Item[]): readonly Item[] | undefined {
@@ -84,11 +86,11 @@ function declared(parameters: readonly TypeParameter[] | undefined): string {
   return parameters === undefined ? "" : `[${parameters.map(parameter).join(", ")}]`;
 }
 
-function parameter({ name, variance, kind: written }: TypeParameter): string {
-  if (written === undefined) return name.text;
+function parameter({ name, variance, kind: printExpression }: TypeParameter): string {
+  if (printExpression === undefined) return name.text;
   // With a sign of its own an arrow needs parentheses: the sign would go to its argument.
   const own = variance === "invariant" || variance === undefined ? "" : sign(variance);
-  return `${name.text}: ${own === "" ? kind(written) : own + kindAtom(written)}`;
+  return `${name.text}: ${own === "" ? kind(printExpression) : own + kindAtom(printExpression)}`;
 }
 
 function sign(variance: Variance): string {
@@ -109,8 +111,8 @@ function fields(items: readonly Field[]): string {
 }
 
 function field(it: Field): string {
-  const written = it.type === undefined ? "" : `: ${type(it.type)}`;
-  const start = valueName(it.name.text) + written;
+  const printExpression = it.type === undefined ? "" : `: ${type(it.type)}`;
+  const start = valueName(it.name.text) + printExpression;
   return it.default === undefined ? start : `${start} = ${value(it.default, "", "any")}`;
 }
 
@@ -235,9 +237,9 @@ function constructorPattern(it: Extract<Pattern, { tag: "constructor" }>): strin
   const rest = args.rest ? ["..."] : [];
   if (args.style === "record") {
     const items = args.fields.map(({ name: label, pattern }) => {
-      const written = valueName(label.text);
+      const printExpression = valueName(label.text);
       const isPun = pattern.tag === "name" && pattern.name === label.text;
-      return isPun ? written : `${written}: ${bindPattern(pattern)}`;
+      return isPun ? printExpression : `${printExpression}: ${bindPattern(pattern)}`;
     });
     return `${name} { ${[...items, ...rest].join(", ")} }`;
   }
@@ -289,7 +291,7 @@ function float(it: number): string {
 /** How tight a form must be to stand without parentheses. */
 type SyntaxPosition = "any" | "plain" | "operand" | "matched" | "annotatable" | "applied";
 
-const places: readonly SyntaxPosition[] = [
+const positions: readonly SyntaxPosition[] = [
   "any",
   "plain",
   "operand",
@@ -298,14 +300,16 @@ const places: readonly SyntaxPosition[] = [
   "applied",
 ];
 
-function value(it: Expression, indent: string, place: SyntaxPosition): string {
-  const loose = places.indexOf(placeOf(it)) < places.indexOf(place);
-  if (it.tag !== "block" && !loose) return written(it, indent);
+function value(it: Expression, indent: string, position: SyntaxPosition): string {
+  const loose = positions.indexOf(getSyntaxPosition(it)) < positions.indexOf(position);
+  if (it.tag !== "block" && !loose) return printExpression(it, indent);
   const inner = `${indent}   `;
-  return it.tag === "block" ? `(\n${inner}${statements(it, inner)}\n)` : `(${written(it, indent)})`;
+  return it.tag === "block"
+    ? `(\n${inner}${statements(it, inner)}\n)`
+    : `(${printExpression(it, indent)})`;
 }
 
-function placeOf(it: Expression): SyntaxPosition {
+function getSyntaxPosition(it: Expression): SyntaxPosition {
   switch (it.tag) {
     case "lambda":
     case "if":
@@ -323,7 +327,7 @@ function placeOf(it: Expression): SyntaxPosition {
   }
 }
 
-function written(it: Expression, indent: string): string {
+function printExpression(it: Expression, indent: string): string {
   switch (it.tag) {
     case "name":
       // In backticks, since a `.` after an operator would belong to it.

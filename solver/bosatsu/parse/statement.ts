@@ -18,12 +18,12 @@ import { readAlias, readEnum, readExternal, readStruct } from "./type-declaratio
 
 /** Parses a statement at the left edge, up to the end of its line. */
 export function readStatement(cursor: Cursor): Statement {
-  const statement = readAnnounced(cursor) ?? readTopBinding(cursor);
+  const statement = readKeywordStatement(cursor) ?? readTopBinding(cursor);
   expectLineEnd(cursor);
   return statement;
 }
 
-function readAnnounced(cursor: Cursor): Statement | undefined {
+function readKeywordStatement(cursor: Cursor): Statement | undefined {
   const start = cursor.at;
   if (atWord(cursor, "def")) {
     const def = readDef(cursor, "");

@@ -6,7 +6,7 @@ import {
   fail,
   insideOpenEnded,
   lineEnd,
-  type Mode,
+  type ParseMode,
   plainMode,
   regionFrom,
   skipBlank,
@@ -84,7 +84,7 @@ export function readEnum(cursor: Cursor): Statement {
  * Parses variants with commas or line ends between them. Only after the last may a comment end the
  * line.
  */
-function readVariants(cursor: Cursor, mode: Mode): readonly Variant[] {
+function readVariants(cursor: Cursor, mode: ParseMode): readonly Variant[] {
   const variants: Variant[] = [];
   do {
     variants.push(readVariant(cursor));

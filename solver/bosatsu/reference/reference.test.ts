@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { compile } from "../compile.ts";
-import { referenceOf, referenceText } from "./reference.ts";
+import { buildReference, formatReference } from "./reference.ts";
 
 const text = `# A shop,
 # and what it sells.
@@ -27,11 +27,11 @@ def price_of(item: Item, _: Int) -> Price:
   match item: case Item(_, price): price
 `;
 
-test("a package is described by its exports, its comments and its types", () => {
+test("a package's reference lists its exports with their comments and types", () => {
   const compilation = compile([{ path: "shop.bosatsu", text }], { lints: "warn" });
   const shop = compilation.packages.find(({ resolved }) => resolved.name === "Shop");
   if (shop === undefined) throw new Error(compilation.problems.map(({ code }) => code).join());
-  expect(referenceText(referenceOf(shop, text))).toBe(`# Shop
+  expect(formatReference(buildReference(shop, text))).toBe(`# Shop
 
 A shop,
 and what it sells.

@@ -1,15 +1,15 @@
-import { commentAbove } from "../inspect/comment-above.ts";
-import { nameWithin } from "../inspect/definitions.ts";
-import { aliasOf, foldAliases } from "../inspect/fold-aliases.ts";
-import { typeText } from "../report/type-text.ts";
+import { getCommentAbove } from "../inspect/comment-above.ts";
+import { findNameRegion } from "../inspect/definitions.ts";
+import { foldAliases, toAlias } from "../inspect/fold-aliases.ts";
+import { formatType } from "../report/type-text.ts";
 import type { CheckedPackage } from "../tree/checked.ts";
 import type { ConstructorDeclaration, TypeDeclaration } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 
 /** The API documentation of a package, in source order. */
-export type Reference = {
+export type PackageReference = {
   readonly package: string;
-  /** What the comment at the top of the file says. */
+  /** The comment at the top of the file. */
   readonly about: string;
   readonly types: readonly DescribedType[];
   readonly values: readonly DescribedValue[];
@@ -31,9 +31,12 @@ type DescribedValue = {
 };
 
 /** Describes what a package exports, each with the comment above its definition. */
-export function referenceOf({ resolved, valueTypes }: CheckedPackage, text: string): Reference {
+export function buildReference(
+  { resolved, valueTypes }: CheckedPackage,
+  text: string,
+): PackageReference {
   const { exports, types, values } = resolved;
-  const aliases = types.flatMap((type) => aliasOf(type, type.name));
+  const aliases = types.flatMap((type) => toAlias(type, type.name));
   const described = exports.flatMap((item) => {
     if (item.tag !== "value") return [];
     const value = values.find((it) => it.name === item.global);
@@ -43,21 +46,21 @@ export function referenceOf({ resolved, valueTypes }: CheckedPackage, text: stri
     return [
       {
         name: item.name,
-        type: typeText(foldAliases(type, aliases)),
-        parameters: parametersAt(text, region, item.name),
-        about: commentAbove(text, region),
+        type: formatType(foldAliases(type, aliases)),
+        parameters: findParameterNames(text, region, item.name),
+        about: getCommentAbove(text, region),
         start: region.start,
       },
     ];
   });
   return {
     package: resolved.name,
-    about: commentAbove(text, resolved.headerRegion),
+    about: getCommentAbove(text, resolved.headerRegion),
     types: types.flatMap((type) => {
       const item = exports.find((it) => it.tag === "type" && it.name === type.name);
       if (item?.tag !== "type") return [];
-      const declaration = declarationOf(type, item.constructors, text);
-      return [{ name: type.name, declaration, about: commentAbove(text, type.region) }];
+      const declaration = formatDeclaration(type, item.constructors, text);
+      return [{ name: type.name, declaration, about: getCommentAbove(text, type.region) }];
     }),
     values: described
       .toSorted((one, other) => one.start - other.start)
@@ -65,27 +68,27 @@ export function referenceOf({ resolved, valueTypes }: CheckedPackage, text: stri
   };
 }
 
-function declarationOf(type: TypeDeclaration, isOpen: boolean, text: string): string {
+function formatDeclaration(type: TypeDeclaration, isOpen: boolean, text: string): string {
   const { name, params, body, region } = type;
   const head = `${name}${params.length === 0 ? "" : `[${params.map((it) => it.name).join(", ")}]`}`;
-  if (body.tag === "alias") return `type ${head} = ${typeText(body.type)}`;
+  if (body.tag === "alias") return `type ${head} = ${formatType(body.type)}`;
   if (body.tag === "external" || !isOpen) return `type ${head}`;
   const isStruct = text.startsWith("struct", region.start);
-  if (isStruct) return `struct ${head}${fieldsOf(body.constructors[0])}`;
-  return `enum ${head}:\n${body.constructors.map((it) => `  ${it.name}${fieldsOf(it)}`).join("\n")}`;
+  if (isStruct) return `struct ${head}${formatFields(body.constructors[0])}`;
+  return `enum ${head}:\n${body.constructors.map((it) => `  ${it.name}${formatFields(it)}`).join("\n")}`;
 }
 
-function fieldsOf(declared: ConstructorDeclaration | undefined): string {
+function formatFields(declared: ConstructorDeclaration | undefined): string {
   const fields = declared?.fields ?? [];
   const own = declared?.existentials.map((it) => it.name) ?? [];
   const hidden = own.length === 0 ? "" : `[${own.join(", ")}]`;
-  const written = fields.map(({ name, type }) => `${name}: ${typeText(type)}`);
+  const written = fields.map(({ name, type }) => `${name}: ${formatType(type)}`);
   return fields.length === 0 ? hidden : `${hidden}(${written.join(", ")})`;
 }
 
 /** Returns the parameter names of a `def`'s first group, and skips other patterns. */
-function parametersAt(text: string, region: Region, name: string): readonly string[] {
-  const { end } = nameWithin(text, region, name);
+function findParameterNames(text: string, region: Region, name: string): readonly string[] {
+  const { end } = findNameRegion(text, region, name);
   const list = /^(?:\[[^(]*?\])?\(([^()]*(?:\([^()]*\)[^()]*)*)\)/.exec(
     text.slice(end, region.end),
   );
@@ -95,29 +98,29 @@ function parametersAt(text: string, region: Region, name: string): readonly stri
 }
 
 /** Writes a reference as Markdown. */
-export function referenceText({ package: name, about, types, values }: Reference): string {
+export function formatReference({ package: name, about, types, values }: PackageReference): string {
   const sections = [
     `# ${name}`,
     about,
-    ...titled(
+    ...formatSection(
       "Types",
-      types.map(({ declaration, about: said }) => entry(declaration, said)),
+      types.map(({ declaration, about: comment }) => formatEntry(declaration, comment)),
     ),
-    ...titled(
+    ...formatSection(
       "Values",
-      values.map(({ name: value, type, parameters, about: said }) => {
+      values.map(({ name: value, type, parameters, about: comment }) => {
         const takes = parameters.length === 0 ? "" : `# ${value}(${parameters.join(", ")})\n`;
-        return entry(`${takes}${value}: ${type}`, said);
+        return formatEntry(`${takes}${value}: ${type}`, comment);
       }),
     ),
   ];
   return `${sections.filter((it) => it !== "").join("\n\n")}\n`;
 }
 
-function titled(title: string, entries: readonly string[]): readonly string[] {
+function formatSection(title: string, entries: readonly string[]): readonly string[] {
   return entries.length === 0 ? [] : [`## ${title}`, ...entries];
 }
 
-function entry(code: string, about: string): string {
+function formatEntry(code: string, about: string): string {
   return `\`\`\`bosatsu\n${code}\n\`\`\`${about === "" ? "" : `\n\n${about}`}`;
 }

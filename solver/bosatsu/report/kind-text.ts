@@ -1,11 +1,11 @@
 import type { Kind, Variance } from "../tree/type.ts";
 
 /** Returns a kind as one would write it: `+* -> *`. */
-export function kindText(kind: Kind): string {
+export function formatKind(kind: Kind): string {
   if (kind.tag === "star") return "*";
-  const argument = kindText(kind.argument);
+  const argument = formatKind(kind.argument);
   const inParentheses = kind.argument.tag === "star" ? argument : `(${argument})`;
-  return `${signs[kind.variance]}${inParentheses} -> ${kindText(kind.result)}`;
+  return `${signs[kind.variance]}${inParentheses} -> ${formatKind(kind.result)}`;
 }
 
 const signs: Readonly<Record<Variance, string>> = {

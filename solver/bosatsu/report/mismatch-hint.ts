@@ -1,16 +1,20 @@
-import type { Because } from "../tree/problem-type.ts";
+import type { ExpectationReason } from "../tree/problem-type.ts";
 import type { Type } from "../tree/type.ts";
 import { asFunction, isSameConstant, predef, unapply } from "../tree/type.ts";
-import { typeMeantBy } from "./other-languages.ts";
+import { getForeignTypeName } from "./other-languages.ts";
 
 /** Suggests a fix for a type mismatch. */
-export function mismatchHint(actual: Type, expected: Type, because: Because): string | undefined {
+export function mismatchHint(
+  actual: Type,
+  expected: Type,
+  because: ExpectationReason,
+): string | undefined {
   return (
     conversionHint(actual, expected, because) ??
     optionHint(actual, expected, because) ??
     callHint(actual, expected) ??
     variableHint(actual, expected) ??
-    hintOf(because)
+    getReasonHint(because)
   );
 }
 
@@ -30,13 +34,17 @@ const conversions: ReadonlyMap<string, string> = new Map([
   ],
 ]);
 
-function conversionHint(actual: Type, expected: Type, because: Because): string | undefined {
+function conversionHint(
+  actual: Type,
+  expected: Type,
+  because: ExpectationReason,
+): string | undefined {
   if (isPattern(because)) return undefined;
   return conversions.get(`${basicName(actual)} ${basicName(expected)}`);
 }
 
 /** In a pattern nothing can be converted. */
-function isPattern({ from }: Because): boolean {
+function isPattern({ from }: ExpectationReason): boolean {
   return from === "pattern" || from === "pattern-annotation" || from === "alternative";
 }
 
@@ -44,24 +52,24 @@ function basicName(type: Type): string {
   return type.tag === "constant" && type.package === predef ? type.name : "";
 }
 
-function optionHint(actual: Type, expected: Type, because: Because): string | undefined {
-  const given = itemOf("Option", actual);
-  const wanted = itemOf("Option", expected);
-  if (given !== undefined && wanted === undefined && looksAlike(given, expected)) {
+function optionHint(actual: Type, expected: Type, because: ExpectationReason): string | undefined {
+  const actualItem = getItemType("Option", actual);
+  const expectedItem = getItemType("Option", expected);
+  if (actualItem !== undefined && expectedItem === undefined && looksAlike(actualItem, expected)) {
     return "The value is an `Option`. Use `match` to handle `Some(x)` and `None`.";
   }
-  if (!isPattern(because) && wanted !== undefined && looksAlike(actual, wanted)) {
+  if (!isPattern(because) && expectedItem !== undefined && looksAlike(actual, expectedItem)) {
     return "Wrap it with `Some(...)`.";
   }
   return undefined;
 }
 
-function itemOf(name: string, type: Type): Type | undefined {
+function getItemType(name: string, type: Type): Type | undefined {
   const { head, args } = unapply(type);
   return basicName(head) === name ? args[0] : undefined;
 }
 
-/** Tells whether two types have the same head. */
+/** Returns whether two types have the same head. */
 function looksAlike(one: Type, other: Type): boolean {
   const left = unapply(one).head;
   const right = unapply(other).head;
@@ -80,7 +88,7 @@ function callHint(actual: Type, expected: Type): string | undefined {
 function variableHint(actual: Type, expected: Type): string | undefined {
   const variable = [expected, actual].find((it) => it.tag === "skolem");
   if (variable?.tag !== "skolem") return undefined;
-  const meant = typeMeantBy(variable.name);
+  const meant = getForeignTypeName(variable.name);
   if (meant !== undefined) {
     return `\`${variable.name}\` starts with a lowercase letter, so it is a type variable. Did you mean \`${meant}\`?`;
   }
@@ -90,7 +98,7 @@ function variableHint(actual: Type, expected: Type): string | undefined {
   return "An existential type differs from every other type, including that of another value.";
 }
 
-function hintOf(because: Because): string | undefined {
+function getReasonHint(because: ExpectationReason): string | undefined {
   if (because.from !== "recursion") return undefined;
   return "Polymorphic recursion requires annotations on all parameters and on the return type.";
 }

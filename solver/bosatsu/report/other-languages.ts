@@ -2,12 +2,12 @@
  * Returns a hint for a name or operator from another language. It is used only for unknown names, so a
  * program may still define them.
  */
-export function insteadOf(name: string): string | undefined {
-  return signs.get(name) ?? words.get(name);
+export function getForeignNameHint(name: string): string | undefined {
+  return operatorHints.get(name) ?? nameHints.get(name);
 }
 
 /** Returns the type that is meant by a name of other languages, such as `boolean`, or a small `int`. */
-export function typeMeantBy(name: string): string | undefined {
+export function getForeignTypeName(name: string): string | undefined {
   return types.get(name.toLowerCase());
 }
 
@@ -31,44 +31,48 @@ const types: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Builds the hint for an operator: what to write instead, and how to define it. */
-const sign = (written: string, instead: string, fn: string) =>
+const operatorHint = (written: string, instead: string, fn: string) =>
   `Write ${instead}. Or define the operator: \`operator ${written} = ${fn}\`.`;
 
-const compared = (written: string, pattern: string) =>
-  sign(
+const comparisonHint = (written: string, pattern: string) =>
+  operatorHint(
     written,
     `\`cmp_Int(a, b) matches ${pattern}\`, or the same with \`cmp_String\` or \`cmp_Float64\``,
     `(a, b) -> cmp_Int(a, b) matches ${pattern}`,
   );
 
-const rebound = (fn: string) => `Values are immutable. Bind the name again: \`x = x.${fn}(1)\`.`;
+const rebindHint = (fn: string) => `Values are immutable. Bind the name again: \`x = x.${fn}(1)\`.`;
 
-const signs: ReadonlyMap<string, string> = new Map([
+const operatorHints: ReadonlyMap<string, string> = new Map([
   [
     "==",
-    sign("==", "`eq_Int(a, b)`, `eq_String(a, b)` or the `eq_` function of another type", "eq_Int"),
+    operatorHint(
+      "==",
+      "`eq_Int(a, b)`, `eq_String(a, b)` or the `eq_` function of another type",
+      "eq_Int",
+    ),
   ],
   ["!=", "Negate a comparison: `not(eq_Int(a, b))`, or `not(eq_String(a, b))` for strings."],
-  ["<", compared("<", "LT")],
-  [">", compared(">", "GT")],
-  ["<=", compared("<=", "LT | EQ")],
-  [">=", compared(">=", "GT | EQ")],
+  ["<", comparisonHint("<", "LT")],
+  [">", comparisonHint(">", "GT")],
+  ["<=", comparisonHint("<=", "LT | EQ")],
+  [">=", comparisonHint(">=", "GT | EQ")],
   [
     "+",
-    sign(
+    operatorHint(
       "+",
       `\`add(a, b)\` (\`addf(a, b)\` for \`Float64\`, \`"\${a}\${b}"\` for strings)`,
       "add",
     ),
   ],
-  ["-", sign("-", "`sub(a, b)` (`subf(a, b)` for `Float64`)", "sub")],
-  ["*", sign("*", "`mul(a, b)` (`mulf(a, b)` for `Float64`)", "mul")],
-  ["/", sign("/", "`div(a, b)`, which rounds down (`divf(a, b)` for `Float64`)", "div")],
-  ["%", sign("%", "`mod_Int(a, b)`", "mod_Int")],
+  ["-", operatorHint("-", "`sub(a, b)` (`subf(a, b)` for `Float64`)", "sub")],
+  ["*", operatorHint("*", "`mul(a, b)` (`mulf(a, b)` for `Float64`)", "mul")],
+  ["/", operatorHint("/", "`div(a, b)`, which rounds down (`divf(a, b)` for `Float64`)", "div")],
+  ["%", operatorHint("%", "`mod_Int(a, b)`", "mod_Int")],
   ["//", "For integer division, use `div(a, b)`. A comment starts with `#` on its own line."],
   ["=>", "Write a function as `x -> value`."],
-  ["+=", rebound("add")],
-  ["-=", rebound("sub")],
+  ["+=", rebindHint("add")],
+  ["-=", rebindHint("sub")],
   ["&&", "Write `and(a, b)`, which is an ordinary function."],
   ["||", "Write `or(a, b)`, which is an ordinary function."],
   [
@@ -77,54 +81,54 @@ const signs: ReadonlyMap<string, string> = new Map([
   ],
 ]);
 
-const nothing = "There is no null: use an `Option`, with `None` and `Some(value)`.";
-const printed =
+const nullHint = "There is no null: use an `Option`, with `None` and `Some(value)`.";
+const printHint =
   "A program prints through a `Prog`: `from Bosatsu/IO/Std import println`. To see a value, run `yichus eval`.";
-const raised =
+const throwHint =
   "Bosatsu has no exceptions. Return an `Option` or your own enum. In a `Prog`, use `raise_error`.";
-const measured = "Use `length_List(xs)` for a list, or `length_String(s)` for a string.";
+const lengthHint = "Use `length_List(xs)` for a list, or `length_String(s)` for a string.";
 
-const mapped =
+const mapHint =
   "`xs.map_List(f)` or `[f(x) for x in xs]` maps a list; for an `Option`, use `match`.";
-const folded = "Use `foldl_List`. For example, `xs.foldl_List(0, add)` sums a list.";
-const longer = "Append an item with `[*xs, x]`.";
-const spelled = `Convert an integer with \`int_to_String(n)\`. Interpolate a string with \`\${...}\`.`;
-const chosen = "Compare the two: `a if cmp_Int(a, b) matches GT else b`.";
-const opened = "Use `match` to handle `Some(x)` and `None`.";
+const foldHint = "Use `foldl_List`. For example, `xs.foldl_List(0, add)` sums a list.";
+const appendHint = "Append an item with `[*xs, x]`.";
+const toStringHint = `Convert an integer with \`int_to_String(n)\`. Interpolate a string with \`\${...}\`.`;
+const minMaxHint = "Compare the two: `a if cmp_Int(a, b) matches GT else b`.";
+const unwrapHint = "Use `match` to handle `Some(x)` and `None`.";
 
-const words: ReadonlyMap<string, string> = new Map([
-  ["null", nothing],
-  ["nil", nothing],
-  ["none", nothing],
-  ["undefined", nothing],
-  ["print", printed],
-  ["println", printed],
-  ["throw", raised],
-  ["raise", raised],
-  ["len", measured],
-  ["length", measured],
-  ["size", measured],
-  ["str", spelled],
-  ["toString", spelled],
-  ["to_string", spelled],
-  ["show", spelled],
-  ["map", mapped],
+const nameHints: ReadonlyMap<string, string> = new Map([
+  ["null", nullHint],
+  ["nil", nullHint],
+  ["none", nullHint],
+  ["undefined", nullHint],
+  ["print", printHint],
+  ["println", printHint],
+  ["throw", throwHint],
+  ["raise", throwHint],
+  ["len", lengthHint],
+  ["length", lengthHint],
+  ["size", lengthHint],
+  ["str", toStringHint],
+  ["toString", toStringHint],
+  ["to_string", toStringHint],
+  ["show", toStringHint],
+  ["map", mapHint],
   ["filter", "`[x for x in xs if keeps(x)]` filters a list."],
-  ["sum", folded],
-  ["fold", folded],
-  ["foldl", folded],
-  ["reduce", folded],
-  ["append", longer],
-  ["push", longer],
-  ["max", chosen],
-  ["min", chosen],
+  ["sum", foldHint],
+  ["fold", foldHint],
+  ["foldl", foldHint],
+  ["reduce", foldHint],
+  ["append", appendHint],
+  ["push", appendHint],
+  ["max", minMaxHint],
+  ["min", minMaxHint],
   [
     "split",
     '`partition_String(s, ",")` splits a string at the first comma and returns an `Option` of both parts.',
   ],
   ["join", "`concat_String(strings)` joins a list of strings."],
-  ["unwrap", opened],
-  ["getOrElse", opened],
+  ["unwrap", unwrapHint],
+  ["getOrElse", unwrapHint],
   [
     "assert",
     'A test is a value, such as `Assertion(condition, "description")`. Run it with `yichus test`.',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { displayWidth } from "./display-width.ts";
-import { snippet } from "./snippet.ts";
+import { formatSnippet } from "./snippet.ts";
 
 describe("snippet", () => {
   // The marked part stands between [ and ].
@@ -23,13 +23,13 @@ describe("snippet", () => {
       const start = marked.indexOf("[");
       const end = marked.indexOf("]") - 1;
       const text = marked.replace("[", "").replace("]", "");
-      expect(snippet(text, { start, end })).toEqual([source, carets]);
+      expect(formatSnippet(text, { start, end })).toEqual([source, carets]);
     });
   }
 
-  test("the bar stands under the bar for line numbers of any length", () => {
+  test("the gutter stays aligned for line numbers of any length", () => {
     const text = `${"\n".repeat(99)}abc`;
-    expect(snippet(text, { start: 100, end: 101 })).toEqual(["100 | abc", "    |  ^"]);
+    expect(formatSnippet(text, { start: 100, end: 101 })).toEqual(["100 | abc", "    |  ^"]);
   });
 });
 
@@ -47,17 +47,17 @@ describe("display width", () => {
     ["", 0],
   ] as const;
   for (const [text, width] of rows) {
-    test(`${text} takes ${width}`, () => expect(displayWidth(text)).toBe(width));
+    test(`${text} is ${width} columns wide`, () => expect(displayWidth(text)).toBe(width));
   }
 });
 
-test("of a long line a part is shown, and nothing in it turns the line around", () => {
-  const [shown = "", carets = ""] = snippet(`${"a".repeat(1e6)}b${"c".repeat(1e6)}`, {
+test("a long line is truncated, and bidirectional control characters are replaced", () => {
+  const [rendered = "", carets = ""] = formatSnippet(`${"a".repeat(1e6)}b${"c".repeat(1e6)}`, {
     start: 1e6,
     end: 1e6 + 1,
   });
-  expect(shown).toMatch(/^1 \| … a+bc+ …$/);
-  expect(shown.length).toBeLessThan(900);
-  expect(shown.charAt(carets.indexOf("^"))).toBe("b");
-  expect(snippet("x\u202ey\u2066", { start: 0, end: 1 })[0]).toBe("1 | x\ufffdy\ufffd");
+  expect(rendered).toMatch(/^1 \| … a+bc+ …$/);
+  expect(rendered.length).toBeLessThan(900);
+  expect(rendered.charAt(carets.indexOf("^"))).toBe("b");
+  expect(formatSnippet("x\u202ey\u2066", { start: 0, end: 1 })[0]).toBe("1 | x\ufffdy\ufffd");
 });

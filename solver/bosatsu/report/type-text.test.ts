@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { writtenTypes } from "../check/types/typed.testing.ts";
+import { parseTypes } from "../check/types/typed.testing.ts";
 import type { Type } from "../tree/type.ts";
 import { applyType, constant, functionType, star, tupleType } from "../tree/type.ts";
-import { typeSpeller, typeText } from "./type-text.ts";
+import { createTypeFormatter, formatType } from "./type-text.ts";
 
 const declarations = "struct Fix[f](step: f[Fix[f]])";
 
-describe("a type is written as one would write it", () => {
+describe("types are formatted in source syntax", () => {
   const rows: readonly string[] = [
     "Int",
     "()",
@@ -37,12 +37,12 @@ describe("a type is written as one would write it", () => {
     "Fix[Fn1[Int]]",
   ];
   test.each(rows)("%s", (text) => {
-    const [type] = writtenTypes(declarations, [text]);
-    expect(type && typeText(type)).toBe(text);
+    const [type] = parseTypes(declarations, [text]);
+    expect(type && formatType(type)).toBe(text);
   });
 });
 
-describe("names in a message are clear", () => {
+describe("type names within one message are unambiguous", () => {
   const skolem = (name: string, id: number): Type => ({
     tag: "skolem",
     name,
@@ -86,6 +86,6 @@ describe("names in a message are clear", () => {
     ],
   ];
   test.each(rows)("%s", (_, types, texts) => {
-    expect(types.map(typeSpeller(types))).toEqual(texts);
+    expect(types.map(createTypeFormatter(types))).toEqual(texts);
   });
 });

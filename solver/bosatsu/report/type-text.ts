@@ -1,25 +1,25 @@
-import { availableName, plainName, tidyType } from "../tree/tidy-type.ts";
+import { availableName, stripRenameSuffix, tidyType } from "../tree/tidy-type.ts";
 import type { BoundVariable, Type } from "../tree/type.ts";
 import { asFunction, predef, unapply } from "../tree/type.ts";
-import { type Leaf, leavesOf } from "../tree/type-leaves.ts";
-import { kindText } from "./kind-text.ts";
+import { collectLeaves, type TypeLeaf } from "../tree/type-leaves.ts";
+import { formatKind } from "./kind-text.ts";
 
 /** Formats a type as source text, with `_` for unknown parts. */
-export function typeText(type: Type): string {
-  return typeSpeller([type])(type);
+export function formatType(type: Type): string {
+  return createTypeFormatter([type])(type);
 }
 
 /**
  * Writes types that appear in one message: the same variable has the same name in all of them, and
  * different ones have different names; a type's package is named where its name alone is not enough.
  */
-export function typeSpeller(types: readonly Type[]): (type: Type) => string {
-  const names = namesFor(types.flatMap(leavesOf));
+export function createTypeFormatter(types: readonly Type[]): (type: Type) => string {
+  const names = assignNames(types.flatMap(collectLeaves));
   const taken = new Set(names.values());
-  return (type) => spell(names, tidyType(type, taken));
+  return (type) => formatWithNames(names, tidyType(type, taken));
 }
 
-function keyOf(type: Leaf): string {
+function getLeafKey(type: TypeLeaf): string {
   switch (type.tag) {
     case "constant":
       return `${type.package}::${type.name}`;
@@ -32,21 +32,21 @@ function keyOf(type: Leaf): string {
   }
 }
 
-function namesFor(leaves: readonly Leaf[]): ReadonlyMap<string, string> {
-  const distinct = [...new Map(leaves.map((leaf) => [keyOf(leaf), leaf])).values()];
+function assignNames(leaves: readonly TypeLeaf[]): ReadonlyMap<string, string> {
+  const distinct = [...new Map(leaves.map((leaf) => [getLeafKey(leaf), leaf])).values()];
   const names = new Map<string, string>();
   const taken = new Set<string>();
   const unknown = distinct.filter(({ tag }) => tag === "meta");
   for (const leaf of distinct) {
     if (leaf.tag === "constant") {
       const twins = distinct.filter((it) => it.tag === "constant" && it.name === leaf.name);
-      names.set(keyOf(leaf), twins.length > 1 ? keyOf(leaf) : leaf.name);
+      names.set(getLeafKey(leaf), twins.length > 1 ? getLeafKey(leaf) : leaf.name);
     } else if (leaf.tag !== "meta") {
-      const name = availableName(plainName(leaf.name), taken);
-      names.set(keyOf(leaf), name);
+      const name = availableName(stripRenameSuffix(leaf.name), taken);
+      names.set(getLeafKey(leaf), name);
       taken.add(name);
     } else {
-      names.set(keyOf(leaf), unknown.length > 1 ? `_${unknown.indexOf(leaf) + 1}` : "_");
+      names.set(getLeafKey(leaf), unknown.length > 1 ? `_${unknown.indexOf(leaf) + 1}` : "_");
     }
   }
   return names;
@@ -54,13 +54,14 @@ function namesFor(leaves: readonly Leaf[]): ReadonlyMap<string, string> {
 
 type Names = ReadonlyMap<string, string>;
 
-function spell(names: Names, type: Type): string {
+function formatWithNames(names: Names, type: Type): string {
   const fn = asFunction(type);
-  if (fn !== undefined) return `${paramsText(names, fn.params)} -> ${spell(names, fn.result)}`;
+  if (fn !== undefined)
+    return `${paramsText(names, fn.params)} -> ${formatWithNames(names, fn.result)}`;
   switch (type.tag) {
     case "forall":
     case "exists":
-      return `${type.tag} ${type.vars.map(boundText).join(", ")}. ${spell(names, type.body)}`;
+      return `${type.tag} ${type.vars.map(boundText).join(", ")}. ${formatWithNames(names, type.body)}`;
     case "apply":
       return appliedText(names, type);
     case "constant":
@@ -73,23 +74,23 @@ function spell(names: Names, type: Type): string {
 }
 
 /** A bound variable has its own name; it was made different from the free ones. */
-function leafText(names: Names, type: Leaf): string {
-  return names.get(keyOf(type)) ?? (type.tag === "variable" ? type.name : "_");
+function leafText(names: Names, type: TypeLeaf): string {
+  return names.get(getLeafKey(type)) ?? (type.tag === "variable" ? type.name : "_");
 }
 
 function boundText({ name, kind }: BoundVariable): string {
-  return kind.tag === "star" ? name : `${name}: ${kindText(kind)}`;
+  return kind.tag === "star" ? name : `${name}: ${formatKind(kind)}`;
 }
 
 function paramsText(names: Names, params: readonly Type[]): string {
   const [only] = params;
   if (only !== undefined && params.length === 1) return paramText(names, only);
-  return `(${params.map((param) => spell(names, param)).join(", ")})`;
+  return `(${params.map((param) => formatWithNames(names, param)).join(", ")})`;
 }
 
 /** A single parameter needs parentheses when its text would read as something else before `->`. */
 function paramText(names: Names, param: Type): string {
-  const text = spell(names, param);
+  const text = formatWithNames(names, param);
   const isTuple = param.tag === "apply" && tupleItems(param) !== undefined;
   const isArrow = asFunction(param) !== undefined;
   const isQuantified = param.tag === "forall" || param.tag === "exists";
@@ -99,11 +100,11 @@ function paramText(names: Names, param: Type): string {
 function appliedText(names: Names, type: Type): string {
   const items = tupleItems(type);
   if (items !== undefined) {
-    const inner = items.map((item) => spell(names, item)).join(", ");
+    const inner = items.map((item) => formatWithNames(names, item)).join(", ");
     return items.length === 1 ? `(${inner},)` : `(${inner})`;
   }
   const { head, args } = unapply(type);
-  return `${spell(names, head)}[${args.map((argument) => spell(names, argument)).join(", ")}]`;
+  return `${formatWithNames(names, head)}[${args.map((argument) => formatWithNames(names, argument)).join(", ")}]`;
 }
 
 function tupleItems(type: Type): readonly Type[] | undefined {

@@ -1,7 +1,7 @@
 import type { Expr } from "../tree/core.ts";
 import type { Pattern, TypeRef } from "../tree/syntax.ts";
 import type { Type } from "../tree/type.ts";
-import type { Scope } from "./scope.ts";
+import type { ResolverScope } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 
 /** A written type, resolved. */
@@ -9,7 +9,7 @@ type Annotation = { readonly ref: TypeRef; readonly type: Type };
 
 /** Splits `pattern: Type` into the pattern and the resolved type. */
 export function takeAnnotation(
-  scope: Scope,
+  scope: ResolverScope,
   pattern: Pattern,
 ): { readonly bare: Pattern; readonly annotation: Annotation | undefined } {
   if (pattern.tag !== "annotated") return { bare: pattern, annotation: undefined };

@@ -2,11 +2,11 @@ import type { Binding, CorePattern, Expr } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import type { BlockStatement } from "../tree/syntax.ts";
 import { annotated, takeAnnotation } from "./annotation.ts";
-import type { Context, ExpressionOf } from "./context.ts";
+import type { ExpressionOf, ResolveContext } from "./context.ts";
 import { span } from "./context.ts";
 import { resolveDefinition } from "./definition.ts";
 import type { BoundParameter } from "./lambda.ts";
-import { bindParameters, lambdaOf, matchOne } from "./lambda.ts";
+import { bindParameters, buildLambda, matchOne } from "./lambda.ts";
 import { resolvePattern } from "./pattern.ts";
 import { bind, freshLocal, scoped } from "./scope.ts";
 
@@ -28,14 +28,14 @@ type Step =
     };
 
 /** Resolves the statements of a block, in loops, so that a long block needs no deep stack. */
-export function resolveBlock(context: Context, block: ExpressionOf<"block">): Expr {
+export function resolveBlock(context: ResolveContext, block: ExpressionOf<"block">): Expr {
   return scoped(context.scope, () => {
     const steps = block.statements.map((statement) => resolveStatement(context, statement));
-    return joined(steps, context.expression(block.result), block.region);
+    return joinSteps(steps, context.expression(block.result), block.region);
   });
 }
 
-function resolveStatement(context: Context, statement: BlockStatement): Step {
+function resolveStatement(context: ResolveContext, statement: BlockStatement): Step {
   switch (statement.tag) {
     case "binding":
       return bindingStep(context, statement);
@@ -52,7 +52,7 @@ type StatementOf<Tag extends BlockStatement["tag"]> = Extract<
 >;
 
 /** The value is resolved first: a binding never sees itself. */
-function bindingStep(context: Context, statement: StatementOf<"binding">): Step {
+function bindingStep(context: ResolveContext, statement: StatementOf<"binding">): Step {
   const { scope } = context;
   const { region } = statement;
   const resolved = context.expression(statement.value);
@@ -74,7 +74,7 @@ function bindingStep(context: Context, statement: StatementOf<"binding">): Step 
  * Desugars `p <- e`. The rest of the block becomes the last argument of `e`, or the only one if `e` is
  * not a call.
  */
-function leftApplyStep(context: Context, statement: StatementOf<"left-apply">): Step {
+function leftApplyStep(context: ResolveContext, statement: StatementOf<"left-apply">): Step {
   const { pattern, value, region } = statement;
   const resolved = context.expression(value);
   const appends = value.tag === "apply" && value.style !== "operator";
@@ -82,7 +82,7 @@ function leftApplyStep(context: Context, statement: StatementOf<"left-apply">): 
   return { tag: "left-apply", value: resolved, appends, params, region };
 }
 
-function defStep(context: Context, { def }: StatementOf<"def">): Step {
+function defStep(context: ResolveContext, { def }: StatementOf<"def">): Step {
   const { scope } = context;
   const { region } = def;
   const local = freshLocal(scope, def.name.text, def.name.region);
@@ -92,7 +92,7 @@ function defStep(context: Context, { def }: StatementOf<"def">): Step {
   return { tag: "binding", binding: { local, value, recursive, def: true, region }, region };
 }
 
-function joined(steps: readonly Step[], result: Expr, region: Region): Expr {
+function joinSteps(steps: readonly Step[], result: Expr, region: Region): Expr {
   let body = result;
   let bindings: Binding[] = [];
   const close = (): Expr => {
@@ -118,7 +118,10 @@ function surround(
   if (step.tag === "match") {
     return matchOne(value, step.pattern, rest, { origin: "bind", region });
   }
-  const continuation = lambdaOf(step.params, rest, { region: span(region, block), origin: "bind" });
+  const continuation = buildLambda(step.params, rest, {
+    region: span(region, block),
+    origin: "bind",
+  });
   if (step.appends && value.tag === "apply") {
     return { ...value, args: [...value.args, continuation] };
   }

@@ -2,7 +2,7 @@ import type { Binding, Expr, Local } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import type { InterpolationPart, Pattern } from "../tree/syntax.ts";
 import { conditional } from "./condition.ts";
-import type { Context, ExpressionOf } from "./context.ts";
+import type { ExpressionOf, ResolveContext } from "./context.ts";
 import { span } from "./context.ts";
 import { lambda, localExpr } from "./lambda.ts";
 import { predefValue } from "./lookup.ts";
@@ -12,16 +12,20 @@ import { freshLocal } from "./scope.ts";
 
 /** Desugars `"a${x}$.{c}"` to `concat_String`. */
 export function resolveInterpolation(
-  context: Context,
+  context: ResolveContext,
   { parts, region }: ExpressionOf<"interpolation">,
 ): Expr {
   const items = parts.map(
-    (part) => ({ tag: "item", value: textOf(context, part, region) }) as const,
+    (part) => ({ tag: "item", value: resolveInterpolationPart(context, part, region) }) as const,
   );
   return call("concat_String", [{ tag: "list", items, region }], region);
 }
 
-function textOf(context: Context, part: InterpolationPart, region: Region): Expr {
+function resolveInterpolationPart(
+  context: ResolveContext,
+  part: InterpolationPart,
+  region: Region,
+): Expr {
   if (part.tag === "text") {
     return { tag: "literal", literal: { tag: "string", value: part.text }, region };
   }
@@ -29,20 +33,23 @@ function textOf(context: Context, part: InterpolationPart, region: Region): Expr
   return part.tag === "string" ? value : call("char_to_String", [value], value.region);
 }
 
-export function resolveList(context: Context, { items, region }: ExpressionOf<"list">): Expr {
+export function resolveList(
+  context: ResolveContext,
+  { items, region }: ExpressionOf<"list">,
+): Expr {
   const resolved = items.map(({ tag, value }) => ({ tag, value: context.expression(value) }));
   return { tag: "list", items: resolved, region };
 }
 
 /** Desugars to `map_List` where each element yields one item, else `flat_map_List`. */
 export function resolveListComprehension(
-  context: Context,
+  context: ResolveContext,
   expression: ExpressionOf<"list-comprehension">,
 ): Expr {
   const { splice, pattern, condition, region } = expression;
   const source = context.expression(expression.source);
   const element = (): Expr => context.expression(expression.element);
-  const items = (): Expr => (splice ? element() : listOf(element()));
+  const items = (): Expr => (splice ? element() : singletonList(element()));
   const single = !splice && condition === undefined;
   const from = { region: span(pattern.region, region), origin: "for" } as const;
   const fn = lambda(context, [pattern], from, () =>
@@ -52,7 +59,7 @@ export function resolveListComprehension(
 }
 
 function filtered(
-  context: Context,
+  context: ResolveContext,
   { condition }: ExpressionOf<"list-comprehension" | "dict-comprehension">,
   whenTrue: () => Expr,
   whenFalse: () => Expr,
@@ -65,7 +72,10 @@ function filtered(
  * Adds the entries from the last to the first, so that the first of two equal keys wins. A block of
  * bindings, since nested calls would be as deep as the dict is long.
  */
-export function resolveDict(context: Context, { entries, region }: ExpressionOf<"dict">): Expr {
+export function resolveDict(
+  context: ResolveContext,
+  { entries, region }: ExpressionOf<"dict">,
+): Expr {
   const resolved = entries.map(({ key, value }) => ({
     key: context.expression(key),
     value: context.expression(value),
@@ -82,7 +92,7 @@ export function resolveDict(context: Context, { entries, region }: ExpressionOf<
 
 /** Desugars to a left fold, so that the last of two equal keys wins. */
 export function resolveDictComprehension(
-  context: Context,
+  context: ResolveContext,
   expression: ExpressionOf<"dict-comprehension">,
 ): Expr {
   const { region, pattern } = expression;
@@ -99,7 +109,7 @@ export function resolveDictComprehension(
 }
 
 /** Builds `(dict, item) -> body`, where the item's pattern is matched inside. */
-function foldStep(context: Context, dict: Local, pattern: Pattern, body: () => Expr): Expr {
+function foldStep(context: ResolveContext, dict: Local, pattern: Pattern, body: () => Expr): Expr {
   const from = { region: span(pattern.region, dict.region), origin: "for" } as const;
   const item = lambda(context, [pattern], from, body);
   if (item.tag !== "lambda") throw new Error(`a lambda became ${item.tag}`);
@@ -110,7 +120,7 @@ function emptyDict(region: Region): Expr {
   return call("empty_Dict", [predefValue("string_Order", region)], region);
 }
 
-function listOf(value: Expr): Expr {
+function singletonList(value: Expr): Expr {
   return { tag: "list", items: [{ tag: "item", value }], region: value.region };
 }
 

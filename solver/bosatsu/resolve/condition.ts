@@ -1,7 +1,7 @@
 import type { CoreBranch, CorePattern, Expr, Guard } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import type { Expression } from "../tree/syntax.ts";
-import type { Context, ExpressionOf } from "./context.ts";
+import type { ExpressionOf, ResolveContext } from "./context.ts";
 import { span } from "./context.ts";
 import { predefConstructor, predefRef } from "./lookup.ts";
 import { resolvePattern } from "./pattern.ts";
@@ -18,7 +18,7 @@ type Outcomes = { readonly whenTrue: () => Expr; readonly whenFalse: () => Expr 
  * itself.
  */
 export function conditional(
-  context: Context,
+  context: ResolveContext,
   condition: Expression,
   region: Region,
   { whenTrue, whenFalse }: Outcomes,
@@ -31,7 +31,7 @@ export function conditional(
 type UpToElse = (whenFalse: Expr) => Expr;
 
 function upToElse(
-  context: Context,
+  context: ResolveContext,
   condition: Expression,
   region: Region,
   whenTrue: () => Expr,
@@ -61,7 +61,7 @@ function boolBranch(name: "True" | "False", body: Expr, scrutinee: Expr): CoreBr
   return { pattern, guard: undefined, body, patternRegion: region, region: body.region };
 }
 
-export function resolveIf(context: Context, expression: ExpressionOf<"if">): Expr {
+export function resolveIf(context: ResolveContext, expression: ExpressionOf<"if">): Expr {
   const branches = expression.branches.map(({ condition, body }, index) =>
     upToElse(context, condition, regionFrom(expression, index), () => context.expression(body)),
   );
@@ -76,7 +76,7 @@ function regionFrom({ branches, region }: ExpressionOf<"if">, index: number): Re
 }
 
 /** Resolves a bare `e matches p [if g]`: True or False. */
-export function resolveMatches(context: Context, expression: ExpressionOf<"matches">): Expr {
+export function resolveMatches(context: ResolveContext, expression: ExpressionOf<"matches">): Expr {
   const { scope } = context;
   const { pattern, guard, region } = expression;
   const names = [...patternNames(pattern)];
@@ -91,7 +91,10 @@ export function resolveMatches(context: Context, expression: ExpressionOf<"match
   return complete(predefConstructor("False", region));
 }
 
-function reportAlwaysTrue({ scope }: Context, { pattern, region }: ExpressionOf<"matches">): void {
+function reportAlwaysTrue(
+  { scope }: ResolveContext,
+  { pattern, region }: ExpressionOf<"matches">,
+): void {
   const name = pattern.tag === "name" ? pattern.name : undefined;
   report(scope, region, { code: "MatchesPatternAlwaysTrue", name });
 }
@@ -100,7 +103,10 @@ function reportAlwaysTrue({ scope }: Context, { pattern, region }: ExpressionOf<
  * A guarded `matches` inside the guard of another needs parentheses, or one could not see where
  * which guard ends. Parentheses leave no node, but the outer one then ends behind the inner one.
  */
-function reportNestedGuard({ scope }: Context, { guard, region }: ExpressionOf<"matches">): void {
+function reportNestedGuard(
+  { scope }: ResolveContext,
+  { guard, region }: ExpressionOf<"matches">,
+): void {
   let last = guard;
   while (last?.tag === "apply" && last.style === "operator") last = last.args.at(-1);
   if (last?.tag !== "matches" || last.guard === undefined) return;
@@ -109,7 +115,7 @@ function reportNestedGuard({ scope }: Context, { guard, region }: ExpressionOf<"
 }
 
 function matchUpToElse(
-  context: Context,
+  context: ResolveContext,
   condition: ExpressionOf<"matches">,
   { origin, region }: { readonly origin: "matches" | "if-matches"; readonly region: Region },
   whenTrue: () => Expr,
@@ -131,7 +137,7 @@ function matchUpToElse(
   };
 }
 
-export function resolveMatch(context: Context, expression: ExpressionOf<"match">): Expr {
+export function resolveMatch(context: ResolveContext, expression: ExpressionOf<"match">): Expr {
   const { scope } = context;
   const { kind, branches, region } = expression;
   const scrutinee = context.expression(expression.scrutinee);
@@ -147,7 +153,7 @@ export function resolveMatch(context: Context, expression: ExpressionOf<"match">
 }
 
 /** A whole `e matches p [if g]` binds the names of `p` for `g` and for the branch. */
-function resolveGuard(context: Context, guard: Expression): Guard {
+function resolveGuard(context: ResolveContext, guard: Expression): Guard {
   if (guard.tag !== "matches") return { tag: "condition", condition: context.expression(guard) };
   const value = context.expression(guard.value);
   reportNestedGuard(context, guard);

@@ -1,8 +1,8 @@
 import type { ConstructorDeclaration, CorePattern } from "../tree/core.ts";
 import type { Pattern, PatternArguments } from "../tree/syntax.ts";
 import { constructorNamed } from "./lookup.ts";
-import { nearNames } from "./near-names.ts";
-import type { Scope } from "./scope.ts";
+import { findSimilarNames } from "./near-names.ts";
+import type { ResolverScope } from "./scope.ts";
 import { report } from "./scope.ts";
 
 type ConstructorPattern = Extract<Pattern, { readonly tag: "constructor" }>;
@@ -14,7 +14,7 @@ type Record = Extract<PatternArguments, { readonly style: "record" }>;
  * wildcard.
  */
 export function resolveConstructorPattern(
-  scope: Scope,
+  scope: ResolverScope,
   pattern: ConstructorPattern,
   inside: (pattern: Pattern) => CorePattern,
 ): CorePattern {
@@ -38,7 +38,7 @@ function argumentPatterns(args: PatternArguments): readonly Pattern[] {
 }
 
 type Subject = {
-  readonly scope: Scope;
+  readonly scope: ResolverScope;
   readonly pattern: ConstructorPattern;
   readonly variant: ConstructorDeclaration;
 };
@@ -54,9 +54,9 @@ function positional(
     const problem = { constructor: variant.name, expected, actual } as const;
     report(scope, pattern.region, { code: "InvalidArgCount", ...problem });
   }
-  const given = args.items.map(inside);
+  const supplied = args.items.map(inside);
   const { region } = pattern;
-  return variant.fields.map((_, index) => given[index] ?? { tag: "wildcard", region });
+  return variant.fields.map((_, index) => supplied[index] ?? { tag: "wildcard", region });
 }
 
 function byField(
@@ -64,24 +64,24 @@ function byField(
   args: Record,
   inside: (pattern: Pattern) => CorePattern,
 ): readonly CorePattern[] {
-  const given = new Map<string, CorePattern>();
+  const supplied = new Map<string, CorePattern>();
   const names = variant.fields.map(({ name }) => name);
   for (const { name, pattern: part } of args.fields) {
     const subject = { constructor: variant.name, field: name.text };
     if (!names.includes(name.text)) {
-      const suggestions = nearNames(name.text, names);
+      const suggestions = findSimilarNames(name.text, names);
       report(scope, name.region, { code: "UnexpectedField", ...subject, suggestions });
-    } else if (given.has(name.text)) {
+    } else if (supplied.has(name.text)) {
       report(scope, name.region, { code: "PatternDuplicateField", ...subject });
     }
-    given.set(name.text, inside(part));
+    supplied.set(name.text, inside(part));
   }
-  const missing = names.filter((name) => !given.has(name));
+  const missing = names.filter((name) => !supplied.has(name));
   const misspelt = args.fields.some(({ name }) => !names.includes(name.text));
   if (missing.length > 0 && !args.rest && !misspelt) {
     const subject = { constructor: variant.name, fields: missing, in: "pattern" } as const;
     report(scope, pattern.region, { code: "MissingArg", ...subject });
   }
   const { region } = pattern;
-  return names.map((name) => given.get(name) ?? { tag: "wildcard", region });
+  return names.map((name) => supplied.get(name) ?? { tag: "wildcard", region });
 }

@@ -1,11 +1,11 @@
 import type { Expr } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import type { Expression } from "../tree/syntax.ts";
-import type { Scope } from "./scope.ts";
+import type { ResolverScope } from "./scope.ts";
 
 /** The context of desugaring: the scope, and the function that resolves subexpressions. */
-export type Context = {
-  readonly scope: Scope;
+export type ResolveContext = {
+  readonly scope: ResolverScope;
   readonly expression: (expression: Expression) => Expr;
 };
 

@@ -2,15 +2,15 @@ import type { Expr } from "../tree/core.ts";
 import type { Def } from "../tree/syntax.ts";
 import type { BoundVariable } from "../tree/type.ts";
 import { annotated } from "./annotation.ts";
-import type { Context } from "./context.ts";
-import { bindParameters, lambdaOf } from "./lambda.ts";
-import type { Scope, VariableFrame } from "./scope.ts";
+import type { ResolveContext } from "./context.ts";
+import { bindParameters, buildLambda } from "./lambda.ts";
+import type { ResolverScope, VariableFrame } from "./scope.ts";
 import { report, scoped } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 import { boundVariables, declareVariables, popFrame, pushFrame } from "./type-variables.ts";
 
 /** Desugars a def to a lambda. Its name must be in scope already. */
-export function resolveDefinition(context: Context, def: Def): Expr {
+export function resolveDefinition(context: ResolveContext, def: Def): Expr {
   const { scope } = context;
   const frame = pushFrame(scope, def.typeParameters === undefined);
   const repeated = declareVariables(scope, frame, def.typeParameters ?? []);
@@ -21,24 +21,24 @@ export function resolveDefinition(context: Context, def: Def): Expr {
 }
 
 /** Builds one lambda for each parameter group. */
-function curried(context: Context, def: Def): Expr {
+function curried(context: ResolveContext, def: Def): Expr {
   const { scope } = context;
   const groups = def.groups.map((group) => bindParameters(scope, group, def.region));
   const annotation = def.result && { ref: def.result, type: resolveType(scope, def.result) };
   startBody(scope);
   const typed = annotated(context.expression(def.body), annotation);
   const from = { region: def.region, origin: "parameter" } as const;
-  return groups.reduceRight((rest, params) => lambdaOf(params, rest, from), typed);
+  return groups.reduceRight((rest, params) => buildLambda(params, rest, from), typed);
 }
 
 /** Marks the end of a signature. Nested defs do not share type variables that first appear after it. */
-export function startBody(scope: Scope): void {
+export function startBody(scope: ResolverScope): void {
   const owner = scope.frames.findLast(({ open }) => open);
   if (owner !== undefined) owner.part = "body";
 }
 
 export function reportUnusedVariables(
-  scope: Scope,
+  scope: ResolverScope,
   def: Pick<Def, "name" | "region">,
   { variables }: VariableFrame,
   repeated: readonly string[],

@@ -1,7 +1,7 @@
 import type { Region } from "../tree/source.ts";
 import type { Name, PackageSyntax, Statement } from "../tree/syntax.ts";
 import { patternNames } from "./pattern-names.ts";
-import type { Definitions, Scope } from "./scope.ts";
+import type { Definitions, ResolverScope } from "./scope.ts";
 import { report } from "./scope.ts";
 
 type Defined = { readonly name: string; readonly region: Region };
@@ -10,7 +10,7 @@ type Defined = { readonly name: string; readonly region: Region };
  * Collects the positions of all names that a package defines. Of duplicate types and constructors, the
  * first counts.
  */
-export function definitionsOf({ statements }: PackageSyntax): Definitions {
+export function collectDefinitions({ statements }: PackageSyntax): Definitions {
   const values = new Map<string, Region[]>();
   const types = new Map<string, Region>();
   const constructors = new Map<string, Region>();
@@ -31,18 +31,18 @@ function keepFirst(map: Map<string, Region>, name: string, region: Region): void
 }
 
 /** Reports types, constructors, fields and externals that are defined twice. */
-export function reportDuplications(scope: Scope, { statements }: PackageSyntax): void {
+export function reportDuplications(scope: ResolverScope, { statements }: PackageSyntax): void {
   const externals = statements.filter(({ tag }) => tag === "external-value");
-  reportTwice(scope, "type", within(statements, typeNames));
+  reportDuplicate(scope, "type", within(statements, typeNames));
   const first = statements.filter((it) =>
     typeNames(it).every(({ text }) => scope.defined.types.get(text) === it.region),
   );
-  reportTwice(scope, "constructor", within(first, constructorNames));
-  reportTwice(scope, "external", within(externals, valueNames));
+  reportDuplicate(scope, "constructor", within(first, constructorNames));
+  reportDuplicate(scope, "external", within(externals, valueNames));
   for (const statement of statements) {
-    for (const { fields } of variantsOf(statement)) {
+    for (const { fields } of getVariants(statement)) {
       const named = fields.map(({ name, region }) => ({ name: name.text, region }));
-      reportTwice(scope, "field", named);
+      reportDuplicate(scope, "field", named);
     }
   }
   const names = new Set(within(externals, valueNames).map(({ name }) => name));
@@ -64,8 +64,8 @@ function within(
   );
 }
 
-function reportTwice(
-  scope: Scope,
+function reportDuplicate(
+  scope: ResolverScope,
   what: "type" | "constructor" | "external" | "field",
   defined: readonly Defined[],
 ): void {
@@ -104,10 +104,10 @@ function typeNames(statement: Statement): readonly Name[] {
 }
 
 function constructorNames(statement: Statement): readonly Name[] {
-  return variantsOf(statement).map(({ name }) => name);
+  return getVariants(statement).map(({ name }) => name);
 }
 
-function variantsOf(statement: Statement) {
+function getVariants(statement: Statement) {
   if (statement.tag === "struct") return [statement];
   return statement.tag === "enum" ? statement.variants : [];
 }

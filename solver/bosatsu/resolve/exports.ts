@@ -1,12 +1,12 @@
 import type { ResolvedExport, TypeDeclaration } from "../tree/core.ts";
 import type { PackageSyntax } from "../tree/syntax.ts";
-import { nearNames } from "./near-names.ts";
-import type { Scope } from "./scope.ts";
+import { findSimilarNames } from "./near-names.ts";
+import type { ResolverScope } from "./scope.ts";
 import { report } from "./scope.ts";
 
 /** Resolves the export list, which may name only the package's own definitions. */
 export function resolveExports(
-  scope: Scope,
+  scope: ResolverScope,
   { exports }: PackageSyntax,
   types: readonly TypeDeclaration[],
 ): readonly ResolvedExport[] {
@@ -21,7 +21,7 @@ export function resolveExports(
       return [{ tag: "value", name, global: meaning.name, region }];
     }
     const imported = meaning !== undefined;
-    const suggestions = nearNames(name, upper ? names : scope.defined.values.keys());
+    const suggestions = findSimilarNames(name, upper ? names : scope.defined.values.keys());
     report(scope, region, { code: "UnknownExport", name, upper, imported, suggestions });
     return [];
   });

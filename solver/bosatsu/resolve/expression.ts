@@ -9,24 +9,24 @@ import {
   resolveListComprehension,
 } from "./collection.ts";
 import { conditional, resolveIf, resolveMatch, resolveMatches } from "./condition.ts";
-import type { Context, ExpressionOf } from "./context.ts";
+import type { ExpressionOf, ResolveContext } from "./context.ts";
 import { lambda } from "./lambda.ts";
 import { constructorNamed, predefConstructor, resolveName } from "./lookup.ts";
 import { resolveRecord } from "./record.ts";
-import type { Scope } from "./scope.ts";
+import type { ResolverScope } from "./scope.ts";
 import { checkWidth, report } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 
 /** Returns the context that resolves one package's expressions. */
-export function contextOf(scope: Scope): Context {
-  const context: Context = {
+export function createResolveContext(scope: ResolverScope): ResolveContext {
+  const context: ResolveContext = {
     scope,
     expression: (expression) => resolveExpression(context, expression),
   };
   return context;
 }
 
-function resolveExpression(context: Context, expression: Expression): Expr {
+function resolveExpression(context: ResolveContext, expression: Expression): Expr {
   const { scope } = context;
   const { region } = expression;
   switch (expression.tag) {
@@ -64,14 +64,14 @@ function resolveExpression(context: Context, expression: Expression): Expr {
 type Control = ExpressionOf<"if" | "ternary" | "match" | "matches" | "annotated" | "block">;
 
 /** Resolves the forms with a flow of their own, and annotations. */
-function resolveControl(context: Context, expression: Control): Expr {
+function resolveControl(context: ResolveContext, expression: Control): Expr {
   const { region } = expression;
   switch (expression.tag) {
     case "if":
       return resolveIf(context, expression);
     case "ternary":
       return conditional(context, expression.condition, region, {
-        whenTrue: () => thenOf(context, expression),
+        whenTrue: () => resolveThenBranch(context, expression),
         whenFalse: () => context.expression(expression.otherwise),
       });
     case "match":
@@ -91,13 +91,19 @@ function resolveControl(context: Context, expression: Control): Expr {
   }
 }
 
-function thenOf(context: Context, { then, condition }: ExpressionOf<"ternary">): Expr {
+function resolveThenBranch(
+  context: ResolveContext,
+  { then, condition }: ExpressionOf<"ternary">,
+): Expr {
   return then === undefined
     ? predefConstructor("True", condition.region)
     : context.expression(then);
 }
 
-function constructorValue({ scope }: Context, expression: ExpressionOf<"constructor">): Expr {
+function constructorValue(
+  { scope }: ResolveContext,
+  expression: ExpressionOf<"constructor">,
+): Expr {
   const { name, region } = expression;
   const meaning = constructorNamed(scope, name, region);
   const owner = meaning?.variant.package ?? scope.package;
@@ -111,38 +117,38 @@ function constructorValue({ scope }: Context, expression: ExpressionOf<"construc
 type Apply = ExpressionOf<"apply">;
 
 /** Goes down the left side of a chain such as `a.f().g()` and back up without a deep stack. */
-function resolveApply(context: Context, expression: Apply): Expr {
+function resolveApply(context: ResolveContext, expression: Apply): Expr {
   const chain: Apply[] = [];
   let first: Expression = expression;
   while (first.tag === "apply") {
     chain.push(first);
-    first = leftOf(first);
+    first = getLeftmostPart(first);
   }
   return chain.reduceRight<Expr>(
-    (left, apply) => applied(context, apply, left),
+    (left, apply) => buildCall(context, apply, left),
     context.expression(first),
   );
 }
 
 /** Returns the leftmost part of a call: the function, or the operand before `.f` or an operator. */
-function leftOf({ fn, args, style }: Apply): Expression {
+function getLeftmostPart({ fn, args, style }: Apply): Expression {
   const [first] = args;
   return style === "call" || first === undefined ? fn : first;
 }
 
-function applied(context: Context, apply: Apply, left: Expr): Expr {
+function buildCall(context: ResolveContext, apply: Apply, left: Expr): Expr {
   const { fn, args, emptyParens, region } = apply;
   if (fn.tag === "constructor" && emptyParens) {
     report(context.scope, region, { code: "ConstructorEmptyParens", constructor: fn.name });
   }
-  if (leftOf(apply) === fn) {
+  if (getLeftmostPart(apply) === fn) {
     return { tag: "apply", fn: left, args: args.map(context.expression), region };
   }
   const rest = args.slice(1).map(context.expression);
   return { tag: "apply", fn: context.expression(fn), args: [left, ...rest], region };
 }
 
-function resolveTuple(context: Context, expression: ExpressionOf<"tuple">): Expr {
+function resolveTuple(context: ResolveContext, expression: ExpressionOf<"tuple">): Expr {
   const { items, region } = expression;
   if (items.length === 0) return predefConstructor("Unit", region);
   checkWidth(context.scope, "tuple", items.length, region);

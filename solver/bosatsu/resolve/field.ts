@@ -4,9 +4,9 @@ import type { Region } from "../tree/source.ts";
 import type { Expression, Field, TypeParameter } from "../tree/syntax.ts";
 import type { BoundVariable, Type } from "../tree/type.ts";
 import { freeVariables } from "../tree/type-leaves.ts";
-import type { Context } from "./context.ts";
+import type { ResolveContext } from "./context.ts";
 import { quantified } from "./definition.ts";
-import type { Scope, TypeVariable } from "./scope.ts";
+import type { ResolverScope, TypeVariable } from "./scope.ts";
 import { hiddenName, report } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 import { boundVariables, popFrame, pushFrame, usedWithin } from "./type-variables.ts";
@@ -19,7 +19,7 @@ export type FieldOutcome = Omit<FieldDeclaration, "type"> & {
 
 /** Resolves a field of a constructor; `names` are all of its fields, which no default may mention. */
 export function resolveField(
-  context: Context,
+  context: ResolveContext,
   owner: string,
   field: Field,
   names: readonly string[],
@@ -37,9 +37,9 @@ export function resolveField(
   if (field.default === undefined)
     return { name, region, type, default: undefined, made: undefined };
   const typed = { value: field.default, type, typeRegion: field.type.region };
-  const made = defaultValue(context, { owner, field, names }, typed);
-  const ref = { package: scope.package, name: made.name };
-  return { name, region, type, default: ref, made };
+  const defaultDefinition = defaultValue(context, { owner, field, names }, typed);
+  const ref = { package: scope.package, name: defaultDefinition.name };
+  return { name, region, type, default: ref, made: defaultDefinition };
 }
 
 type Owner = {
@@ -52,7 +52,7 @@ type Typed = { readonly value: Expression; readonly type: Type; readonly typeReg
 
 /** Turns a field's default into a hidden top-level value, generic in the field's type variables. */
 function defaultValue(
-  context: Context,
+  context: ResolveContext,
   { owner, field, names }: Owner,
   { value: written, type, typeRegion }: Typed,
 ): TopLevel {
@@ -64,11 +64,11 @@ function defaultValue(
   const frame = pushFrame(scope, true);
   const { result: inner, used } = usedWithin(scope, () => context.expression(written));
   popFrame(scope, frame);
-  blameDefault(scope, field, names, problemsBefore);
+  explainDefaultProblems(scope, field, names, problemsBefore);
   const { broken } = scope;
   scope.broken = brokenBefore;
   const value = { tag: "annotate", value: inner, type, typeRegion, region: inner.region } as const;
-  const vars = variablesOf(scope, type, used);
+  const vars = collectTypeVariables(scope, type, used);
   return {
     tag: "value",
     name: hiddenName(scope, `_default_${owner}_${field.name.text}`),
@@ -81,8 +81,8 @@ function defaultValue(
   };
 }
 
-function variablesOf(
-  scope: Scope,
+function collectTypeVariables(
+  scope: ResolverScope,
   type: Type,
   used: ReadonlySet<TypeVariable>,
 ): readonly BoundVariable[] {
@@ -94,8 +94,8 @@ function variablesOf(
 }
 
 /** Replaces "unknown name" problems in a default by ones that explain what a default may use. */
-function blameDefault(
-  scope: Scope,
+function explainDefaultProblems(
+  scope: ResolverScope,
   field: Field,
   names: readonly string[],
   problemsBefore: number,
@@ -126,6 +126,6 @@ function defaultProblem(field: string, name: string, names: readonly string[]): 
 }
 
 /** Converts a written type parameter. `name` is its name in the core tree. */
-export function declared(param: TypeParameter, name: string): DeclaredParameter {
+export function toDeclaredParameter(param: TypeParameter, name: string): DeclaredParameter {
   return { name, variance: param.variance, kind: param.kind };
 }

@@ -1,11 +1,11 @@
 import type { ResolvedImport, ResolvedPackage } from "../tree/core.ts";
-import { variantsOf } from "../tree/core.ts";
+import { getVariants } from "../tree/core.ts";
 import type { Import, ImportItem, PackageSyntax } from "../tree/syntax.ts";
 import { arityMax, predef } from "../tree/type.ts";
-import type { Interface } from "./interface.ts";
-import { interfaceOf } from "./interface.ts";
-import { nearNames } from "./near-names.ts";
-import type { ImportUse, Scope } from "./scope.ts";
+import type { PackageExports } from "./interface.ts";
+import { getPackageExports } from "./interface.ts";
+import { findSimilarNames } from "./near-names.ts";
+import type { ImportUse, ResolverScope } from "./scope.ts";
 import { report } from "./scope.ts";
 
 type Packages = ReadonlyMap<string, ResolvedPackage>;
@@ -15,7 +15,7 @@ type OpenImport = Omit<ResolvedImport, "used"> & { readonly use: ImportUse };
 
 /** Fills an empty scope: function types, then all of Predef, then the imports, which may hide those. */
 export function openImports(
-  scope: Scope,
+  scope: ResolverScope,
   syntax: PackageSyntax,
   packages: Packages,
 ): readonly OpenImport[] {
@@ -29,25 +29,25 @@ export function openImports(
   return syntax.imports.flatMap((written) => openImport(scope, written, packages, locals));
 }
 
-function openPredef(scope: Scope, packages: Packages): void {
+function openPredef(scope: ResolverScope, packages: Packages): void {
   const resolved = packages.get(predef);
   if (resolved === undefined) throw new Error(`${scope.package} is resolved before ${predef}`);
-  const visible = interfaceOf(resolved);
+  const visible = getPackageExports(resolved);
   const names = new Set([
     ...visible.values.keys(),
     ...visible.types.keys(),
     ...visible.constructors.keys(),
   ]);
   for (const name of names) {
-    bringIn(scope, { package: predef, visible }, { name, local: name }, { used: true });
+    importName(scope, { package: predef, visible }, { name, local: name }, { used: true });
   }
 }
 
-type Origin = { readonly package: string; readonly visible: Interface };
+type Origin = { readonly package: string; readonly visible: PackageExports };
 
 /** Brings in whatever the name stands for: a value, or a type, a constructor or both. */
-function bringIn(
-  scope: Scope,
+function importName(
+  scope: ResolverScope,
   { package: owner, visible }: Origin,
   { name, local }: { readonly name: string; readonly local: string },
   use: ImportUse,
@@ -69,13 +69,17 @@ function bringIn(
 }
 
 function openImport(
-  scope: Scope,
+  scope: ResolverScope,
   { package: owner, items }: Import,
   packages: Packages,
   locals: Set<string>,
 ): readonly OpenImport[] {
   const resolved = packages.get(owner.text);
-  const origin = resolved && { package: owner.text, resolved, visible: interfaceOf(resolved) };
+  const origin = resolved && {
+    package: owner.text,
+    resolved,
+    visible: getPackageExports(resolved),
+  };
   return items.map((item) => {
     const { name, local, upper } = item;
     if (locals.has(local.text)) {
@@ -84,7 +88,7 @@ function openImport(
     locals.add(local.text);
     const use: ImportUse = { used: owner.text === predef };
     const names = { name: name.text, local: local.text };
-    if (origin === undefined || !bringIn(scope, origin, names, use)) {
+    if (origin === undefined || !importName(scope, origin, names, use)) {
       poison(scope, item);
       use.used = true;
       if (origin !== undefined) reportUnknownName(scope, item, origin);
@@ -94,7 +98,7 @@ function openImport(
 }
 
 /** Marks a failed import, so that its uses report no further problems. */
-function poison(scope: Scope, { local, upper }: ImportItem): void {
+function poison(scope: ResolverScope, { local, upper }: ImportItem): void {
   if (upper) {
     scope.types.set(local.text, { tag: "poisoned" });
     scope.constructors.set(local.text, { tag: "poisoned" });
@@ -104,7 +108,7 @@ function poison(scope: Scope, { local, upper }: ImportItem): void {
 }
 
 function reportUnknownName(
-  scope: Scope,
+  scope: ResolverScope,
   { name, upper }: ImportItem,
   { resolved, visible }: Origin & { readonly resolved: ResolvedPackage },
 ): void {
@@ -113,14 +117,14 @@ function reportUnknownName(
     : [...visible.values.keys()];
   const inside = [
     ...resolved.values.map((value) => (value.tag === "value" ? value.written : value.name)),
-    ...resolved.types.flatMap((type) => [type, ...variantsOf(type)].map((it) => it.name)),
+    ...resolved.types.flatMap((type) => [type, ...getVariants(type)].map((it) => it.name)),
   ];
   report(scope, name.region, {
     code: "UnknownImportName",
     package: resolved.name,
     name: name.text,
     hidden: inside.includes(name.text),
-    suggestions: nearNames(name.text, candidates),
+    suggestions: findSimilarNames(name.text, candidates),
     exported: [...new Set(candidates)],
   });
 }

@@ -1,8 +1,8 @@
 import type { ConstructorDeclaration, ResolvedPackage, TypeDeclaration } from "../tree/core.ts";
-import { onceFor } from "../tree/once-for.ts";
+import { memoizeByObject } from "../tree/memoize.ts";
 
 /** A package's exports, by name. */
-export type Interface = {
+export type PackageExports = {
   /** To the unique name of the value. */
   readonly values: ReadonlyMap<string, string>;
   readonly types: ReadonlyMap<string, TypeDeclaration>;
@@ -12,9 +12,9 @@ export type Interface = {
   >;
 };
 
-export const interfaceOf = onceFor(exportsOf);
+export const getPackageExports = memoizeByObject(collectExports);
 
-function exportsOf({ exports, types: declared }: ResolvedPackage): Interface {
+function collectExports({ exports, types: declared }: ResolvedPackage): PackageExports {
   const byName = new Map(declared.map((type) => [type.name, type] as const));
   const values = new Map<string, string>();
   const types = new Map<string, TypeDeclaration>();
@@ -27,14 +27,14 @@ function exportsOf({ exports, types: declared }: ResolvedPackage): Interface {
     const type = byName.get(item.name);
     if (type === undefined) throw new Error(`${item.name} is exported and not declared`);
     types.set(item.name, type);
-    if (item.constructors) constructors.push(...constructorsOf(type));
+    if (item.constructors) constructors.push(...listConstructors(type));
   }
   return { values, types, constructors: new Map(constructors) };
 }
 
 type Visible = { readonly variant: ConstructorDeclaration; readonly type: TypeDeclaration };
 
-export function constructorsOf(type: TypeDeclaration): readonly [string, Visible][] {
+export function listConstructors(type: TypeDeclaration): readonly [string, Visible][] {
   if (type.body.tag !== "data") return [];
   return type.body.constructors.map((variant) => [variant.name, { variant, type }]);
 }

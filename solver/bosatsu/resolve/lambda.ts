@@ -4,16 +4,16 @@ import type { Pattern } from "../tree/syntax.ts";
 import type { Type } from "../tree/type.ts";
 import { arityMax } from "../tree/type.ts";
 import { takeAnnotation } from "./annotation.ts";
-import type { Context } from "./context.ts";
+import type { ResolveContext } from "./context.ts";
 import { evidentType } from "./evident-type.ts";
 import { resolvePattern } from "./pattern.ts";
-import type { Scope } from "./scope.ts";
+import type { ResolverScope } from "./scope.ts";
 import { bind, freshLocal, report, scoped } from "./scope.ts";
 
 type PatternOrigin = Extract<MatchOrigin, "parameter" | "bind" | "for">;
 
 /** Where a function was written, and as what. */
-type From = { readonly region: Region; readonly origin: PatternOrigin };
+type LambdaOrigin = { readonly region: Region; readonly origin: PatternOrigin };
 
 /** A parameter and, when its pattern is more than a name, that pattern to match it with. */
 export type BoundParameter = {
@@ -23,20 +23,20 @@ export type BoundParameter = {
 
 /** Resolves a function of these patterns. `body` is resolved with their names in scope. */
 export function lambda(
-  { scope }: Context,
+  { scope }: ResolveContext,
   patterns: readonly Pattern[],
-  from: From,
+  from: LambdaOrigin,
   body: () => Expr,
 ): Expr {
   return scoped(scope, () => {
     const params = bindParameters(scope, patterns, from.region);
-    return lambdaOf(params, body(), from);
+    return buildLambda(params, body(), from);
   });
 }
 
 /** Puts the names of all patterns into scope, from left to right. */
 export function bindParameters(
-  scope: Scope,
+  scope: ResolverScope,
   patterns: readonly Pattern[],
   region: Region,
 ): readonly BoundParameter[] {
@@ -47,10 +47,10 @@ export function bindParameters(
 }
 
 /** Returns the lambda around a body that was resolved with these parameters in scope. */
-export function lambdaOf(
+export function buildLambda(
   params: readonly BoundParameter[],
   body: Expr,
-  { region, origin }: From,
+  { region, origin }: LambdaOrigin,
 ): Expr {
   const inner = params.reduceRight<Expr>((rest, { parameter, pattern }) => {
     if (pattern === undefined) return rest;
@@ -59,7 +59,7 @@ export function lambdaOf(
   return { tag: "lambda", params: params.map(({ parameter }) => parameter), body: inner, region };
 }
 
-function bindParameter(scope: Scope, pattern: Pattern): BoundParameter {
+function bindParameter(scope: ResolverScope, pattern: Pattern): BoundParameter {
   const { bare, annotation } = takeAnnotation(scope, pattern);
   if (bare.tag !== "name") return patternParameter(scope, bare, annotation?.type);
   const local = freshLocal(scope, bare.name, bare.region);
@@ -69,7 +69,7 @@ function bindParameter(scope: Scope, pattern: Pattern): BoundParameter {
 
 /** `p as x` is the parameter `x` and a match of it with `p`; other patterns get a made-up name. */
 function patternParameter(
-  scope: Scope,
+  scope: ResolverScope,
   pattern: Pattern,
   written: Type | undefined,
 ): BoundParameter {

@@ -1,14 +1,14 @@
 import type { Expr, GlobalRef } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import { predef } from "../tree/type.ts";
-import { circleThrough } from "./mutual-recursion.ts";
-import { nearNames } from "./near-names.ts";
-import type { ConstructorMeaning, Scope } from "./scope.ts";
-import { localOf, report, visibleValues } from "./scope.ts";
+import { findMutualRecursion } from "./mutual-recursion.ts";
+import { findSimilarNames } from "./near-names.ts";
+import type { ConstructorMeaning, ResolverScope } from "./scope.ts";
+import { findLocal, report, visibleValues } from "./scope.ts";
 
 /** Resolves a value name to the innermost local, else to an earlier definition or an import. */
-export function resolveName(scope: Scope, name: string, region: Region): Expr {
-  const local = localOf(scope, name);
+export function resolveName(scope: ResolverScope, name: string, region: Region): Expr {
+  const local = findLocal(scope, name);
   if (local !== undefined) {
     scope.usedLocals.add(local.id);
     return { tag: "local", id: local.id, name, region };
@@ -24,13 +24,13 @@ export function resolveName(scope: Scope, name: string, region: Region): Expr {
   return { tag: "global", package: scope.package, name, written: name, region };
 }
 
-function reportUnknownValue(scope: Scope, name: string, region: Region): void {
+function reportUnknownValue(scope: ResolverScope, name: string, region: Region): void {
   const definitions = scope.defined.values.get(name) ?? [];
   const own = definitions.find((it) => it.start <= region.start && region.end <= it.end);
   const later = own ?? definitions.find((it) => it.start > region.start);
   if (later !== undefined) {
     const circle =
-      own === undefined ? circleThrough(scope.defined.statements, name, region) : undefined;
+      own === undefined ? findMutualRecursion(scope.defined.statements, name, region) : undefined;
     report(scope, region, {
       code: "UsedBeforeDefined",
       name,
@@ -44,7 +44,7 @@ function reportUnknownValue(scope: Scope, name: string, region: Region): void {
   const constructors = [...scope.constructors.keys()].filter(
     (it) => it.toLowerCase() === name.toLowerCase(),
   );
-  const suggestions = nearNames(name, [...constructors, ...visibleValues(scope)]);
+  const suggestions = findSimilarNames(name, [...constructors, ...visibleValues(scope)]);
   report(scope, region, { code: "VarNotInScope", name, suggestions });
 }
 
@@ -52,7 +52,7 @@ type KnownConstructor = Extract<ConstructorMeaning, { readonly tag: "constructor
 
 /** Returns the constructor of this name; an unknown one is reported at `region`. */
 export function constructorNamed(
-  scope: Scope,
+  scope: ResolverScope,
   name: string,
   region: Region,
 ): KnownConstructor | undefined {
@@ -68,7 +68,7 @@ export function constructorNamed(
       name,
       later: scope.defined.constructors.get(name),
       opaque: scope.types.has(name),
-      suggestions: nearNames(name, scope.constructors.keys()),
+      suggestions: findSimilarNames(name, scope.constructors.keys()),
     });
   }
   return undefined;

@@ -1,13 +1,13 @@
 import type { Region } from "../tree/source.ts";
 import type { Statement } from "../tree/syntax.ts";
-import { partsOf } from "../tree/syntax-parts.ts";
+import { walkSyntax } from "../tree/syntax-parts.ts";
 import { valueNames } from "./definitions.ts";
 
 /**
  * Detects mutual recursion, for a better message: returns the definition around `region` if the later
  * definition `name` depends on it.
  */
-export function circleThrough(
+export function findMutualRecursion(
   statements: readonly Statement[],
   name: string,
   region: Region,
@@ -27,7 +27,7 @@ export function circleThrough(
 }
 
 function* namesIn(statements: readonly Statement[]): Iterable<string> {
-  for (const { tag, node } of partsOf(statements)) {
+  for (const { tag, node } of walkSyntax(statements)) {
     if (tag === "expression" && node.tag === "name") yield node.name;
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { editDistance, nearNames } from "./near-names.ts";
+import { editDistance, findSimilarNames } from "./near-names.ts";
 
 const distances = [
   ["fee", "fea", 1],
@@ -13,7 +13,7 @@ const distances = [
   ["same", "same", 0],
 ] as const;
 for (const [left, right, expected] of distances) {
-  test(`${left} -> ${right}: ${expected}`, () => {
+  test(`the edit distance from ${left} to ${right} is ${expected}`, () => {
     expect(editDistance(left, right, 10)).toBe(expected);
   });
 }
@@ -27,7 +27,7 @@ const suggestions = [
   ["a_longer_name", ["b_longer_nam", "c_ligher_nam"], ["b_longer_nam"]],
 ] as const;
 for (const [name, candidates, expected] of suggestions) {
-  test(`near ${name} among ${candidates.join(" ")}`, () => {
-    expect(nearNames(name, [...candidates, ...candidates])).toEqual(expected);
+  test(`suggests names near ${name} among ${candidates.join(" ")}`, () => {
+    expect(findSimilarNames(name, [...candidates, ...candidates])).toEqual(expected);
   });
 }

@@ -1,16 +1,16 @@
 /** How many near names a message can use. */
 const suggestionsMax = 3;
 
-/** The distance of names that differ by case only: less than any other slip. */
-const slipOfCase = 0.5;
+/** The distance between names that differ only in case, which is less than any other edit. */
+const caseOnlyDistance = 0.5;
 
 /**
- * Returns the candidates nearest to `name`, best first, without duplicates. Near means at most a third
- * of its letters to mend (one for short names, none for a single letter), or the same but for case.
- * Equally near ones stand in code-unit order.
+ * Returns the candidates nearest to `name`, best first, without duplicates. A candidate is near if at most a third of
+ * the letters must change (one for short names, none for a single letter), or if it differs only in case. Ties are in
+ * code-unit order.
  */
-export function nearNames(name: string, candidates: Iterable<string>): readonly string[] {
-  const limit = name.length === 1 ? slipOfCase : Math.max(1, Math.floor(name.length / 3));
+export function findSimilarNames(name: string, candidates: Iterable<string>): readonly string[] {
+  const limit = name.length === 1 ? caseOnlyDistance : Math.max(1, Math.floor(name.length / 3));
   const found: { readonly candidate: string; readonly distance: number }[] = [];
   for (const candidate of new Set(candidates)) {
     if (candidate === name) continue;
@@ -18,16 +18,19 @@ export function nearNames(name: string, candidates: Iterable<string>): readonly 
     if (distance <= limit) found.push({ candidate, distance });
   }
   return found
-    .sort((left, right) => left.distance - right.distance || byUnits(left, right))
+    .sort((left, right) => left.distance - right.distance || compareCodeUnits(left, right))
     .slice(0, suggestionsMax)
     .map(({ candidate }) => candidate);
 }
 
 function caseDistance(left: string, right: string): number | undefined {
-  return left.toLowerCase() === right.toLowerCase() ? slipOfCase : undefined;
+  return left.toLowerCase() === right.toLowerCase() ? caseOnlyDistance : undefined;
 }
 
-function byUnits(left: { readonly candidate: string }, right: { readonly candidate: string }) {
+function compareCodeUnits(
+  left: { readonly candidate: string },
+  right: { readonly candidate: string },
+) {
   if (left.candidate === right.candidate) return 0;
   return left.candidate < right.candidate ? -1 : 1;
 }

@@ -3,7 +3,7 @@ import type { PackageSyntax } from "../tree/syntax.ts";
 import { orderPackages } from "./package-graph.ts";
 
 /** `B: A C` is a package B that imports A and C. The path is the name, or what follows `@`. */
-function packageOf(line: string): PackageSyntax {
+function parsePackageLine(line: string): PackageSyntax {
   const [head = "", rest = ""] = line.split(":");
   const [text = "", path = text] = head.split("@");
   const region = { start: 0, end: 1 };
@@ -12,8 +12,8 @@ function packageOf(line: string): PackageSyntax {
     path,
     name: { text, region },
     imports: imports.map((name, index) => {
-      const place = { start: index + 2, end: index + 3 };
-      return { package: { text: name, region: place }, items: [], region: place };
+      const nameRegion = { start: index + 2, end: index + 3 };
+      return { package: { text: name, region: nameRegion }, items: [], region: nameRegion };
     }),
     exports: undefined,
     exposes: [],
@@ -21,8 +21,11 @@ function packageOf(line: string): PackageSyntax {
   };
 }
 
-function ordered(graph: string): { readonly order: string; readonly problems: readonly string[] } {
-  const phase = orderPackages(graph.split(", ").map(packageOf));
+function orderGraph(graph: string): {
+  readonly order: string;
+  readonly problems: readonly string[];
+} {
+  const phase = orderPackages(graph.split(", ").map(parsePackageLine));
   if (!phase.ok) throw new Error("the order is always given");
   return {
     order: phase.product.map(({ name }) => name.text).join(" "),
@@ -40,7 +43,7 @@ function ordered(graph: string): { readonly order: string; readonly problems: re
 
 const predef = "Bosatsu/Predef:";
 
-describe("order", () => {
+describe("package order", () => {
   const rows = [
     [`C: B, B: A, A:, ${predef}`, "Bosatsu/Predef A B C"],
     [`C:, B:, A:, ${predef}`, "Bosatsu/Predef A B C"],
@@ -51,21 +54,21 @@ describe("order", () => {
     ["b: a, a:", "a b"],
   ] as const;
   for (const [graph, order] of rows) {
-    test(graph, () => expect(ordered(graph)).toEqual({ order, problems: [] }));
+    test(graph, () => expect(orderGraph(graph)).toEqual({ order, problems: [] }));
   }
 });
 
-describe("problems", () => {
+describe("package graph problems", () => {
   const rows = [
     ["A: A", "", ["A:2 A A"]],
     ["A: B, B: C, C: A", "", ["A:2 A B C A"]],
-    // The shortest way round is told; who only leads into a circle is not on it.
+    // The shortest cycle is reported. A package that only leads into a cycle is not part of it.
     ["A: B C, B: A, C: B, D: A, E:", "D E", ["A:2 A B A"]],
     ["A: B, B: A, C: D, D: C", "", ["A:2 A B A", "C:2 C D C"]],
     ["A@1:, A@2:, B: A", "A B", ["2:0 again 1"]],
     ["A: Bx, B:", "A B", ["A:2 no Bx B"]],
   ] as const;
   for (const [graph, order, problems] of rows) {
-    test(graph, () => expect(ordered(graph)).toEqual({ order, problems }));
+    test(graph, () => expect(orderGraph(graph)).toEqual({ order, problems }));
   }
 });

@@ -1,18 +1,18 @@
-import type { Phase } from "../tree/phase.ts";
+import type { PhaseResult } from "../tree/phase.ts";
 import type { Problem } from "../tree/problem.ts";
 import type { Name, PackageSyntax } from "../tree/syntax.ts";
 import { predef } from "../tree/type.ts";
-import { nearNames } from "./near-names.ts";
+import { findSimilarNames } from "./near-names.ts";
 
-/** What there is besides the packages that are to be ordered. */
-type Existing = {
+/** The packages that exist in addition to those being ordered. */
+type ExistingPackages = {
   /** By name: packages that can be imported, and that none of the others may declare again. */
   readonly paths: ReadonlyMap<string, string>;
-  /** What an unknown import may have meant as well. */
+  /** Additional names to suggest for an unknown import. */
   readonly names: readonly string[];
 };
 
-const nothingElse: Existing = { paths: new Map(), names: [] };
+const noExistingPackages: ExistingPackages = { paths: new Map(), names: [] };
 
 /**
  * Sorts packages so that imports come first, and otherwise by name. Every package imports Predef.
@@ -20,8 +20,8 @@ const nothingElse: Existing = { paths: new Map(), names: [] };
  */
 export function orderPackages(
   packages: readonly PackageSyntax[],
-  existing: Existing = nothingElse,
-): Phase<readonly PackageSyntax[]> {
+  existing: ExistingPackages = noExistingPackages,
+): PhaseResult<readonly PackageSyntax[]> {
   const graph = new Map<string, PackageSyntax>();
   const problems: Problem[] = [];
   for (const syntax of packages) {
@@ -31,11 +31,11 @@ export function orderPackages(
     else problems.push(duplicated(syntax, firstPath));
   }
   for (const syntax of graph.values()) problems.push(...unknownImports(syntax, graph, existing));
-  for (const cycle of cycles(graph)) {
+  for (const cycle of findCycles(graph)) {
     problems.push(circular(graph, cycle));
     for (const name of cycle.members) graph.delete(name);
   }
-  return { ok: true, product: inOrder(graph), problems };
+  return { ok: true, product: sortTopologically(graph), problems };
 }
 
 function duplicated({ name, path }: PackageSyntax, firstPath: string): Problem {
@@ -48,30 +48,32 @@ type Graph = ReadonlyMap<string, PackageSyntax>;
 function unknownImports(
   { path, imports }: PackageSyntax,
   graph: Graph,
-  { paths, names }: Existing,
+  { paths, names }: ExistingPackages,
 ): readonly Problem[] {
   return imports
     .filter((it) => !graph.has(it.package.text) && !paths.has(it.package.text))
     .map(({ package: { text, region } }): Problem => {
-      const suggestions = nearNames(text, new Set([...graph.keys(), ...names]));
+      const suggestions = findSimilarNames(text, new Set([...graph.keys(), ...names]));
       return { code: "UnknownImportPackage", name: text, suggestions, path, region };
     });
 }
 
 /** Returns the packages that one package needs, as far as they exist, in code-unit order. */
-function needs(graph: Graph, name: string): readonly string[] {
+function getDependencies(graph: Graph, name: string): readonly string[] {
   const imports = graph.get(name)?.imports ?? [];
   const implied = name === predef ? [] : [predef];
   const names = new Set([...implied, ...imports.map((it) => it.package.text)]);
   return [...names].filter((it) => graph.has(it)).sort();
 }
 
-/** Takes the first package by name that has all it needs, again and again (Kahn 1962). */
-function inOrder(graph: Graph): readonly PackageSyntax[] {
-  const waiting = new Map([...graph.keys()].map((name) => [name, needs(graph, name).length]));
+/** Repeatedly takes the first package by name whose dependencies are all placed (Kahn 1962). */
+function sortTopologically(graph: Graph): readonly PackageSyntax[] {
+  const waiting = new Map(
+    [...graph.keys()].map((name) => [name, getDependencies(graph, name).length]),
+  );
   const neededBy = new Map<string, string[]>();
   for (const name of graph.keys()) {
-    for (const needed of needs(graph, name)) {
+    for (const needed of getDependencies(graph, name)) {
       neededBy.set(needed, [...(neededBy.get(needed) ?? []), name]);
     }
   }
@@ -97,7 +99,7 @@ type Cycle = {
   readonly members: readonly string[];
 };
 
-function cycles(graph: Graph): readonly Cycle[] {
+function findCycles(graph: Graph): readonly Cycle[] {
   const found: Cycle[] = [];
   const done = new Set<string>();
   for (const name of [...graph.keys()].sort()) {
@@ -105,7 +107,7 @@ function cycles(graph: Graph): readonly Cycle[] {
     const path = pathBetween(graph, name, name);
     if (path === undefined) continue;
     const members = [...graph.keys()].filter(
-      (other) => other === name || mutual(graph, name, other),
+      (other) => other === name || areMutuallyReachable(graph, name, other),
     );
     for (const member of members) done.add(member);
     found.push({ path, members });
@@ -113,7 +115,7 @@ function cycles(graph: Graph): readonly Cycle[] {
   return found;
 }
 
-function mutual(graph: Graph, left: string, right: string): boolean {
+function areMutuallyReachable(graph: Graph, left: string, right: string): boolean {
   const there = pathBetween(graph, left, right);
   return there !== undefined && pathBetween(graph, right, left) !== undefined;
 }
@@ -123,7 +125,7 @@ function pathBetween(graph: Graph, from: string, to: string): readonly string[] 
   const before = new Map<string, string>();
   const queue = [from];
   for (const name of queue) {
-    for (const next of needs(graph, name)) {
+    for (const next of getDependencies(graph, name)) {
       if (next === to) return trace(before, name, [to]);
       if (before.has(next) || next === from) continue;
       before.set(next, name);

@@ -3,7 +3,7 @@ import type { Region } from "../tree/source.ts";
 import type { Pattern } from "../tree/syntax.ts";
 import { predef } from "../tree/type.ts";
 import { resolveConstructorPattern } from "./constructor-pattern.ts";
-import type { Scope } from "./scope.ts";
+import type { ResolverScope } from "./scope.ts";
 import { bind, checkWidth, freshLocal, report } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 
@@ -11,14 +11,14 @@ type PatternOf<Tag extends Pattern["tag"]> = Extract<Pattern, { readonly tag: Ta
 
 /** The names of one whole pattern; `seen` is what the current union alternative has bound. */
 type Binder = {
-  readonly scope: Scope;
+  readonly scope: ResolverScope;
   readonly locals: Map<string, Local>;
   seen: Set<string>;
   readonly repeated: Set<string>;
 };
 
 /** Resolves a pattern and puts its names into scope. */
-export function resolvePattern(scope: Scope, pattern: Pattern): CorePattern {
+export function resolvePattern(scope: ResolverScope, pattern: Pattern): CorePattern {
   const binder: Binder = { scope, locals: new Map(), seen: new Set(), repeated: new Set() };
   const resolved = corePattern(binder, pattern);
   if (binder.repeated.size > 0) {

@@ -1,19 +1,19 @@
 import type { ConstructorDeclaration, CorePattern, Expr, TypeDeclaration } from "../tree/core.ts";
 import type { ProblemData } from "../tree/problem.ts";
-import type { Context, ExpressionOf } from "./context.ts";
+import type { ExpressionOf, ResolveContext } from "./context.ts";
 import { localExpr, matchOne } from "./lambda.ts";
 import { constructorNamed } from "./lookup.ts";
-import { nearNames } from "./near-names.ts";
+import { findSimilarNames } from "./near-names.ts";
 import { freshLocal, report } from "./scope.ts";
 
 type Record = ExpressionOf<"record">;
 
-/** Resolves `Money { cents: 5, ..base }`. A fault is reported and leaves the bare constructor. */
-export function resolveRecord(context: Context, record: Record): Expr {
+/** Resolves `Money { cents: 5, ..base }`. After an error, returns the bare constructor. */
+export function resolveRecord(context: ResolveContext, record: Record): Expr {
   const { scope } = context;
   const { text } = record.constructor;
   const meaning = constructorNamed(scope, text, record.constructor.region);
-  const given = new Map(
+  const supplied = new Map(
     record.fields.map(({ name, value }) => [name.text, context.expression(value)] as const),
   );
   const base = record.base && context.expression(record.base);
@@ -25,8 +25,8 @@ export function resolveRecord(context: Context, record: Record): Expr {
     };
   }
   const { variant, type } = meaning;
-  if (base !== undefined) return update(context, { record, variant, type, given }, base);
-  return construct(context, { record, variant, type, given });
+  if (base !== undefined) return update(context, { record, variant, type, given: supplied }, base);
+  return construct(context, { record, variant, type, given: supplied });
 }
 
 type Subject = {
@@ -40,11 +40,11 @@ type Subject = {
  * Reports unknown fields. Returns whether there were any, so that a misspelt field is not also reported
  * missing.
  */
-function reportUnexpected({ scope }: Context, { record, variant }: Subject): boolean {
+function reportUnexpected({ scope }: ResolveContext, { record, variant }: Subject): boolean {
   const names = variant.fields.map(({ name }) => name);
   const unexpected = record.fields.filter(({ name }) => !names.includes(name.text));
   for (const { name } of unexpected) {
-    const suggestions = nearNames(name.text, names);
+    const suggestions = findSimilarNames(name.text, names);
     const subject = { constructor: variant.name, field: name.text, suggestions };
     report(scope, name.region, { code: "UnexpectedField", ...subject });
   }
@@ -52,12 +52,12 @@ function reportUnexpected({ scope }: Context, { record, variant }: Subject): boo
 }
 
 /** Fields left out take their defaults. */
-function construct(context: Context, subject: Subject): Expr {
-  const { record, variant, given } = subject;
+function construct(context: ResolveContext, subject: Subject): Expr {
+  const { record, variant, given: supplied } = subject;
   const { region } = record;
   const missing: string[] = [];
   const args = variant.fields.flatMap((field): readonly Expr[] => {
-    const value = given.get(field.name);
+    const value = supplied.get(field.name);
     if (value !== undefined) return [value];
     if (field.default !== undefined) {
       return [{ tag: "global", ...field.default, written: field.name, region }];
@@ -66,8 +66,8 @@ function construct(context: Context, subject: Subject): Expr {
     return [];
   });
   if (!reportUnexpected(context, subject) && missing.length > 0) {
-    const fault = { constructor: variant.name, fields: missing, in: "record" } as const;
-    report(context.scope, region, { code: "MissingArg", ...fault });
+    const details = { constructor: variant.name, fields: missing, in: "record" } as const;
+    report(context.scope, region, { code: "MissingArg", ...details });
   }
   return construction(record, variant, args);
 }
@@ -83,15 +83,15 @@ function construction(
 }
 
 /** Desugars a record update to a match on the base, so that type parameters may change. */
-function update(context: Context, subject: Subject, base: Expr): Expr {
+function update(context: ResolveContext, subject: Subject, base: Expr): Expr {
   const { scope } = context;
-  const { record, variant, given } = subject;
+  const { record, variant, given: supplied } = subject;
   const { region } = record;
   reportUnexpected(context, subject);
   for (const problem of updateProblems(subject)) report(scope, region, problem);
   const parts = variant.fields.map(
     (field): { readonly pattern: CorePattern; readonly value: Expr } => {
-      const value = given.get(field.name);
+      const value = supplied.get(field.name);
       if (value !== undefined) return { pattern: { tag: "wildcard", region }, value };
       const local = freshLocal(scope, `_${field.name}`, region);
       return { pattern: { tag: "bind", local, region }, value: localExpr(local, region) };
@@ -108,7 +108,12 @@ function update(context: Context, subject: Subject, base: Expr): Expr {
   return matchOne(base, pattern, body, { origin: "update", region });
 }
 
-function updateProblems({ record, variant, type, given }: Subject): readonly ProblemData[] {
+function updateProblems({
+  record,
+  variant,
+  type,
+  given: supplied,
+}: Subject): readonly ProblemData[] {
   const problems: ProblemData[] = [];
   const { name } = variant;
   if (type.body.tag === "data" && type.body.constructors.length !== 1) {
@@ -118,7 +123,7 @@ function updateProblems({ record, variant, type, given }: Subject): readonly Pro
       type: type.name,
     });
   }
-  const copied = variant.fields.some((field) => !given.has(field.name));
+  const copied = variant.fields.some((field) => !supplied.has(field.name));
   if (record.fields.length === 0) {
     problems.push({ code: "RecordUpdateRequiresExplicitField", constructor: name });
   } else if (!copied) {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { libraryNames } from "../library-selection.ts";
 import { parse } from "../parse/parse.ts";
-import { shippedPackage } from "../shipped-library.ts";
-import { positionAt } from "../tree/source.ts";
+import { loadLibraryPackage } from "../shipped-library.ts";
+import { getLineAndColumn } from "../tree/source.ts";
 import { coreText } from "./core-text.testing.ts";
 import { orderPackages } from "./package-graph.ts";
 import { resolve } from "./resolve.ts";
@@ -17,7 +17,7 @@ function resolveLast(...texts: readonly string[]) {
   });
   const ordered = orderPackages(syntaxes);
   if (!ordered.ok) throw new Error("no order");
-  const done = new Map(libraryNames().map((name) => [name, shippedPackage(name).resolved]));
+  const done = new Map(libraryNames().map((name) => [name, loadLibraryPackage(name).resolved]));
   for (const syntax of ordered.product) {
     const phase = resolve(syntax, done);
     if (syntax.path === sources.at(-1)?.path) return phase;
@@ -297,10 +297,10 @@ hidden = 2`;
     return phase.product.values.map(coreText(phase.product).value);
   };
 
-  test("an import means the last binding of the exported name", () => {
+  test("an import refers to the last binding of the exported name", () => {
     expect(imported("package B\nfrom A import x as z\ny = z")).toEqual(["y = A::x$1"]);
   });
-  test("a default of another package is a value of that package", () => {
+  test("a field default from another package resolves to a value of that package", () => {
     expect(imported("package B\nfrom A import T as S\ny = S {}")).toEqual([
       "y = (T A::_default_T_a)",
     ]);
@@ -312,7 +312,7 @@ hidden = 2`;
       "y = @x",
     ]);
   });
-  test("imports know whether they are used, as a value, a type or a constructor", () => {
+  test("an import is marked as used by a value, a type or a constructor", () => {
     const text = `package B
 from A import x, T as S, Opaque, f
 from Bosatsu/Predef import add as plus
@@ -325,17 +325,17 @@ z = S(1)`;
   });
 });
 
-/** The codes of all problems with the places they point at. */
-function faults(...texts: readonly string[]): readonly string[] {
+/** Returns the code and location of every problem. */
+function findProblems(...texts: readonly string[]): readonly string[] {
   const phase = resolveLast(...texts);
   const last = texts.at(-1) ?? "";
   return phase.problems.map(({ code, region }) => {
-    const { line, column } = positionAt(last, region.start);
+    const { line, column } = getLineAndColumn(last, region.start);
     return `${code} ${line}:${column}`;
   });
 }
 
-describe("problems", () => {
+describe("resolution problems", () => {
   // Each source stands below a line `package T`.
   const table: readonly Row[] = [
     ["x = nope", "VarNotInScope 2:5"],
@@ -398,7 +398,7 @@ describe("problems", () => {
     ],
   ];
   for (const [source, ...expected] of table) {
-    test(source.slice(0, 60), () => expect(faults(`package T\n${source}`)).toEqual(expected));
+    test(source.slice(0, 60), () => expect(findProblems(`package T\n${source}`)).toEqual(expected));
   }
 
   const exporter = "package A\nexport x, Opaque\nx = 1\nenum Opaque: O\nhidden = 2";
@@ -411,10 +411,10 @@ describe("problems", () => {
     ["package T\nexposes A\nexposes ()", "DuplicateExposes 3:1"],
   ];
   for (const [source, ...expected] of headers) {
-    test(source, () => expect(faults(exporter, source)).toEqual(expected));
+    test(source, () => expect(findProblems(exporter, source)).toEqual(expected));
   }
 
-  test("a value with a fault is broken, and others are not", () => {
+  test("only the value that has an error is marked as broken", () => {
     const text = "package T\nfrom A import nope\na = nope\nb = 1\nc = zz\nd = c";
     const phase = resolveLast("package A", text);
     if (!phase.ok) throw new Error("values do not stop a package");

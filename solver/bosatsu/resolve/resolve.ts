@@ -1,13 +1,13 @@
 import type { ResolvedPackage, TopLevel, TypeDeclaration } from "../tree/core.ts";
-import type { Phase } from "../tree/phase.ts";
+import type { PhaseResult } from "../tree/phase.ts";
 import type { PackageSyntax } from "../tree/syntax.ts";
-import type { Context } from "./context.ts";
-import { definitionsOf, reportDuplications } from "./definitions.ts";
+import type { ResolveContext } from "./context.ts";
+import { collectDefinitions, reportDuplications } from "./definitions.ts";
 import { resolveExports } from "./exports.ts";
-import { contextOf } from "./expression.ts";
+import { createResolveContext } from "./expression.ts";
 import { openImports } from "./imports.ts";
-import { constructorsOf } from "./interface.ts";
-import type { Scope } from "./scope.ts";
+import { listConstructors } from "./interface.ts";
+import type { ResolverScope } from "./scope.ts";
 import { report } from "./scope.ts";
 import { resolveValueStatement } from "./top-level.ts";
 import type { TypeStatement } from "./type-declaration.ts";
@@ -21,10 +21,10 @@ import { resolveTypeStatement } from "./type-declaration.ts";
 export function resolve(
   syntax: PackageSyntax,
   imports: ReadonlyMap<string, ResolvedPackage>,
-): Phase<ResolvedPackage> {
+): PhaseResult<ResolvedPackage> {
   const scope = emptyScope(syntax);
   const opened = openImports(scope, syntax, imports);
-  const { types, values, sound } = resolveStatements(contextOf(scope), syntax);
+  const { types, values, sound } = resolveStatements(createResolveContext(scope), syntax);
   const exports = resolveExports(scope, syntax, types);
   const [exposes, another] = syntax.exposes;
   if (another !== undefined) report(scope, another.region, { code: "DuplicateExposes" });
@@ -46,14 +46,14 @@ export function resolve(
   return { ok: true, product, problems };
 }
 
-function emptyScope(syntax: PackageSyntax): Scope {
+function emptyScope(syntax: PackageSyntax): ResolverScope {
   return {
     path: syntax.path,
     package: syntax.name.text,
     values: new Map(),
     constructors: new Map(),
     types: new Map(),
-    defined: definitionsOf(syntax),
+    defined: collectDefinitions(syntax),
     locals: new Map(),
     trail: [],
     frames: [],
@@ -74,7 +74,7 @@ type Statements = {
   readonly sound: boolean;
 };
 
-function resolveStatements(context: Context, syntax: PackageSyntax): Statements {
+function resolveStatements(context: ResolveContext, syntax: PackageSyntax): Statements {
   const { scope } = context;
   const types: TypeDeclaration[] = [];
   const values: TopLevel[] = [];
@@ -106,14 +106,14 @@ function resolveStatements(context: Context, syntax: PackageSyntax): Statements 
 
 /** Puts a type and its constructors into scope. The first of two declarations stays. */
 function declareType(
-  scope: Scope,
+  scope: ResolverScope,
   { region }: TypeStatement,
   declaration: TypeDeclaration,
 ): boolean {
   if (scope.defined.types.get(declaration.name) !== region) return false;
   const { package: owner, name } = declaration;
   scope.types.set(name, { tag: "type", package: owner, name, declaration, import: undefined });
-  for (const [written, meaning] of constructorsOf(declaration)) {
+  for (const [written, meaning] of listConstructors(declaration)) {
     scope.constructors.set(written, { tag: "constructor", ...meaning, import: undefined });
   }
   return true;

@@ -60,7 +60,7 @@ export type VariableFrame = {
  * The symbol table of name resolution. A package is walked once, so one mutable table with an undo
  * trail suffices.
  */
-export type Scope = {
+export type ResolverScope = {
   readonly path: string;
   readonly package: string;
   readonly values: Map<string, GlobalMeaning>;
@@ -91,18 +91,18 @@ export type Definitions = {
   readonly constructors: ReadonlyMap<string, Region>;
 };
 
-export function report(scope: Scope, region: Region, problem: ProblemData): void {
+export function report(scope: ResolverScope, region: Region, problem: ProblemData): void {
   scope.broken = true;
   scope.problems.push({ ...problem, path: scope.path, region });
 }
 
 /** Creates a local variable. Generated names begin with `_`. */
-export function freshLocal(scope: Scope, name: string, region: Region): Local {
+export function freshLocal(scope: ResolverScope, name: string, region: Region): Local {
   scope.localCount += 1;
   return { id: scope.localCount, name, region };
 }
 
-export function bind(scope: Scope, local: Local): void {
+export function bind(scope: ResolverScope, local: Local): void {
   const stack = scope.locals.get(local.name);
   if (stack === undefined) scope.locals.set(local.name, [local]);
   else stack.push(local);
@@ -110,7 +110,7 @@ export function bind(scope: Scope, local: Local): void {
 }
 
 /** Runs `inside` and forgets the locals that it bound. */
-export function scoped<Result>(scope: Scope, inside: () => Result): Result {
+export function scoped<Result>(scope: ResolverScope, inside: () => Result): Result {
   const mark = scope.trail.length;
   const result = inside();
   while (scope.trail.length > mark) {
@@ -121,18 +121,18 @@ export function scoped<Result>(scope: Scope, inside: () => Result): Result {
   return result;
 }
 
-export function localOf(scope: Scope, name: string): Local | undefined {
+export function findLocal(scope: ResolverScope, name: string): Local | undefined {
   return scope.locals.get(name)?.at(-1);
 }
 
 /** Returns every value name that may be mentioned here, made-up ones apart. */
-export function visibleValues(scope: Scope): readonly string[] {
+export function visibleValues(scope: ResolverScope): readonly string[] {
   const locals = [...scope.locals].filter(([, stack]) => stack.length > 0).map(([name]) => name);
   return [...locals, ...scope.values.keys()].filter((name) => !name.startsWith("_"));
 }
 
 /** Returns a top-level name that is new in the package: `name`, else `name$1`, `name$2`, … */
-export function uniqueName(scope: Scope, name: string): string {
+export function uniqueName(scope: ResolverScope, name: string): string {
   let unique = name;
   for (let count = 1; scope.globalNames.has(unique); count += 1) unique = `${name}$${count}`;
   scope.globalNames.add(unique);
@@ -140,7 +140,7 @@ export function uniqueName(scope: Scope, name: string): string {
 }
 
 /** Returns a name for a generated value that collides with no name in the source. */
-export function hiddenName(scope: Scope, name: string): string {
+export function hiddenName(scope: ResolverScope, name: string): string {
   let hidden = name;
   for (let count = 1; scope.defined.values.has(hidden); count += 1) hidden = `${name}$${count}`;
   return uniqueName(scope, hidden);
@@ -148,7 +148,7 @@ export function hiddenName(scope: Scope, name: string): string {
 
 /** Reports a tuple or a constructor with more than `arityMax` parts. */
 export function checkWidth(
-  scope: Scope,
+  scope: ResolverScope,
   of: "tuple" | "fields",
   actual: number,
   region: Region,

@@ -3,14 +3,14 @@ import type { Region } from "../tree/source.ts";
 import type { Def, Pattern, Statement } from "../tree/syntax.ts";
 import type { Type } from "../tree/type.ts";
 import { annotated, takeAnnotation } from "./annotation.ts";
-import type { Context } from "./context.ts";
+import type { ResolveContext } from "./context.ts";
 import { quantified, reportUnusedVariables, resolveDefinition, startBody } from "./definition.ts";
 import { localExpr, matchOne } from "./lambda.ts";
 import { predefConstructor } from "./lookup.ts";
 import { resolvePattern } from "./pattern.ts";
 import { keepOnly, patternNames } from "./pattern-names.ts";
-import type { Scope } from "./scope.ts";
-import { hiddenName, localOf, scoped, uniqueName } from "./scope.ts";
+import type { ResolverScope } from "./scope.ts";
+import { findLocal, hiddenName, scoped, uniqueName } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 import { boundVariables, declareVariables, popFrame, pushFrame } from "./type-variables.ts";
 
@@ -18,7 +18,7 @@ type StatementOf<Tag extends Statement["tag"]> = Extract<Statement, { readonly t
 
 /** Resolves the values of one statement, in order; afterwards their names are in scope. */
 export function resolveValueStatement(
-  context: Context,
+  context: ResolveContext,
   statement: StatementOf<"binding" | "def" | "external-value">,
 ): readonly TopLevel[] {
   switch (statement.tag) {
@@ -31,25 +31,25 @@ export function resolveValueStatement(
   }
 }
 
-function resolveTopLevelDef(context: Context, def: Def, region: Region): TopLevel {
+function resolveTopLevelDef(context: ResolveContext, def: Def, region: Region): TopLevel {
   const { scope } = context;
   const written = def.name.text;
   const name = uniqueName(scope, written);
   define(scope, written, name);
   scope.usedGlobals.clear();
-  const { value, broken } = general(scope, () => resolveDefinition(context, def));
+  const { value, broken } = quantifyFreeVariables(scope, () => resolveDefinition(context, def));
   const recursive = scope.usedGlobals.has(name);
   return { tag: "value", name, written, value, recursive, def: true, region, broken };
 }
 
-function define(scope: Scope, written: string, name: string): void {
+function define(scope: ResolverScope, written: string, name: string): void {
   const meaning = { tag: "global", package: scope.package, name, import: undefined } as const;
   scope.values.set(written, meaning);
 }
 
 /** Quantifies the type variables that nothing inside binds, once around the whole definition. */
-function general(
-  scope: Scope,
+function quantifyFreeVariables(
+  scope: ResolverScope,
   inside: () => Expr,
 ): { readonly value: Expr; readonly broken: boolean } {
   scope.broken = false;
@@ -69,7 +69,10 @@ type Bound = {
   readonly broken: boolean;
 };
 
-function resolveBinding(context: Context, statement: StatementOf<"binding">): readonly TopLevel[] {
+function resolveBinding(
+  context: ResolveContext,
+  statement: StatementOf<"binding">,
+): readonly TopLevel[] {
   const { scope } = context;
   const { region } = statement;
   const bound = bindPattern(context, statement);
@@ -78,12 +81,12 @@ function resolveBinding(context: Context, statement: StatementOf<"binding">): re
 }
 
 /** Resolves a top-level binding. A pattern with at most one name gives one value. */
-function bindPattern(context: Context, statement: StatementOf<"binding">): readonly Bound[] {
+function bindPattern(context: ResolveContext, statement: StatementOf<"binding">): readonly Bound[] {
   const { scope } = context;
   const { pattern, region } = statement;
   const [name, ...others] = patternNames(pattern);
   if (others.length > 0) return projections(context, statement);
-  const bound = general(scope, () => {
+  const bound = quantifyFreeVariables(scope, () => {
     const { bare, value } = annotatedValue(context, statement);
     if (bare.tag === "name" || bare.tag === "wildcard") return value;
     return projection(context, bare, value, { region, name });
@@ -97,7 +100,7 @@ function bindPattern(context: Context, statement: StatementOf<"binding">): reado
 
 /** The value is resolved before its names are in scope. */
 function annotatedValue(
-  context: Context,
+  context: ResolveContext,
   { pattern, value }: StatementOf<"binding">,
 ): { readonly bare: Pattern; readonly value: Expr } {
   const { scope } = context;
@@ -107,31 +110,33 @@ function annotatedValue(
 }
 
 /** Splits a pattern with several names into a hidden value and one projection for each name. */
-function projections(context: Context, statement: StatementOf<"binding">): readonly Bound[] {
+function projections(context: ResolveContext, statement: StatementOf<"binding">): readonly Bound[] {
   const { scope } = context;
   const { region, value, pattern } = statement;
   const hidden = hiddenName(scope, "_pattern");
-  const whole = general(scope, () => annotatedValue(context, statement).value);
+  const generalized = quantifyFreeVariables(scope, () => annotatedValue(context, statement).value);
   const owner = { package: scope.package, name: hidden };
   const scrutinee: Expr = { tag: "global", ...owner, written: hidden, region: value.region };
   const bare = pattern.tag === "annotated" ? pattern.pattern : pattern;
   const taken = [...patternNames(bare)].map((name): Bound => {
-    const kept = keepOnly(bare, name);
-    const part = general(scope, () => projection(context, kept, scrutinee, { region, name }));
+    const projectedPattern = keepOnly(bare, name);
+    const part = quantifyFreeVariables(scope, () =>
+      projection(context, projectedPattern, scrutinee, { region, name }),
+    );
     return { name: uniqueName(scope, name), written: name, ...part };
   });
-  return [{ name: hidden, written: undefined, ...whole }, ...taken];
+  return [{ name: hidden, written: undefined, ...generalized }, ...taken];
 }
 
 function projection(
-  { scope }: Context,
+  { scope }: ResolveContext,
   pattern: Pattern,
   scrutinee: Expr,
   { region, name }: { readonly region: Region; readonly name: string | undefined },
 ): Expr {
   return scoped(scope, () => {
     const resolved = resolvePattern(scope, pattern);
-    const local = name === undefined ? undefined : localOf(scope, name);
+    const local = name === undefined ? undefined : findLocal(scope, name);
     const body =
       local === undefined ? predefConstructor("Unit", region) : localExpr(local, local.region);
     return matchOne(scrutinee, resolved, body, { origin: "bind", region });
@@ -140,7 +145,10 @@ function projection(
 
 // Externals
 
-function resolveExternal({ scope }: Context, statement: StatementOf<"external-value">): TopLevel {
+function resolveExternal(
+  { scope }: ResolveContext,
+  statement: StatementOf<"external-value">,
+): TopLevel {
   const { region, typeParameters } = statement;
   const written = statement.name.text;
   scope.variableNames.clear();
@@ -152,6 +160,6 @@ function resolveExternal({ scope }: Context, statement: StatementOf<"external-va
   const name = uniqueName(scope, written);
   define(scope, written, name);
   const vars = boundVariables(frame);
-  const whole: Type = vars.length === 0 ? type : { tag: "forall", vars, body: type };
-  return { tag: "external", name, type: whole, region };
+  const generalized: Type = vars.length === 0 ? type : { tag: "forall", vars, body: type };
+  return { tag: "external", name, type: generalized, region };
 }

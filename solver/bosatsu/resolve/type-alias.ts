@@ -16,8 +16,8 @@ export function expandAlias(declaration: TypeDeclaration, args: readonly Type[])
   const params = declaration.params.map(({ name }) => name);
   const body = withoutLast(declaration.body.type, params.slice(args.length));
   if (body === undefined) return undefined;
-  const given = argumentsByName(declaration.params, args);
-  return applyType(substitute(body, given), ...args.slice(params.length));
+  const typeArguments = argumentsByName(declaration.params, args);
+  return applyType(substitute(body, typeArguments), ...args.slice(params.length));
 }
 
 /** Drops trailing arguments that are just these variables. */

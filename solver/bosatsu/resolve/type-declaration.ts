@@ -7,13 +7,13 @@ import type {
 import type { Statement, TypeParameter, Variant } from "../tree/syntax.ts";
 import { availableName } from "../tree/tidy-type.ts";
 import { unitType } from "../tree/type.ts";
-import type { Context } from "./context.ts";
+import type { ResolveContext } from "./context.ts";
 import type { FieldOutcome } from "./field.ts";
-import { declared, resolveField } from "./field.ts";
-import type { ConstructorMeaning, Scope, VariableFrame } from "./scope.ts";
+import { resolveField, toDeclaredParameter } from "./field.ts";
+import type { ConstructorMeaning, ResolverScope, VariableFrame } from "./scope.ts";
 import { checkWidth, report } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
-import { declareVariables, namesOf, popFrame, pushFrame } from "./type-variables.ts";
+import { declareVariables, getParameterNames, popFrame, pushFrame } from "./type-variables.ts";
 
 type DeclarationOutcome = {
   readonly declaration: TypeDeclaration;
@@ -26,7 +26,7 @@ export type TypeStatement = StatementOf<"struct" | "enum" | "alias" | "external-
 
 /** Resolves the type that a statement declares. It may mention itself, unless it is an alias. */
 export function resolveTypeStatement(
-  context: Context,
+  context: ResolveContext,
   statement: TypeStatement,
 ): DeclarationOutcome {
   const { scope } = context;
@@ -46,7 +46,7 @@ export function resolveTypeStatement(
 }
 
 function declare(
-  context: Context,
+  context: ResolveContext,
   statement: TypeStatement,
   frame: VariableFrame,
 ): DeclarationOutcome {
@@ -68,7 +68,11 @@ function declare(
   }
 }
 
-function reportRepeated(scope: Scope, statement: TypeStatement, repeated: readonly string[]): void {
+function reportRepeated(
+  scope: ResolverScope,
+  statement: TypeStatement,
+  repeated: readonly string[],
+): void {
   const name = statement.name.text;
   report(scope, statement.region, {
     ...(statement.tag === "enum"
@@ -78,19 +82,19 @@ function reportRepeated(scope: Scope, statement: TypeStatement, repeated: readon
 }
 
 function plainDeclaration(
-  scope: Scope,
+  scope: ResolverScope,
   statement: TypeStatement,
   frame: VariableFrame,
   body: TypeDeclaration["body"],
 ): DeclarationOutcome {
-  const params = parametersOf(statement, frame);
+  const params = collectParameters(statement, frame);
   const { region } = statement;
   const name = statement.name.text;
   return { declaration: { package: scope.package, name, params, body, region }, defaults: [] };
 }
 
 /** Returns the listed parameters, then the variables that were met and not listed. */
-function parametersOf(
+function collectParameters(
   statement: TypeStatement,
   frame: VariableFrame,
 ): readonly DeclaredParameter[] {
@@ -99,17 +103,21 @@ function parametersOf(
     const param = listed.get(written);
     return param === undefined
       ? { name, variance: undefined, kind: undefined }
-      : declared(param, name);
+      : toDeclaredParameter(param, name);
   });
 }
 
 function unlisted(statement: TypeStatement, frame: VariableFrame): readonly string[] {
-  const listed = new Set(namesOf(statement.typeParameters ?? []));
+  const listed = new Set(getParameterNames(statement.typeParameters ?? []));
   return [...frame.variables.keys()].filter((name) => !listed.has(name));
 }
 
 /** Reports type variables that an explicit parameter list omits. */
-function reportUncovered(scope: Scope, statement: TypeStatement, missing: readonly string[]): void {
+function reportUncovered(
+  scope: ResolverScope,
+  statement: TypeStatement,
+  missing: readonly string[],
+): void {
   if (statement.typeParameters === undefined || missing.length === 0) return;
   const name = statement.name.text;
   report(scope, statement.region, { code: "InvalidTypeParameters", name, missing, repeated: [] });
@@ -118,7 +126,7 @@ function reportUncovered(scope: Scope, statement: TypeStatement, missing: readon
 // Structs
 
 function structDeclaration(
-  context: Context,
+  context: ResolveContext,
   statement: StatementOf<"struct">,
   frame: VariableFrame,
 ): DeclarationOutcome {
@@ -135,7 +143,7 @@ function structDeclaration(
 // Enums
 
 function enumDeclaration(
-  context: Context,
+  context: ResolveContext,
   statement: StatementOf<"enum">,
   frame: VariableFrame,
 ): DeclarationOutcome {
@@ -150,7 +158,7 @@ function enumDeclaration(
     const known = frame.variables.size;
     outcomes.push(resolveVariant(context, statement, variant, index));
     reportUnscoped(scope, statement, variant, [...frame.variables.keys()].slice(known));
-    if (hasDefaults) announce(scope, statement, outcomes);
+    if (hasDefaults) declareResolvedVariants(scope, statement, outcomes);
   }
   for (const [name, meaning] of before) restore(scope, name, meaning);
   reportAmbiguous(scope, statement, frame);
@@ -163,8 +171,8 @@ function enumDeclaration(
  * Makes the variants that are resolved known to the defaults of those after them. Parameters, and the
  * types of fields that say none, are not known yet: no default depends on them here.
  */
-function announce(
-  scope: Scope,
+function declareResolvedVariants(
+  scope: ResolverScope,
   statement: StatementOf<"enum">,
   outcomes: readonly VariantOutcome[],
 ): void {
@@ -186,14 +194,14 @@ function announce(
   }
 }
 
-function restore(scope: Scope, name: string, before: ConstructorMeaning | undefined): void {
+function restore(scope: ResolverScope, name: string, before: ConstructorMeaning | undefined): void {
   if (before === undefined) scope.constructors.delete(name);
   else scope.constructors.set(name, before);
 }
 
 /** Reports a variant's undeclared type variables, if the enum or any variant has a parameter list. */
 function reportUnscoped(
-  scope: Scope,
+  scope: ResolverScope,
   statement: StatementOf<"enum">,
   variant: Variant,
   missing: readonly string[],
@@ -209,14 +217,14 @@ function reportUnscoped(
 
 /** A listed parameter that nothing mentions may have been meant for the field without a type. */
 function reportAmbiguous(
-  scope: Scope,
+  scope: ResolverScope,
   statement: StatementOf<"enum">,
   { variables }: VariableFrame,
 ): void {
   const untyped = statement.variants
     .flatMap(({ fields }) => fields)
     .find(({ type }) => type === undefined);
-  const listed = namesOf(statement.typeParameters ?? []);
+  const listed = getParameterNames(statement.typeParameters ?? []);
   const params = listed.filter((name) => variables.get(name)?.used === false);
   if (untyped === undefined || params.length === 0) return;
   report(scope, statement.region, {
@@ -236,7 +244,7 @@ type VariantOutcome = {
 };
 
 function resolveVariant(
-  context: Context,
+  context: ResolveContext,
   statement: StatementOf<"struct" | "enum">,
   variant: Variant,
   index: number,
@@ -248,12 +256,12 @@ function resolveVariant(
   checkWidth(scope, "fields", variant.fields.length, region);
   const frame = pushFrame(scope, false);
   declareVariables(scope, frame, own);
-  const names = namesOf(variant.fields);
+  const names = getParameterNames(variant.fields);
   const fields = variant.fields.map((field) =>
     resolveField(context, variant.name.text, field, names),
   );
   const existentials = own.map((param) =>
-    declared(param, frame.variables.get(param.name.text)?.name ?? param.name.text),
+    toDeclaredParameter(param, frame.variables.get(param.name.text)?.name ?? param.name.text),
   );
   popFrame(scope, frame);
   const owner = { package: scope.package, typeName: statement.name.text };
@@ -262,13 +270,13 @@ function resolveVariant(
 }
 
 function reportShared(
-  scope: Scope,
+  scope: ResolverScope,
   statement: StatementOf<"struct" | "enum">,
   variant: Variant,
   own: readonly TypeParameter[],
 ): void {
-  const outer = namesOf(statement.typeParameters ?? []);
-  const names = namesOf(own);
+  const outer = getParameterNames(statement.typeParameters ?? []);
+  const names = getParameterNames(own);
   const shared = names.filter((name, at) => outer.includes(name) || names.indexOf(name) !== at);
   if (shared.length === 0) return;
   const params = [...new Set(shared)];

@@ -2,8 +2,8 @@ import type { TypeDeclaration } from "../tree/core.ts";
 import type { TypeRef } from "../tree/syntax.ts";
 import type { Type } from "../tree/type.ts";
 import { applyType, arityMax, functionType, tupleType, unitType } from "../tree/type.ts";
-import { nearNames } from "./near-names.ts";
-import type { Scope } from "./scope.ts";
+import { findSimilarNames } from "./near-names.ts";
+import type { ResolverScope } from "./scope.ts";
 import { checkWidth, report } from "./scope.ts";
 import { expandAlias } from "./type-alias.ts";
 import {
@@ -15,7 +15,7 @@ import {
 } from "./type-variables.ts";
 
 /** Resolves a written type and expands its aliases. After an error, uses Unit. */
-export function resolveType(scope: Scope, ref: TypeRef): Type {
+export function resolveType(scope: ResolverScope, ref: TypeRef): Type {
   switch (ref.tag) {
     case "variable":
       return { tag: "variable", name: variableNamed(scope, ref.name)?.name ?? ref.name };
@@ -35,7 +35,7 @@ export function resolveType(scope: Scope, ref: TypeRef): Type {
 
 type TypeRefOf<Tag extends TypeRef["tag"]> = Extract<TypeRef, { readonly tag: Tag }>;
 
-function appliedType(scope: Scope, ref: TypeRefOf<"apply">): Type {
+function appliedType(scope: ResolverScope, ref: TypeRefOf<"apply">): Type {
   const resolveArgs = () => ref.args.map((arg) => resolveType(scope, arg));
   if (ref.fn.tag === "constant") return namedType(scope, ref.fn, resolveArgs());
   // A variable that is not declared counts from where it first stands, and that of `f[a]` is first.
@@ -43,14 +43,14 @@ function appliedType(scope: Scope, ref: TypeRefOf<"apply">): Type {
   return applyType(fn, ...resolveArgs());
 }
 
-function namedType(scope: Scope, ref: TypeRefOf<"constant">, args: readonly Type[]): Type {
+function namedType(scope: ResolverScope, ref: TypeRefOf<"constant">, args: readonly Type[]): Type {
   const meaning = scope.types.get(ref.name);
   if (meaning === undefined) {
     report(scope, ref.region, {
       code: "UnknownTypeName",
       name: ref.name,
       later: scope.defined.types.get(ref.name),
-      suggestions: nearNames(ref.name, scope.types.keys()),
+      suggestions: findSimilarNames(ref.name, scope.types.keys()),
     });
     return unitType;
   }
@@ -65,7 +65,7 @@ function namedType(scope: Scope, ref: TypeRefOf<"constant">, args: readonly Type
 }
 
 function aliasType(
-  scope: Scope,
+  scope: ResolverScope,
   ref: TypeRefOf<"constant">,
   declaration: TypeDeclaration,
   args: readonly Type[],
@@ -81,7 +81,7 @@ function aliasType(
   return unitType;
 }
 
-function resolveFunctionType(scope: Scope, ref: TypeRefOf<"function">): Type {
+function resolveFunctionType(scope: ResolverScope, ref: TypeRefOf<"function">): Type {
   const params = ref.params.map((param) => resolveType(scope, param));
   const result = resolveType(scope, ref.result);
   if (params.length > arityMax) {
@@ -91,13 +91,13 @@ function resolveFunctionType(scope: Scope, ref: TypeRefOf<"function">): Type {
   return functionType(params, result);
 }
 
-function resolveTupleType(scope: Scope, ref: TypeRefOf<"tuple">): Type {
+function resolveTupleType(scope: ResolverScope, ref: TypeRefOf<"tuple">): Type {
   const items = ref.items.map((item) => resolveType(scope, item));
   checkWidth(scope, "tuple", items.length, ref.region);
   return items.length <= arityMax ? tupleType(items) : unitType;
 }
 
-function quantifiedType(scope: Scope, ref: TypeRefOf<"forall" | "exists">): Type {
+function quantifiedType(scope: ResolverScope, ref: TypeRefOf<"forall" | "exists">): Type {
   const frame = pushFrame(scope, false);
   declareVariables(scope, frame, ref.vars);
   const body = resolveType(scope, ref.body);

@@ -1,26 +1,26 @@
 import type { Name, TypeParameter } from "../tree/syntax.ts";
 import type { BoundVariable, Kind } from "../tree/type.ts";
 import { star } from "../tree/type.ts";
-import type { Scope, TypeVariable, VariableFrame } from "./scope.ts";
+import type { ResolverScope, TypeVariable, VariableFrame } from "./scope.ts";
 
 /**
  * Type variables need no declaration: one that no enclosing list, quantifier or def signature binds
  * belongs to the innermost open frame, which is a def without a list or the top-level statement.
  */
 
-export function pushFrame(scope: Scope, open: boolean): VariableFrame {
+export function pushFrame(scope: ResolverScope, open: boolean): VariableFrame {
   const frame: VariableFrame = { variables: new Map(), open, part: "signature" };
   scope.frames.push(frame);
   return frame;
 }
 
-export function popFrame(scope: Scope, frame: VariableFrame): void {
+export function popFrame(scope: ResolverScope, frame: VariableFrame): void {
   if (scope.frames.pop() !== frame) throw new Error("type variable frames are not nested");
 }
 
 /** Declares type variables in a frame, and returns the names that are listed twice. */
 export function declareVariables(
-  scope: Scope,
+  scope: ResolverScope,
   frame: VariableFrame,
   params: readonly TypeParameter[],
 ): readonly string[] {
@@ -33,7 +33,7 @@ export function declareVariables(
 }
 
 /** Looks up a type variable, or declares it in the innermost open frame. */
-export function variableNamed(scope: Scope, written: string): TypeVariable | undefined {
+export function variableNamed(scope: ResolverScope, written: string): TypeVariable | undefined {
   let crossed = false;
   for (const frame of scope.frames.toReversed()) {
     const known = frame.variables.get(written);
@@ -51,7 +51,7 @@ export function variableNamed(scope: Scope, written: string): TypeVariable | und
 }
 
 function addVariable(
-  scope: Scope,
+  scope: ResolverScope,
   frame: VariableFrame,
   written: string,
   kind: Kind,
@@ -67,7 +67,7 @@ function addVariable(
  * Two quantifiers inside each other never bind the same core name. A loose variable is quantified
  * around parts that are done already, so it keeps clear of their names too.
  */
-function freeName(scope: Scope, written: string, loose: boolean): string {
+function freeName(scope: ResolverScope, written: string, loose: boolean): string {
   const enclosing = new Set(
     scope.frames.flatMap(({ variables }) => [...variables.values()].map(({ name }) => name)),
   );
@@ -83,13 +83,13 @@ export function boundVariables(frame: VariableFrame): readonly BoundVariable[] {
   return [...frame.variables.values()].map(({ name, kind }) => ({ name, kind }));
 }
 
-export function namesOf(params: readonly { readonly name: Name }[]): readonly string[] {
+export function getParameterNames(params: readonly { readonly name: Name }[]): readonly string[] {
   return params.map(({ name }) => name.text);
 }
 
 /** Runs `inside`, and returns the type variables that it mentions. Earlier uses stay marked. */
 export function usedWithin<Result>(
-  scope: Scope,
+  scope: ResolverScope,
   inside: () => Result,
 ): { readonly result: Result; readonly used: ReadonlySet<TypeVariable> } {
   const variables = scope.frames.flatMap((frame) => [...frame.variables.values()]);

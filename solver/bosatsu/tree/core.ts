@@ -10,7 +10,7 @@ import type { BoundVariable, Kind, Type, Variance } from "./type.ts";
 /** Unique within a package; a rebinding of a name gets a new one. */
 export type LocalId = number;
 
-/** A local variable at its binding place. Names made up by us begin with `_`; no lint looks at them. */
+/** A local variable at its binding site. Generated names begin with `_`, and lints ignore them. */
 export type Local = { readonly id: LocalId; readonly name: string; readonly region: Region };
 
 /** A top-level value. Rebound top-level names are told apart by resolve: `name` is unique in its package. */
@@ -281,6 +281,6 @@ export type ResolvedPackage = {
 export type ExprOf<Tag extends Expr["tag"]> = Extract<Expr, { readonly tag: Tag }>;
 
 /** Returns the constructors of a struct or an enum, and none for any other type. */
-export function variantsOf(type: TypeDeclaration | undefined): readonly ConstructorDeclaration[] {
+export function getVariants(type: TypeDeclaration | undefined): readonly ConstructorDeclaration[] {
   return type?.body.tag === "data" ? type.body.constructors : [];
 }

@@ -1,7 +1,7 @@
 import type { CoreBranch, Expr, Guard } from "./core.ts";
 
 /** Returns the direct parts of an expression, in the order of the source; guards included. */
-export function childrenOf(expr: Expr): readonly Expr[] {
+export function getChildren(expr: Expr): readonly Expr[] {
   switch (expr.tag) {
     case "local":
     case "global":
@@ -35,12 +35,12 @@ function guardParts(guard: Guard | undefined): readonly Expr[] {
 }
 
 /** Returns every expression below and including this one, parents first, in the order of the source. */
-export function expressionsIn(root: Expr): readonly Expr[] {
+export function listExpressions(root: Expr): readonly Expr[] {
   const found: Expr[] = [];
   const open: Expr[] = [root];
   for (let expr = open.pop(); expr !== undefined; expr = open.pop()) {
     found.push(expr);
-    const children = childrenOf(expr);
+    const children = getChildren(expr);
     for (let at = children.length - 1; at >= 0; at -= 1) {
       const child = children[at];
       if (child !== undefined) open.push(child);

@@ -18,34 +18,34 @@ export function innerPatterns(pattern: CorePattern): readonly CorePattern[] {
 }
 
 /** Returns the pattern of a branch, followed by those of its `matches` guards. */
-export function patternsOf({
+export function getBranchPatterns({
   pattern,
   guard,
 }: Pick<CoreBranch, "pattern" | "guard">): readonly CorePattern[] {
-  return [pattern, ...(guard?.tag === "matches" ? patternsOf(guard) : [])];
+  return [pattern, ...(guard?.tag === "matches" ? getBranchPatterns(guard) : [])];
 }
 
 /** Returns the names that a pattern binds, each once, from left to right. */
-export function localsOf(pattern: CorePattern): readonly Local[] {
+export function getPatternLocals(pattern: CorePattern): readonly Local[] {
   const found = new Map<number, Local>();
-  for (const local of bindersOf(pattern)) if (!found.has(local.id)) found.set(local.id, local);
+  for (const local of collectBinders(pattern)) if (!found.has(local.id)) found.set(local.id, local);
   return [...found.values()];
 }
 
 /** Returns every binder, with repetitions: a union binds a name in each alternative. */
-function bindersOf(pattern: CorePattern): readonly Local[] {
+function collectBinders(pattern: CorePattern): readonly Local[] {
   switch (pattern.tag) {
     case "bind":
       return [pattern.local];
     case "as":
-      return [...bindersOf(pattern.pattern), pattern.local];
+      return [...collectBinders(pattern.pattern), pattern.local];
     case "list":
       return pattern.items.flatMap((it) =>
-        it.tag === "item" ? bindersOf(it.pattern) : (it.local ?? []),
+        it.tag === "item" ? collectBinders(it.pattern) : (it.local ?? []),
       );
     case "string":
       return pattern.parts.flatMap((it) => (it.tag === "text" ? [] : (it.local ?? [])));
     default:
-      return innerPatterns(pattern).flatMap(bindersOf);
+      return innerPatterns(pattern).flatMap(collectBinders);
   }
 }

@@ -5,6 +5,6 @@ import type { Problem } from "./problem.ts";
  * problems are errors; the caller decides whether compilation failed. `partial` is an incomplete
  * product, only for editors.
  */
-export type Phase<Product> =
+export type PhaseResult<Product> =
   | { readonly ok: true; readonly product: Product; readonly problems: readonly Problem[] }
   | { readonly ok: false; readonly problems: readonly Problem[]; readonly partial?: Product };

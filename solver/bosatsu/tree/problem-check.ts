@@ -33,7 +33,7 @@ type TotalityProblem =
       readonly branches: readonly { readonly index: number; readonly pattern: string }[];
     };
 
-/** Why a recursion is refused. `def` is the function as written. */
+/** The reason that a recursion is rejected. `def` is the function name as written. */
 type RecursionProblem =
   | {
       readonly code: "InvalidRecursion";
@@ -72,7 +72,7 @@ type RecursionProblem =
       readonly code: "RecursionNotLexicographic";
       readonly def: string;
       /** The targets in order, up to the one that decided. */
-      readonly targets: readonly TargetJudgement[];
+      readonly targets: readonly TargetComparison[];
     }
   | { readonly code: "LoopRequiresTailRecursion"; readonly def: string; readonly call: Region }
   | { readonly code: "NoRecursiveCall"; readonly form: RecurForm }
@@ -86,8 +86,8 @@ export type RecurForm = "recur" | "loop";
  */
 export type InvalidRecursionReason = "no-recur" | "outside-recur" | "as-value" | "nested-def";
 
-/** What a call hands on in a target's place: the same thing, a part of it, or something else. */
-export type TargetJudgement = {
+/** What a call passes for a target: the same value, a part of it, or something else. */
+export type TargetComparison = {
   readonly target: string;
   readonly argument: "equal" | "smaller" | "other";
 };

@@ -11,6 +11,6 @@ export type ParseProblem = {
   readonly inside:
     | { readonly construct: string; readonly start: number; readonly position: Position }
     | undefined;
-  /** For a common mistake: how to mend it. */
+  /** How to fix it, for a common mistake. */
   readonly hint: string | undefined;
 };

@@ -18,7 +18,7 @@ type PackageProblem =
   | { readonly code: "CircularDependency"; readonly packages: readonly string[] }
   /** Nothing was checked here, because of errors elsewhere. */
   | { readonly code: "ImportHasErrors"; readonly name: string }
-  /** The package as a whole is beyond the stack of this machine. */
+  /** The package is nested too deeply for the JavaScript stack. */
   | { readonly code: "NestedTooDeep" }
   /** Counts the problems that were left out; `MoreLints` if all are lints. */
   | { readonly code: "MoreProblems" | "MoreLints"; readonly count: number }
@@ -26,7 +26,7 @@ type PackageProblem =
       readonly code: "UnknownImportName";
       readonly package: string;
       readonly name: string;
-      /** True when the package defines it, or has it as an opaque type, but does not let it out. */
+      /** True if the package defines it, or has it as an opaque type, but does not export it. */
       readonly hidden: boolean;
       readonly suggestions: Suggestions;
       /** What could be imported in its place. */
@@ -70,7 +70,7 @@ type NameProblem =
       readonly suggestions: Suggestions;
     };
 
-/** Faults of type declarations and externals. */
+/** Errors in type declarations and externals. */
 type DeclarationProblem =
   /** `again` is the later definition; the problem points at the first. */
   | {
@@ -124,7 +124,7 @@ type DeclarationProblem =
       readonly name: string;
     };
 
-/** Sugar whose parts do not fit. */
+/** Errors in syntactic sugar. */
 type FormProblem =
   | { readonly code: "PatternShadow"; readonly names: readonly string[] }
   | { readonly code: "MatchesPatternBinding"; readonly names: readonly string[] }

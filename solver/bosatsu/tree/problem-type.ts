@@ -3,7 +3,7 @@ import type { Region } from "./source.ts";
 import type { Kind, Type, Variance } from "./type.ts";
 
 /** Why an expression is expected to have a type. */
-export type Because =
+export type ExpectationReason =
   | { readonly from: "annotation" }
   | {
       readonly from: "argument";
@@ -21,7 +21,7 @@ export type Because =
       readonly from: "branch";
       readonly origin: MatchOrigin;
       readonly index: number;
-      readonly why: Because;
+      readonly why: ExpectationReason;
     }
   /** Branches of a match whose type nothing else decides: an earlier one decided. */
   | { readonly from: "other-branch"; readonly origin: MatchOrigin; readonly index: number }
@@ -54,7 +54,7 @@ export type TypeDetail = { readonly actual: Type; readonly expected: Type };
 type Mismatch = {
   readonly actual: Type;
   readonly expected: Type;
-  readonly because: Because;
+  readonly because: ExpectationReason;
   readonly detail: TypeDetail | undefined;
 };
 
@@ -124,10 +124,10 @@ export type KindProblem =
   | {
       readonly code: "KindInferenceError";
       readonly typeName: string;
-      readonly fault: DeclarationFault;
+      readonly fault: DeclarationError;
     };
 
-export type DeclarationFault =
+export type DeclarationError =
   /** The type mentions itself where only values go in, or both ways. */
   | { readonly reason: "self"; readonly variance: Variance }
   | {

@@ -5,12 +5,12 @@ import type { TypeProblem } from "./problem-type.ts";
 import type { Region } from "./source.ts";
 
 /**
- * A fault of the user's program, as data. Its words are in report/. `code` is stable: cases and kept
- * results mention it.
+ * An error or lint in the user's program, as data. Its message is in report/. `code` is stable, because cases and
+ * stored results refer to it.
  */
 export type Problem = ProblemData & {
   readonly path: string;
-  /** Where a message points. A fault of a whole package points at its `package` line. */
+  /** The location that the message points to. A problem with a whole package points to its `package` line. */
   readonly region: Region;
 };
 

@@ -5,22 +5,22 @@ export type Source = { readonly path: string; readonly text: string };
  * Returns the source as the language reads it: without the byte order mark that some editors put first,
  * and with `\n` at each line end. Lines and columns stay what an editor shows.
  */
-export function plainSource({ path, text }: Source): Source {
+export function normalizeSource({ path, text }: Source): Source {
   const unmarked = text.startsWith("\uFEFF") ? text.slice(1) : text;
   return { path, text: unmarked.includes("\r") ? unmarked.replaceAll(/\r\n?/g, "\n") : unmarked };
 }
 
-/** A half-open stretch `[start, end)` of a source, in UTF-16 code units, as JavaScript strings count. */
+/** A half-open range `[start, end)` of a source, in UTF-16 code units, as JavaScript strings count. */
 export type Region = { readonly start: number; readonly end: number };
 
-/** A place that a message can point at: a region of a file. */
+/** A location that a message can point to: a region of a file. */
 export type SourceLocation = { readonly path: string; readonly region: Region };
 
 /** One-based line and column, for people. */
 export type Position = { readonly line: number; readonly column: number };
 
 /** Returns the line and column of an offset. A line ends at `\n` only. */
-export function positionAt(text: string, offset: number): Position {
+export function getLineAndColumn(text: string, offset: number): Position {
   const starts = lineStarts(text);
   let low = 0;
   let high = starts.length;

@@ -1,21 +1,21 @@
 import type { BlockStatement, Expression, Field, Pattern, Statement, TypeRef } from "./syntax.ts";
 
 /** An expression, a pattern or a type as written. */
-export type Part =
+export type SyntaxNode =
   | { readonly tag: "expression"; readonly node: Expression }
   | { readonly tag: "pattern"; readonly node: Pattern }
   | { readonly tag: "type"; readonly node: TypeRef };
 
 /** Yields every part of the statements, at any depth and in no promised order, with no deep stack. */
-export function* partsOf(statements: readonly Statement[]): Iterable<Part> {
-  const open: Part[] = statements.flatMap(statementParts);
+export function* walkSyntax(statements: readonly Statement[]): Iterable<SyntaxNode> {
+  const open: SyntaxNode[] = statements.flatMap(statementParts);
   for (let part = open.pop(); part !== undefined; part = open.pop()) {
     yield part;
-    open.push(...partsWithin(part));
+    open.push(...getChildNodes(part));
   }
 }
 
-function partsWithin(part: Part): readonly Part[] {
+function getChildNodes(part: SyntaxNode): readonly SyntaxNode[] {
   switch (part.tag) {
     case "expression":
       return expressionParts(part.node);
@@ -28,19 +28,19 @@ function partsWithin(part: Part): readonly Part[] {
 
 type ExpressionOf<Tag extends Expression["tag"]> = Extract<Expression, { readonly tag: Tag }>;
 
-function expressions(nodes: readonly (Expression | undefined)[]): readonly Part[] {
+function expressions(nodes: readonly (Expression | undefined)[]): readonly SyntaxNode[] {
   return nodes.flatMap((node) => (node === undefined ? [] : [{ tag: "expression", node }]));
 }
 
-function patterns(nodes: readonly Pattern[]): readonly Part[] {
+function patterns(nodes: readonly Pattern[]): readonly SyntaxNode[] {
   return nodes.map((node) => ({ tag: "pattern", node }));
 }
 
-function types(nodes: readonly (TypeRef | undefined)[]): readonly Part[] {
+function types(nodes: readonly (TypeRef | undefined)[]): readonly SyntaxNode[] {
   return nodes.flatMap((node) => (node === undefined ? [] : [{ tag: "type", node }]));
 }
 
-function statementParts(statement: Statement): readonly Part[] {
+function statementParts(statement: Statement): readonly SyntaxNode[] {
   switch (statement.tag) {
     case "binding":
     case "def":
@@ -57,11 +57,11 @@ function statementParts(statement: Statement): readonly Part[] {
   }
 }
 
-function fieldParts(field: Field): readonly Part[] {
+function fieldParts(field: Field): readonly SyntaxNode[] {
   return [...types([field.type]), ...expressions([field.default])];
 }
 
-function typeParts(node: TypeRef): readonly Part[] {
+function typeParts(node: TypeRef): readonly SyntaxNode[] {
   switch (node.tag) {
     case "variable":
     case "constant":
@@ -80,7 +80,7 @@ function typeParts(node: TypeRef): readonly Part[] {
 
 type Definition = BlockStatement | Extract<Statement, { readonly tag: "binding" | "def" }>;
 
-function blockParts(statement: Definition): readonly Part[] {
+function blockParts(statement: Definition): readonly SyntaxNode[] {
   if (statement.tag !== "def") {
     return [...patterns([statement.pattern]), ...expressions([statement.value])];
   }
@@ -88,7 +88,7 @@ function blockParts(statement: Definition): readonly Part[] {
   return [...patterns(groups.flat()), ...types([result]), ...expressions([body])];
 }
 
-function expressionParts(node: Expression): readonly Part[] {
+function expressionParts(node: Expression): readonly SyntaxNode[] {
   switch (node.tag) {
     case "name":
     case "constructor":
@@ -124,7 +124,7 @@ type Control = ExpressionOf<
   | "block"
 >;
 
-function controlParts(node: Control): readonly Part[] {
+function controlParts(node: Control): readonly SyntaxNode[] {
   switch (node.tag) {
     case "list-comprehension":
       return [
@@ -160,7 +160,7 @@ function controlParts(node: Control): readonly Part[] {
   }
 }
 
-function patternParts(node: Pattern): readonly Part[] {
+function patternParts(node: Pattern): readonly SyntaxNode[] {
   switch (node.tag) {
     case "wildcard":
     case "name":

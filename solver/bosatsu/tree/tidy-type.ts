@@ -10,14 +10,14 @@ export function tidyType(type: Type, taken: ReadonlySet<string> = new Set()): Ty
 }
 
 /** Returns the name as people know it, without the suffix that tells renamed variables apart. */
-export function plainName(name: string): string {
+export function stripRenameSuffix(name: string): string {
   const end = name.indexOf("$");
   return end === -1 ? name : name.slice(0, end);
 }
 
-/** Returns `wanted` if it is non-empty and free, and otherwise the first free letter. */
-export function availableName(wanted: string, taken: ReadonlySet<string>): string {
-  if (wanted !== "" && !taken.has(wanted)) return wanted;
+/** Returns `preferred` if it is non-empty and free, and otherwise the first free letter. */
+export function availableName(preferred: string, taken: ReadonlySet<string>): string {
+  if (preferred !== "" && !taken.has(preferred)) return preferred;
   for (let round = 0; ; round += 1) {
     for (const letter of "abcdefghijklmnopqrstuvwxyz") {
       const name = round === 0 ? letter : `${letter}${round}`;
@@ -53,11 +53,11 @@ function tidyQuantified({ tag, vars, body }: Quantified, naming: Naming): Type {
   const used = [...freeVariables(body)].flatMap((free) => vars.filter(({ name }) => name === free));
   const names = new Map(naming.names);
   const taken = new Set(naming.taken);
-  // Names that somebody chose come before the ones that we make up.
+  // Names from the source take priority over generated ones.
   for (const named of [true, false]) {
     for (const { name } of used) {
-      if ((plainName(name) !== "") !== named) continue;
-      const chosen = availableName(plainName(name), taken);
+      if ((stripRenameSuffix(name) !== "") !== named) continue;
+      const chosen = availableName(stripRenameSuffix(name), taken);
       names.set(name, chosen);
       taken.add(chosen);
     }

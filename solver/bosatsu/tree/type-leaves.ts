@@ -1,24 +1,26 @@
 import { prune, type Type } from "./type.ts";
 
-export type Leaf = Extract<Type, { readonly tag: "constant" | "variable" | "skolem" | "meta" }>;
+export type TypeLeaf = Extract<Type, { readonly tag: "constant" | "variable" | "skolem" | "meta" }>;
 
 /** Lists a type's constants, free variables, skolems and unsolved metas from left to right, with repeats. */
-export function leavesOf(type: Type): readonly Leaf[] {
-  const leaves: Leaf[] = [];
+export function collectLeaves(type: Type): readonly TypeLeaf[] {
+  const leaves: TypeLeaf[] = [];
   collect(type, [], leaves);
   return leaves;
 }
 
-export function constantsIn(type: Type): readonly Extract<Type, { readonly tag: "constant" }>[] {
-  return leavesOf(type).filter((leaf) => leaf.tag === "constant");
+export function collectConstants(
+  type: Type,
+): readonly Extract<Type, { readonly tag: "constant" }>[] {
+  return collectLeaves(type).filter((leaf) => leaf.tag === "constant");
 }
 
 /** Returns the variables that no quantifier of the type binds, in order of first appearance. */
 export function freeVariables(type: Type): ReadonlySet<string> {
-  return new Set(leavesOf(type).flatMap((leaf) => (leaf.tag === "variable" ? leaf.name : [])));
+  return new Set(collectLeaves(type).flatMap((leaf) => (leaf.tag === "variable" ? leaf.name : [])));
 }
 
-function collect(type: Type, bound: readonly string[], leaves: Leaf[]): void {
+function collect(type: Type, bound: readonly string[], leaves: TypeLeaf[]): void {
   const part = prune(type);
   if (part.tag === "apply") {
     collect(part.fn, bound, leaves);

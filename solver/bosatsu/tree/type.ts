@@ -121,7 +121,7 @@ export function quantify(tag: Quantified["tag"], vars: readonly BoundVariable[],
 
 type Qualified = { readonly package: string; readonly name: string };
 
-/** Tells whether two types, constructors or values have the same package and name. */
+/** Returns whether two types, constructors or values have the same package and name. */
 export function sameName(one: Qualified, other: Qualified): boolean {
   return one.package === other.package && one.name === other.name;
 }

@@ -30,7 +30,7 @@ export type Opaque = { readonly opaque: string };
  */
 export type External =
   | { readonly tag: "plain"; readonly value: Value }
-  | { readonly tag: "located"; readonly at: (place: SourceLocation) => Value }
+  | { readonly tag: "located"; readonly at: (location: SourceLocation) => Value }
   | { readonly tag: "resumable"; readonly start: Resumable };
 
 export type Resumable = (...args: Value[]) => Resumption;

@@ -3,74 +3,75 @@ import { decodeScenario, type Scenario } from "@receipts/formats/solver/scenario
 import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
 import type { MeterOptions } from "../../bosatsu/evaluate/meter.ts";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";
-import { type ValueTypes, valueTypes } from "../../bosatsu/evaluate/value-types.ts";
+import { createValueTypes, type ValueTypes } from "../../bosatsu/evaluate/value-types.ts";
 import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
 import { ioPackage } from "../../program/actions.ts";
-import { evaluationOf } from "../../program/evaluation.ts";
-import { FaultError, questionFault } from "../../program/fault.ts";
+import { createEvaluation } from "../../program/evaluation.ts";
 import { findHandlers, type Handler } from "../../program/handlers.ts";
-import { type Shown, shownJson } from "../../program/shown-json.ts";
+import { createPointerError, InputError } from "../../program/input-error.ts";
+import { type ResultJson, toResultJson } from "../../program/result-json.ts";
 import { findCells, type SharedCell } from "./cells.ts";
-import { mentionedBy } from "./mentions.ts";
-import { findProperties, type Property } from "./properties.ts";
+import { createMentionTest } from "./mentions.ts";
+import { findProperties, type ModelProperty } from "./properties.ts";
 import { type Unfolding, unfold } from "./unfold.ts";
 
 /** A program and a scenario, ready to be explored. */
-export type Model = {
-  readonly operations: readonly Operation[];
+export type InterleavingModel = {
+  readonly operations: readonly ModelOperation[];
   readonly cells: readonly SharedCell[];
   /** By cell: the number of its initial value. */
   readonly initial: Int32Array;
-  readonly properties: readonly Property[];
+  readonly properties: readonly ModelProperty[];
   readonly unfolding: Unfolding;
   /** Whether some operation may have to wait for another. */
   readonly mayWait: boolean;
 };
 
-type Operation = {
+type ModelOperation = {
   readonly id: string;
   readonly handler: string;
-  readonly input: Shown;
-  /** Equal operations are of one class. */
+  readonly input: ResultJson;
+  /** The symmetry class, which equal operations share. */
   readonly class: number;
   readonly start: number;
-  /** Whether its code mentions the cell of that number. */
+  /** Returns whether the operation's code mentions the cell with this index. */
   readonly mentions: (cell: number) => boolean;
 };
 
-/** Throws a `FaultError` when sources and scenario do not fit. */
+/** Builds the model. Throws if the scenario does not match the sources. */
 export function loadModel(
   packages: readonly CheckedPackage[],
-  own: readonly CheckedPackage[],
+  userPackages: readonly CheckedPackage[],
   scenarioText: string,
   limits: MeterOptions = {},
-): Model {
+): InterleavingModel {
   const scenario = readScenario(scenarioText);
-  const evaluation = evaluationOf(packages, limits);
-  const types = valueTypes(packages, evaluation);
-  const cells = findCells(own, evaluation, types);
+  const evaluation = createEvaluation(packages, limits);
+  const types = createValueTypes(packages, evaluation);
+  const cells = findCells(userPackages, evaluation, types);
   const unfolding = unfold(cells, evaluation);
-  const program = { packages, own, evaluation, types, cells, unfolding };
-  const handlers = findHandlers(own, evaluation);
-  const operations = operationsOf(program, handlers, scenario);
+  const program = { packages, userPackages, evaluation, types, cells, unfolding };
+  const handlers = findHandlers(userPackages, evaluation);
+  const operations = buildOperations(program, handlers, scenario);
   return {
     operations,
     cells,
-    initial: initialOf(program, scenario),
-    properties: propertiesOf(program, scenario),
+    initial: buildInitialState(program, scenario),
+    properties: selectProperties(program, scenario),
     unfolding,
     mayWait: scenario.operations.some(({ operation }) => {
       const handler = handlers.get(operation);
       return (
-        handler !== undefined && mentions(handler, packages)({ package: ioPackage, name: "await" })
+        handler !== undefined &&
+        createHandlerMentionTest(handler, packages)({ package: ioPackage, name: "await" })
       );
     }),
   };
 }
 
-type Program = {
+type LoadedProgram = {
   readonly packages: readonly CheckedPackage[];
-  readonly own: readonly CheckedPackage[];
+  readonly userPackages: readonly CheckedPackage[];
   readonly evaluation: Evaluation;
   readonly types: ValueTypes;
   readonly cells: readonly SharedCell[];
@@ -85,27 +86,27 @@ function readScenario(text: string): Scenario {
     position === undefined
       ? ({ tag: "question", pointer } as const)
       : ({ tag: "question text", ...position } as const);
-  throw new FaultError({ at, message, hint: undefined });
+  throw new InputError({ at, message, hint: undefined });
 }
 
-function mentions(
+function createHandlerMentionTest(
   { exported }: Handler,
   packages: readonly CheckedPackage[],
-): ReturnType<typeof mentionedBy> {
+): ReturnType<typeof createMentionTest> {
   const { package: checked, global } = exported;
-  return mentionedBy({ package: checked.resolved.name, name: global }, packages);
+  return createMentionTest({ package: checked.resolved.name, name: global }, packages);
 }
 
-function operationsOf(
-  { packages, evaluation, types, cells, unfolding }: Program,
+function buildOperations(
+  { packages, evaluation, types, cells, unfolding }: LoadedProgram,
   handlers: ReadonlyMap<string, Handler>,
   scenario: Scenario,
-): readonly Operation[] {
-  const classes = new Map<string, Pick<Operation, "class" | "start">>();
+): readonly ModelOperation[] {
+  const classes = new Map<string, Pick<ModelOperation, "class" | "start">>();
   return scenario.operations.map(({ id, operation, input }, index) => {
     const handler = handlers.get(operation);
     if (handler === undefined) {
-      throw questionFault(
+      throw createPointerError(
         `/operations/${index}/operation`,
         `there is no handler ${JSON.stringify(operation)}`,
         `The handlers are ${[...handlers.keys()].join(", ")}.`,
@@ -115,21 +116,21 @@ function operationsOf(
     if (!value.ok) {
       const [first] = value.problems;
       if (first === undefined) throw new Error("an input was refused without a problem");
-      throw questionFault(`/operations/${index}/input${first.pointer}`, first.message);
+      throw createPointerError(`/operations/${index}/input${first.pointer}`, first.message);
     }
-    const shown = shownJson(value.value, handler.input, types);
-    const key = JSON.stringify([operation, shown]);
-    const equal = classes.get(key) ?? {
+    const inputJson = toResultJson(value.value, handler.input, types);
+    const key = JSON.stringify([operation, inputJson]);
+    const symmetryClass = classes.get(key) ?? {
       class: classes.size,
-      start: unfolding.start(evaluation.call(handler.run, value.value), handler.exported.place),
+      start: unfolding.start(evaluation.call(handler.run, value.value), handler.exported.location),
     };
-    classes.set(key, equal);
-    const isMentioned = mentions(handler, packages);
+    classes.set(key, symmetryClass);
+    const isMentioned = createHandlerMentionTest(handler, packages);
     return {
       id,
       handler: operation,
-      input: shown,
-      ...equal,
+      input: inputJson,
+      ...symmetryClass,
       mentions: (cell) => {
         const { exported } = cells[cell] ?? {};
         return (
@@ -141,46 +142,49 @@ function operationsOf(
   });
 }
 
-function initialOf({ cells, types }: Program, { initial }: Scenario): Int32Array {
+function buildInitialState({ cells, types }: LoadedProgram, { initial }: Scenario): Int32Array {
   for (const name of initial.keys()) {
     if (!cells.some((cell) => cell.name === name)) {
-      throw questionFault(
+      throw createPointerError(
         `/initial/${name}`,
         `there is no cell ${JSON.stringify(name)}`,
         `The cells are ${cells.map((cell) => cell.name).join(", ")}.`,
       );
     }
   }
-  return Int32Array.from(cells, ({ name, holds, cell, numberOf }) => {
+  return Int32Array.from(cells, ({ name, valueType, cell, intern }) => {
     const json = initial.get(name);
-    if (json === undefined) return numberOf(cell.initial);
-    const value = valueFromJson(json, holds, types);
-    if (value.ok) return numberOf(value.value);
+    if (json === undefined) return intern(cell.initial);
+    const value = valueFromJson(json, valueType, types);
+    if (value.ok) return intern(value.value);
     const [first] = value.problems;
-    throw questionFault(`/initial/${name}${first?.pointer ?? ""}`, first?.message ?? "");
+    throw createPointerError(`/initial/${name}${first?.pointer ?? ""}`, first?.message ?? "");
   });
 }
 
-function propertiesOf(
-  { own, evaluation }: Program,
-  { properties: wanted }: Scenario,
-): readonly Property[] {
-  const all = findProperties(own, evaluation);
-  for (const [at, name] of (wanted ?? []).entries()) {
+function selectProperties(
+  { userPackages, evaluation }: LoadedProgram,
+  { properties: requested }: Scenario,
+): readonly ModelProperty[] {
+  const all = findProperties(userPackages, evaluation);
+  for (const [index, name] of (requested ?? []).entries()) {
     if (all.some((property) => property.name === name)) continue;
-    throw questionFault(
-      `/properties/${at}`,
+    throw createPointerError(
+      `/properties/${index}`,
       `there is no property ${JSON.stringify(name)}`,
       `The properties are ${all.map((property) => property.name).join(", ")}.`,
     );
   }
-  return all.filter(({ name }) => wanted === undefined || wanted.includes(name));
+  return all.filter(({ name }) => requested === undefined || requested.includes(name));
 }
 
 /** Returns each cell's name and value, as a result shows them. */
-export function heldValues(
+export function formatCellValues(
   cells: readonly SharedCell[],
   numbers: Int32Array,
-): { cell: string; value: Json & Shown }[] {
-  return cells.map(({ name, shown }, at) => ({ cell: name, value: shown(numbers[at] ?? 0) }));
+): { cell: string; value: Json & ResultJson }[] {
+  return cells.map(({ name, toJson }, index) => ({
+    cell: name,
+    value: toJson(numbers[index] ?? 0),
+  }));
 }

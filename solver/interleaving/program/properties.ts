@@ -3,22 +3,22 @@ import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
 import type { SourceLocation } from "../../bosatsu/tree/source.ts";
 import { predef } from "../../bosatsu/tree/type.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
-import { argumentsOf, exportedValues } from "../../program/exported.ts";
-import { sourceFault, sourcesFault } from "../../program/fault.ts";
-import { dataIn, fieldIn, listOf, textIn } from "../../program/values.ts";
+import { getExportedValues, getTypeArguments } from "../../program/exported.ts";
+import { createInputError, createSourceError } from "../../program/input-error.ts";
+import { expectData, getDataField, getStringField, listToArray } from "../../program/values.ts";
 
 /** The package that defines the type `Property`. */
 const propertyPackage = "Yichus/Interleaving";
 
 /** A condition on the shared cells that must hold always, or at some time. */
-export type Property = {
+export type ModelProperty = {
   readonly name: string;
   readonly expect: "always" | "sometimes";
-  /** After every step, or only when all operations have come to their end. */
+  /** Whether the property is checked after every step, or only once all operations have finished. */
   readonly moment: "every step" | "end";
-  /** A program that reads and answers with a Bool. */
-  readonly holds: Value;
-  readonly place: SourceLocation;
+  /** A read-only program that returns a Bool. */
+  readonly predicate: Value;
+  readonly location: SourceLocation;
 };
 
 // In the order of the constructors in library/yichus-interleaving.bosatsu.
@@ -33,17 +33,17 @@ const constructors = [
 export function findProperties(
   packages: readonly CheckedPackage[],
   evaluation: Evaluation,
-): readonly Property[] {
-  const properties: Property[] = [];
-  for (const { type, place, global, package: checked } of exportedValues(packages)) {
-    const [item] = argumentsOf(type, predef, "List") ?? [];
-    if (item === undefined || argumentsOf(item, propertyPackage, "Property") === undefined)
+): readonly ModelProperty[] {
+  const properties: ModelProperty[] = [];
+  for (const { type, location, global, package: checked } of getExportedValues(packages)) {
+    const [item] = getTypeArguments(type, predef, "List") ?? [];
+    if (item === undefined || getTypeArguments(item, propertyPackage, "Property") === undefined)
       continue;
-    for (const value of listOf(evaluation.value(checked.resolved.name, global))) {
-      const property = propertyIn(value, place);
+    for (const value of listToArray(evaluation.value(checked.resolved.name, global))) {
+      const property = decodeProperty(value, location);
       if (properties.some(({ name }) => name === property.name)) {
-        throw sourceFault(
-          place,
+        throw createSourceError(
+          location,
           `Two properties are named "${property.name}".`,
           "Rename one: results identify properties by name.",
         );
@@ -52,15 +52,15 @@ export function findProperties(
     }
   }
   if (properties.length > 0) return properties;
-  throw sourcesFault(
+  throw createInputError(
     `No package exports properties, a value of type List[Property] from ${propertyPackage}.`,
     "Add the file that declares them to the command, or export the value.",
   );
 }
 
-function propertyIn(value: Value, place: SourceLocation): Property {
-  const data = dataIn(value);
+function decodeProperty(value: Value, location: SourceLocation): ModelProperty {
+  const data = expectData(value);
   const declared = constructors[data[0]];
   if (declared === undefined) throw new TypeError(`a property has no constructor ${data[0]}`);
-  return { name: textIn(data, 1), ...declared, holds: fieldIn(data, 2), place };
+  return { name: getStringField(data, 1), ...declared, predicate: getDataField(data, 2), location };
 }

@@ -1,65 +1,65 @@
 import type {
-  Interleaving,
   InterleavingProperty,
+  InterleavingResult,
   InterleavingSchedule,
 } from "@receipts/formats/solver/interleaving.ts";
 import type { Exploration } from "../explore.ts";
-import type { Judged, Judgement } from "../judge.ts";
-import type { Doubt } from "../precheck.ts";
-import { heldValues, type Model } from "../program/model.ts";
+import type { PropertyDefect } from "../precheck.ts";
+import { formatCellValues, type InterleavingModel } from "../program/model.ts";
 import { type Simulation, simulate } from "../simulate.ts";
+import type { ExplorationVerdicts, PropertyVerdict } from "../verdicts.ts";
 
-export type InterleavingFiles = Pick<Interleaving, "sources" | "scenario">;
+export type InterleavingFiles = Pick<InterleavingResult, "sources" | "scenario">;
 
 /** Returns the result of an exploration. */
-export function exploredResult(
-  model: Model,
+export function buildExplorationResult(
+  model: InterleavingModel,
   exploration: Exploration,
-  judged: Judged,
+  decisions: ExplorationVerdicts,
   { files, bound }: { readonly files: InterleavingFiles; readonly bound: number },
-): Interleaving {
+): InterleavingResult {
   const schedules: InterleavingSchedule[] = [];
-  const properties = judged.judgements.map((judgement) => {
-    const schedule = scheduleOf(model, judgement);
-    if (schedule === undefined) return propertyOf(model, judgement, null);
+  const properties = decisions.verdicts.map((decided) => {
+    const schedule = buildSchedule(model, decided);
+    if (schedule === undefined) return toPropertyResult(model, decided, null);
     schedules.push(schedule);
-    return propertyOf(model, judgement, schedules.length - 1);
+    return toPropertyResult(model, decided, schedules.length - 1);
   });
   const violations = schedules.filter(({ shows }) => shows === "violation");
-  const [clearest] = violations.toSorted(
+  const [simplest] = violations.toSorted(
     (a, b) => a.preemptions - b.preemptions || a.steps.length - b.steps.length,
   );
   return {
-    ...header(model, files, exploration),
+    ...buildHeader(model, files, exploration),
     properties,
     explored: {
       states: exploration.groups.reduce((sum, { graph }) => sum + graph.nodes, 0),
       steps: exploration.steps,
-      interleavings: judged.interleavings?.toString() ?? null,
+      interleavings: decisions.interleavings?.toString() ?? null,
       bound,
       reduction: {
         components: exploration.groups.length,
-        symmetric: symmetricIn(model),
+        symmetric: findSymmetricOperations(model),
       },
     },
-    schedule: clearest?.steps ?? [],
+    schedule: simplest?.steps ?? [],
     schedules,
   };
 }
 
 /** Returns the result of a check that `precheck` stopped. */
-export function doubtedResult(
-  model: Model,
-  doubts: readonly Doubt[],
+export function buildInvalidPropertyResult(
+  model: InterleavingModel,
+  defects: readonly PropertyDefect[],
   files: InterleavingFiles,
-): Interleaving {
+): InterleavingResult {
   return {
-    ...header(model, files, undefined),
+    ...buildHeader(model, files, undefined),
     properties: model.properties.map((property) => {
-      const doubt = doubts.find((each) => each.property === property);
-      return unexplored(property, {
-        verdict: doubt?.verdict ?? "inconclusive",
-        reason: doubt?.reason ?? "not explored, because of another property",
+      const defect = defects.find((each) => each.property === property);
+      return toUnexploredProperty(property, {
+        verdict: defect?.verdict ?? "inconclusive",
+        reason: defect?.reason ?? "not explored, because of another property",
       });
     }),
     explored: null,
@@ -69,18 +69,18 @@ export function doubtedResult(
 }
 
 /** Returns the result of a replay, whose verdicts apply to that schedule only. */
-export function replayedResult(
-  model: Model,
+export function buildReplayResult(
+  model: InterleavingModel,
   simulation: Simulation,
   files: InterleavingFiles,
-): Interleaving {
+): InterleavingResult {
   return {
-    ...header(model, files, undefined),
-    properties: model.properties.map((property, at) => {
-      const truths = simulation.holds[at] ?? [];
-      const judged =
+    ...buildHeader(model, files, undefined),
+    properties: model.properties.map((property, index) => {
+      const truths = simulation.holds[index] ?? [];
+      const relevantTruths =
         property.moment === "end" ? truths.slice(simulation.ended ? -1 : truths.length) : truths;
-      return unexplored(property, replayedVerdict(property.expect, judged));
+      return toUnexploredProperty(property, getReplayVerdict(property.expect, relevantTruths));
     }),
     explored: null,
     schedule: [...simulation.steps],
@@ -90,14 +90,14 @@ export function replayedResult(
 
 type Verdict = Pick<InterleavingProperty, "verdict" | "reason">;
 
-function unexplored(
-  { name, expect, moment }: Judgement["property"],
+function toUnexploredProperty(
+  { name, expect, moment }: PropertyVerdict["property"],
   verdict: Verdict,
 ): InterleavingProperty {
   return { name, expect, moment, ...verdict, cells: [], interleavings: null, schedule: null };
 }
 
-function replayedVerdict(expect: "always" | "sometimes", truths: readonly boolean[]): Verdict {
+function getReplayVerdict(expect: "always" | "sometimes", truths: readonly boolean[]): Verdict {
   const only = "on this schedule alone";
   if (truths.length === 0) return { verdict: "inconclusive", reason: "the schedule stops earlier" };
   if (expect === "always") {
@@ -108,17 +108,17 @@ function replayedVerdict(expect: "always" | "sometimes", truths: readonly boolea
   return { verdict: "inconclusive", reason: "this schedule does not reach it" };
 }
 
-function header(
-  model: Model,
+function buildHeader(
+  model: InterleavingModel,
   { sources, scenario }: InterleavingFiles,
   exploration: Exploration | undefined,
-): Pick<Interleaving, "schema" | "sources" | "scenario" | "operations" | "initial"> {
+): Pick<InterleavingResult, "schema" | "sources" | "scenario" | "operations" | "initial"> {
   return {
     schema: "yichus.interleaving/1",
     sources,
     scenario,
-    operations: model.operations.map(({ id, handler, input, mentions }, place) => {
-      const component = exploration?.groups.findIndex(({ members }) => members.includes(place));
+    operations: model.operations.map(({ id, handler, input, mentions }, index) => {
+      const component = exploration?.groups.findIndex(({ members }) => members.includes(index));
       const touched = exploration?.groups[component ?? -1]?.touched;
       const cells = model.cells.filter((_, cell) => mentions(cell) && touched?.[cell] !== false);
       return {
@@ -129,48 +129,48 @@ function header(
         component: component ?? 0,
       };
     }),
-    initial: heldValues(model.cells, model.initial),
+    initial: formatCellValues(model.cells, model.initial),
   };
 }
 
-function symmetricIn({ operations }: Model): string[][] {
+function findSymmetricOperations({ operations }: InterleavingModel): string[][] {
   const classes = Map.groupBy(operations, (operation) => operation.class);
   return [...classes.values()]
     .filter((equal) => equal.length > 1)
     .map((equal) => equal.map(({ id }) => id));
 }
 
-function propertyOf(
-  { cells }: Model,
-  judgement: Judgement,
+function toPropertyResult(
+  { cells }: InterleavingModel,
+  decided: PropertyVerdict,
   schedule: number | null,
 ): InterleavingProperty {
-  const { name, expect, moment } = judgement.property;
+  const { name, expect, moment } = decided.property;
   return {
     name,
     expect,
     moment,
-    verdict: judgement.verdict,
-    reason: judgement.reason ?? null,
-    cells: judgement.cells.flatMap((cell) => cells[cell]?.name ?? []),
-    interleavings: judgement.interleavings?.toString() ?? null,
+    verdict: decided.verdict,
+    reason: decided.reason ?? null,
+    cells: decided.cells.flatMap((cell) => cells[cell]?.name ?? []),
+    interleavings: decided.interleavings?.toString() ?? null,
     schedule,
   };
 }
 
-function scheduleOf(
-  model: Model,
-  { property, shown }: Judgement,
+function buildSchedule(
+  model: InterleavingModel,
+  { property, example }: PropertyVerdict,
 ): InterleavingSchedule | undefined {
-  if (shown === undefined) return undefined;
-  const { steps, stopped } = simulate(model, shown.order);
+  if (example === undefined) return undefined;
+  const { steps, stopped } = simulate(model, example.order);
   if (stopped !== undefined)
     throw new Error(`the schedule for "${property.name}" cannot be followed`);
   return {
     property: property.name,
     shows: property.expect === "always" ? "violation" : "witness",
-    fewest: shown.fewest,
-    preemptions: shown.preemptions,
+    fewest: example.fewest,
+    preemptions: example.preemptions,
     steps: [...steps],
   };
 }

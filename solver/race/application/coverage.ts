@@ -1,48 +1,48 @@
-import { changesOf } from "../explore/changes.ts";
-import { columnKey, type Varying } from "../explore/varying.ts";
-import type { Judge } from "../race-level.ts";
-import type { RanOrder, TakenTurn } from "../run/run-order.ts";
-import type { Schema } from "../run/schema.ts";
-import type { Ended } from "../run/side.ts";
-import { type ApplicationCall, statusOf } from "./callers.ts";
+import { diffRows } from "../explore/row-diff.ts";
+import { toColumnKey, type VaryingValues } from "../explore/varying.ts";
+import type { RuleChecker } from "../race-level.ts";
+import type { CallOutcome } from "../run/participant.ts";
+import type { ExecutedInterleaving, ExecutedStep } from "../run/run-interleaving.ts";
+import type { RaceSchema } from "../run/schema.ts";
+import { type ApplicationCall, getCallStatus } from "./calls.ts";
 
-/** What the calls did in the orders that ran. A request that is rejected in all of them proves nothing. */
-export type Coverage = {
-  readonly watched: (judge: Judge) => Judge;
-  /** Returns why a pass would mean nothing. */
-  readonly emptiness: () => string | undefined;
+/** Tracks what the calls did in the executed interleavings. A request that is rejected in all of them proves nothing. */
+export type CallCoverage = {
+  readonly wrapChecker: (checkRules: RuleChecker) => RuleChecker;
+  /** Returns the reason why a pass would prove nothing, if there is one. */
+  readonly explainVacuousPass: () => string | undefined;
   /** Names the calls that never wrote. Some APIs reject a request with the status 200. */
   readonly notes: () => readonly string[];
 };
 
-export function watchCoverage(calls: readonly ApplicationCall[]): Coverage {
-  const seen = calls.map((call) => ({ call, statuses: new Set<number>(), hasWritten: false }));
-  const record = ({ ended, turns }: RanOrder) => {
-    for (const [who, each] of seen.entries()) {
-      const end = ended[who];
-      if (end?.ok === true) each.statuses.add(statusOf(end.returned));
-      each.hasWritten ||= turns.some((turn) => writes(turn, who));
+export function watchCoverage(calls: readonly ApplicationCall[]): CallCoverage {
+  const callStats = calls.map((call) => ({ call, statuses: new Set<number>(), hasWritten: false }));
+  const record = ({ ended, steps }: ExecutedInterleaving) => {
+    for (const [participantIndex, stats] of callStats.entries()) {
+      const outcome = ended[participantIndex];
+      if (outcome?.ok === true) stats.statuses.add(getCallStatus(outcome.returned));
+      stats.hasWritten ||= steps.some((step) => hasWrittenInStep(step, participantIndex));
     }
   };
   return {
-    watched: (judge) => (ran) => {
-      record(ran);
-      return judge(ran);
+    wrapChecker: (checkRules) => (executed) => {
+      record(executed);
+      return checkRules(executed);
     },
-    emptiness: () => {
+    explainVacuousPass: () => {
       // A redirect without a write is how a login page rejects a request.
       const { call } =
-        seen.find(({ statuses, hasWritten }) =>
+        callStats.find(({ statuses, hasWritten }) =>
           [...statuses].every((status) => status >= (hasWritten ? 400 : 300)),
         ) ?? {};
       if (call !== undefined) {
-        return `${call.name} fails or is redirected in every interleaving, so nothing was tested. It last ended with ${call.lastEnd()}`;
+        return `${call.name} fails or is redirected in every interleaving, so nothing was tested. It last ended with ${call.describeLastOutcome()}`;
       }
-      if (seen.some(({ hasWritten }) => hasWritten)) return undefined;
-      return `No call writes to a table in any interleaving, so nothing was tested. ${calls[0]?.name} last ended with ${calls[0]?.lastEnd()}`;
+      if (callStats.some(({ hasWritten }) => hasWritten)) return undefined;
+      return `No call writes to a table in any interleaving, so nothing was tested. ${calls[0]?.name} last ended with ${calls[0]?.describeLastOutcome()}`;
     },
     notes: () =>
-      seen.flatMap(({ call, hasWritten }) =>
+      callStats.flatMap(({ call, hasWritten }) =>
         hasWritten
           ? []
           : `${call.name} wrote to no table in any interleaving. If it should, check that its request is accepted.`,
@@ -51,14 +51,14 @@ export function watchCoverage(calls: readonly ApplicationCall[]): Coverage {
 }
 
 /** Names the columns that the default rule does not compare because they vary, apart from serial ids. */
-export function maskedColumnsNote(
-  { tables, numbered }: Schema,
-  { columns }: Varying,
+export function getMaskedColumnsNote(
+  { tables, serialColumns }: RaceSchema,
+  { columns }: VaryingValues,
 ): readonly string[] {
-  const names = tables.flatMap(({ name, oid, numbers, columns: own }) =>
-    own.flatMap((column, at) => {
-      const key = columnKey(oid, numbers[at] ?? 0);
-      return columns.has(key) && !numbered.has(key) ? `${name}.${column}` : [];
+  const names = tables.flatMap(({ name, oid, numbers, columns: tableColumns }) =>
+    tableColumns.flatMap((column, index) => {
+      const key = toColumnKey(oid, numbers[index] ?? 0);
+      return columns.has(key) && !serialColumns.has(key) ? `${name}.${column}` : [];
     }),
   );
   if (names.length === 0) return [];
@@ -67,24 +67,31 @@ export function maskedColumnsNote(
   ];
 }
 
-/** A command tag shows a write that changes no value, and the rows show one that a function makes. */
-function writes({ answers, seen }: TakenTurn, who: number): boolean {
+/**
+ * Returns whether a participant wrote in a step. The command tag reveals a write that changes no value, and the rows
+ * reveal a write made by a function.
+ */
+function hasWrittenInStep(
+  { answers, observation: callStats }: ExecutedStep,
+  participantIndex: number,
+): boolean {
   const tag = /^(?:INSERT \d+|UPDATE|DELETE|MERGE) [1-9]/;
-  const { before = [], after = [] } = seen?.committed ?? {};
-  const own = answers.filter(([whose]) => whose === who);
+  const { before = [], after = [] } = callStats?.committed ?? {};
+  const ownAnswers = answers.filter(([responderIndex]) => responderIndex === participantIndex);
   return (
-    own.some(([, answer]) => "done" in answer && tag.test(answer.done)) ||
-    (own.length > 0 &&
+    ownAnswers.some(([, answer]) => "done" in answer && tag.test(answer.done)) ||
+    (ownAnswers.length > 0 &&
       after.some(
-        (rows, at) =>
-          rows !== before[at] && Object.values(changesOf(before[at], rows)).flat().length > 0,
+        (rows, index) =>
+          rows !== before[index] && Object.values(diffRows(before[index], rows)).flat().length > 0,
       ))
   );
 }
 
 /** Returns how a call ended, such as `HTTP 409` or `exit code 0`. */
-export function statusText(end: Ended): string {
-  if (!end.ok) return end.thrown instanceof Error ? end.thrown.message : String(end.thrown);
-  const status = statusOf(end.returned);
+export function formatCallStatus(outcome: CallOutcome): string {
+  if (!outcome.ok)
+    return outcome.thrown instanceof Error ? outcome.thrown.message : String(outcome.thrown);
+  const status = getCallStatus(outcome.returned);
   return status === 0 ? "exit code 0" : `HTTP ${status}`;
 }

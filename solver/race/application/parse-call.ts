@@ -18,8 +18,8 @@ export type CallSettings = RequestSettings | { readonly name: string; readonly c
 export function parseCall(name: string, text: string, headers: HeaderList): CallSettings {
   const command = /^\s*\$\s+(\S.*)$/s.exec(text)?.[1];
   if (command !== undefined) return { name, command };
-  const [, word = "", path = "", body = ""] = /^\s*(\S+)\s+(\S+)\s*(.*)$/s.exec(text) ?? [];
-  const method = word.toUpperCase();
+  const [, rawMethod = "", path = "", body = ""] = /^\s*(\S+)\s+(\S+)\s*(.*)$/s.exec(text) ?? [];
+  const method = rawMethod.toUpperCase();
   if (!METHODS.includes(method)) {
     throw new RaceProblem(
       `"${text}" is neither a request, such as "POST /buy", nor a command, such as "$ ./buy".`,
@@ -30,7 +30,7 @@ export function parseCall(name: string, text: string, headers: HeaderList): Call
       `"${path}" must be a path that starts with /. Requests go only to the servers that yichus starts.`,
     );
   }
-  return { name, method, path: path.replace(/[^!-~]+/g, percentEncoded), headers, body };
+  return { name, method, path: path.replace(/[^!-~]+/g, percentEncode), headers, body };
 }
 
 /** Parses `Name: value`. */
@@ -45,6 +45,6 @@ export function parseHeader(line: string): HeaderList[number] {
 }
 
 /** Unlike `encodeURI`, this does not throw on a lone surrogate. */
-function percentEncoded(text: string): string {
+function percentEncode(text: string): string {
   return Buffer.from(text).toString("hex").toUpperCase().replace(/../g, "%$&");
 }

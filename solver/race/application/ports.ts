@@ -5,12 +5,12 @@ import { connect, createServer } from "node:net";
 import { RaceProblem } from "../problem.ts";
 
 /** A loopback address and a port. */
-export type Address = { readonly host: string; readonly port: number };
+export type LoopbackAddress = { readonly host: string; readonly port: number };
 
 /** A port that no other race picks until it is released. */
-export type Reservation = { readonly port: number; readonly release: () => void };
+export type PortReservation = { readonly port: number; readonly release: () => void };
 
-/** `localhost` may mean either. */
+/** `localhost` may resolve to either address. */
 const loopback = ["127.0.0.1", "::1"];
 
 /**
@@ -20,10 +20,12 @@ const loopback = ["127.0.0.1", "::1"];
 const [portMin, portCount] = [20_000, 5000];
 
 /** Reserves an unused port for a server. The search begins at `first`. */
-export async function reservePort(first = portMin + randomInt(portCount)): Promise<Reservation> {
-  for (let step = 0; step < portCount; step += 1) {
-    const port = portMin + ((first - portMin + step) % portCount);
-    const release = await lock(port);
+export async function reservePort(
+  first = portMin + randomInt(portCount),
+): Promise<PortReservation> {
+  for (let offset = 0; offset < portCount; offset += 1) {
+    const port = portMin + ((first - portMin + offset) % portCount);
+    const release = await lockPort(port);
     if (release === undefined) continue;
     if (await isUnused(port)) return { port, release };
     release();
@@ -34,7 +36,7 @@ export async function reservePort(first = portMin + randomInt(portCount)): Promi
 }
 
 /** Returns the loopback address on which a port accepts connections. */
-export async function findListener(port: number): Promise<Address | undefined> {
+export async function findListener(port: number): Promise<LoopbackAddress | undefined> {
   for (const host of loopback) {
     const socket = connect(port, host);
     const isOpen = await succeeds(once(socket, "connect"));
@@ -45,10 +47,10 @@ export async function findListener(port: number): Promise<Address | undefined> {
 }
 
 /**
- * Takes a lock that all races on this machine share, and that ends with the process: a UDP port. It has another
- * number, since an HTTP/3 server binds `$PORT` for UDP too.
+ * Takes a machine-wide lock that ends with the process, by binding a UDP port. The UDP port has a different number,
+ * since an HTTP/3 server also binds `$PORT` for UDP.
  */
-async function lock(port: number): Promise<(() => void) | undefined> {
+async function lockPort(port: number): Promise<(() => void) | undefined> {
   const socket = createSocket("udp4").unref();
   const bound = once(socket, "listening");
   socket.bind(port + portCount, "127.0.0.1");

@@ -5,7 +5,7 @@ import type { Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 
 /** A shell command in a process group of its own. */
-export type Started = {
+export type RunningCommand = {
   /** Resolves when the shell has exited: with 0, or a text such as `exit code 1`. */
   readonly exited: Promise<0 | string>;
   readonly hasExited: () => boolean;
@@ -17,13 +17,16 @@ export type Started = {
   readonly stop: () => Promise<void>;
 };
 
-export type Processes = {
-  readonly start: (command: string, env: NodeJS.ProcessEnv) => Started;
+export type ProcessManager = {
+  readonly start: (command: string, env: NodeJS.ProcessEnv) => RunningCommand;
   readonly stopAll: () => Promise<void>;
 };
 
-/** Reads lists of process groups, and kills the last one when its input closes, however this process ends. */
-const guard =
+/**
+ * A shell script that reads lists of process groups, and kills those in the last list when its input closes, however
+ * this process exits.
+ */
+const watchdogScript =
   'while read -r line; do groups=$line; done; [ -z "$groups" ] || kill -s KILL -- $groups';
 
 const outputCharactersMax = 2000;
@@ -31,27 +34,27 @@ const outputCharactersMax = 2000;
 /** How long a process group has to exit after SIGTERM. */
 const stopMsMax = 1000;
 
-/** Returns a starter of commands in a directory. None of them outlives this process. */
-export function makeProcesses(directory: string): Processes {
+/** Creates a manager that starts commands in a directory. None of them outlives this process. */
+export function createProcessManager(directory: string): ProcessManager {
   const groups = new Set<number>();
-  const guarding = spawn("/bin/sh", ["-c", guard], {
+  const watchdog = spawn("/bin/sh", ["-c", watchdogScript], {
     detached: true,
     stdio: ["pipe", "ignore", "ignore"],
   });
-  guarding.stdin.on("error", () => undefined);
-  const report = () => {
-    // The number of a group that has ended may be given to another.
-    for (const group of groups) if (!signal(group, 0)) groups.delete(group);
-    guarding.stdin.write(`${[...groups].map((group) => `-${group}`).join(" ")}\n`);
+  watchdog.stdin.on("error", () => undefined);
+  const updateWatchdog = () => {
+    // The id of a process group that has exited may be reused.
+    for (const group of groups) if (!signalGroup(group, 0)) groups.delete(group);
+    watchdog.stdin.write(`${[...groups].map((group) => `-${group}`).join(" ")}\n`);
   };
   const stop = async (group: number) => {
     if (!groups.has(group)) return;
     const deadline = performance.now() + stopMsMax;
-    signal(group, "SIGTERM");
-    while (signal(group, 0) && performance.now() < deadline) await sleep(5);
-    signal(group, "SIGKILL");
+    signalGroup(group, "SIGTERM");
+    while (signalGroup(group, 0) && performance.now() < deadline) await sleep(5);
+    signalGroup(group, "SIGKILL");
     groups.delete(group);
-    report();
+    updateWatchdog();
   };
   return {
     start: (command, env) => {
@@ -63,22 +66,22 @@ export function makeProcesses(directory: string): Processes {
       });
       const { pid } = child;
       if (pid !== undefined) groups.add(pid);
-      report();
-      child.once("exit", report);
+      updateWatchdog();
+      child.once("exit", updateWatchdog);
       return {
-        ...watch(child),
+        ...watchChild(child),
         isComputing: () => pid !== undefined && isComputing(pid),
         stop: async () => (pid === undefined ? undefined : stop(pid)),
       };
     },
     stopAll: async () => {
       await Promise.all([...groups].map(stop));
-      guarding.stdin.end();
+      watchdog.stdin.end();
     },
   };
 }
 
-function watch(child: ChildProcess): Pick<Started, "exited" | "hasExited" | "output"> {
+function watchChild(child: ChildProcess): Pick<RunningCommand, "exited" | "hasExited" | "output"> {
   let output = "";
   let hasExited = false;
   for (const stream of [child.stdout, child.stderr]) {
@@ -111,7 +114,7 @@ function watch(child: ChildProcess): Pick<Started, "exited" | "hasExited" | "out
   };
 }
 
-function signal(group: number, name: NodeJS.Signals | 0): boolean {
+function signalGroup(group: number, name: NodeJS.Signals | 0): boolean {
   try {
     return process.kill(-group, name);
   } catch {
@@ -119,29 +122,29 @@ function signal(group: number, name: NodeJS.Signals | 0): boolean {
   }
 }
 
-/** The states R and D are those of a thread that runs or waits for a disk. See proc_pid_stat(5). */
+/** Returns whether a thread in a session is running (state R) or waiting for a disk (state D). See proc_pid_stat(5). */
 function isComputing(session: number): boolean {
-  return numbersIn("/proc")
-    .filter((pid) => statOf(`/proc/${pid}`)[3] === String(session))
+  return listNumericEntries("/proc")
+    .filter((pid) => readProcStat(`/proc/${pid}`)[3] === String(session))
     .some((pid) =>
-      numbersIn(`/proc/${pid}/task`).some((task) =>
-        /^[RD]$/.test(statOf(`/proc/${pid}/task/${task}`)[0] ?? ""),
+      listNumericEntries(`/proc/${pid}/task`).some((task) =>
+        /^[RD]$/.test(readProcStat(`/proc/${pid}/task/${task}`)[0] ?? ""),
       ),
     );
 }
 
-function numbersIn(folder: string): readonly string[] {
+function listNumericEntries(directory: string): readonly string[] {
   try {
-    return readdirSync(folder).filter((name) => /^\d+$/.test(name));
+    return readdirSync(directory).filter((name) => /^\d+$/.test(name));
   } catch {
     return [];
   }
 }
 
 /** Returns the fields after the command's name, or none if the process has exited. */
-function statOf(folder: string): readonly string[] {
+function readProcStat(directory: string): readonly string[] {
   try {
-    const text = readFileSync(`${folder}/stat`, "utf8");
+    const text = readFileSync(`${directory}/stat`, "utf8");
     return text.slice(text.lastIndexOf(")") + 2).split(" ");
   } catch {
     return [];

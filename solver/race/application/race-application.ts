@@ -1,47 +1,47 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
-import type { Varying } from "../explore/varying.ts";
-import { rulesJudge } from "../file/rules.ts";
+import type { VaryingValues } from "../explore/varying.ts";
+import { createFileRuleChecker } from "../file/rules.ts";
 import { computingMsMax, watchMs } from "../limits.ts";
 import { RaceProblem } from "../problem.ts";
-import type { Port } from "../proxy/listen.ts";
-import { type Proxied, raceThroughProxy } from "../proxy/proxied-race.ts";
-import type { ProxiedOptions } from "../proxy/racing.ts";
-import { untilSilent } from "../proxy/silence.ts";
-import { makeSwitchboard, openPort, type Switchboard } from "../proxy/switchboard.ts";
-import type { Judge } from "../race-level.ts";
-import type { FileOptions } from "../race-transactions.ts";
-import { notesText } from "../report/text.ts";
+import type { ProxyPort } from "../proxy/listen.ts";
+import { type ProxiedRace, raceThroughProxy } from "../proxy/proxied-race.ts";
+import { createProxyState, openPort, type ProxyState } from "../proxy/proxy-state.ts";
+import type { ProxiedOptions } from "../proxy/race-state.ts";
+import { waitUntilSilent } from "../proxy/silence.ts";
+import type { RuleChecker } from "../race-level.ts";
+import type { RaceFileOptions } from "../race-transactions.ts";
+import { renderNotes } from "../report/text.ts";
+import { buildRaceResult } from "../result/build-result.ts";
 import { withChangedTables } from "../result/changed-tables.ts";
-import { passes } from "../result/errors.ts";
-import { writeRace } from "../result/write-race.ts";
-import { inDatabase } from "../run/database.ts";
+import { isPassingRace } from "../result/errors.ts";
+import { withTemporaryDatabase } from "../run/database.ts";
 import {
-  exceptionCheck,
+  createExceptionCheck,
+  createSerialChecker,
   type SerialOptions,
-  serialJudge,
   withDefaultRules,
   withErrorRule,
 } from "../serial.ts";
-import { type ApplicationCall, commandCall, requestCall } from "./callers.ts";
-import { maskedColumnsNote, statusText, watchCoverage } from "./coverage.ts";
-import { environmentOf } from "./environment.ts";
-import { makeProcesses } from "./processes.ts";
+import { type ApplicationCall, createCommandCall, createRequestCall } from "./calls.ts";
+import { formatCallStatus, getMaskedColumnsNote, watchCoverage } from "./coverage.ts";
+import { createChildEnv } from "./environment.ts";
+import { createProcessManager } from "./processes.ts";
 import { runSetup } from "./run-setup.ts";
-import { unreachableHint } from "./sandbox.ts";
-import type { Settings } from "./settings.ts";
+import { getUnreachableHint } from "./sandbox.ts";
+import type { ApplicationSettings } from "./settings.ts";
 
-export type ApplicationOptions = Omit<FileOptions, "logs" | "onViolation"> & {
-  /** Called when an order is broken and the race goes on. */
+export type ApplicationOptions = Omit<RaceFileOptions, "logs" | "onViolation"> & {
+  /** Called when an interleaving is broken and the race goes on. */
   readonly onViolation?: (() => void) | undefined;
   /** The working directory of the commands. */
   readonly directory: string;
   /** How long the idle application is watched. Tests shorten it. */
   readonly watchMs?: number;
-  /** Called when a stage before the first order begins. */
+  /** Called when a stage before the first interleaving begins. */
   readonly onStage?: ((stage: string) => void) | undefined;
 };
 
-const outsideNote =
+const externalStateNote =
   "Only the database was reset and raced. State in the application's memory, in files or in other services was not.";
 
 /** How long a server that already listens may keep computing before the race begins. */
@@ -50,35 +50,35 @@ const bootMsMax = computingMsMax / 4;
 /** Sets up an application in a temporary database, races its calls through the proxy, and stops its processes. */
 export function raceApplication(
   host: string,
-  settings: Settings,
+  settings: ApplicationSettings,
   options: ApplicationOptions,
 ): Promise<Race> {
-  return inDatabase(host, async (place) => {
-    const processes = makeProcesses(options.directory);
-    const board = makeSwitchboard(place);
-    const ports: Port[] = [];
+  return withTemporaryDatabase(host, async (address) => {
+    const processes = createProcessManager(options.directory);
+    const proxy = createProxyState(address);
+    const ports: ProxyPort[] = [];
     try {
       options.onStage?.("running the setup");
-      if (settings.setup !== undefined) await runSetup(settings.setup, processes, place);
+      if (settings.setup !== undefined) await runSetup(settings.setup, processes, address);
       const calls: ApplicationCall[] = [];
       for (const call of settings.calls) {
-        const port = await openPort(board, call.name);
+        const port = await openPort(proxy, call.name);
         ports.push(port);
-        const launcher = { processes, env: environmentOf(port, place.database) };
+        const launcher = { processes, env: createChildEnv(port, address.database) };
         calls.push(
           "command" in call
-            ? commandCall(call.name, call.command, launcher)
-            : requestCall(call, settings.serve ?? "", launcher),
+            ? createCommandCall(call.name, call.command, launcher)
+            : createRequestCall(call, settings.serve ?? "", launcher),
         );
       }
       options.onStage?.("starting the application");
-      await bootServers(board, calls);
+      await bootServers(proxy, calls);
       options.onStage?.("warming up");
-      const proxying = {
-        ...proxyOptions(board, calls, settings),
+      const proxyOptions = {
+        ...createProxyOptions(proxy, calls, settings),
         watchMs: options.watchMs ?? watchMs.application,
       };
-      return await raceThroughProxy(board, proxying, (proxied) =>
+      return await raceThroughProxy(proxy, proxyOptions, (proxied) =>
         raceLevels(proxied, calls, settings, options),
       );
     } finally {
@@ -89,18 +89,18 @@ export function raceApplication(
 }
 
 /** Starts the servers that are not running, one at a time, since each may migrate the database when it starts. */
-async function bootServers(board: Switchboard, calls: readonly ApplicationCall[]): Promise<void> {
+async function bootServers(proxy: ProxyState, calls: readonly ApplicationCall[]): Promise<void> {
   for (const call of calls.filter(({ isDown }) => isDown())) {
     await call.boot();
     // A server may listen before its workers have loaded the application.
-    await untilSilent(board, call.isComputing, bootMsMax);
+    await waitUntilSilent(proxy, call.isComputing, bootMsMax);
   }
 }
 
-function proxyOptions(
-  board: Switchboard,
+function createProxyOptions(
+  proxy: ProxyState,
   calls: readonly ApplicationCall[],
-  { logs, restart }: Settings,
+  { logs, restart }: ApplicationSettings,
 ): Omit<ProxiedOptions, "watchMs"> {
   return {
     works: calls,
@@ -113,10 +113,10 @@ function proxyOptions(
       if (!calls.some(({ isDown }) => isDown())) return;
       // A server may load rows when it starts.
       await reset();
-      await bootServers(board, calls);
+      await bootServers(proxy, calls);
     },
-    silent: (who) =>
-      `${calls[who]?.name} sent no statement to the race's database, so nothing was tested. Check the call, and that the application reads DATABASE_URL or the PG* variables.${unreachableHint()} It ended with ${calls[who]?.lastEnd()}`,
+    silent: (participantIndex) =>
+      `${calls[participantIndex]?.name} sent no statement to the race's database, so nothing was tested. Check the call, and that the application reads DATABASE_URL or the PG* variables.${getUnreachableHint()} It ended with ${calls[participantIndex]?.describeLastOutcome()}`,
     resetHint: restart
       ? "Clear files and other services in the command that starts the server."
       : "Pass --restart to start the application again for every interleaving.",
@@ -124,14 +124,14 @@ function proxyOptions(
 }
 
 async function raceLevels(
-  proxied: Proxied,
+  proxied: ProxiedRace,
   calls: readonly ApplicationCall[],
-  { title, rules }: Settings,
+  { title, rules }: ApplicationSettings,
   options: ApplicationOptions,
 ): Promise<Race> {
   const { source, levels, onRun, runsMax, stopsAtFirst, isEach = false } = options;
-  const { world, before } = proxied;
-  const varying: Varying = { columns: new Set(), places: new Set() };
+  const { dbState, before } = proxied;
+  const varying: VaryingValues = { columns: new Set(), places: new Set() };
   const transactions = calls.map(({ name }) => name);
   const head = {
     source,
@@ -139,69 +139,77 @@ async function raceLevels(
     transactions,
     rules: rules.map(({ name, text }) => ({ name, sql: text })),
   };
-  const write = (found: Parameters<typeof writeRace>[2]) => {
-    const written = withChangedTables(writeRace(world, head, found, varying));
-    return rules.length > 0 ? withErrorRule(written) : withDefaultRules(written);
+  const buildResult = (exploredLevels: Parameters<typeof buildRaceResult>[2]) => {
+    const race = withChangedTables(buildRaceResult(dbState, head, exploredLevels, varying));
+    return rules.length > 0 ? withErrorRule(race) : withDefaultRules(race);
   };
   const explored = [];
   for (const level of levels) {
     const coverage = watchCoverage(calls);
-    const own = judgeOf(proxied, rules, { level, varying, before, comparesResults: true });
-    const stuck = new Set<string>();
-    const found = await proxied.explore({
+    const checker = createChecker(proxied, rules, {
+      level,
+      varying,
+      before,
+      comparesResults: true,
+    });
+    const stuckReasons = new Set<string>();
+    const levelResult = await proxied.explore({
       runsMax,
       stopsAtFirst,
       isEach,
       level,
       varying,
       before,
-      statusOf: statusText,
-      judge: coverage.watched(own.judge),
-      onStuck: (why) => why.forEach((each) => void stuck.add(`${each}.`)),
+      statusOf: formatCallStatus,
+      checkRules: coverage.wrapChecker(checker.checkRules),
+      onStuck: (reasons) => reasons.forEach((each) => void stuckReasons.add(`${each}.`)),
       onRun: (runs) => onRun?.(level, runs),
       onViolation: options.onViolation,
     });
-    const isPass = passes(write([{ level, ...found }]));
-    const emptiness = isPass ? coverage.emptiness() : undefined;
-    if (emptiness !== undefined)
-      throw new RaceProblem(`${emptiness}${notesText(found.notes ?? [])}`.trimEnd());
+    const isPass = isPassingRace(buildResult([{ level, ...levelResult }]));
+    const vacuousReason = isPass ? coverage.explainVacuousPass() : undefined;
+    if (vacuousReason !== undefined)
+      throw new RaceProblem(`${vacuousReason}${renderNotes(levelResult.notes ?? [])}`.trimEnd());
     const notes = [
-      ...[...stuck].sort(),
-      ...(found.notes ?? []),
-      ...(isPass ? [...coverage.notes(), ...own.notes(), outsideNote] : []),
+      ...[...stuckReasons].sort(),
+      ...(levelResult.notes ?? []),
+      ...(isPass ? [...coverage.notes(), ...checker.notes(), externalStateNote] : []),
     ];
-    explored.push({ level, ...found, notes });
-    if (found.isBroken && stopsAtFirst === true) break;
+    explored.push({ level, ...levelResult, notes });
+    if (levelResult.isBroken && stopsAtFirst === true) break;
   }
-  return write(explored);
+  return buildResult(explored);
 }
 
-/** With rules, a call that fails as in no serial order breaks one more rule, which follows them in the list. */
-function judgeOf(
-  { world, calls }: Proxied,
-  rules: Settings["rules"],
-  serial: SerialOptions,
-): { readonly judge: Judge; readonly notes: () => readonly string[] } {
+/**
+ * Creates the rule checker. With explicit rules, a call that fails in a way that it does in no serial order breaks an
+ * extra rule, which is listed after them.
+ */
+function createChecker(
+  { dbState, calls }: ProxiedRace,
+  rules: ApplicationSettings["rules"],
+  serialOptions: SerialOptions,
+): { readonly checkRules: RuleChecker; readonly notes: () => readonly string[] } {
   if (rules.length === 0) {
     return {
-      judge: serialJudge(world, calls, serial),
-      notes: () => maskedColumnsNote(world.schema, serial.varying),
+      checkRules: createSerialChecker(dbState, calls, serialOptions),
+      notes: () => getMaskedColumnsNote(dbState.schema, serialOptions.varying),
     };
   }
-  // The place of a rule takes that of its line in a file.
-  const placed = rules.map((rule, line) => ({ ...rule, line }));
-  const own = rulesJudge(
-    world.observer,
+  // A rule's index stands in for its line number in a file.
+  const numberedRules = rules.map((rule, line) => ({ ...rule, line }));
+  const checker = createFileRuleChecker(
+    dbState.observer,
     calls.map(({ name }) => name),
-    placed,
+    numberedRules,
   );
-  const isUnexpected = exceptionCheck(world, calls, serial);
-  const judge: Judge = async (ran) => {
-    const broken = await own.judge(ran).catch((error: unknown) => {
+  const isUnexpected = createExceptionCheck(dbState, calls, serialOptions);
+  const checkRules: RuleChecker = async (executed) => {
+    const broken = await checker.checkRules(executed).catch((error: unknown) => {
       if (!(error instanceof RaceProblem)) throw error;
       throw new RaceProblem(`The rule "${rules[error.line ?? 0]?.name}": ${error.message}`);
     });
-    return broken.length === 0 && (await isUnexpected(ran)) ? [rules.length] : broken;
+    return broken.length === 0 && (await isUnexpected(executed)) ? [rules.length] : broken;
   };
-  return { judge, notes: own.notes };
+  return { checkRules, notes: checker.notes };
 }

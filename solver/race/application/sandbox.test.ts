@@ -27,8 +27,8 @@ const root = mkdtempSync(join(tmpdir(), "race-sandbox-"));
 chmodSync(root, 0o755);
 afterAll(() => rmSync(root, { recursive: true }));
 
-/** Returns a project directory with a `tmp` folder that PostgreSQL's user can write to. */
-function project(): string {
+/** Creates a project directory with a `tmp` directory that PostgreSQL's user can write to. */
+function createProject(): string {
   const cwd = mkdtempSync(join(root, "p"));
   chmodSync(cwd, 0o755);
   mkdirSync(join(cwd, "tmp"));
@@ -36,7 +36,7 @@ function project(): string {
   return cwd;
 }
 
-function race(cwd: string, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
+function spawnRace(cwd: string, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
   const options = {
     cwd,
     env: { ...process.env, TMPDIR: join(cwd, "tmp"), NODE_DISABLE_COMPILE_CACHE: "1", ...env },
@@ -49,13 +49,13 @@ function race(cwd: string, args: readonly string[], env: NodeJS.ProcessEnv = {})
 const commands = ["--call", "ana: $ true", "--call", "ben: $ true"];
 
 /** Runs a setup that ignores DATABASE_URL, and returns which of three stand-ins for real data it reached. */
-async function reachedBySetup(flags: readonly string[]) {
-  const cwd = project();
+async function findDecoysReachedBySetup(flags: readonly string[]) {
+  const cwd = createProject();
   const reached: string[] = [];
-  const standIn = (name: string) =>
+  const createDecoyServer = (name: string) =>
     createServer((socket) => void (reached.push(name) && socket.end()));
-  const tcp = standIn("tcp").listen(0, "127.0.0.1");
-  const servers = [tcp, standIn("socket").listen(join(cwd, ".s.PGSQL.5432"))];
+  const tcp = createDecoyServer("tcp").listen(0, "127.0.0.1");
+  const servers = [tcp, createDecoyServer("socket").listen(join(cwd, ".s.PGSQL.5432"))];
   await Promise.all(servers.map((each) => once(each, "listening")));
   const { port } = tcp.address() as AddressInfo;
   writeFileSync(join(cwd, "db.sqlite3"), "real");
@@ -65,8 +65,14 @@ async function reachedBySetup(flags: readonly string[]) {
     require("net").connect(to).on("error", () => {}).resume()`,
   );
   const setup = `${node} migrate.cjs; echo migrated > db.sqlite3; touch ran`;
-  const ended = await race(cwd, ["--setup", setup, ...commands, "--result", "r.json", ...flags])
-    .ended;
+  const ended = await spawnRace(cwd, [
+    "--setup",
+    setup,
+    ...commands,
+    "--result",
+    "r.json",
+    ...flags,
+  ]).ended;
   for (const each of servers) each.close();
   if (readFileSync(join(cwd, "db.sqlite3"), "utf8") !== "real") reached.push("sqlite");
   expect(["ran", "r.json"].map((name) => existsSync(join(cwd, name)))).toEqual([true, false]);
@@ -81,14 +87,14 @@ async function reachedBySetup(flags: readonly string[]) {
 test.skipIf(!canSandbox())(
   "in bubblewrap, a setup that ignores DATABASE_URL reaches no port, socket or SQLite file",
   async () => {
-    expect((await reachedBySetup([])).reached).toEqual([]);
+    expect((await findDecoysReachedBySetup([])).reached).toEqual([]);
   },
 );
 
 test.skipIf(!canSandbox())(
   "in bubblewrap, a settings file in a subdirectory still protects the project's SQLite file",
   async () => {
-    const cwd = project();
+    const cwd = createProject();
     mkdirSync(join(cwd, "races"));
     writeFileSync(join(cwd, "db.sqlite3"), "real");
     const setup = "cd ..; echo migrated > db.sqlite3; touch ran";
@@ -96,7 +102,7 @@ test.skipIf(!canSandbox())(
       join(cwd, "races/shop.json"),
       JSON.stringify({ setup, calls: { ana: "$ true", ben: "$ true" } }),
     );
-    await race(cwd, ["races/shop.json"]).ended;
+    await spawnRace(cwd, ["races/shop.json"]).ended;
     expect(existsSync(join(cwd, "ran"))).toBe(true);
     expect(readFileSync(join(cwd, "db.sqlite3"), "utf8")).toBe("real");
   },
@@ -105,25 +111,25 @@ test.skipIf(!canSandbox())(
 test.skipIf(!canSandbox())(
   "in bubblewrap, a socket that vanishes before it is hidden leaves no file behind",
   async () => {
-    const cwd = project();
-    const gone = join(cwd, "gone");
-    mkdirSync(gone);
-    const server = createServer().listen(join(gone, "socket"));
+    const cwd = createProject();
+    const vanishingDirectory = join(cwd, "gone");
+    mkdirSync(vanishingDirectory);
+    const server = createServer().listen(join(vanishingDirectory, "socket"));
     await once(server, "listening");
     // Removes the socket after yichus has listed it, and starts the real bwrap.
     const wrapper = `#!/bin/sh
-case "$*" in *"${gone}"*) rm -r '${gone}' ;; esac
+case "$*" in *"${vanishingDirectory}"*) rm -r '${vanishingDirectory}' ;; esac
 PATH=\${PATH#*:} exec bwrap "$@"`;
     writeFileSync(join(cwd, "bwrap"), wrapper, { mode: 0o755 });
     const env = { PATH: `${cwd}:${process.env["PATH"]}` };
-    await race(cwd, ["--setup", "touch ran", ...commands], env).ended;
+    await spawnRace(cwd, ["--setup", "touch ran", ...commands], env).ended;
     server.close();
     expect(readdirSync(cwd).sort()).toEqual(["bwrap", "ran", "tmp"]);
   },
 );
 
-test("with --no-sandbox, such a setup reaches them all, after a warning", async () => {
-  const { reached, stderr } = await reachedBySetup(["--no-sandbox"]);
+test("with --no-sandbox, a setup that ignores DATABASE_URL reaches the port, the socket and the SQLite file, after a warning", async () => {
+  const { reached, stderr } = await findDecoysReachedBySetup(["--no-sandbox"]);
   expect(reached).toEqual(["socket", "sqlite", "tcp"]);
   expect(stderr).toMatch(/^warning: --no-sandbox.*It may have changed another database/s);
 });
@@ -131,44 +137,47 @@ test("with --no-sandbox, such a setup reaches them all, after a warning", async 
 test.for([
   ["is missing", undefined, "bwrap is not installed"],
   ["cannot start", "#!/bin/sh\necho 'bwrap: no namespaces' >&2; exit 1", "bwrap: no namespaces"],
-])("when bubblewrap %s, no command runs without --no-sandbox", async ([, script, why]) => {
-  const cwd = project();
+])("when bubblewrap %s, no command runs without --no-sandbox", async ([, script, reason]) => {
+  const cwd = createProject();
   if (script !== undefined) writeFileSync(join(cwd, "bwrap"), script, { mode: 0o755 });
-  // The variable alone must not pass for a sandbox.
+  // The environment variable alone must not be mistaken for a sandbox.
   const env = {
     PATH: cwd,
     YICHUS_RACE_SANDBOX: "1",
     POSTGRES_BINDIR: join(findInstallation()?.postgres ?? "", ".."),
   };
-  const { status, stderr } = await race(cwd, ["--setup", "echo > ran", ...commands], env).ended;
+  const { status, stderr } = await spawnRace(cwd, ["--setup", "echo > ran", ...commands], env)
+    .ended;
   expect({ status, ran: existsSync(join(cwd, "ran")) }).toEqual({ status: 2, ran: false });
-  expect(stderr).toMatch(new RegExp(`\\(${why}\\).*pass --no-sandbox`));
+  expect(stderr).toMatch(new RegExp(`\\(${reason}\\).*pass --no-sandbox`));
 });
 
 /** Returns the command lines of the live processes that work in a project or in a cluster of its race. */
-function processesOf(cwd: string): readonly string[] {
+function listProjectProcesses(cwd: string): readonly string[] {
   const { stdout } = spawnSync("ps", ["-A", "-o", "stat=,args="], { encoding: "utf8" });
   return stdout.split("\n").filter((line) => line.includes(basename(cwd)) && !line.startsWith("Z"));
 }
 
 async function expectNothingLeft(flags: readonly string[], signal: NodeJS.Signals | undefined) {
-  const cwd = project();
-  const forever = `${node} -e 'process.on("SIGTERM", () => {}); setInterval(() => {}, 1000)' ${cwd}`;
-  const { child, ended } = race(cwd, [
+  const cwd = createProject();
+  const endlessCommand = `${node} -e 'process.on("SIGTERM", () => {}); setInterval(() => {}, 1000)' ${cwd}`;
+  const { child, ended } = spawnRace(cwd, [
     ...[
       "--setup",
-      `${forever} & ${flags.length === 0 ? `setsid ${forever} &` : ""} ${node} '${shop}' setup`,
+      `${endlessCommand} & ${flags.length === 0 ? `setsid ${endlessCommand} &` : ""} ${node} '${shop}' setup`,
       "--serve",
       `touch serving; ${node} '${shop}' ${cwd}`,
     ],
     ...["--call", "ana: POST /locked", "--call", "ben: POST /locked", ...flags],
   ]);
   await expect.poll(() => existsSync(join(cwd, "serving"))).toBe(true);
-  expect(processesOf(cwd).length).toBeGreaterThan(2);
+  expect(listProjectProcesses(cwd).length).toBeGreaterThan(2);
   if (signal !== undefined) child.kill(signal);
   const { status } = await ended;
   if (signal === undefined) expect(status).toBe(0);
-  await expect.poll(() => [...processesOf(cwd), ...readdirSync(join(cwd, "tmp"))]).toEqual([]);
+  await expect
+    .poll(() => [...listProjectProcesses(cwd), ...readdirSync(join(cwd, "tmp"))])
+    .toEqual([]);
 }
 
 test.for([

@@ -2,7 +2,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { constants, networkInterfaces } from "node:os";
 import { RaceProblem } from "../problem.ts";
-import { hostSockets, sqliteFiles } from "./real-data.ts";
+import { findHostSockets, findSqliteFiles } from "./host-databases.ts";
 
 /** Set for the copy of this program that runs inside the sandbox. */
 export const sandboxVariable = "YICHUS_RACE_SANDBOX";
@@ -11,19 +11,19 @@ export const sandboxVariable = "YICHUS_RACE_SANDBOX";
 export const noSandboxVariable = "YICHUS_RACE_NO_SANDBOX";
 
 /** A private file system in the sandbox, which vanishes with it. */
-export const sandboxTemporary = "/dev/shm";
+export const sandboxTmpDirectory = "/dev/shm";
 
 /**
  * The file system stays as it is, since applications write to it. There is no `--unshare-user`: under root it would
  * leave no other user for PostgreSQL to run as.
  */
-const isolation = [
-  ...["--dev-bind", "/", "/", "--dev", "/dev", "--chmod", "1777", sandboxTemporary],
+const isolationArgs = [
+  ...["--dev-bind", "/", "/", "--dev", "/dev", "--chmod", "1777", sandboxTmpDirectory],
   ...["--unshare-net", "--unshare-ipc", "--die-with-parent"],
 ];
 
 /** A PID namespace also ends the processes that have left their group. Some containers forbid mounting `/proc`. */
-const variants = [[...isolation, "--unshare-pid", "--proc", "/proc"], isolation];
+const variants = [[...isolationArgs, "--unshare-pid", "--proc", "/proc"], isolationArgs];
 
 /** A socket can vanish between the listing and the mount. */
 const attemptsMax = 10;
@@ -36,8 +36,8 @@ export function isSandboxed(): boolean {
     .every((address) => address?.internal);
 }
 
-/** Returns a sentence for errors that the sandbox may have caused. */
-export function unreachableHint(): string {
+/** Returns a hint to append to errors that the sandbox may have caused. */
+export function getUnreachableHint(): string {
   return isSandboxed() ? " In the sandbox, no other server or network is reachable." : "";
 }
 
@@ -47,17 +47,17 @@ export function unreachableHint(): string {
  * Returns its exit code. Throws if bubblewrap does not work.
  */
 export async function rerunInSandbox(directory: string): Promise<number> {
-  const probes = variants.map((variant) => ({ variant, why: whyNot(variant) }));
-  const { variant } = probes.find(({ why }) => why === undefined) ?? {};
-  if (variant === undefined) throw noSandbox(probes.at(-1)?.why);
+  const probes = variants.map((variant) => ({ variant, reason: findSandboxError(variant) }));
+  const { variant } = probes.find(({ reason }) => reason === undefined) ?? {};
+  if (variant === undefined) throw createNoSandboxError(probes.at(-1)?.reason);
   for (let attempt = 1; attempt <= attemptsMax; attempt += 1) {
-    const status = await runInside(variant, directory);
+    const status = await runInSandbox(variant, directory);
     if (status !== undefined) return status;
   }
-  throw noSandbox("bwrap could not hide this machine's sockets");
+  throw createNoSandboxError("bwrap could not hide this machine's sockets");
 }
 
-function whyNot(variant: readonly string[]): string | undefined {
+function findSandboxError(variant: readonly string[]): string | undefined {
   if (process.platform !== "linux") return "it needs Linux";
   const { status, stderr, error } = spawnSync("bwrap", [...variant, "/bin/sh", "-c", ":"], {
     encoding: "utf8",
@@ -66,30 +66,30 @@ function whyNot(variant: readonly string[]): string | undefined {
   return status === 0 ? undefined : stderr.trim().split("\n")[0];
 }
 
-function noSandbox(why: string | undefined): RaceProblem {
+function createNoSandboxError(reason: string | undefined): RaceProblem {
   return new RaceProblem(
-    `Cannot isolate the application with bubblewrap (${why}), so no command was run. Without it, an application that ignores DATABASE_URL migrates and changes its usual database. Install bubblewrap, or check that the application reads DATABASE_URL and pass --no-sandbox.`,
+    `Cannot isolate the application with bubblewrap (${reason}), so no command was run. Without it, an application that ignores DATABASE_URL migrates and changes its usual database. Install bubblewrap, or check that the application reads DATABASE_URL and pass --no-sandbox.`,
   );
 }
 
 /** Returns `undefined` if bubblewrap failed before it started the command. */
-async function runInside(
+async function runInSandbox(
   variant: readonly string[],
   directory: string,
 ): Promise<number | undefined> {
-  const files = new Set([".", directory].flatMap(sqliteFiles));
+  const files = new Set([".", directory].flatMap(findSqliteFiles));
   // A mount creates its target if that is missing, on the host. Binding a socket to itself first fails instead.
   const masks = [
-    ...[...files].flatMap(readOnly),
-    ...hostSockets()
+    ...[...files].flatMap(toReadOnlyBindArgs),
+    ...findHostSockets()
       // The sandbox has a /dev of its own.
       .filter((path) => !path.startsWith("/dev/"))
-      .flatMap((path) => [...readOnly(path), "--ro-bind", "/dev/null", path]),
+      .flatMap((path) => [...toReadOnlyBindArgs(path), "--ro-bind", "/dev/null", path]),
   ];
   // The shell reports on descriptor 3 that the sandbox is set up, and takes standard error from descriptor 4.
-  const enter = ["/bin/sh", "-c", 'echo >&3; exec "$@" 2>&4 3>&- 4>&-', "sh"];
+  const entryCommand = ["/bin/sh", "-c", 'echo >&3; exec "$@" 2>&4 3>&- 4>&-', "sh"];
   const command = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
-  const child = spawn("bwrap", [...variant, ...masks, ...enter, ...command], {
+  const child = spawn("bwrap", [...variant, ...masks, ...entryCommand, ...command], {
     env: { ...process.env, [sandboxVariable]: "1" },
     stdio: ["ignore", "inherit", "ignore", "pipe", 2],
   });
@@ -102,6 +102,6 @@ async function runInside(
   return hasStarted ? code : undefined;
 }
 
-function readOnly(path: string): readonly string[] {
+function toReadOnlyBindArgs(path: string): readonly string[] {
   return ["--ro-bind", path, path];
 }

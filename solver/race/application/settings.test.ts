@@ -1,12 +1,16 @@
 import { expect, test } from "vitest";
 import { type InputFlags, readInput } from "../race-input.ts";
 
-const none = { call: [], header: [], rule: [], restart: false, noSandbox: false };
+const defaultFlags = { call: [], header: [], rule: [], restart: false, noSandbox: false };
 
-function read(flags: Partial<InputFlags>, file?: string | Uint8Array, path = "races/shop.json") {
-  const octets = typeof file === "string" ? Buffer.from(file) : (file ?? new Uint8Array());
-  const world = { read: () => ({ ok: true, octets }) as const, error: () => undefined };
-  return readInput(file === undefined ? undefined : path, { ...none, ...flags }, world);
+function readTestInput(
+  flags: Partial<InputFlags>,
+  file?: string | Uint8Array,
+  path = "races/shop.json",
+) {
+  const bytes = typeof file === "string" ? Buffer.from(file) : (file ?? new Uint8Array());
+  const context = { read: () => ({ ok: true, bytes }) as const, error: () => undefined };
+  return readInput(file === undefined ? undefined : path, { ...defaultFlags, ...flags }, context);
 }
 
 const file = {
@@ -32,8 +36,8 @@ test.for([
   ["UTF-16", Buffer.from(`\uFEFF${json}`, "utf16le"), "races/shop.json"],
 ] as const)(
   "a settings file in %s means the same as the flags, in its own directory",
-  ([, saved, path]) => {
-    const flags = read({
+  ([, contents, path]) => {
+    const flags = readTestInput({
       setup: "./migrate",
       serve: "./serve",
       call: ['ana: POST /buy {"n":1}', "ben: $ ./buy ben"],
@@ -44,7 +48,7 @@ test.for([
       directory: ".",
       settings: { calls: [{ path: "/buy" }, { command: "./buy ben" }] },
     });
-    expect(read({}, saved, path)).toEqual({
+    expect(readTestInput({}, contents, path)).toEqual({
       ...flags,
       source: expect.anything(),
       directory: "races",
@@ -52,35 +56,44 @@ test.for([
   },
 );
 
-const two = { serve: "./serve", call: ["ana: GET /", "ben: GET /"] };
+const twoCallFlags = { serve: "./serve", call: ["ana: GET /", "ben: GET /"] };
 
 test.for([
   [{}, "missing argument <file>"],
   [{ serve: "./serve", call: ["ana: GET /"] }, "A race needs at least two calls."],
-  [{ ...two, call: ["POST /buy", "ben: GET /"] }, "--call 'POST /buy': the call has no name."],
-  [{ ...two, call: ["ana: GET /", "ana: GET /"] }, "Two calls are named ana."],
   [
-    { ...two, call: ["ana: ./buy now", "ben: GET /"] },
+    { ...twoCallFlags, call: ["POST /buy", "ben: GET /"] },
+    "--call 'POST /buy': the call has no name.",
+  ],
+  [{ ...twoCallFlags, call: ["ana: GET /", "ana: GET /"] }, "Two calls are named ana."],
+  [
+    { ...twoCallFlags, call: ["ana: ./buy now", "ben: GET /"] },
     '--call ana: "./buy now" is neither a request',
   ],
   [
-    { ...two, call: ["ana: GET http://localhost:1/", "ben: GET /"] },
+    { ...twoCallFlags, call: ["ana: GET http://localhost:1/", "ben: GET /"] },
     "Requests go only to the servers that yichus starts.",
   ],
-  [{ call: two.call }, "ana is an HTTP request, so --serve must give"],
-  [{ ...two, call: ["ana: $ a", "ben: $ b"] }, "Remove --serve"],
-  [{ ...two, header: ["no colon"] }, "--header 'no colon': a header must have the form"],
-  [{ ...two, header: ["A: 1\r\nB: 2"] }, "on one line"],
-  [{ ...two, rule: ["select true; select false"] }, "a rule must be exactly one query"],
-  [{ ...two, rule: ["select /*anna.status*/0 = 200"] }, "anna.status is not the status of a call"],
-  [{ ...two, rule: ["select /*ana.stock*/0 = 1"] }, "ana.stock is not the status of a call"],
+  [{ call: twoCallFlags.call }, "ana is an HTTP request, so --serve must give"],
+  [{ ...twoCallFlags, call: ["ana: $ a", "ben: $ b"] }, "Remove --serve"],
+  [{ ...twoCallFlags, header: ["no colon"] }, "--header 'no colon': a header must have the form"],
+  [{ ...twoCallFlags, header: ["A: 1\r\nB: 2"] }, "on one line"],
+  [{ ...twoCallFlags, rule: ["select true; select false"] }, "a rule must be exactly one query"],
   [
-    { ...two, call: ["a-1: GET /", "a-2: GET /"], rule: ["select /*a-1.status*/0 = 200"] },
+    { ...twoCallFlags, rule: ["select /*anna.status*/0 = 200"] },
+    "anna.status is not the status of a call",
+  ],
+  [
+    { ...twoCallFlags, rule: ["select /*ana.stock*/0 = 1"] },
+    "ana.stock is not the status of a call",
+  ],
+  [
+    { ...twoCallFlags, call: ["a-1: GET /", "a-2: GET /"], rule: ["select /*a-1.status*/0 = 200"] },
     "needs a call name of letters",
   ],
-  [{ ...two, rule: ["select 'x"] }, "this quote is not closed"],
-] as const)("the flags %j are refused", ([flags, message]) => {
-  expect(() => read(flags)).toThrow(message);
+  [{ ...twoCallFlags, rule: ["select 'x"] }, "this quote is not closed"],
+] as const)("the flags %j are rejected", ([flags, message]) => {
+  expect(() => readTestInput(flags)).toThrow(message);
 });
 
 test.for([
@@ -103,15 +116,18 @@ test.for([
     JSON.stringify({ ...file, serve: undefined }),
     "races/shop.json: ana is an HTTP request, so serve must give",
   ],
-] as const)("the settings file %s is refused with its location", ([text, message]) => {
-  expect(() => read({}, text)).toThrow(message);
-});
+] as const)(
+  "the settings file %s is rejected with the location of the error",
+  ([text, message]) => {
+    expect(() => readTestInput({}, text)).toThrow(message);
+  },
+);
 
-test("flags that a file does not take are refused", () => {
-  expect(() => read({ rule: ["select true"] }, json)).toThrow(
+test("flags that do not apply to the given file are rejected", () => {
+  expect(() => readTestInput({ rule: ["select true"] }, json)).toThrow(
     "--rule cannot be combined with the file",
   );
-  expect(() => read({ restart: true }, "-- setup", "a.sql")).toThrow(
+  expect(() => readTestInput({ restart: true }, "-- setup", "a.sql")).toThrow(
     "--restart applies to an application",
   );
 });

@@ -1,222 +1,289 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-walk.ts";
 import { sampleMax } from "../limits.ts";
-import { Undecided } from "../problem.ts";
-import type { Part } from "../run/footprint.ts";
-import type { TakenTurn } from "../run/run-order.ts";
-import { isDependent, type Strictness } from "./dependence.ts";
-import type { Comparer, Explored, Graph, Ran, Run } from "./graph.ts";
-import { sampleOrders } from "./sample.ts";
-import { search } from "./search.ts";
-import { type Event, graphOf, makeStates, type State, type States } from "./states.ts";
+import { UndecidedError } from "../problem.ts";
+import type { AccessSet } from "../run/footprint.ts";
+import type { ExecutedStep } from "../run/run-interleaving.ts";
+import { type DependenceStrictness, isDependent } from "./dependence.ts";
+import type {
+  CheckedInterleaving,
+  ExplorationResult,
+  InterleavingRunner,
+  StepComparer,
+  StepGraph,
+} from "./graph.ts";
+import { sampleInterleavings } from "./sample.ts";
+import { searchByPreemptions } from "./search.ts";
+import {
+  createStateSpace,
+  type ExplorationState,
+  type StateSpace,
+  type StepEvent,
+  toStepGraph,
+} from "./states.ts";
 
-export type ClassOptions = {
+export type ReductionOptions = {
   readonly runsMax: number;
-  readonly comparer: Comparer;
-  /** The names of the sides. */
+  readonly comparer: StepComparer;
+  /** The names of the participants. */
   readonly names: readonly string[];
-  /** Called after each order from the first broken one on. It may throw `Undecided` to stop. */
-  readonly onBroken: (graph: () => Graph) => void;
+  /** Called after each interleaving from the first broken one on. It may throw `UndecidedError` to stop. */
+  readonly onBroken: (graph: () => StepGraph) => void;
 };
 
-/** Thrown when an order contradicts what the reduction predicted. Its message is written for the user. */
-export class Surprise extends Error {}
+/** Thrown when an interleaving contradicts what the reduction predicted. Its message is written for the user. */
+export class MispredictionError extends Error {}
 
-/** Restarts the exploration with a stricter dependence between turns. */
-class Restart extends Error {
-  readonly strictness: Strictness;
+/** Restarts the exploration with a stricter dependence between steps. */
+class RestartError extends Error {
+  readonly strictness: DependenceStrictness;
 
-  constructor(strictness: Strictness) {
+  constructor(strictness: DependenceStrictness) {
     super("the exploration restarts");
     this.strictness = strictness;
   }
 }
 
-type Exploration = ClassOptions & {
-  readonly run: Run;
-  readonly strictness: Strictness;
-  states: States | undefined;
+type Exploration = ReductionOptions & {
+  readonly run: InterleavingRunner;
+  readonly strictness: DependenceStrictness;
+  states: StateSpace | undefined;
   runs: number;
-  /** The orders that were run, as texts. */
-  readonly done: Set<string>;
+  /** The executed interleavings, each as its comma-separated participant indexes. */
+  readonly executedKeys: Set<string>;
   isBroken: boolean;
 };
 
 /**
- * Finds every order by running one of each class of orders that differ only by swaps of independent turns.
- * Before it reports that none is broken, it runs some of the orders that it skipped.
+ * Covers every interleaving by running one from each equivalence class, whose members differ only by swaps of
+ * independent steps. Before it reports that none is broken, it runs a sample of the skipped interleavings.
  */
 export async function exploreClasses(
-  run: Run,
-  options: ClassOptions,
-  strictness: Strictness,
-): Promise<Explored> {
+  run: InterleavingRunner,
+  options: ReductionOptions,
+  strictness: DependenceStrictness,
+): Promise<ExplorationResult> {
   const exploration: Exploration = {
     ...options,
     run,
     strictness,
     states: undefined,
     runs: 0,
-    done: new Set(),
+    executedKeys: new Set(),
     isBroken: false,
   };
-  const learn = async (order: readonly number[], isObserved = false) => {
+  const runPrefix = async (interleaving: readonly number[], isObserved = false) => {
     if (exploration.runs >= options.runsMax) {
-      throw new Undecided(`the bound of ${options.runsMax} orders is reached`);
+      throw new UndecidedError(`the bound of ${options.runsMax} orders is reached`);
     }
-    return runAndRecord(exploration, order, isObserved);
+    return runAndRecord(exploration, interleaving, isObserved);
   };
   let undecided: string | undefined;
   let preemptions: number | undefined;
   try {
-    await learn([]);
-    // Repeat the first order to see which values vary.
-    const { root, foresee } = await learn([]);
+    await runPrefix([]);
+    // Repeat the first interleaving to see which values vary.
+    const { root, predict } = await runPrefix([]);
     const onBound = (bound: number) => {
       preemptions = bound;
     };
-    await search({ root, foresee, learn: async (order) => void (await learn(order)), onBound });
-    const wasRun = (order: readonly number[]) => exploration.done.has(order.join());
-    for (const order of exploration.isBroken ? [] : sampleOrders(root, sampleMax, wasRun)) {
-      await runAndRecord(exploration, order, true);
+    await searchByPreemptions({
+      root,
+      predict,
+      runPrefix: async (interleaving) => void (await runPrefix(interleaving)),
+      onBound,
+    });
+    const wasExecuted = (interleaving: readonly number[]) =>
+      exploration.executedKeys.has(interleaving.join());
+    for (const interleaving of exploration.isBroken
+      ? []
+      : sampleInterleavings(root, sampleMax, wasExecuted)) {
+      await runAndRecord(exploration, interleaving, true);
     }
     preemptions = undefined;
   } catch (error) {
-    if (error instanceof Restart) return exploreClasses(run, options, error.strictness);
-    if (!(error instanceof Undecided)) throw error;
+    if (error instanceof RestartError) return exploreClasses(run, options, error.strictness);
+    if (!(error instanceof UndecidedError)) throw error;
     undecided = error.message;
   }
   const { states, runs } = exploration;
-  const graph = states === undefined ? { turns: [], end: undefined } : graphOf(states.root);
+  const graph = states === undefined ? { steps: [], end: undefined } : toStepGraph(states.root);
   return { graph, undecided, runs, preemptions };
 }
 
-/** Runs an order that begins with the given turns, and compares it with what is known. */
+/** Runs an interleaving that begins with the given steps, and compares it with what is known. */
 async function runAndRecord(
   exploration: Exploration,
-  order: readonly number[],
+  interleaving: readonly number[],
   isObserved: boolean,
-): Promise<States> {
+): Promise<StateSpace> {
   const { strictness, comparer } = exploration;
-  const planned = eventsAlong(exploration.states?.root, order);
-  const known = isObserved ? [] : planned.map(({ turn }) => turn);
+  const planned = getEventsAlong(exploration.states?.root, interleaving);
+  const known = isObserved ? [] : planned.map(({ step }) => step);
   exploration.runs += 1;
-  const ran = await exploration.run(following(order), known);
-  restartIfStricter(strictness, ran);
-  const dependence = (one: readonly Part[], other: readonly Part[]) =>
+  const executed = await exploration.run(createChooser(interleaving), known);
+  restartIfStricter(strictness, executed);
+  const dependence = (one: readonly AccessSet[], other: readonly AccessSet[]) =>
     isDependent(one, other, strictness);
-  const states = exploration.states ?? makeStates(ran.able, dependence);
+  const states = exploration.states ?? createStateSpace(executed.enabled, dependence);
   exploration.states = states;
-  if (ran.able.join() !== states.root.able.join()) {
-    const name = exploration.names[ran.able.findIndex((is, at) => is !== states.root.able[at])];
-    throw new Undecided(`${name} is not deterministic: it sends a statement only in some runs`);
+  if (executed.enabled.join() !== states.root.enabled.join()) {
+    const name =
+      exploration.names[
+        executed.enabled.findIndex((isEnabled, index) => isEnabled !== states.root.enabled[index])
+      ];
+    throw new UndecidedError(
+      `${name} is not deterministic: it sends a statement only in some runs`,
+    );
   }
   let state = states.root;
-  for (const [at, turn] of ran.turns.entries()) {
-    const edge = states.foresee(state, turn.who) ?? states.add(state, turn, ran.turns);
+  for (const [index, step] of executed.steps.entries()) {
+    const edge =
+      states.predict(state, step.participantIndex) ?? states.add(state, step, executed.steps);
     state = edge.state;
-    if (edge.event.turn !== turn) await confirm(exploration, edge, ran.turns.slice(0, at + 1));
+    if (edge.event.step !== step)
+      await verifyPrediction(exploration, edge, executed.steps.slice(0, index + 1));
   }
-  // The rule may have failed only because a part of a value varies that no other order has.
-  const isDoubtful = state.end === undefined && isBroken(ran.end) && comparer.hasParts();
-  const end = isDoubtful ? await repeat(exploration, ran.turns) : ran.end;
-  recordEnd(exploration, state, { ...ran, end });
+  // The rule may have failed only because of a varying part of a value that occurs in no other interleaving.
+  const needsRerun =
+    state.end === undefined && isBroken(executed.end) && comparer.hasPartiallyVaryingValues();
+  const end = needsRerun ? await rerunInterleaving(exploration, executed.steps) : executed.end;
+  recordEnd(exploration, state, { ...executed, end });
   // The second run shows whether the code is deterministic.
   if (exploration.isBroken && exploration.runs > 1)
-    exploration.onBroken(() => graphOf(states.root));
+    exploration.onBroken(() => toStepGraph(states.root));
   return states;
 }
 
-/** Returns a chooser that follows an order while it can, and otherwise avoids preemptions. */
-function following(order: readonly number[]): Parameters<Run>[0] {
+/** Returns a chooser that follows an interleaving while it can, and otherwise avoids preemptions. */
+function createChooser(interleaving: readonly number[]): Parameters<InterleavingRunner>[0] {
   const chosen: number[] = [];
-  return (at, able) => {
-    const wanted = [order[at], chosen[at - 1]].find(
-      (who) => who !== undefined && able.includes(who),
+  return (index, enabled) => {
+    const preferred = [interleaving[index], chosen[index - 1]].find(
+      (participantIndex) => participantIndex !== undefined && enabled.includes(participantIndex),
     );
-    chosen[at] = wanted ?? able[0] ?? -1;
-    return chosen[at];
+    chosen[index] = preferred ?? enabled[0] ?? -1;
+    return chosen[index];
   };
 }
 
-function eventsAlong(root: State | undefined, order: readonly number[]): readonly Event[] {
-  const events: Event[] = [];
+function getEventsAlong(
+  root: ExplorationState | undefined,
+  interleaving: readonly number[],
+): readonly StepEvent[] {
+  const events: StepEvent[] = [];
   let state = root;
-  for (const who of order) {
-    const edge = state?.next[who];
+  for (const participantIndex of interleaving) {
+    const edge = state?.next[participantIndex];
     if (edge !== undefined) events.push(edge.event);
     state = edge?.state;
   }
   return events;
 }
 
-/** Throws `Restart` when a turn reads transaction ids or its start time unexpectedly. */
-function restartIfStricter(strictness: Strictness, { turns, doesRuleReadIds }: Ran): void {
+/** Throws `RestartError` when a step reads transaction ids or its start time unexpectedly. */
+function restartIfStricter(
+  strictness: DependenceStrictness,
+  { steps, doesRuleReadIds }: CheckedInterleaving,
+): void {
   const areIdsRead =
-    strictness.areIdsRead || doesRuleReadIds || turns.some(({ seen }) => seen?.hazards.has("ids"));
+    strictness.areIdsRead ||
+    doesRuleReadIds ||
+    steps.some(({ observation }) => observation?.hazards.has("ids"));
   const areStartsRead =
-    strictness.areStartsRead || turns.some(({ seen }) => seen?.hazards.has("start time"));
+    strictness.areStartsRead ||
+    steps.some(({ observation }) => observation?.hazards.has("start time"));
   if (areIdsRead !== strictness.areIdsRead || areStartsRead !== strictness.areStartsRead) {
-    throw new Restart({ areIdsRead, areStartsRead });
+    throw new RestartError({ areIdsRead, areStartsRead });
   }
 }
 
 /**
- * Checks the last of some turns against the event that predicted it. A difference in the same order means that
- * the code is not deterministic; in another order, that the reduction has missed a dependence.
+ * Checks the last of the given steps against the event that predicted it. A difference in the same interleaving means
+ * that the code is not deterministic. In another interleaving, it means that the reduction missed a dependence.
  */
-async function confirm(
+async function verifyPrediction(
   exploration: Exploration,
-  { event, state }: { readonly event: Event; readonly state: State },
-  turns: readonly TakenTurn[],
+  { event, state }: { readonly event: StepEvent; readonly state: ExplorationState },
+  steps: readonly ExecutedStep[],
 ): Promise<void> {
   const { comparer } = exploration;
-  const turn = turns.at(-1) ?? event.turn;
-  if (turns.every(({ who }, at) => event.origin[at]?.who === who)) {
-    learnFrom(exploration, event.turn, turn);
+  const step = steps.at(-1) ?? event.step;
+  if (
+    steps.every(
+      ({ participantIndex }, index) => event.origin[index]?.participantIndex === participantIndex,
+    )
+  ) {
+    recordVaryingValues(exploration, event.step, step);
     return;
   }
-  // A value may differ because it is random, or because of the order. Repeating the other order tells which.
-  if (comparer.check(event.turn, turn) === "values") await repeat(exploration, event.origin);
-  if (comparer.check(event.turn, turn) === "nothing" && turn.able.join() === state.able.join())
+  // A value may differ because it is random, or because of the interleaving. Repeating the other interleaving shows
+  // which.
+  if (comparer.check(event.step, step) === "values")
+    await rerunInterleaving(exploration, event.origin);
+  if (
+    comparer.check(event.step, step) === "nothing" &&
+    step.enabled.join() === state.enabled.join()
+  )
     return;
-  const name = exploration.names[turn.who];
-  throw new Surprise(
-    `${name} behaved differently in an equivalent interleaving, at: ${turn.statement.text}`,
+  const name = exploration.names[step.participantIndex];
+  throw new MispredictionError(
+    `${name} behaved differently in an equivalent interleaving, at: ${step.statement.text}`,
   );
 }
 
-/** Runs an order again to see which of its values vary, and returns its end. */
-async function repeat(exploration: Exploration, turns: readonly TakenTurn[]): Promise<RaceEnd> {
+/** Runs an interleaving again to see which of its values vary, and returns its outcome. */
+async function rerunInterleaving(
+  exploration: Exploration,
+  steps: readonly ExecutedStep[],
+): Promise<RaceEnd> {
   exploration.runs += 1;
-  const again = await exploration.run(following(turns.map(({ who }) => who)), []);
-  for (const [at, turn] of turns.entries()) learnFrom(exploration, turn, again.turns[at] ?? turn);
-  return again.end;
+  const rerun = await exploration.run(
+    createChooser(steps.map(({ participantIndex }) => participantIndex)),
+    [],
+  );
+  for (const [index, step] of steps.entries())
+    recordVaryingValues(exploration, step, rerun.steps[index] ?? step);
+  return rerun.end;
 }
 
-function learnFrom({ comparer, names }: Exploration, before: TakenTurn, now: TakenTurn): void {
-  const why = comparer.learn(before, now);
-  if (why !== undefined) throw new Undecided(why);
-  const side = before.able.findIndex((is, at) => is !== now.able[at]);
-  if (side < 0) return;
-  throw new Undecided(
-    `${names[side]} is not deterministic: it sends another statement only in some runs, after: ${now.statement.text}`,
+function recordVaryingValues(
+  { comparer, names }: Exploration,
+  before: ExecutedStep,
+  current: ExecutedStep,
+): void {
+  const reason = comparer.learn(before, current);
+  if (reason !== undefined) throw new UndecidedError(reason);
+  const participantIndex = before.enabled.findIndex(
+    (isEnabled, index) => isEnabled !== current.enabled[index],
+  );
+  if (participantIndex < 0) return;
+  throw new UndecidedError(
+    `${names[participantIndex]} is not deterministic: it sends another statement only in some runs, after: ${current.statement.text}`,
   );
 }
 
-function recordEnd(exploration: Exploration, state: State, ran: Ran): void {
-  const order = ran.turns.map(({ who }) => who).join();
-  const isRepeated = exploration.done.has(order);
-  exploration.done.add(order);
-  if (state.end !== undefined && !isRepeated && verdictOf(state.end) !== verdictOf(ran.end)) {
-    throw new Surprise("two equivalent interleavings ended differently");
+function recordEnd(
+  exploration: Exploration,
+  state: ExplorationState,
+  executed: CheckedInterleaving,
+): void {
+  const interleaving = executed.steps.map(({ participantIndex }) => participantIndex).join();
+  const isRepeated = exploration.executedKeys.has(interleaving);
+  exploration.executedKeys.add(interleaving);
+  if (
+    state.end !== undefined &&
+    !isRepeated &&
+    toVerdictKey(state.end) !== toVerdictKey(executed.end)
+  ) {
+    throw new MispredictionError("two equivalent interleavings ended differently");
   }
-  if (state.end === undefined || !isBroken(state.end)) state.end = ran.end;
-  exploration.isBroken ||= isBroken(ran.end);
+  if (state.end === undefined || !isBroken(state.end)) state.end = executed.end;
+  exploration.isBroken ||= isBroken(executed.end);
 }
 
-/** Leaves out the messages of rules and exceptions, which may contain random values. */
-function verdictOf(end: RaceEnd): string {
+/** Returns a key for comparing outcomes. Omits the messages of rules and exceptions, which may contain random values. */
+function toVerdictKey(end: RaceEnd): string {
   const ends = end.ends.map((each) => (/^(?:ok|waits|[0-9A-Z]{5})$/.test(each) ? each : "threw"));
   return `${isBroken(end)} ${ends.join()} ${end.statuses}`;
 }

@@ -1,52 +1,54 @@
-import { meet, type Part } from "../run/footprint.ts";
+import { type AccessSet, intersects } from "../run/footprint.ts";
 
-/** The facts about a race that decide which turns depend on each other. */
-export type Strictness = {
+/** The facts about a race that decide which steps depend on each other. */
+export type DependenceStrictness = {
   /** Whether its code reads transaction ids or snapshots, which reveal the order of first writes. */
   readonly areIdsRead: boolean;
   /** Whether its code reads `now()`, which reveals the order in which transactions began. */
   readonly areStartsRead: boolean;
 };
 
-/** Returns whether swapping two adjacent turns may change the outcome; true when in doubt. */
+/** Returns whether swapping two adjacent steps may change the outcome; true when in doubt. */
 export function isDependent(
-  one: readonly Part[],
-  other: readonly Part[],
-  strictness: Strictness,
+  one: readonly AccessSet[],
+  other: readonly AccessSet[],
+  strictness: DependenceStrictness,
 ): boolean {
-  const isAlone = (part: Part) => part.isAlone || (strictness.areIdsRead && part.movesId);
-  const isTimed = (part: Part) => part.readsClock || (strictness.areStartsRead && part.starts);
-  return one.some((part) =>
+  const dependsOnAll = (access: AccessSet) =>
+    access.dependsOnAll || (strictness.areIdsRead && access.movesId);
+  const isTimed = (access: AccessSet) =>
+    access.readsClock || (strictness.areStartsRead && access.starts);
+  return one.some((access) =>
     other.some(
-      (against) =>
-        part.side === against.side ||
-        isAlone(part) ||
-        isAlone(against) ||
-        (isTimed(part) && isTimed(against)) ||
-        // The order of waits decides who is resumed first, and who completes a deadlock.
-        (part.queues && against.queues) ||
-        clash(part, against) ||
-        clash(against, part),
+      (otherAccess) =>
+        access.participantIndex === otherAccess.participantIndex ||
+        dependsOnAll(access) ||
+        dependsOnAll(otherAccess) ||
+        (isTimed(access) && isTimed(otherAccess)) ||
+        // The order of waits decides which session resumes first, and which one completes a deadlock.
+        (access.queues && otherAccess.queues) ||
+        conflicts(access, otherAccess) ||
+        conflicts(otherAccess, access),
     ),
   );
 }
 
 /** Returns whether `one` can affect `other` through locks or rows. */
-function clash(one: Part, other: Part): boolean {
-  if (one.what === "nothing" || other.what === "nothing") return false;
+function conflicts(one: AccessSet, other: AccessSet): boolean {
+  if (one.kind === "nothing" || other.kind === "nothing") return false;
   // Serialization failures depend on all earlier reads and on the order of commits, whatever the tables.
   const areSerializable = one.mayBeSerializable && other.mayBeSerializable;
-  if (areSerializable && (one.what === "end" || one.hasWritten)) return true;
-  return clashOnTables(one, other);
+  if (areSerializable && (one.kind === "end" || one.hasWritten)) return true;
+  return conflictsOnTables(one, other);
 }
 
-function clashOnTables(one: Part, other: Part): boolean {
-  // Without deferred checks, two ends only release locks and publish their writes.
-  if (one.what === "end" && other.what === "end") return false;
-  if (meet(one.excludes, other.reads) || meet(one.excludes, other.appends)) return true;
-  if (other.what === "end") return false;
-  if (meet(one.writes, other.writes) || meet(one.writes, other.shares)) return true;
-  if (one.what === "statement") return meet(one.writes, other.appends);
+function conflictsOnTables(one: AccessSet, other: AccessSet): boolean {
+  // Without deferred checks, two transaction ends only release locks and publish their writes.
+  if (one.kind === "end" && other.kind === "end") return false;
+  if (intersects(one.excludes, other.reads) || intersects(one.excludes, other.appends)) return true;
+  if (other.kind === "end") return false;
+  if (intersects(one.writes, other.writes) || intersects(one.writes, other.shares)) return true;
+  if (one.kind === "statement") return intersects(one.writes, other.appends);
   if (one.writes.size > 0 && other.keepsSnapshot) return true;
-  return other.takesSnapshot && meet(one.writes, other.reads);
+  return other.takesSnapshot && intersects(one.writes, other.reads);
 }

@@ -1,55 +1,55 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-walk.ts";
-import type { TakenTurn } from "../run/run-order.ts";
+import type { ExecutedStep } from "../run/run-interleaving.ts";
 
-/** The turns that are possible from a state. Orders that differ by swaps of independent turns may share it. */
-export type Graph = {
-  readonly turns: readonly { readonly turn: TakenTurn; readonly next: Graph }[];
+/** The steps that are possible from a state. Interleavings that differ by swaps of independent steps may share it. */
+export type StepGraph = {
+  readonly steps: readonly { readonly step: ExecutedStep; readonly next: StepGraph }[];
   readonly end: RaceEnd | undefined;
 };
 
-/** The orders found at one isolation level. */
-export type Explored = {
-  readonly graph: Graph;
+/** The interleavings found at one isolation level. */
+export type ExplorationResult = {
+  readonly graph: StepGraph;
   /** Why the graph is incomplete; `undefined` when it is complete. */
   readonly undecided: string | undefined;
-  /** How many orders were run. */
+  /** How many interleavings were run. */
   readonly runs: number;
-  /** In an incomplete graph: every order with at most this many preemptions is in it. */
+  /** In an incomplete graph: every interleaving with at most this many preemptions is in it. */
   readonly preemptions?: number | undefined;
 };
 
-/** Compares a turn with an earlier run of it. */
-export type Comparer = {
+/** Compares a step with an earlier run of it. */
+export type StepComparer = {
   /** Records the values that differ as varying. Returns a reason when more than values differ. */
-  readonly learn: (before: TakenTurn, now: TakenTurn) => string | undefined;
+  readonly learn: (before: ExecutedStep, current: ExecutedStep) => string | undefined;
   /** Returns what differs, apart from the values that are known to vary. */
-  readonly check: (before: TakenTurn, now: TakenTurn) => "nothing" | "values" | "more";
-  /** Returns whether only a part of some value varies, so that other parts may vary in other orders. */
-  readonly hasParts: () => boolean;
+  readonly check: (before: ExecutedStep, current: ExecutedStep) => "nothing" | "values" | "more";
+  /** Returns whether only a part of some value varies, so that other parts may vary in other interleavings. */
+  readonly hasPartiallyVaryingValues: () => boolean;
 };
 
-/** An order that was run. */
-export type Ran = {
-  readonly able: readonly boolean[];
-  readonly turns: readonly TakenTurn[];
+/** An executed interleaving with its outcome. */
+export type CheckedInterleaving = {
+  readonly enabled: readonly boolean[];
+  readonly steps: readonly ExecutedStep[];
   readonly end: RaceEnd;
   /** Whether a rule has read transaction ids. */
   readonly doesRuleReadIds: boolean;
 };
 
-/** Runs one order. `choose` may be asked again from turn 0. The `known` first turns are not observed again. */
-export type Run = (
-  choose: (turn: number, able: readonly number[]) => number,
-  known: readonly TakenTurn[],
-) => Promise<Ran>;
+/** Runs one interleaving. `choose` may be called again from step 0. The `known` first steps are not observed again. */
+export type InterleavingRunner = (
+  choose: (stepIndex: number, able: readonly number[]) => number,
+  known: readonly ExecutedStep[],
+) => Promise<CheckedInterleaving>;
 
-/** Returns whether an order of a graph is broken. */
-export function hasBroken(graph: Graph): boolean {
+/** Returns whether any interleaving in a graph breaks a rule. */
+export function hasViolation(graph: StepGraph): boolean {
   const nodes = new Set([graph]);
-  for (const { turns, end } of nodes) {
+  for (const { steps, end } of nodes) {
     if (end !== undefined && isBroken(end)) return true;
-    for (const { next } of turns) nodes.add(next);
+    for (const { next } of steps) nodes.add(next);
   }
   return false;
 }

@@ -1,10 +1,10 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import fc from "fast-check";
 
-/** A small race. `:n` in a statement stands for the first number that its side last read. */
-export type Program = {
+/** A small race. `:n` in a statement stands for the first number that its participant last read. */
+export type RaceProgram = {
   readonly level: RaceLevel["level"];
-  readonly sides: readonly (readonly string[])[];
+  readonly participants: readonly (readonly string[])[];
   readonly schema?: string;
 };
 
@@ -39,10 +39,10 @@ export const programSchema = `
   create function total() returns int language plpgsql stable as
     $$ begin return (select sum(n) from b); end $$`;
 
-/** Broken when the rows' times have a certain order. */
+/** A rule that is broken when the rows' timestamps are in a certain order. */
 export const programRule = `select coalesce((select min(at) from early) < (select max(at) from exact), true)`;
 
-const basics = [
+const basicSnippets = [
   ["select n from a order by id"],
   ["select n from b"],
   ["update a set n = :n + 1 where id = 1"],
@@ -129,16 +129,19 @@ const levels = ["read committed", "repeatable read", "serializable"] as const;
 const needsBlock = /^(?:savepoint|lock|commit)|; commit/;
 
 /** Returns programs that mix a feature's snippets with those of one other feature and with plain statements. */
-export function programsWith(feature: string, ordersMax: number): fc.Arbitrary<Program> {
-  // DDL makes every order slow, so it is not mixed into the other features.
+export function createProgramArbitrary(
+  feature: string,
+  ordersMax: number,
+): fc.Arbitrary<RaceProgram> {
+  // DDL makes every interleaving slow, so it is not mixed into the other features.
   const others = Object.keys(features).filter((name) => name !== "DDL");
   return fc.constantFrom(...others).chain((other) => {
     const snippet = fc.oneof(
       { arbitrary: fc.constantFrom(...(features[feature] ?? [])), weight: 3 },
       { arbitrary: fc.constantFrom(...(features[other] ?? [])), weight: 1 },
-      { arbitrary: fc.constantFrom(...basics), weight: 3 },
+      { arbitrary: fc.constantFrom(...basicSnippets), weight: 3 },
     );
-    const side = fc
+    const participant = fc
       .tuple(
         fc.array(snippet, { minLength: 1, maxLength: 3 }),
         fc.constantFrom(
@@ -155,22 +158,26 @@ export function programsWith(feature: string, ordersMax: number): fc.Arbitrary<P
         const isAutocommit = begin === "" && !statements.some((text) => needsBlock.test(text));
         return isAutocommit ? statements : [begin || "begin", ...statements, end];
       });
-    const sides = fc
-      .array(side, { minLength: 2, maxLength: 3 })
-      .filter((all) => ordersOf(all) <= ordersMax && ordersOf(all) * 8 > ordersMax);
-    return fc.noBias(fc.record({ level: fc.constantFrom(levels[0], ...levels), sides }));
+    const participants = fc
+      .array(participant, { minLength: 2, maxLength: 3 })
+      .filter(
+        (all) => countInterleavings(all) <= ordersMax && countInterleavings(all) * 8 > ordersMax,
+      );
+    return fc.noBias(fc.record({ level: fc.constantFrom(levels[0], ...levels), participants }));
   });
 }
 
-/** Returns the number of orders if nothing waits and every autocommit statement takes two turns. */
-function ordersOf(sides: Program["sides"]): number {
-  let [orders, turns] = [1, 0];
-  for (const side of sides) {
-    const count = side[0]?.startsWith("begin") ? side.length - 1 : side.length * 2;
-    for (let own = 1; own <= count; own += 1) {
-      turns += 1;
-      orders = (orders * turns) / own;
+/** Returns the number of interleavings if nothing waits and every autocommit statement takes two steps. */
+function countInterleavings(sides: RaceProgram["participants"]): number {
+  let [interleavingCount, stepCount] = [1, 0];
+  for (const participant of sides) {
+    const count = participant[0]?.startsWith("begin")
+      ? participant.length - 1
+      : participant.length * 2;
+    for (let stepNumber = 1; stepNumber <= count; stepNumber += 1) {
+      stepCount += 1;
+      interleavingCount = (interleavingCount * stepCount) / stepNumber;
     }
   }
-  return orders;
+  return interleavingCount;
 }

@@ -1,26 +1,26 @@
 import { createHash } from "node:crypto";
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { passesOf, turnsAt } from "@receipts/formats/solver/race-walk.ts";
+import { getPasses, getStepsAt } from "@receipts/formats/solver/race-walk.ts";
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { raceLevel } from "../race-level.ts";
-import { writeRace } from "../result/write-race.ts";
-import { inDatabase } from "../run/database.ts";
-import { asText, connect, isFromServer } from "../run/session.ts";
-import type { Call } from "../run/side.ts";
-import { openWorld } from "../run/world.ts";
+import { buildRaceResult } from "../result/build-result.ts";
+import { withTemporaryDatabase } from "../run/database.ts";
+import { openDatabaseState } from "../run/database-state.ts";
+import type { RaceCall } from "../run/participant.ts";
+import { connect, isServerError, textTypeParsers } from "../run/session.ts";
 import { type Server, startServer } from "../server/start-server.ts";
 import {
+  createProgramArbitrary,
   features,
-  type Program,
   programRule,
   programSchema,
-  programsWith,
+  type RaceProgram,
 } from "./programs.testing.ts";
 
 // The nightly workflow sets RACE_PROGRAMS and TEST_SEED to try more and larger programs.
 const numRuns = Number(process.env["RACE_PROGRAMS"] ?? 1);
-const ordersMax = numRuns > 1 ? 130 : 20;
+const interleavingsMax = numRuns > 1 ? 130 : 20;
 
 let server: Server;
 beforeAll(async () => {
@@ -34,15 +34,18 @@ test.for(Object.keys(features))(
     // Each feature gets its own seed, so that the features do not share their choices.
     const seed =
       (fc.readConfigureGlobal().seed ?? 0) * 100 + Object.keys(features).indexOf(feature);
-    const law = fc.asyncProperty(programsWith(feature, ordersMax), expectSameTree);
-    await fc.assert(law, { numRuns, seed, endOnFailure: true });
+    const property = fc.asyncProperty(
+      createProgramArbitrary(feature, interleavingsMax),
+      expectSameTree,
+    );
+    await fc.assert(property, { numRuns, seed, endOnFailure: true });
   },
 );
 
-test("a table that is committed to and then locked against readers has the same rows in both trees", () =>
+test("the reduction and the exhaustive search agree on the rows of a table that is written and then locked against readers", () =>
   expectSameTree({
     level: "read committed",
-    sides: [
+    participants: [
       ["begin", "lock table b", "select n from a", "commit"],
       ["update b set n = 9", "update a set n = 1"],
     ],
@@ -51,8 +54,10 @@ test("a table that is committed to and then locked against readers has the same 
 test.for([
   ["an autocommit write", ["update b set n = 9", "begin", "select n from a", "commit"]],
   ["COMMIT", ["begin", "update b set n = 9", "commit", "begin", "select n from a", "commit"]],
-] as const)("%s that is followed at once by BEGIN gives the same rows in both trees", ([, first]) =>
-  expectSameTree({ level: "read committed", sides: [first, ["select n from b"]] }),
+] as const)(
+  "the reduction and the exhaustive search agree when %s is followed at once by BEGIN",
+  ([, first]) =>
+    expectSameTree({ level: "read committed", participants: [first, ["select n from b"]] }),
 );
 
 // A failed statement in `programSchema` could have read transaction ids, which makes all commits dependent.
@@ -65,87 +70,97 @@ test.for([
   ["insert into loose values (3)", "insert into tied values (3)"],
   ["delete from tied", "delete from loose where id = 2"],
   ["insert into tied values (1)", "select id from loose order by id for update skip locked"],
-])("a deferred foreign key gives the same tree for %s against %s", async (statements) => {
-  const inBlocks = statements.map((text) => ["begin", text, "select n from b", "commit"]);
-  for (const sides of [inBlocks, [inBlocks[0] ?? [], statements.slice(1)]]) {
-    await expectSameTree({ level: "read committed", sides, schema: deferredKeys });
-  }
-});
+])(
+  "the reduction and the exhaustive search agree on a deferred foreign key for %s against %s",
+  async (statements) => {
+    const inBlocks = statements.map((text) => ["begin", text, "select n from b", "commit"]);
+    for (const participants of [inBlocks, [inBlocks[0] ?? [], statements.slice(1)]]) {
+      await expectSameTree({ level: "read committed", participants, schema: deferredKeys });
+    }
+  },
+);
 
-async function expectSameTree(program: Program): Promise<void> {
-  const [reduced, each] = await raceBothWays(program);
+async function expectSameTree(program: RaceProgram): Promise<void> {
+  const [reduced, exhaustive] = await raceBothWays(program);
   // This note would mean that the reduction noticed its own mistake, and was dropped.
   expect(String(reduced.levels[0]?.notes)).not.toContain("No interleaving was skipped");
-  expect(each.levels[0]?.undecided).toBeNull();
-  expect(summaryOf(reduced)).toEqual(summaryOf(each));
+  expect(exhaustive.levels[0]?.undecided).toBeNull();
+  expect(summarizeRace(reduced)).toEqual(summarizeRace(exhaustive));
 }
 
 function raceBothWays({
   level,
-  sides,
+  participants,
   schema = programSchema,
-}: Program): Promise<readonly [Race, Race]> {
-  return inDatabase(server.directory, async (place) => {
-    const client = await connect(place);
+}: RaceProgram): Promise<readonly [Race, Race]> {
+  return withTemporaryDatabase(server.directory, async (address) => {
+    const client = await connect(address);
     await client.query(schema);
     await client.end();
-    const world = await openWorld(place, { sides: sides.length });
-    const calls = sides.map(callOf);
-    const judge = async () => {
-      const { rows } = await world.observer.query({ text: programRule, rowMode: "array" });
+    const dbState = await openDatabaseState(address, { participantCount: participants.length });
+    const calls = participants.map(createCall);
+    const checkRules = async () => {
+      const { rows } = await dbState.observer.query({ text: programRule, rowMode: "array" });
       return rows[0]?.[0] === true ? [] : [0];
     };
     const race = async (isEach: boolean) => {
       const varying = { columns: new Set<string>(), places: new Set<string>() };
-      const found = await raceLevel(world, calls, { level, judge, varying, isEach, runsMax: 2000 });
+      const levelResult = await raceLevel(dbState, calls, {
+        level,
+        checkRules,
+        varying,
+        isEach,
+        runsMax: 2000,
+      });
       const source = { path: "", sha256: "" };
       const head = { source, title: "", transactions: calls.map(({ name }) => name), rules: [] };
-      return writeRace(world, head, [{ level, ...found }], varying);
+      return buildRaceResult(dbState, head, [{ level, ...levelResult }], varying);
     };
     try {
       return [await race(false), await race(true)];
     } finally {
-      await world.close();
+      await dbState.close();
     }
   });
 }
 
 /** Returns a call that goes on after an error, so that failed transactions are explored too. */
-function callOf(statements: readonly string[], side: number): Call {
+function createCall(statements: readonly string[], participantIndex: number): RaceCall {
   return {
-    name: `side ${side}`,
+    name: `side ${participantIndex}`,
     run: async (open) => {
       const connection = await open();
-      let read = "0";
+      let lastValue = "0";
       for (const statement of statements) {
-        const query = { text: statement.replace(":n", read), types: asText };
+        const query = { text: statement.replace(":n", lastValue), types: textTypeParsers };
         const result = await connection.query(query).catch((error: unknown) => {
-          if (!isFromServer(error)) throw error;
+          if (!isServerError(error)) throw error;
         });
         const rows: readonly object[] = Reflect.get(result ?? {}, "rows") ?? [];
-        read = Object.values(rows[0] ?? {}).find((value) => /^\d+$/.test(value)) ?? read;
+        lastValue = Object.values(rows[0] ?? {}).find((value) => /^\d+$/.test(value)) ?? lastValue;
       }
     },
   };
 }
 
 /** Returns the counts of each pass, and a digest of every statement, answer and committed row in its tree. */
-function summaryOf(race: Race) {
+function summarizeRace(race: Race) {
   const digests = new Map<number, string>();
-  const digestOf = (node: number): string => {
+  const getDigest = (node: number): string => {
     const known = digests.get(node);
     if (known !== undefined) return known;
-    const turns = turnsAt(race, node).map(({ committed, next, ...turn }) => ({
-      ...turn,
-      // Times and ids are masked only where an order was repeated, so only these rows' number is compared.
+    const steps = getStepsAt(race, node).map(({ committed, next, ...step }) => ({
+      ...step,
+      // Times and ids are masked only where an interleaving was repeated, so only the number of these rows is
+      // compared.
       committed: committed.map(({ name, rows }) => (/early|exact/.test(name) ? rows.length : rows)),
-      next: digestOf(next),
+      next: getDigest(next),
     }));
-    const text = JSON.stringify(turns.length > 0 ? turns : race.nodes[node]);
+    const text = JSON.stringify(steps.length > 0 ? steps : race.nodes[node]);
     digests.set(node, createHash("sha256").update(text).digest("hex"));
-    return digestOf(node);
+    return getDigest(node);
   };
   return race.levels
-    .flatMap(passesOf)
-    .map(({ start, ...pass }) => ({ ...pass, tree: digestOf(start) }));
+    .flatMap(getPasses)
+    .map(({ start, ...pass }) => ({ ...pass, tree: getDigest(start) }));
 }

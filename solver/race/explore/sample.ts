@@ -1,45 +1,46 @@
-import { ableIn, type State } from "./states.ts";
+import { type ExplorationState, getEnabledParticipants } from "./states.ts";
 
-/** Chooses the next side from those that are able, given the side of the last turn or -1. */
-type Policy = (able: readonly number[], last: number) => number | undefined;
+/** Chooses the next participant from the enabled ones, given the participant of the last step or -1. */
+type SchedulingPolicy = (enabled: readonly number[], last: number) => number | undefined;
 
-/** The orders that are least like those run first: all sides in lockstep, and the sides in reverse. */
-const extremes: readonly Policy[] = [
-  (able, last) => able.find((who) => who > last) ?? able[0],
-  (able, last) => able.findLast((who) => who < last) ?? able.at(-1),
-  (able) => able.at(-1),
+/** The policies that differ most from the interleavings run first: all participants in lockstep, and in reverse order. */
+const extremePolicies: readonly SchedulingPolicy[] = [
+  (enabled, last) => enabled.find((participantIndex) => participantIndex > last) ?? enabled[0],
+  (enabled, last) =>
+    enabled.findLast((participantIndex) => participantIndex < last) ?? enabled.at(-1),
+  (enabled) => enabled.at(-1),
 ];
 
-/** How many random orders are drawn for each one that is wanted, since some have been run already. */
-const draws = 8;
+/** How many random interleavings are drawn for each one that is wanted, since some have been run already. */
+const drawsPerSample = 8;
 
-/** Returns up to `count` orders of a complete graph that were not run. The choice is the same every time. */
-export function sampleOrders(
-  root: State,
+/** Returns up to `count` interleavings of a complete graph that were not run. The choice is the same every time. */
+export function sampleInterleavings(
+  root: ExplorationState,
   count: number,
-  wasRun: (order: readonly number[]) => boolean,
+  wasRun: (interleaving: readonly number[]) => boolean,
 ): readonly (readonly number[])[] {
   let seed = 1;
-  const random: Policy = (able) => {
+  const random: SchedulingPolicy = (enabled) => {
     // The "minimal standard" generator of Park and Miller.
     seed = (seed * 48_271) % 2_147_483_647;
-    return able[Math.floor((seed / 2_147_483_647) * able.length)];
+    return enabled[Math.floor((seed / 2_147_483_647) * enabled.length)];
   };
-  const orders = new Map<string, readonly number[]>();
-  for (let at = 0; at < count * draws && orders.size < count; at += 1) {
-    const order = walk(root, extremes[at] ?? random);
-    if (!wasRun(order)) orders.set(order.join(), order);
+  const interleavings = new Map<string, readonly number[]>();
+  for (let index = 0; index < count * drawsPerSample && interleavings.size < count; index += 1) {
+    const interleaving = walk(root, extremePolicies[index] ?? random);
+    if (!wasRun(interleaving)) interleavings.set(interleaving.join(), interleaving);
   }
-  return [...orders.values()];
+  return [...interleavings.values()];
 }
 
-function walk(root: State, policy: Policy): readonly number[] {
-  const order: number[] = [];
-  for (let state: State | undefined = root; state !== undefined; ) {
-    const who = policy(ableIn(state), order.at(-1) ?? -1);
-    if (who === undefined) break;
-    order.push(who);
-    state = state.next[who]?.state;
+function walk(root: ExplorationState, policy: SchedulingPolicy): readonly number[] {
+  const interleaving: number[] = [];
+  for (let state: ExplorationState | undefined = root; state !== undefined; ) {
+    const participantIndex = policy(getEnabledParticipants(state), interleaving.at(-1) ?? -1);
+    if (participantIndex === undefined) break;
+    interleaving.push(participantIndex);
+    state = state.next[participantIndex]?.state;
   }
-  return order;
+  return interleaving;
 }

@@ -1,133 +1,149 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
-import type { Part } from "../run/footprint.ts";
-import type { TakenTurn } from "../run/run-order.ts";
-import type { Graph } from "./graph.ts";
+import type { AccessSet } from "../run/footprint.ts";
+import type { ExecutedStep } from "../run/run-interleaving.ts";
+import type { StepGraph } from "./graph.ts";
 
 /**
- * A turn, identified by its side and by the earlier turns that it depends on. It behaves the same in every
- * order with these causes.
+ * A step, identified by its participant and by the earlier steps that it depends on. It behaves the same in every
+ * interleaving with these causes.
  */
-export type Event = {
+export type StepEvent = {
   readonly id: number;
-  readonly causes: ReadonlySet<Event>;
-  readonly turn: TakenTurn;
-  readonly parts: readonly Part[];
-  /** The turns of the order in which it was observed. */
-  readonly origin: readonly TakenTurn[];
+  readonly causes: ReadonlySet<StepEvent>;
+  readonly step: ExecutedStep;
+  readonly accessSets: readonly AccessSet[];
+  /** The steps of the interleaving in which it was observed. */
+  readonly origin: readonly ExecutedStep[];
 };
 
-/** A set of events that have happened. All orders of these events that respect their causes lead to it. */
-export type State = {
-  /** The last event of one such order, and the state before it. */
-  readonly last: Edge | undefined;
-  /** By side: the id of its last event, or -1. This identifies the state. */
+/** A set of events that have happened. Every ordering of these events that respects their causes leads to this state. */
+export type ExplorationState = {
+  /** The last event of one such ordering, and the state before it. */
+  readonly last: StateEdge | undefined;
+  /** For each participant: the id of its last event, or -1. This identifies the state. */
   readonly frontier: readonly number[];
-  /** By side: whether it can take the next turn. */
-  readonly able: readonly boolean[];
-  /** By side: its next event, once that is known. */
-  readonly next: (Edge | undefined)[];
+  /** For each participant: whether it can take the next step. */
+  readonly enabled: readonly boolean[];
+  /** For each participant: its next event, once that is known. */
+  readonly next: (StateEdge | undefined)[];
   end: RaceEnd | undefined;
 };
 
-export type Edge = { readonly event: Event; readonly state: State };
+export type StateEdge = { readonly event: StepEvent; readonly state: ExplorationState };
 
 /** The states that an exploration has reached. */
-export type States = {
-  readonly root: State;
-  /** Returns a side's next event without running it, if a known event has exactly these causes. */
-  readonly foresee: (state: State, who: number) => Edge | undefined;
-  /** Records a turn that no known event predicts. */
-  readonly add: (state: State, turn: TakenTurn, origin: readonly TakenTurn[]) => Edge;
+export type StateSpace = {
+  readonly root: ExplorationState;
+  /** Returns a participant's next event without running it, if a known event has exactly these causes. */
+  readonly predict: (state: ExplorationState, participantIndex: number) => StateEdge | undefined;
+  /** Records a step that no known event predicts. */
+  readonly add: (
+    state: ExplorationState,
+    turn: ExecutedStep,
+    origin: readonly ExecutedStep[],
+  ) => StateEdge;
 };
 
-export function makeStates(
-  able: readonly boolean[],
-  isDependent: (one: readonly Part[], other: readonly Part[]) => boolean,
-): States {
-  const root: State = {
+export function createStateSpace(
+  enabled: readonly boolean[],
+  isDependent: (one: readonly AccessSet[], other: readonly AccessSet[]) => boolean,
+): StateSpace {
+  const root: ExplorationState = {
     last: undefined,
-    frontier: able.map(() => -1),
-    able,
+    frontier: enabled.map(() => -1),
+    enabled,
     next: [],
     end: undefined,
   };
-  const states = new Map<string, State>();
-  /** The events that may be a side's next one, by the side and its last event. */
-  const candidates = new Map<string, Event[]>();
-  const keyOf = (state: State, who: number) => `${who} ${state.frontier[who]}`;
+  const states = new Map<string, ExplorationState>();
+  /** The events that may be a participant's next one, by the participant and its last event. */
+  const candidates = new Map<string, StepEvent[]>();
+  const getKey = (state: ExplorationState, participantIndex: number) =>
+    `${participantIndex} ${state.frontier[participantIndex]}`;
   /** By event id: the ids of other events, and whether it depends on them. */
   const dependence: Map<number, boolean>[] = [];
-  const dependsOn = (event: Event, other: Event) => {
-    const known = dependence[event.id];
-    const answer = known?.get(other.id) ?? isDependent(event.parts, other.parts);
-    known?.set(other.id, answer);
-    return answer;
+  const dependsOn = (event: StepEvent, other: StepEvent) => {
+    const cached = dependence[event.id];
+    const isDependentOnOther =
+      cached?.get(other.id) ?? isDependent(event.accessSets, other.accessSets);
+    cached?.set(other.id, isDependentOnOther);
+    return isDependentOnOther;
   };
-  const link = (before: State, event: Event): Edge => {
-    const ran = (side: number) => event.parts.some((part) => part.side === side);
-    const frontier = before.frontier.map((id, side) => (ran(side) ? event.id : id));
+  const link = (before: ExplorationState, event: StepEvent): StateEdge => {
+    const didRun = (participantIndex: number) =>
+      event.accessSets.some((access) => access.participantIndex === participantIndex);
+    const frontier = before.frontier.map((id, participantIndex) =>
+      didRun(participantIndex) ? event.id : id,
+    );
     const state = states.get(frontier.join()) ?? {
       last: { event, state: before },
       frontier,
-      able: before.able.map((was, side) => (ran(side) ? event.turn.able[side] === true : was)),
+      enabled: before.enabled.map((wasEnabled, participantIndex) =>
+        didRun(participantIndex) ? event.step.enabled[participantIndex] === true : wasEnabled,
+      ),
       next: [],
       end: undefined,
     };
     states.set(frontier.join(), state);
     const edge = { event, state };
-    before.next[event.turn.who] = edge;
+    before.next[event.step.participantIndex] = edge;
     return edge;
   };
-  const isNext = (event: Event, happened: readonly Event[]) => {
-    const causes = happened.filter((other) => dependsOn(event, other));
+  const isNext = (event: StepEvent, pastEvents: readonly StepEvent[]) => {
+    const causes = pastEvents.filter((other) => dependsOn(event, other));
     return causes.length === event.causes.size && causes.every((cause) => event.causes.has(cause));
   };
   return {
     root,
-    foresee: (state, who) => {
-      const known = state.next[who];
-      if (known !== undefined) return known;
-      const happened = eventsOf(state);
-      const event = candidates.get(keyOf(state, who))?.find((each) => isNext(each, happened));
+    predict: (state, participantIndex) => {
+      const cached = state.next[participantIndex];
+      if (cached !== undefined) return cached;
+      const pastEvents = getPastEvents(state);
+      const event = candidates
+        .get(getKey(state, participantIndex))
+        ?.find((each) => isNext(each, pastEvents));
       return event === undefined ? undefined : link(state, event);
     },
-    add: (state, turn, origin) => {
-      const parts = turn.seen?.parts;
-      if (parts === undefined) throw new Error(`the turn of ${turn.who} was not observed`);
-      const causes = new Set(eventsOf(state).filter((other) => isDependent(other.parts, parts)));
-      const event = { id: dependence.push(new Map()) - 1, causes, turn, parts, origin };
-      const key = keyOf(state, turn.who);
+    add: (state, step, origin) => {
+      const accessSets = step.observation?.accessSets;
+      if (accessSets === undefined)
+        throw new Error(`the turn of ${step.participantIndex} was not observed`);
+      const causes = new Set(
+        getPastEvents(state).filter((other) => isDependent(other.accessSets, accessSets)),
+      );
+      const event = { id: dependence.push(new Map()) - 1, causes, step, accessSets, origin };
+      const key = getKey(state, step.participantIndex);
       candidates.set(key, [...(candidates.get(key) ?? []), event]);
       return link(state, event);
     },
   };
 }
 
-/** Returns the sides that can take a turn in a state. */
-export function ableIn({ able }: State): readonly number[] {
-  return [...able.keys()].filter((side) => able[side]);
+/** Returns the participants that can take a step in a state. */
+export function getEnabledParticipants({ enabled }: ExplorationState): readonly number[] {
+  return [...enabled.keys()].filter((participantIndex) => enabled[participantIndex]);
 }
 
-function eventsOf(state: State): readonly Event[] {
-  const events: Event[] = [];
+function getPastEvents(state: ExplorationState): readonly StepEvent[] {
+  const events: StepEvent[] = [];
   for (let edge = state.last; edge !== undefined; edge = edge.state.last) events.push(edge.event);
   return events;
 }
 
-/** Returns the graph of the known orders that reach an end. */
-export function graphOf(root: State): Graph {
-  const made = new Map<State, Graph>();
-  const from = (state: State): Graph => {
-    const known = made.get(state);
-    if (known !== undefined) return known;
-    const turns = state.next
+/** Returns the graph of the known interleavings that reach an end. */
+export function toStepGraph(root: ExplorationState): StepGraph {
+  const graphs = new Map<ExplorationState, StepGraph>();
+  const visit = (state: ExplorationState): StepGraph => {
+    const cached = graphs.get(state);
+    if (cached !== undefined) return cached;
+    const steps = state.next
       .flatMap((edge) =>
-        edge === undefined ? [] : { turn: edge.event.turn, next: from(edge.state) },
+        edge === undefined ? [] : { step: edge.event.step, next: visit(edge.state) },
       )
-      .filter(({ next }) => next.turns.length > 0 || next.end !== undefined);
-    const graph = { turns, end: state.end };
-    made.set(state, graph);
+      .filter(({ next }) => next.steps.length > 0 || next.end !== undefined);
+    const graph = { steps, end: state.end };
+    graphs.set(state, graph);
     return graph;
   };
-  return from(root);
+  return visit(root);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { maskPaths, varyingPaths } from "./value-paths.ts";
+import { findVaryingPaths, maskPaths } from "./value-paths.ts";
 
 test.for([
   ['{"a": 1, "b": "x"}', '{"a": 1, "b": "y"}', '{"a": 1, "b": "(varies)"}'],
@@ -13,8 +13,11 @@ test.for([
   ['{a,"b c"}', '{d,"e f"}', '{"(varies)","(varies)"}'],
   ["[1]", "[1, 2]", undefined],
   ["a", "b", undefined],
-] as const)("%s and %s are masked as %s", ([one, other, expected]) => {
-  const paths = varyingPaths(one, other);
-  const mask = (value: string) => paths && maskPaths(value, (path) => paths.includes(path));
-  expect([mask(one), mask(other)]).toEqual([expected, expected]);
-});
+] as const)(
+  "the parts in which %s and %s differ are masked, giving %s",
+  ([one, other, expected]) => {
+    const paths = findVaryingPaths(one, other);
+    const mask = (value: string) => paths && maskPaths(value, (path) => paths.includes(path));
+    expect([mask(one), mask(other)]).toEqual([expected, expected]);
+  },
+);

@@ -1,34 +1,34 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
-import type { TakenTurn } from "../run/run-order.ts";
-import type { Table } from "../run/schema.ts";
-import type { Answered, SessionAnswer } from "../run/session.ts";
+import type { ExecutedStep } from "../run/run-interleaving.ts";
+import type { SchemaTable } from "../run/schema.ts";
+import type { QueryResponse, SuccessResponse } from "../run/session.ts";
 import { replaceLiterals } from "../run/sql-text.ts";
-import { changesOf, type Rows } from "./changes.ts";
-import { maskPaths, varyingPaths } from "./value-paths.ts";
+import { diffRows, type Rows } from "./row-diff.ts";
+import { findVaryingPaths, maskPaths } from "./value-paths.ts";
 
 /**
- * Values that differ between runs, such as times, by table column or by place in a statement. Where only a part
- * of a JSON document or an array varies, the key is followed by a NUL and that part's path.
+ * Values that differ between runs, such as times, by table column or by position in a statement. Where only a part of
+ * a JSON document or an array varies, the key is followed by a NUL and that part's path.
  */
-export type Varying = {
+export type VaryingValues = {
   readonly columns: Set<string>;
   readonly places: Set<string>;
 };
 
-export const columnKey = (table: number, number: number): string => `${table} ${number}`;
-export const placeKey = (
+export const toColumnKey = (table: number, number: number): string => `${table} ${number}`;
+export const toPositionKey = (
   text: string,
-  what: "column" | "parameter" | "literal",
-  at: number,
-): string => `${what} ${at} ${shapeOf(text)}`;
+  kind: "column" | "parameter" | "literal",
+  index: number,
+): string => `${kind} ${index} ${toStatementShape(text)}`;
 
 /** Returns a text without the values that a client may have written into it. */
-export function shapeOf(text: string): string {
+export function toStatementShape(text: string): string {
   return replaceLiterals(text, () => "?");
 }
 
-/** Returns a value with the varying parts replaced. `keys` is one of the sets of `Varying`. */
-export function masked(value: string | null, keys: ReadonlySet<string>, key: string): RaceValue {
+/** Returns a value with the varying parts replaced. `keys` is one of the sets of `VaryingValues`. */
+export function maskValue(value: string | null, keys: ReadonlySet<string>, key: string): RaceValue {
   if (value === null) return null;
   if (keys.has(key)) return { varies: true };
   if (!keys.has(`${key}\0`)) return value;
@@ -36,90 +36,98 @@ export function masked(value: string | null, keys: ReadonlySet<string>, key: str
 }
 
 /** Returns a statement's text with the varying values replaced. */
-export function maskedText(text: string, { places }: Varying): string {
+export function maskStatementText(text: string, { places }: VaryingValues): string {
   if (places.size === 0) return text;
-  return replaceLiterals(text, (value, at) =>
-    places.has(placeKey(text, "literal", at)) ? "(varies)" : value,
+  return replaceLiterals(text, (value, index) =>
+    places.has(toPositionKey(text, "literal", index)) ? "(varies)" : value,
   );
 }
 
-/** Returns whether `found` has a varying value that `known` does not mask. */
-export function hasMore(found: Varying, known: Varying): boolean {
+/** Returns whether `observed` has a varying value that `known` does not mask. */
+export function hasUnmaskedValues(observed: VaryingValues, known: VaryingValues): boolean {
   return (["columns", "places"] as const).some((kind) =>
-    [...found[kind]].some(
+    [...observed[kind]].some(
       (key) => !known[kind].has(key) && !known[kind].has(key.split("\0")[0] ?? ""),
     ),
   );
 }
 
 /** Returns whether only a part of some value varies. */
-export function hasParts({ columns, places }: Varying): boolean {
+export function hasPartiallyVaryingValues({ columns, places }: VaryingValues): boolean {
   return [...columns, ...places].some((key) => key.endsWith("\0"));
 }
 
 /** Records the parts in which two values differ. */
-function noteDifference(
+function recordDifference(
   keys: Set<string>,
   key: string,
   one: string | null | undefined,
   other: string | null | undefined,
 ): void {
-  const paths = typeof one === "string" && typeof other === "string" && varyingPaths(one, other);
+  const paths =
+    typeof one === "string" && typeof other === "string" && findVaryingPaths(one, other);
   if (!paths) keys.add(key);
   else for (const path of ["", ...paths]) keys.add(`${key}\0${path}`);
 }
 
-function literalsOf(text: string): readonly string[] {
+function getLiterals(text: string): readonly string[] {
   const values: string[] = [];
   replaceLiterals(text, (value) => String(values.push(value)));
   return values;
 }
 
 /** Returns a parameter's text for the result. The parameter may contain bigints. */
-export function parameterText(value: unknown): string | null {
+export function formatParameter(value: unknown): string | null {
   if (value === null || value === undefined) return null;
-  return typeof value === "string" ? value : JSON.stringify(value, exactly);
+  return typeof value === "string" ? value : JSON.stringify(value, bigintReplacer);
 }
 
-function exactly(_: string, value: unknown): unknown {
+function bigintReplacer(_: string, value: unknown): unknown {
   return typeof value === "bigint" ? String(value) : value;
 }
 
 /**
- * Compares a turn with its earlier run, and records which values vary. Returns a reason when more than values
- * differ: the code is then not deterministic.
+ * Compares a step with its earlier run, and records which values vary. Returns a reason when more than values differ:
+ * the code is then not deterministic.
  */
-export function compareTurns(
-  before: TakenTurn,
-  now: TakenTurn,
-  varying: Varying,
-  tables: readonly Table[],
+export function compareSteps(
+  before: ExecutedStep,
+  current: ExecutedStep,
+  varying: VaryingValues,
+  tables: readonly SchemaTable[],
 ): string | undefined {
   const { text } = before.statement;
-  if (!areTextsAlike(text, now.statement.text, varying)) {
-    return `it sent another statement the next time: ${text}, then ${now.statement.text}`;
+  if (!areTextsAlike(text, current.statement.text, varying)) {
+    return `it sent another statement the next time: ${text}, then ${current.statement.text}`;
   }
-  for (const [at, value] of before.statement.parameters.entries()) {
-    if (parameterText(value) !== parameterText(now.statement.parameters[at])) {
-      varying.places.add(placeKey(text, "parameter", at));
+  for (const [index, value] of before.statement.parameters.entries()) {
+    if (formatParameter(value) !== formatParameter(current.statement.parameters[index])) {
+      varying.places.add(toPositionKey(text, "parameter", index));
     }
   }
-  const answers = before.answers.map(([who, answer], at): boolean => {
-    const [whose, other] = now.answers[at] ?? [];
-    return who === whose && other !== undefined && areAlike(text, [answer, other], varying);
+  const answers = before.answers.map(([participantIndex, answer], index): boolean => {
+    const [responderIndex, other] = current.answers[index] ?? [];
+    return (
+      participantIndex === responderIndex &&
+      other !== undefined &&
+      areResponsesAlike(text, [answer, other], varying)
+    );
   });
-  if (before.answers.length !== now.answers.length || answers.includes(false)) {
+  if (before.answers.length !== current.answers.length || answers.includes(false)) {
     return `it got a different answer the next time: ${text}`;
   }
-  const [one, other] = [before.seen?.committed, now.seen?.committed];
+  const [one, other] = [before.observation?.committed, current.observation?.committed];
   if (one === undefined || other === undefined) return undefined;
-  const isSame = tables.every((table, at) => {
-    if ([one, other].every((seen) => seen.before[at] === seen.after[at])) return true;
-    const changes = [one, other].map((seen) => changesOf(seen.before[at], seen.after[at]));
-    return (["removed", "added"] as const).every((what) =>
+  const isSame = tables.every((table, index) => {
+    if ([one, other].every((snapshot) => snapshot.before[index] === snapshot.after[index]))
+      return true;
+    const changes = [one, other].map((snapshot) =>
+      diffRows(snapshot.before[index], snapshot.after[index]),
+    );
+    return (["removed", "added"] as const).every((kind) =>
       compareRows(
         table,
-        changes.map((change) => change[what]),
+        changes.map((change) => change[kind]),
         varying,
       ),
     );
@@ -128,59 +136,65 @@ export function compareTurns(
   return `it left other rows the next time: ${text}`;
 }
 
-function areTextsAlike(one: string, other: string, { places }: Varying): boolean {
+function areTextsAlike(one: string, other: string, { places }: VaryingValues): boolean {
   if (one === other) return true;
-  if (shapeOf(one) !== shapeOf(other)) return false;
-  const others = literalsOf(other);
-  for (const [at, value] of literalsOf(one).entries()) {
-    if (value !== others[at]) places.add(placeKey(one, "literal", at));
+  if (toStatementShape(one) !== toStatementShape(other)) return false;
+  const others = getLiterals(other);
+  for (const [index, value] of getLiterals(one).entries()) {
+    if (value !== others[index]) places.add(toPositionKey(one, "literal", index));
   }
   return true;
 }
 
-function areAlike(
+function areResponsesAlike(
   text: string,
-  [one, other]: readonly [SessionAnswer, SessionAnswer],
-  varying: Varying,
+  [one, other]: readonly [QueryResponse, QueryResponse],
+  varying: VaryingValues,
 ): boolean {
   if ("refused" in one || "refused" in other) {
     return "refused" in one && "refused" in other && one.refused === other.refused;
   }
   if (one.done !== other.done || one.rows.length !== other.rows.length) return false;
   for (const [row, values] of one.rows.entries()) {
-    for (const [at, value] of values.entries()) {
-      const again = other.rows[row]?.[at];
-      if (value !== again) noteDifference(...placeOfColumn(text, one, at, varying), value, again);
+    for (const [index, value] of values.entries()) {
+      const otherValue = other.rows[row]?.[index];
+      if (value !== otherValue)
+        recordDifference(...locateColumn(text, one, index, varying), value, otherValue);
     }
   }
   return true;
 }
 
-/** Returns the set and the key under which an answer's column is recorded as varying. */
-export function placeOfColumn(
+/** Returns the set and the key under which a response's column is recorded as varying. */
+export function locateColumn(
   text: string,
-  { columns }: Answered,
-  at: number,
-  varying: Varying,
+  { columns }: SuccessResponse,
+  index: number,
+  varying: VaryingValues,
 ): readonly [Set<string>, string] {
-  const column = columns?.[at];
+  const column = columns?.[index];
   return column === undefined || column.table === 0
-    ? [varying.places, placeKey(text, "column", at)]
-    : [varying.columns, columnKey(column.table, column.number)];
+    ? [varying.places, toPositionKey(text, "column", index)]
+    : [varying.columns, toColumnKey(column.table, column.number)];
 }
 
 /** Records the columns that vary. Returns false when the numbers of rows differ. */
 function compareRows(
-  { oid, numbers }: Table,
+  { oid, numbers }: SchemaTable,
   [one = [], other = []]: readonly Rows[],
-  varying: Varying,
+  varying: VaryingValues,
 ): boolean {
   if (one.length !== other.length) return false;
-  for (const [at, row] of one.entries()) {
+  for (const [index, row] of one.entries()) {
     for (const [column, value] of row.entries()) {
-      const again = other[at]?.[column];
-      if (value !== again) {
-        noteDifference(varying.columns, columnKey(oid, numbers[column] ?? 0), value, again);
+      const otherValue = other[index]?.[column];
+      if (value !== otherValue) {
+        recordDifference(
+          varying.columns,
+          toColumnKey(oid, numbers[column] ?? 0),
+          value,
+          otherValue,
+        );
       }
     }
   }

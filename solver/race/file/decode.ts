@@ -1,20 +1,20 @@
-export type Decoded =
+export type DecodeResult =
   | { readonly ok: true; readonly text: string }
-  /** `why` continues "cannot be read: ". */
+  /** `why` completes the message "cannot be read: ". */
   | { readonly ok: false; readonly why: string };
 
 /** Reads a text as editors save it: UTF-8, or UTF-16 with or without a byte order mark. */
-export function decodeText(octets: Uint8Array): Decoded {
-  const encoding = encodingOf(octets);
+export function decodeText(bytes: Uint8Array): DecodeResult {
+  const encoding = detectEncoding(bytes);
   try {
-    return { ok: true, text: new TextDecoder(encoding, { fatal: true }).decode(octets) };
+    return { ok: true, text: new TextDecoder(encoding, { fatal: true }).decode(bytes) };
   } catch {
     return { ok: false, why: `it is not valid ${encoding.toUpperCase()}; save it as UTF-8` };
   }
 }
 
 /** Detects the encoding by its byte order mark, or by the zero byte of a first ASCII character in UTF-16. */
-function encodingOf([first, second]: Uint8Array): string {
+function detectEncoding([first, second]: Uint8Array): string {
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";
   if (second === 0 && first !== 0) return "utf-16le";

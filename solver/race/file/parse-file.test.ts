@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { decodeText } from "./decode.ts";
-import { fillMarks, type Value } from "./marks.ts";
 import { parseRaceFile } from "./parse-file.ts";
+import { fillPlaceholders, type TypedValue } from "./placeholders.ts";
 import { isStatement, readScript } from "./statements.ts";
 
-const plain = `-- race: selling
+const baseFile = `-- race: selling
 -- setup
 create table t (id int);
 -- transaction ana
@@ -17,7 +17,7 @@ update t set id = 1;
 select count(*) = 1 from t;
 `;
 
-function parsed(text: string) {
+function parseAndSummarize(text: string) {
   const result = parseRaceFile(text);
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   const { title, setup, transactions, rules } = result.file;
@@ -43,62 +43,67 @@ const expected = {
   rules: [["one row", "select count(*) = 1 from t"]],
 };
 
-const bigEndian = (text: string) => Buffer.from(`\uFEFF${text}`, "utf16le").swap16();
+const toUtf16be = (text: string) => Buffer.from(`\uFEFF${text}`, "utf16le").swap16();
 
-/** The same file as people save it. */
-const spellings: readonly (readonly [string, Uint8Array])[] = [
-  ["UTF-8", Buffer.from(plain)],
-  ["a byte order mark", Buffer.from(`\uFEFF${plain}`)],
-  ["UTF-16, little end first", Buffer.from(`\uFEFF${plain}`, "utf16le")],
-  ["UTF-16 without a mark", Buffer.from(plain, "utf16le")],
-  ["UTF-16, big end first", bigEndian(plain)],
-  ["CRLF", Buffer.from(plain.replaceAll("\n", "\r\n"))],
-  ["no-break spaces", Buffer.from(plain.replaceAll(" ", "\u00A0"))],
-  ["CR", Buffer.from(plain.replaceAll("\n", "\r"))],
-  ["capitals in marks", Buffer.from(plain.replace(/^-- \w+/gm, (mark) => mark.toUpperCase()))],
-  ["marks without a space", Buffer.from(plain.replaceAll("-- ", "--"))],
-  ["marks set in, with spaces after", Buffer.from(plain.replace(/^(--.*)$/gm, "  $1  "))],
-  ["more dashes", Buffer.from(plain.replaceAll("-- ", "---- "))],
-  ["a title above", Buffer.from(`-- made by hand\n\n${plain}`)],
-  ["no comma", Buffer.from(plain.replace(", retries", " retries"))],
+/** The same file in the encodings and styles in which people save it. */
+const fileVariants: readonly (readonly [string, Uint8Array])[] = [
+  ["UTF-8", Buffer.from(baseFile)],
+  ["a byte order mark", Buffer.from(`\uFEFF${baseFile}`)],
+  ["little-endian UTF-16", Buffer.from(`\uFEFF${baseFile}`, "utf16le")],
+  ["UTF-16 and no byte order mark", Buffer.from(baseFile, "utf16le")],
+  ["big-endian UTF-16", toUtf16be(baseFile)],
+  ["CRLF", Buffer.from(baseFile.replaceAll("\n", "\r\n"))],
+  ["no-break spaces", Buffer.from(baseFile.replaceAll(" ", "\u00A0"))],
+  ["CR", Buffer.from(baseFile.replaceAll("\n", "\r"))],
   [
-    "a colon after every mark",
-    Buffer.from(plain.replace("-- setup", "-- setup:").replaceAll("transaction ", "transaction: ")),
+    "upper-case markers",
+    Buffer.from(baseFile.replace(/^-- \w+/gm, (marker) => marker.toUpperCase())),
+  ],
+  ["markers without a space", Buffer.from(baseFile.replaceAll("-- ", "--"))],
+  ["indented markers and trailing spaces", Buffer.from(baseFile.replace(/^(--.*)$/gm, "  $1  "))],
+  ["extra dashes in its markers", Buffer.from(baseFile.replaceAll("-- ", "---- "))],
+  ["a leading comment", Buffer.from(`-- made by hand\n\n${baseFile}`)],
+  ["no comma before the retries", Buffer.from(baseFile.replace(", retries", " retries"))],
+  [
+    "a colon after every marker",
+    Buffer.from(
+      baseFile.replace("-- setup", "-- setup:").replaceAll("transaction ", "transaction: "),
+    ),
   ],
 ];
 
-test.for(spellings)("a file with %s is the same race", ([, octets]) => {
-  const decoded = decodeText(octets);
-  expect(parsed(decoded.ok ? decoded.text : decoded.why)).toEqual(expected);
+test.for(fileVariants)("a file with %s parses to the same race", ([, bytes]) => {
+  const decoded = decodeText(bytes);
+  expect(parseAndSummarize(decoded.ok ? decoded.text : decoded.why)).toEqual(expected);
 });
 
-/** What is changed, and what is said: the line first. */
-const faults: readonly (readonly [string, string | RegExp, string, string])[] = [
-  ["nothing", /[\s\S]*/, "", "1: found no transactions; a race needs at least two"],
+/** Each case has a name, the text to replace, its replacement, and the expected error with its line number. */
+const invalidFiles: readonly (readonly [string, string | RegExp, string, string])[] = [
+  ["no content", /[\s\S]*/, "", "1: found no transactions; a race needs at least two"],
   ["one transaction", /-- transaction ben[\s\S]*?(?=-- rule)/, "", "8: found only one transaction"],
   ["SQL before the setup", "-- setup", "", "3: expected -- setup or -- transaction NAME"],
   ["two setups", "-- rule: one row", "-- setup", "10: duplicate setup; the first is on line 2"],
-  ["a setup with more words", "-- setup", "-- setup the tables", "2: expected -- setup"],
+  ["extra words in the setup marker", "-- setup", "-- setup the tables", "2: expected -- setup"],
   [
-    "two of one name",
+    "two transactions of the same name",
     "transaction ben, retries 2",
     "transaction ana",
     "8: duplicate name ana; the first is on line 4",
   ],
   [
-    "a name of two words",
+    "a two-word transaction name",
     "transaction ana",
     "transaction ana buys",
     "4: expected -- transaction NAME",
   ],
-  ["no name", "transaction ana", "transaction", "4: expected -- transaction NAME"],
-  ["a slip", "transaction ben", "transation ben", "8: expected -- transaction NAME"],
+  ["an unnamed transaction", "transaction ana", "transaction", "4: expected -- transaction NAME"],
   [
-    "a transaction of nothing",
-    "update t set id = 1;",
-    "",
-    "8: the transaction ben has no statement",
+    "a misspelled transaction marker",
+    "transaction ben",
+    "transation ben",
+    "8: expected -- transaction NAME",
   ],
+  ["an empty transaction", "update t set id = 1;", "", "8: the transaction ben has no statement"],
   ["a rule without a name", "-- rule: one row", "-- rule", "10: expected -- rule: DESCRIPTION"],
   [
     "a rule without a colon",
@@ -106,49 +111,59 @@ const faults: readonly (readonly [string, string | RegExp, string, string])[] = 
     "-- rule one row",
     "10: expected -- rule: DESCRIPTION",
   ],
-  ["rules", "-- rule: one row", "-- rules: one row", "10: expected -- rule: DESCRIPTION"],
-  ["a rule of nothing", /select count.*/, "", "10: expected one query that returns true when"],
   [
-    "a rule of two",
+    'the marker "rules" instead of "rule"',
+    "-- rule: one row",
+    "-- rules: one row",
+    "10: expected -- rule: DESCRIPTION",
+  ],
+  ["an empty rule", /select count.*/, "", "10: expected one query that returns true when"],
+  [
+    "two queries in one rule",
     /select count.*/,
     "$& select true;",
     "11: expected one query that returns true when",
   ],
   [
-    "a reader unknown",
+    "a rule placeholder that names an unknown transaction",
     "count(*) = 1",
     "count(*) = /*clara.id*/1",
     "11: in a rule, name the transaction that read id: /*ana.id*/ or /*ben.id*/",
   ],
   [
-    "a reader unsaid",
+    "a rule placeholder that names no transaction",
     "count(*) = 1",
     "count(*) = /*id*/1",
     "11: in a rule, name the transaction that read id: /*ana.id*/ or /*ben.id*/",
   ],
   [
-    "what another has read",
+    "a placeholder for another transaction's value",
     "id = 1;",
     "id = /*ana.id*/1;",
     "9: a transaction can use only values that it read itself; write /*id*/",
   ],
   [
-    "a command of psql",
+    "a psql meta-command",
     "select id from t;",
     "\\set x 1",
     "6: psql meta-commands are not supported",
   ],
   ["\\gset", "select id from t;", "select id from t \\gset", "6: \\gset is not supported; end the"],
-  ["an open quote", "id = 1;", "id = 'a;", "9: this quote is not closed"],
-  ["an open parenthesis", "id = 1;", "id = (1;", "9: this statement has a parenthesis that is not"],
+  ["an unclosed quote", "id = 1;", "id = 'a;", "9: this quote is not closed"],
   [
-    "COPY without its end",
+    "an unclosed parenthesis",
+    "id = 1;",
+    "id = (1;",
+    "9: this statement has a parenthesis that is not",
+  ],
+  [
+    "unterminated COPY data",
     "(id int);",
     "(id int); copy t from stdin;",
     "3: the COPY data must end",
   ],
   [
-    "a spaced unknown name",
+    "an unknown transaction in a placeholder with spaces",
     "(*) = 1",
     "(*) = /* anna.id */ 1",
     "11: in a rule, name the transaction",
@@ -171,8 +186,8 @@ const comments: readonly (readonly [string, string])[] = [
 ];
 
 test.for(comments)("the comment %j before %j is not a marker", ([comment, before]) => {
-  const text = plain.replace(before, `${comment}\n${before}`);
-  expect(parsed(text)).toEqual(expected);
+  const text = baseFile.replace(before, `${comment}\n${before}`);
+  expect(parseAndSummarize(text)).toEqual(expected);
   expect(parseRaceFile(text)).toMatchObject({ warnings: [] });
 });
 
@@ -180,7 +195,7 @@ test("a marker inside a function body, a column list or COPY data is not a marke
   const setup = `create table u (\n-- transaction id\nid int);
 do $$ begin\n-- transaction body\nend $$;
 copy u from stdin;\n-- transaction row\n\\.\n`;
-  const result = parsed(plain.replace("create table", () => `${setup}create table`));
+  const result = parseAndSummarize(baseFile.replace("create table", () => `${setup}create table`));
   expect(result.transactions).toEqual(expected.transactions);
   expect(result.setup).toHaveLength(4);
 });
@@ -189,22 +204,27 @@ test.for([
   ["-- Transaction history\ninsert into t values (1);\n", "-- transaction ana", 2, "is read as an"],
   ["-- Transaction clara\nselect 1;\n", "-- rule", 3, "starts a transaction"],
 ] as const)("the ambiguous line %j gets a warning", ([lines, before, count, warning]) => {
-  const text = plain.replace(before, `${lines}${before}`);
-  expect(parsed(text).transactions).toHaveLength(count);
+  const text = baseFile.replace(before, `${lines}${before}`);
+  expect(parseAndSummarize(text).transactions).toHaveLength(count);
   expect(parseRaceFile(text)).toMatchObject({
     warnings: [{ message: expect.stringContaining(warning) }],
   });
 });
 
-test.for(faults)("a file with %s is refused with its line", ([, from, to, said]) => {
-  const result = parseRaceFile(plain.replace(from, to));
-  const told = result.ok ? [] : result.problems.map(({ line, message }) => `${line}: ${message}`);
-  expect(told.join("\n")).toContain(said);
-});
+test.for(invalidFiles)(
+  "a file with %s is rejected with the line number",
+  ([, from, to, expectedError]) => {
+    const result = parseRaceFile(baseFile.replace(from, to));
+    const errors = result.ok
+      ? []
+      : result.problems.map(({ line, message }) => `${line}: ${message}`);
+    expect(errors.join("\n")).toContain(expectedError);
+  },
+);
 
-const statementsOf = (sql: string) => readScript(sql).items.filter(isStatement);
+const splitStatements = (sql: string) => readScript(sql).items.filter(isStatement);
 
-const split: readonly (readonly [string, readonly string[]])[] = [
+const splitCases: readonly (readonly [string, readonly string[]])[] = [
   ["select 1; select 2", ["select 1", "select 2"]],
   ["select ';', \"a;b\", 'it''s;'; ; ", ["select ';', \"a;b\", 'it''s;'"]],
   ["select e'\\';'; select 2", ["select e'\\';'", "select 2"]],
@@ -225,16 +245,16 @@ const split: readonly (readonly [string, readonly string[]])[] = [
   ["/*n*/1; select 1", ["/*n*/1", "select 1"]],
 ];
 
-test.for(split)("%s", ([sql, statements]) => {
-  expect(statementsOf(sql).map(({ text }) => text)).toEqual(statements);
+test.for(splitCases)("readScript splits %s into statements", ([sql, statements]) => {
+  expect(splitStatements(sql).map(({ text }) => text)).toEqual(statements);
 });
 
-test("a statement is on the line of its first word", () => {
-  const found = statementsOf("\n-- first\nselect 1;\n\n  select\n 2;");
-  expect(found.map(({ line }) => line)).toEqual([3, 5]);
+test("a statement's line number is that of its first word", () => {
+  const statements = splitStatements("\n-- first\nselect 1;\n\n  select\n 2;");
+  expect(statements.map(({ line }) => line)).toEqual([3, 5]);
 });
 
-const read: Readonly<Record<string, Value>> = {
+const columnValues: Readonly<Record<string, TypedValue>> = {
   n: { text: "5", type: "integer" },
   owed: { text: "-5", type: "integer" },
   who: { text: "O'Hara", type: "text" },
@@ -248,7 +268,7 @@ const read: Readonly<Record<string, Value>> = {
   paid: { text: "t", type: "boolean" },
 };
 
-const filled: readonly (readonly [string, string])[] = [
+const placeholderCases: readonly (readonly [string, string])[] = [
   ["/*n*/1 -/*owed*/0", "5 -(-5)"],
   ["/*code*/0, /*price*/1.0, /*whole*/1 / 2", "'007', (-5.50), '5'::numeric / 2"],
   ["/*count*/0 > 0, /*count*/0 * 9, /*cents*/0", "5 > 0, 5::bigint * 9, 2000000000::bigint"],
@@ -260,6 +280,6 @@ const filled: readonly (readonly [string, string])[] = [
   ["/* plain */ 7", "/* plain */ 7"],
 ];
 
-test.for(filled)("%s is %s", ([sql, sent]) => {
-  expect(fillMarks(sql, ({ column }) => read[column])).toBe(sent);
+test.for(placeholderCases)("filling the placeholders in %s gives %s", ([sql, expectedSql]) => {
+  expect(fillPlaceholders(sql, ({ column }) => columnValues[column])).toBe(expectedSql);
 });

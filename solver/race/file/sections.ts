@@ -1,5 +1,10 @@
 import type { FileProblem, ScriptStatement } from "./race-file.ts";
-import { type Comment, controlOf, isStatement, readScript } from "./statements.ts";
+import {
+  getTransactionControl,
+  isStatement,
+  readScript,
+  type ScriptComment,
+} from "./statements.ts";
 
 export type SectionKind = "race" | "setup" | "transaction" | "rule";
 
@@ -13,7 +18,7 @@ export type Section = {
   readonly statements: ScriptStatement[];
 };
 
-export type Sections = {
+export type SplitResult = {
   readonly sections: readonly Section[];
   readonly problems: readonly FileProblem[];
   /** Comments that could be read either way. */
@@ -21,7 +26,7 @@ export type Sections = {
 };
 
 /** How each marker is written. */
-export const forms: Readonly<Record<SectionKind, string>> = {
+export const markerSyntax: Readonly<Record<SectionKind, string>> = {
   race: "-- race: TITLE",
   setup: "-- setup",
   transaction: "-- transaction NAME, or -- transaction NAME, retries 1",
@@ -29,13 +34,14 @@ export const forms: Readonly<Record<SectionKind, string>> = {
 };
 
 /** Matches the text after the keyword of a transaction's marker: the name, and the retries. */
-export const transactionForm = /^([\p{L}_][\p{L}\p{N}_$-]*)(?:(?: ?, ?| )retr(?:y|ies) (\d+))?$/iu;
+export const transactionMarkerPattern =
+  /^([\p{L}_][\p{L}\p{N}_$-]*)(?:(?: ?, ?| )retr(?:y|ies) (\d+))?$/iu;
 
 /** A comment that starts like a marker. `isExact` if it also has the marker's form. */
-type Candidate = Omit<Section, "statements"> & { readonly isExact: boolean };
+type MarkerCandidate = Omit<Section, "statements"> & { readonly isExact: boolean };
 
 /** The surroundings of a comment. */
-type Context = {
+type CandidateContext = {
   readonly sections: readonly Section[];
   /** The statements up to the next comment that has the form of a marker. */
   readonly following: readonly ScriptStatement[];
@@ -44,20 +50,20 @@ type Context = {
   /** The spelling of the keyword in the file's transaction markers, if they agree on one. */
   readonly spelling: string | undefined;
   /** Whether the file has fewer than two well-formed transaction markers. */
-  readonly isShort: boolean;
+  readonly hasTooFewMarkers: boolean;
 };
 
 /** A doubtful marker or comment gets a warning, and a mistyped marker an error. */
-type Reading = "marker" | "comment" | "doubtful marker" | "doubtful comment" | "mistyped";
+type Classification = "marker" | "comment" | "doubtful marker" | "doubtful comment" | "mistyped";
 
 /** Divides a race file at its markers. */
-export function sectionsOf(source: string): Sections {
+export function splitSections(source: string): SplitResult {
   const script = readScript(
     source,
-    (comment) => candidateOf({ comment, line: 0 })?.isExact === true,
+    (comment) => parseCandidate({ comment, line: 0 })?.isExact === true,
   );
-  const items = script.items.flatMap((item): readonly (ScriptStatement | Candidate)[] =>
-    isStatement(item) ? [item] : [candidateOf(item) ?? []].flat(),
+  const items = script.items.flatMap((item): readonly (ScriptStatement | MarkerCandidate)[] =>
+    isStatement(item) ? [item] : [parseCandidate(item) ?? []].flat(),
   );
   const sections: Section[] = [];
   const problems = [...script.problems];
@@ -68,40 +74,51 @@ export function sectionsOf(source: string): Sections {
   const spelling = ["transaction", "TRANSACTION"].find(
     (each) => keywords.filter((keyword) => keyword === each).length >= 2,
   );
-  const file = { sections, spelling, isShort: keywords.length < 2 };
-  const takeCandidate = (candidate: Candidate, at: number) => {
-    const reading = readingOf(candidate, { ...file, ...surroundingsOf(items, at) });
-    if (reading.endsWith("marker")) sections.push({ ...candidate, statements: [] });
-    const message = messageOf(candidate, reading);
+  const file = { sections, spelling, hasTooFewMarkers: keywords.length < 2 };
+  const handleCandidate = (candidate: MarkerCandidate, index: number) => {
+    const classification = classifyCandidate(candidate, {
+      ...file,
+      ...getLocalContext(items, index),
+    });
+    if (classification.endsWith("marker")) sections.push({ ...candidate, statements: [] });
+    const message = getDiagnostic(candidate, classification);
     if (message === undefined) return;
-    (reading === "mistyped" ? problems : warnings).push({ line: candidate.line, message });
+    (classification === "mistyped" ? problems : warnings).push({ line: candidate.line, message });
   };
-  for (const [at, item] of items.entries()) {
+  for (const [index, item] of items.entries()) {
     const { line } = item;
     if ("kind" in item) {
-      takeCandidate(item, at);
+      handleCandidate(item, index);
       continue;
     }
-    const open = sections.at(-1);
-    if (open === undefined || open.kind === "race") {
-      const message = `expected ${forms.setup} or ${forms.transaction} before the first statement`;
+    const currentSection = sections.at(-1);
+    if (currentSection === undefined || currentSection.kind === "race") {
+      const message = `expected ${markerSyntax.setup} or ${markerSyntax.transaction} before the first statement`;
       return { sections, warnings, problems: problems.length > 0 ? problems : [{ line, message }] };
     }
-    open.statements.push(item);
+    currentSection.statements.push(item);
   }
   return { sections, problems, warnings };
 }
 
-function candidateOf({ comment, line }: Comment): Candidate | undefined {
-  const plain = comment.replace(/\s+/g, " ").trim();
-  const [, keyword = "", colon, rest = ""] = /^--+ ?(\p{L}+) ?(:?) ?(.*)$/u.exec(plain) ?? [];
+function parseCandidate({ comment, line }: ScriptComment): MarkerCandidate | undefined {
+  const normalized = comment.replace(/\s+/g, " ").trim();
+  const [, keyword = "", colon, rest = ""] = /^--+ ?(\p{L}+) ?(:?) ?(.*)$/u.exec(normalized) ?? [];
   const word = keyword.toLowerCase();
-  const as = (kind: SectionKind, isExact: boolean) => ({ kind, keyword, rest, line, isExact });
-  if (word === "setup") return as(word, rest === "");
-  if (word === "race" || word === "rule") return as(word, colon === ":" && rest !== "");
-  if (word === "rules") return as("rule", false);
-  if (word === "transaction") return as(word, transactionForm.test(rest));
-  return isMisspelled(word) && transactionForm.test(rest) ? as("transaction", false) : undefined;
+  const toCandidate = (kind: SectionKind, isExact: boolean) => ({
+    kind,
+    keyword,
+    rest,
+    line,
+    isExact,
+  });
+  if (word === "setup") return toCandidate(word, rest === "");
+  if (word === "race" || word === "rule") return toCandidate(word, colon === ":" && rest !== "");
+  if (word === "rules") return toCandidate("rule", false);
+  if (word === "transaction") return toCandidate(word, transactionMarkerPattern.test(rest));
+  return isMisspelled(word) && transactionMarkerPattern.test(rest)
+    ? toCandidate("transaction", false)
+    : undefined;
 }
 
 /** Returns whether a word has nearly the letters of "transaction". */
@@ -109,34 +126,41 @@ function isMisspelled(word: string): boolean {
   const missing = [..."transaction"];
   if (Math.abs(word.length - missing.length) > 2 || !word.startsWith("t")) return false;
   for (const letter of word) {
-    const at = missing.indexOf(letter);
-    if (at >= 0) missing.splice(at, 1);
+    const index = missing.indexOf(letter);
+    if (index >= 0) missing.splice(index, 1);
   }
   return missing.length <= 1 && !/^(translations?|transactional)$/.test(word);
 }
 
-function surroundingsOf(
-  items: readonly (ScriptStatement | Candidate)[],
-  at: number,
-): Pick<Context, "following" | "isInBlock"> {
-  const end = items.findIndex((item, place) => place > at && "kind" in item && item.isExact);
-  const following = items.slice(at + 1, end < 0 ? undefined : end).filter((item) => "text" in item);
-  const controls = items.map((item) => ("text" in item ? controlOf(item) : undefined));
-  const before = controls.slice(0, at).findLast((control) => control !== undefined);
-  const after = controls.slice(at).find((control) => control !== undefined);
+function getLocalContext(
+  items: readonly (ScriptStatement | MarkerCandidate)[],
+  index: number,
+): Pick<CandidateContext, "following" | "isInBlock"> {
+  const end = items.findIndex(
+    (item, itemIndex) => itemIndex > index && "kind" in item && item.isExact,
+  );
+  const following = items
+    .slice(index + 1, end < 0 ? undefined : end)
+    .filter((item) => "text" in item);
+  const controls = items.map((item) => ("text" in item ? getTransactionControl(item) : undefined));
+  const before = controls.slice(0, index).findLast((control) => control !== undefined);
+  const after = controls.slice(index).find((control) => control !== undefined);
   return { following, isInBlock: before === "begin" && after !== undefined && after !== "begin" };
 }
 
-function readingOf(candidate: Candidate, context: Context): Reading {
+function classifyCandidate(candidate: MarkerCandidate, context: CandidateContext): Classification {
   const { kind } = candidate;
-  const { isInBlock, isShort } = context;
-  if (isInBlock && !(kind === "transaction" && isShort)) return "comment";
-  if (kind === "transaction") return transactionReading(candidate, context);
-  return kind === "rule" ? ruleReading(candidate, context) : headerReading(candidate, context);
+  const { isInBlock, hasTooFewMarkers } = context;
+  if (isInBlock && !(kind === "transaction" && hasTooFewMarkers)) return "comment";
+  if (kind === "transaction") return classifyTransaction(candidate, context);
+  return kind === "rule" ? classifyRule(candidate, context) : classifyHeader(candidate, context);
 }
 
-/** Reads a comment that starts with "race" or "setup". */
-function headerReading({ kind, keyword, isExact }: Candidate, context: Context): Reading {
+/** Classifies a comment that starts with "race" or "setup". */
+function classifyHeader(
+  { kind, keyword, isExact }: MarkerCandidate,
+  context: CandidateContext,
+): Classification {
   const { sections, following } = context;
   const isHeader = sections.every((section) => section.kind === "race");
   const first = sections.find((section) => section.kind === kind);
@@ -148,23 +172,31 @@ function headerReading({ kind, keyword, isExact }: Candidate, context: Context):
   return first === undefined || first.keyword === keyword ? "marker" : "comment";
 }
 
-function transactionReading({ keyword, isExact }: Candidate, context: Context): Reading {
-  const { following, spelling = keyword, isShort } = context;
+function classifyTransaction(
+  { keyword, isExact }: MarkerCandidate,
+  context: CandidateContext,
+): Classification {
+  const { following, spelling = keyword, hasTooFewMarkers } = context;
   const isBeforeWork = following.slice(0, 1).some((next) => !isDefinition(next));
   if (isExact && keyword === spelling) return "marker";
   if (isExact && mayStartTransaction(context)) return "doubtful marker";
   if (isExact) return isBeforeWork ? "doubtful comment" : "comment";
-  if (isShort && isBeforeWork) return "mistyped";
+  if (hasTooFewMarkers && isBeforeWork) return "mistyped";
   if (!mayStartTransaction(context)) return "comment";
   return isProse(keyword) ? "doubtful comment" : "mistyped";
 }
 
-function mayStartTransaction({ sections, following: [next] }: Context): boolean {
+function mayStartTransaction({ sections, following: [next] }: CandidateContext): boolean {
   if (next === undefined) return false;
-  return controlOf(next) === "begin" || sections.some(({ kind }) => kind === "transaction");
+  return (
+    getTransactionControl(next) === "begin" || sections.some(({ kind }) => kind === "transaction")
+  );
 }
 
-function ruleReading({ keyword, isExact }: Candidate, { sections, following }: Context): Reading {
+function classifyRule(
+  { keyword, isExact }: MarkerCandidate,
+  { sections, following }: CandidateContext,
+): Classification {
   const [next] = following;
   const isQuery = next !== undefined && /^(select|with|values|table|)$/.test(next.words[0] ?? "");
   const isInSetup = sections.at(-1)?.kind === "setup";
@@ -186,12 +218,15 @@ function isProse(keyword: string): boolean {
   return /^\p{Lu}\p{Ll}/u.test(keyword);
 }
 
-function messageOf({ kind }: Candidate, reading: Reading): string | undefined {
-  switch (reading) {
+function getDiagnostic(
+  { kind }: MarkerCandidate,
+  classification: Classification,
+): string | undefined {
+  switch (classification) {
     case "mistyped":
-      return `expected ${forms[kind]}; if this is an ordinary comment, write it as /* … */`;
+      return `expected ${markerSyntax[kind]}; if this is an ordinary comment, write it as /* … */`;
     case "doubtful comment":
-      return `this line is read as an ordinary comment; to start a ${kind}, write ${forms[kind]}`;
+      return `this line is read as an ordinary comment; to start a ${kind}, write ${markerSyntax[kind]}`;
     case "doubtful marker":
       return `this line starts a ${kind}; if it is an ordinary comment, write it as /* … */`;
     default:

@@ -1,16 +1,16 @@
 import type { FileProblem, ScriptStatement } from "./race-file.ts";
-import { type Token, tokenAt } from "./tokens.ts";
+import { readToken, type SqlToken } from "./tokens.ts";
 
 /** A line comment that has its line to itself, and is not inside a statement. */
-export type Comment = { readonly comment: string; readonly line: number };
+export type ScriptComment = { readonly comment: string; readonly line: number };
 
-export type Script = {
-  readonly items: readonly (ScriptStatement | Comment)[];
+export type ParsedScript = {
+  readonly items: readonly (ScriptStatement | ScriptComment)[];
   readonly problems: readonly FileProblem[];
 };
 
 /** The statement that is being read. */
-type Draft = {
+type PartialStatement = {
   text: string;
   line: number;
   /** Its first words outside parentheses, in lower case. */
@@ -32,34 +32,34 @@ const statementStart =
  * Splits a script into statements as psql does, and removes their line comments. A comment for which `isDivider`
  * is true also ends a statement that lacks its semicolon.
  */
-export function readScript(sql: string, isDivider = (_comment: string) => false): Script {
-  const items: (ScriptStatement | Comment)[] = [];
+export function readScript(sql: string, isDivider = (_comment: string) => false): ParsedScript {
+  const items: (ScriptStatement | ScriptComment)[] = [];
   const problems: FileProblem[] = [];
-  let [at, line, isLineStart] = [0, 1, true];
-  let draft = emptyDraft();
+  let [offset, line, isLineStart] = [0, 1, true];
+  let draft = createDraft();
   const advance = (text: string) => {
-    at += text.length;
+    offset += text.length;
     line += text.split("\n").length - 1;
   };
   const finish = () => {
     const { text, words, isEmpty } = draft;
     const statement = { text: text.trimEnd(), line: draft.line, words };
-    draft = emptyDraft();
+    draft = createDraft();
     if (isEmpty) return;
     if (words[0] !== "copy" || !words.join(" ").includes("from stdin")) {
       items.push(statement);
       return;
     }
-    const rows = copyRowsAt(sql, at);
+    const rows = readCopyRows(sql, offset);
     if (rows === undefined) {
       problems.push({ line: statement.line, message: "the COPY data must end with the line \\." });
     }
     items.push({ ...statement, data: rows?.data ?? "" });
-    advance(sql.slice(at, rows?.end));
+    advance(sql.slice(offset, rows?.end));
   };
   const takeComment = (comment: string) => {
     const isBetween =
-      draft.isEmpty || (isOutermost(draft) && isDivider(comment) && startsStatement(sql, at));
+      draft.isEmpty || (isOutermost(draft) && isDivider(comment) && startsStatement(sql, offset));
     if (!isLineStart || !isBetween) {
       draft.text = draft.text.replace(/(?<![ \t])[ \t]+$/, "");
       return;
@@ -67,28 +67,30 @@ export function readScript(sql: string, isDivider = (_comment: string) => false)
     finish();
     items.push({ comment, line });
   };
-  while (at < sql.length) {
-    const token = tokenAt(sql, at);
+  while (offset < sql.length) {
+    const token = readToken(sql, offset);
     const start = line;
     advance(token.text);
-    const message = problemOf(token);
+    const message = getTokenError(token);
     if (message !== undefined) problems.push({ line: start, message });
     if (token.kind === "lineComment") takeComment(token.text);
     else if (token.text === ";" && isOutermost(draft)) finish();
     else if (token.kind !== "meta") append(draft, token, start);
     isLineStart = token.kind === "space" && (isLineStart || token.text.includes("\n"));
   }
-  if (!isOutermost(draft) && problems.length === 0) problems.push(unclosed(draft));
+  if (!isOutermost(draft) && problems.length === 0) problems.push(createUnclosedProblem(draft));
   finish();
   return { items, problems };
 }
 
-export function isStatement(item: ScriptStatement | Comment): item is ScriptStatement {
+export function isStatement(item: ScriptStatement | ScriptComment): item is ScriptStatement {
   return "text" in item;
 }
 
 /** Returns whether a statement opens, commits or rolls back a transaction block. */
-export function controlOf({ words }: ScriptStatement): "begin" | "commit" | "rollback" | undefined {
+export function getTransactionControl({
+  words,
+}: ScriptStatement): "begin" | "commit" | "rollback" | undefined {
   const [first] = words;
   if (first === "begin" || first === "start") return "begin";
   if (first === "commit" || first === "end") return "commit";
@@ -102,28 +104,28 @@ export function isListen(text: string): boolean {
   return readScript(text).items.some((item) => isStatement(item) && item.words[0] === "listen");
 }
 
-function emptyDraft(): Draft {
+function createDraft(): PartialStatement {
   return { text: "", line: 0, words: [], isEmpty: true, parentheses: 0, blocks: 0, previous: "" };
 }
 
-function isOutermost({ parentheses, blocks }: Draft): boolean {
+function isOutermost({ parentheses, blocks }: PartialStatement): boolean {
   return parentheses === 0 && blocks === 0;
 }
 
-function unclosed({ line, parentheses }: Draft): FileProblem {
-  const what = parentheses > 0 ? "a parenthesis" : "a BEGIN ATOMIC block";
-  return { line, message: `this statement has ${what} that is not closed` };
+function createUnclosedProblem({ line, parentheses }: PartialStatement): FileProblem {
+  const construct = parentheses > 0 ? "a parenthesis" : "a BEGIN ATOMIC block";
+  return { line, message: `this statement has ${construct} that is not closed` };
 }
 
-function startsStatement(sql: string, at: number): boolean {
-  statementStart.lastIndex = at;
+function startsStatement(sql: string, offset: number): boolean {
+  statementStart.lastIndex = offset;
   return statementStart.test(sql);
 }
 
-function append(draft: Draft, { kind, text }: Token, line: number): void {
+function append(draft: PartialStatement, { kind, text }: SqlToken, line: number): void {
   if (kind === "space") {
-    const plain = text.replace(/[^\n\t]/g, " ").replace(/(?<![ \t])[ \t]+\n/g, "\n");
-    if (draft.text !== "") draft.text += plain;
+    const normalized = text.replace(/[^\n\t]/g, " ").replace(/(?<![ \t])[ \t]+\n/g, "\n");
+    if (draft.text !== "") draft.text += normalized;
     return;
   }
   if (draft.text === "") draft.line = line;
@@ -137,14 +139,14 @@ function append(draft: Draft, { kind, text }: Token, line: number): void {
   draft.previous = word;
 }
 
-function appendWord(draft: Draft, word: string): void {
+function appendWord(draft: PartialStatement, word: string): void {
   if (draft.words.length < wordsMax) draft.words.push(word);
   if (word === "atomic" && draft.previous === "begin") draft.blocks += 1;
   else if (draft.blocks > 0 && word === "case") draft.blocks += 1;
   else if (draft.blocks > 0 && word === "end") draft.blocks -= 1;
 }
 
-function problemOf({ kind, text, isUnclosed }: Token): string | undefined {
+function getTokenError({ kind, text, isUnclosed }: SqlToken): string | undefined {
   if (isUnclosed) return `this ${kind === "quoted" ? "quote" : "comment"} is not closed`;
   // pg_dump wraps its output in these two commands, which only restrict psql itself.
   if (kind !== "meta" || /^\\(un)?restrict\s/.test(text)) return undefined;
@@ -158,10 +160,10 @@ function problemOf({ kind, text, isUnclosed }: Token): string | undefined {
 }
 
 /** Returns the lines between a COPY statement that ends at `from` and the end-of-data marker. */
-function copyRowsAt(sql: string, from: number) {
+function readCopyRows(sql: string, from: number) {
   const marker = /\n\\\.\r?(?=\n|$)/g;
   marker.lastIndex = from;
-  const found = marker.exec(sql);
-  if (found === null) return undefined;
-  return { data: sql.slice(sql.indexOf("\n", from) + 1, found.index + 1), end: marker.lastIndex };
+  const match = marker.exec(sql);
+  if (match === null) return undefined;
+  return { data: sql.slice(sql.indexOf("\n", from) + 1, match.index + 1), end: marker.lastIndex };
 }

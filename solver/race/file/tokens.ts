@@ -1,5 +1,5 @@
 /** A token of SQL. `meta` is a psql meta-command, and `quoted` a string or a quoted name. */
-export type Token = {
+export type SqlToken = {
   readonly kind: "space" | "lineComment" | "blockComment" | "meta" | "quoted" | "word" | "symbol";
   readonly text: string;
   /** Whether the text ends before the closing quote or the end of the comment. */
@@ -7,7 +7,7 @@ export type Token = {
 };
 
 /** `\s` covers no-break spaces and the byte order mark, which come from web pages and word processors. */
-const patterns: readonly (readonly [Token["kind"], RegExp])[] = [
+const patterns: readonly (readonly [SqlToken["kind"], RegExp])[] = [
   ["space", /[\s\u200B]+/y],
   ["lineComment", /--[^\n\r]*/y],
   ["meta", /\\[^\n\r]*/y],
@@ -17,10 +17,10 @@ const patterns: readonly (readonly [Token["kind"], RegExp])[] = [
 const opening = /[eE]?'|"|\$(?:[\p{L}_][\p{L}\p{N}_]*)?\$|\/\*/uy;
 
 /** Returns the token that starts at an offset, by PostgreSQL's lexical rules. */
-export function tokenAt(sql: string, start: number): Token {
+export function readToken(sql: string, start: number): SqlToken {
   const open = matchAt(opening, sql, start);
   if (open !== undefined) {
-    const end = endOf(open, sql, start + open.length);
+    const end = findClosingOffset(open, sql, start + open.length);
     const kind = open === "/*" ? "blockComment" : "quoted";
     return { kind, text: sql.slice(start, end), isUnclosed: end === undefined };
   }
@@ -37,28 +37,28 @@ function matchAt(pattern: RegExp, sql: string, start: number): string | undefine
 }
 
 /** Returns the offset after the delimiter that closes `open`. A doubled quote reads as two adjacent tokens. */
-function endOf(open: string, sql: string, from: number): number | undefined {
-  if (open === "/*") return commentEnd(sql, from);
-  if (/^e'$/i.test(open)) return escapeStringEnd(sql, from);
-  const at = sql.indexOf(open, from);
-  return at < 0 ? undefined : at + open.length;
+function findClosingOffset(open: string, sql: string, from: number): number | undefined {
+  if (open === "/*") return findCommentEnd(sql, from);
+  if (/^e'$/i.test(open)) return findEscapeStringEnd(sql, from);
+  const offset = sql.indexOf(open, from);
+  return offset < 0 ? undefined : offset + open.length;
 }
 
-function commentEnd(sql: string, from: number): number | undefined {
+function findCommentEnd(sql: string, from: number): number | undefined {
   const delimiter = /\/\*|\*\//g;
   delimiter.lastIndex = from;
   for (let depth = 1; depth > 0; ) {
-    const found = delimiter.exec(sql);
-    if (found === null) return undefined;
-    depth += found[0] === "/*" ? 1 : -1;
+    const match = delimiter.exec(sql);
+    if (match === null) return undefined;
+    depth += match[0] === "/*" ? 1 : -1;
   }
   return delimiter.lastIndex;
 }
 
-function escapeStringEnd(sql: string, from: number): number | undefined {
-  for (let at = from; at < sql.length; at += 1) {
-    if (sql[at] === "\\" || sql.startsWith("''", at)) at += 1;
-    else if (sql[at] === "'") return at + 1;
+function findEscapeStringEnd(sql: string, from: number): number | undefined {
+  for (let offset = from; offset < sql.length; offset += 1) {
+    if (sql[offset] === "\\" || sql.startsWith("''", offset)) offset += 1;
+    else if (sql[offset] === "'") return offset + 1;
   }
   return undefined;
 }

@@ -1,14 +1,14 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { isBegin } from "../run/side.ts";
+import { isBegin } from "../run/participant.ts";
 import { type Server, startServer } from "../server/start-server.ts";
 import { type IsolationSpec, readExpected, readSpec } from "./read-spec.testing.ts";
 import { runSpec } from "./run-spec.testing.ts";
 
-// PostgreSQL tests its isolation with files that name sessions, steps and orders, and with what comes out. They
-// are not part of this project: with ISOLATION_SPECS, a folder that holds `specs` and `expected`, they are run.
-// Words of errors differ between versions of the server: take the folder of the one that is used.
+// PostgreSQL tests isolation with spec files, which list sessions, steps and permutations, and with expected outputs.
+// Those files are not part of this project. To run them, set ISOLATION_SPECS to a directory that contains `specs` and
+// `expected`. Error messages differ between server versions, so use the directory of the version that runs.
 
 let server: Server;
 beforeAll(async () => {
@@ -16,7 +16,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-const own = `
+const sampleSpec = `
 # Two who count up.
 setup { create table sums (n int); insert into sums values (1); }
 teardown { drop table sums; }
@@ -30,11 +30,11 @@ permutation up2 up1 end1
 permutation "up1" "up2" "end1"
 `;
 
-test("a spec is read and run: who waits, who goes on, and what is refused", async () => {
-  const told = await runSpec(server.directory, readSpec(own));
-  const refused = "could not serialize access due to concurrent update";
-  expect(told).toEqual([
-    [refused, "end1", "up1", "up2"],
+test("running an isolation spec reports the steps that wait, resume and fail", async () => {
+  const actual = await runSpec(server.directory, readSpec(sampleSpec));
+  const errorMessage = "could not serialize access due to concurrent update";
+  expect(actual).toEqual([
+    [errorMessage, "end1", "up1", "up2"],
     ["end1", "up1", "up2 goes on", "up2 waits"],
   ]);
   const expected = `Parsed test spec with 2 sessions
@@ -42,7 +42,7 @@ test("a spec is read and run: who waits, who goes on, and what is refused", asyn
 starting permutation: up2 up1 end1
 step up2: update sums set n = n + 1;
 step up1: update sums set n = n + 1;
-ERROR:  ${refused}
+ERROR:  ${errorMessage}
 step end1: commit;
 
 starting permutation: up1 up2 end1
@@ -51,39 +51,39 @@ step up2: update sums set n = n + 1; <waiting ...>
 step end1: commit;
 step up2: <... completed>
 `;
-  expect(readExpected(expected)).toEqual(told);
+  expect(readExpected(expected)).toEqual(actual);
 });
 
-const folder = process.env["ISOLATION_SPECS"] ?? "";
-const names = folder === "" ? [] : readdirSync(path.join(folder, "specs")).sort();
+const directory = process.env["ISOLATION_SPECS"] ?? "";
+const names = directory === "" ? [] : readdirSync(path.join(directory, "specs")).sort();
 
 // A table without rows declares no test, so this one makes the skip visible.
-test.skipIf(folder === "")("PostgreSQL's isolation specs are found in ISOLATION_SPECS", () => {
+test.skipIf(directory === "")("PostgreSQL's isolation specs are found in ISOLATION_SPECS", () => {
   expect(names).not.toEqual([]);
 });
 
 test.for(names)(
   "PostgreSQL's isolation specs give the expected output: %s",
   async (file, { skip }) => {
-    const spec = readSpec(readFileSync(path.join(folder, "specs", file), "utf8"));
-    const why = unfit(spec);
-    if (why !== undefined) return skip(why);
-    const output = path.join(folder, "expected", file.replace(/spec$/, "out"));
-    const begins = new Set(
+    const spec = readSpec(readFileSync(path.join(directory, "specs", file), "utf8"));
+    const reason = getSkipReason(spec);
+    if (reason !== undefined) return skip(reason);
+    const output = path.join(directory, "expected", file.replace(/spec$/, "out"));
+    const beginSteps = new Set(
       spec.sessions.flatMap(({ steps }) =>
         steps.filter(({ sql }) => isBegin(sql)).map((it) => it.name),
       ),
     );
     const expected = readExpected(readFileSync(output, "utf8")).map((events) =>
-      events.filter((event) => !begins.has(event)),
+      events.filter((event) => !beginSteps.has(event)),
     );
-    const told = await runSpec(server.directory, spec);
-    expect(told).toEqual(expected);
+    const actual = await runSpec(server.directory, spec);
+    expect(actual).toEqual(expected);
   },
 );
 
-/** Why a spec says nothing about races. */
-function unfit({ sessions, hasConditions }: IsolationSpec): string | undefined {
+/** Returns why a spec does not apply to races, or `undefined` if it does. */
+function getSkipReason({ sessions, hasConditions }: IsolationSpec): string | undefined {
   const texts = sessions
     .flatMap(({ setup, steps }) => [setup, ...steps.map(({ sql }) => sql)])
     .join();

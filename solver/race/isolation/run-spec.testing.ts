@@ -1,64 +1,64 @@
-import { inDatabase } from "../run/database.ts";
-import { runOrder, type TakenTurn } from "../run/run-order.ts";
+import { withTemporaryDatabase } from "../run/database.ts";
+import { openDatabaseState, type RaceDatabaseState } from "../run/database-state.ts";
+import { isBegin, type RaceCall } from "../run/participant.ts";
+import { type ExecutedStep, runInterleaving } from "../run/run-interleaving.ts";
 import { connect } from "../run/session.ts";
-import { type Call, isBegin } from "../run/side.ts";
-import { openWorld, type World } from "../run/world.ts";
 import type { IsolationSpec, SpecSession } from "./read-spec.testing.ts";
 
-/** Runs each permutation and tells what happened, in the words of `readExpected`. */
+/** Runs each permutation and returns its events, in the format of `readExpected`. */
 export function runSpec(
-  folder: string,
+  directory: string,
   { setup, sessions, permutations }: IsolationSpec,
 ): Promise<readonly (readonly string[])[]> {
-  return inDatabase(folder, async (place) => {
-    const client = await connect(place);
-    // One by one: some of them allow no transaction around them.
+  return withTemporaryDatabase(directory, async (address) => {
+    const client = await connect(address);
+    // Send them one by one, since some cannot run inside a transaction.
     for (const each of setup) await client.query(each);
     await client.end();
-    const world = await openWorld(place, { sides: sessions.length });
+    const dbState = await openDatabaseState(address, { participantCount: sessions.length });
     try {
-      const told: (readonly string[])[] = [];
-      for (const each of permutations) told.push(await runPermutation(world, sessions, each));
-      return told;
+      const results: (readonly string[])[] = [];
+      for (const each of permutations) results.push(await runPermutation(dbState, sessions, each));
+      return results;
     } finally {
-      await world.close();
+      await dbState.close();
     }
   });
 }
 
 async function runPermutation(
-  world: World,
+  dbState: RaceDatabaseState,
   sessions: readonly SpecSession[],
   permutation: readonly string[],
 ): Promise<readonly string[]> {
-  const owner = (step: string) =>
+  const findSessionIndex = (step: string) =>
     sessions.findIndex(({ steps }) => steps.some(({ name }) => name === step));
-  const sqlOf = (step: string) =>
+  const getStepSql = (step: string) =>
     sessions.flatMap(({ steps }) => steps).find(({ name }) => name === step)?.sql ?? "";
-  /** What only opens a transaction is no turn. */
-  const wanted = permutation.filter((step) => !isBegin(sqlOf(step)));
+  /** A statement that only opens a transaction is not scheduled. */
+  const scheduledSteps = permutation.filter((step) => !isBegin(getStepSql(step)));
   let isReady: boolean[] = [];
   let isInvalid = false;
-  let at = 0;
+  let index = 0;
   const calls = sessions.map(
-    ({ name, setup }, place): Call => ({
+    ({ name, setup }, sessionIndex): RaceCall => ({
       name,
       run: async (connect) => {
         const { query } = await connect();
         if (setup !== "") await query({ text: setup });
-        for (const step of permutation.filter((it) => owner(it) === place)) {
-          // A refused step does not end its session.
-          await query({ text: sqlOf(step) }).catch((error: unknown) => {
+        for (const step of permutation.filter((it) => findSessionIndex(it) === sessionIndex)) {
+          // A failed step does not end its session.
+          await query({ text: getStepSql(step) }).catch((error: unknown) => {
             if (!(error instanceof Error && "code" in error)) throw error;
           });
         }
       },
     }),
   );
-  const own: (string | undefined)[] = [];
-  const choose = (turn: number, able: readonly number[]): number => {
-    if (turn === 0) {
-      [at, own.length, isReady] = [
+  const chosenSteps: (string | undefined)[] = [];
+  const choose = (stepIndex: number, enabled: readonly number[]): number => {
+    if (stepIndex === 0) {
+      [index, chosenSteps.length, isReady] = [
         0,
         0,
         sessions.map(({ setup }) => setup === "" || isBegin(setup)),
@@ -67,34 +67,36 @@ async function runPermutation(
     const preparing = isReady.indexOf(false);
     if (preparing >= 0) {
       isReady[preparing] = true;
-      own.push(undefined);
+      chosenSteps.push(undefined);
       return preparing;
     }
-    const step = wanted[at] ?? "";
-    at += 1;
-    own.push(step);
-    if (able.includes(owner(step))) return owner(step);
+    const step = scheduledSteps[index] ?? "";
+    index += 1;
+    chosenSteps.push(step);
+    if (enabled.includes(findSessionIndex(step))) return findSessionIndex(step);
     isInvalid = true;
-    return able[0] ?? -1;
+    return enabled[0] ?? -1;
   };
   const options = { level: "read committed", choose, known: [], connectionsMax: 10 } as const;
-  const { turns } = await runOrder(world, calls, options);
-  return isInvalid ? ["invalid"] : eventsOf(turns, own).toSorted();
+  const { steps: executedSteps } = await runInterleaving(dbState, calls, options);
+  return isInvalid ? ["invalid"] : toEvents(executedSteps, chosenSteps).toSorted();
 }
 
-function eventsOf(
-  turns: readonly TakenTurn[],
+function toEvents(
+  executedSteps: readonly ExecutedStep[],
   steps: readonly (string | undefined)[],
 ): readonly string[] {
   const current = new Map<number, string>();
-  return turns.flatMap(({ who, answers }, turn) => {
-    const step = steps[turn];
+  return executedSteps.flatMap(({ participantIndex, answers }, stepIndex) => {
+    const step = steps[stepIndex];
     if (step === undefined) return [];
-    current.set(who, step);
-    const events = answers.flatMap(([whose, answer]) => [
-      `${current.get(whose)}${whose === who ? "" : " goes on"}`,
+    current.set(participantIndex, step);
+    const events = answers.flatMap(([responderIndex, answer]) => [
+      `${current.get(responderIndex)}${responderIndex === participantIndex ? "" : " goes on"}`,
       ...("refused" in answer ? [answer.message] : []),
     ]);
-    return answers.some(([whose]) => whose === who) ? events : [`${step} waits`, ...events];
+    return answers.some(([responderIndex]) => responderIndex === participantIndex)
+      ? events
+      : [`${step} waits`, ...events];
   });
 }

@@ -4,15 +4,15 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { expectNoRace, step } from "./expect-no-race.ts";
 import type { RaceOfCalls } from "./types.ts";
 
-type Work = RaceOfCalls["calls"][string];
+type CallFunction = RaceOfCalls["calls"][string];
 
 const schema = "create table t (id int primary key, n int); insert into t values (1, 0), (2, 0)";
-const add = "update t set n = n + 1 where id = 1";
-const countOf = async (db: pg.Pool): Promise<number> =>
+const incrementSql = "update t set n = n + 1 where id = 1";
+const readCounter = async (db: pg.Pool): Promise<number> =>
   (await db.query("select n from t where id = 1")).rows[0].n;
-const isTwo = async (db: pg.Pool) => (await countOf(db)) === 2;
-const twice = (work: Work, more: Partial<RaceOfCalls> = { rule: isTwo }) =>
-  expectNoRace({ schema, calls: { ana: work, ben: work }, ...more });
+const isTwo = async (db: pg.Pool) => (await readCounter(db)) === 2;
+const raceTwoCopies = (work: CallFunction, overrides: Partial<RaceOfCalls> = { rule: isTwo }) =>
+  expectNoRace({ schema, calls: { ana: work, ben: work }, ...overrides });
 
 const withClient =
   (work: (client: pg.PoolClient) => Promise<unknown>, error?: Error | boolean) =>
@@ -32,64 +32,68 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-describe("errors", () => {
-  const insert: Work = (pool) =>
+describe("errors thrown by calls", () => {
+  const insert: CallFunction = (pool) =>
     pool.query("insert into t values (3, 0)").catch((cause: unknown) => {
       throw new Error("Failed query", { cause });
     });
-  const insertOnce: Work = async (pool) => {
+  const insertOnce: CallFunction = async (pool) => {
     if ((await pool.query("select from t where id = 3")).rowCount === 0) await insert(pool);
   };
   const rule = () => true;
 
   test("a wrapped database error under a rule is returned and printed, and fails a strict race", async () => {
-    expect((await twice(insertOnce, { rule })).errors).toEqual([{ code: "23505", orders: "4" }]);
+    expect((await raceTwoCopies(insertOnce, { rule })).errors).toEqual([
+      { code: "23505", orders: "4" },
+    ]);
     expect(printed.join()).toContain("the rule holds in all 6 interleavings; 4 end in 23505");
-    await expect(twice(insertOnce, { rule, strict: true })).rejects.toThrow("4 of 6 interleavings");
+    await expect(raceTwoCopies(insertOnce, { rule, strict: true })).rejects.toThrow(
+      "4 of 6 interleavings",
+    );
   });
 
   test("an exception that no serial order throws fails although the rule holds", async () => {
-    const getOrCreate: Work = async (pool) => {
+    const getOrCreate: CallFunction = async (pool) => {
       if ((await pool.query("select from t where id = 3")).rowCount === 1) return 3;
       const created = await pool.query(
         "insert into t values (3) on conflict do nothing returning id",
       );
       return created.rows[0].id;
     };
-    await expect(twice(getOrCreate, { rule })).rejects.toThrow(
+    await expect(raceTwoCopies(getOrCreate, { rule })).rejects.toThrow(
       "ana threw: Cannot read properties of undefined (reading 'id'); no serial order has this error",
     );
   });
 
   test("an exception that a serial order throws too is an outcome, even after a write", async () => {
-    const claim: Work = async (pool) => {
-      const { rows } = await pool.query(`${add} returning n`);
+    const claim: CallFunction = async (pool) => {
+      const { rows } = await pool.query(`${incrementSql} returning n`);
       if (rows[0].n > 1) throw new Error("sold out");
     };
-    expect((await twice(claim, { rule })).orders).toBe("2");
-    expect((await twice(claim, {})).orders).toBe("2");
+    expect((await raceTwoCopies(claim, { rule })).orders).toBe("2");
+    expect((await raceTwoCopies(claim, {})).orders).toBe("2");
   });
 
-  test("before runs for the serial orders too", async () => {
+  test("the before hook also runs for the serial orders", async () => {
     let quota = 0;
-    const send: Work = (pool) => pool.query(quota-- > 0 ? add : "select 1");
+    const send: CallFunction = (pool) => pool.query(quota-- > 0 ? incrementSql : "select 1");
     const before = () => {
       quota = 2;
     };
-    expect((await twice(send, { before })).orders).toBe("2");
+    expect((await raceTwoCopies(send, { before })).orders).toBe("2");
   });
 });
 
 describe("state outside the database", () => {
   const cacheRace = (wait: () => Promise<unknown>) => {
     let cached: number | undefined;
-    const reader: Work = async (pool) => {
+    const reader: CallFunction = async (pool) => {
       const { rows } = await pool.query("select n, $1::text from t where id = 1", [Math.random()]);
       await wait();
       cached = rows[0].n;
     };
-    const writer: Work = async (pool) => {
-      await pool.query(add);
+    const writer: CallFunction = async (pool) => {
+      await pool.query(incrementSql);
       cached = undefined;
     };
     const before = () => {
@@ -105,7 +109,7 @@ describe("state outside the database", () => {
     await expect(step("outside a race")).resolves.toBeUndefined();
   });
 
-  test("a fake that awaits a timer is named in the result", async () => {
+  test("a call that awaits a timer gets a note in the result", async () => {
     const { notes } = await cacheRace(() => setTimeout(1));
     expect(notes?.join()).toContain("reader waited for a timer");
     expect(printed.join()).toContain("reader waited for a timer");
@@ -113,10 +117,10 @@ describe("state outside the database", () => {
 
   test("calls behind a mutex pass, and steps before it explore who takes it first", async () => {
     let queue: Promise<unknown> = Promise.resolve();
-    const count: Work = async (pool) => {
+    const count: CallFunction = async (pool) => {
       await step("lock");
       queue = queue.then(async () => {
-        const n = await countOf(pool);
+        const n = await readCounter(pool);
         await setTimeout(1);
         await pool.query("update t set n = $1 where id = 1", [n + 1]);
       });
@@ -125,7 +129,7 @@ describe("state outside the database", () => {
     const before = () => {
       queue = Promise.resolve();
     };
-    const { orders, notes } = await twice(count, { before, rule: isTwo });
+    const { orders, notes } = await raceTwoCopies(count, { before, rule: isTwo });
     // The second call's step comes before, between or after the two statements of the first.
     expect(orders).toBe(String(2 * 3));
     expect(notes?.join()).toContain("ana and ben waited for another call");
@@ -134,8 +138,8 @@ describe("state outside the database", () => {
   test("parallel queries are also run in reverse order", async () => {
     const copy = "update t set n = (select n from t where id = 1) where id = 2";
     const calls: RaceOfCalls["calls"] = {
-      ana: (pool) => Promise.all([pool.query(add), pool.query(copy)]),
-      ben: countOf,
+      ana: (pool) => Promise.all([pool.query(incrementSql), pool.query(copy)]),
+      ben: readCounter,
     };
     const rule = async (db: pg.Pool) =>
       (await db.query("select from t where n = 1")).rowCount === 2;
@@ -147,11 +151,13 @@ describe("state outside the database", () => {
       await client.query("listen jobs");
       await new Promise((resolve) => client.on("notification", resolve));
     });
-    await expect(twice(listen)).rejects.toThrow('not decided: "ana" waits for notifications');
+    await expect(raceTwoCopies(listen)).rejects.toThrow(
+      'not decided: "ana" waits for notifications',
+    );
   });
 });
 
-describe("the pool", () => {
+describe("the pool that a call receives", () => {
   class Tagged {
     get text() {
       return "update t set n = n + $1 where id = 1";
@@ -161,42 +167,43 @@ describe("the pool", () => {
     }
   }
 
-  test.for<readonly [string, Work]>([
+  test.for<readonly [string, CallFunction]>([
     [
-      "has the driver's classes",
+      "uses the classes of the application's driver",
       async (pool) => {
         expect(pool).toBeInstanceOf(pg.Pool);
         await withClient(async (client) => {
           expect(client).toBeInstanceOf(pg.Client);
           await expect(client.query("select 1 / 0")).rejects.toBeInstanceOf(pg.DatabaseError);
-          await client.query(add);
+          await client.query(incrementSql);
         })(pool);
       },
     ],
     [
-      "leads a pool that takes it for options to the race",
-      (pool) => new pg.Pool(pool as never).query(add),
+      "routes a second pool to the race when it is passed as that pool's options",
+      (pool) => new pg.Pool(pool as never).query(incrementSql),
     ],
     ["reads a query's getters", (pool) => pool.query(new Tagged())],
     [
       "calls a query's callback field",
       withClient(
-        (client) => new Promise((callback) => client.query({ text: add, callback } as never)),
+        (client) =>
+          new Promise((callback) => client.query({ text: incrementSql, callback } as never)),
       ),
     ],
     [
       "runs a query that the call does not await",
       (pool) => {
-        void pool.query(add);
+        void pool.query(incrementSql);
       },
     ],
     [
       "rolls back and unlocks at release(error)",
       async (pool) => {
         const abandon = (client: pg.PoolClient) =>
-          client.query(`select pg_advisory_lock(1); begin; ${add}`);
+          client.query(`select pg_advisory_lock(1); begin; ${incrementSql}`);
         await withClient(abandon, new Error("give up"))(pool);
-        await pool.query(add);
+        await pool.query(incrementSql);
       },
     ],
     [
@@ -209,20 +216,22 @@ describe("the pool", () => {
         pool.on("connect", (client) =>
           client.on("notice", ({ message }) => events.push(`${message}`)),
         );
-        await pool.query(`do $$ begin raise notice 'hello'; ${add}; end $$`);
+        await pool.query(`do $$ begin raise notice 'hello'; ${incrementSql}; end $$`);
         await withClient(async () => undefined)(pool);
         expect(events.join()).toBe("connect,acquire,hello,release,acquire,release");
       },
     ],
   ])("%s", async ([, work]) => {
-    await expect(twice(work)).resolves.not.toHaveProperty("errors");
+    await expect(raceTwoCopies(work)).resolves.not.toHaveProperty("errors");
   });
 
-  test("of the migrations leads a pool that takes it for options to the race's server", async () => {
+  test("routes a second pool to the race's server when migrations pass it as that pool's options", async () => {
     const migrate = async (pool: pg.Pool) => {
       const other = new pg.Pool({ ...pool, Promise: undefined } as never);
       await other.query(schema).finally(() => other.end());
     };
-    expect((await twice((pool) => pool.query(add), { schema: migrate })).orders).toBe("2");
+    expect(
+      (await raceTwoCopies((pool) => pool.query(incrementSql), { schema: migrate })).orders,
+    ).toBe("2");
   });
 });

@@ -1,12 +1,12 @@
 import type pg from "pg";
-import { isFromServer } from "../run/session.ts";
-import type { Connection } from "../run/side.ts";
-import type { Driver } from "./application-driver.ts";
+import type { CallConnection } from "../run/participant.ts";
+import { isServerError } from "../run/session.ts";
+import type { PgDriver } from "./application-driver.ts";
 
-export type Callback = (error: unknown, ...results: readonly unknown[]) => void;
+export type QueryCallback = (error: unknown, ...results: readonly unknown[]) => void;
 
 /** Settings that reach no server, for a library that copies them into a connection of its own. */
-export const noServer = {
+export const unreachableConfig = {
   host: "/dev/null/use-the-pool-of-the-race",
   port: 5432,
   ssl: false,
@@ -16,68 +16,69 @@ export const noServer = {
 /** The fields that `pg` reads from a query. They may be getters of a class, as in SQL template tags. */
 const queryFields = ["text", "values", "name", "rowMode", "types", "queryMode", "binary"];
 
-/** Makes a `pg.Client` send its statements to the race, through the connection that `current` returns. */
+/** Makes a `pg.Client` send its statements to the race, through the connection that `getConnection` returns. */
 export function routeQueries(
-  driver: Driver,
+  driver: PgDriver,
   client: pg.Client,
-  current: () => Connection | Promise<Connection>,
+  getConnection: () => CallConnection | Promise<CallConnection>,
 ): void {
   const types = { getTypeParser: client.getTypeParser.bind(client) };
-  const query = (...asked: readonly unknown[]) => {
-    const { config, callback } = queryOf(asked);
-    const send = (connection: Connection) => connection.query({ types, ...config });
-    const connection = current();
-    const sent = connection instanceof Promise ? connection.then(send) : send(connection);
-    const result = sent.catch((error: unknown) => {
+  const query = (...args: readonly unknown[]) => {
+    const { config, callback } = parseQueryArgs(args);
+    const send = (connection: CallConnection) => connection.query({ types, ...config });
+    const connection = getConnection();
+    const pending = connection instanceof Promise ? connection.then(send) : send(connection);
+    const result = pending.catch((error: unknown) => {
       const type = driver.DatabaseError;
-      throw isFromServer(error) && type ? Object.setPrototypeOf(error, type.prototype) : error;
+      throw isServerError(error) && type ? Object.setPrototypeOf(error, type.prototype) : error;
     });
-    return answer(result, callback);
+    return toCallbackOrPromise(result, callback);
   };
   Object.assign(client, { query });
 }
 
 /** Passes a connection's notices to a client, and shows the race whether the client expects notifications. */
-export function routeEvents(client: pg.Client, connection: ListenedConnection): void {
+export function routeEvents(client: pg.Client, connection: WatchedConnection): void {
   connection.onNotice((notice) => client.emit("notice", notice));
   connection.watchListeners?.(client);
 }
 
-/** A connection that can refuse a client which waits for notifications. */
-export type ListenedConnection = Connection & {
+/** A connection that can reject a client which waits for notifications. */
+export type WatchedConnection = CallConnection & {
   readonly watchListeners?: (client: pg.Client) => void;
 };
 
 /** Parses the arguments of `query`: a text or a configuration, then values, then a callback. */
-export function queryOf([first, ...rest]: readonly unknown[]): {
+export function parseQueryArgs([first, ...rest]: readonly unknown[]): {
   readonly config: pg.QueryConfig;
-  readonly callback: Callback | undefined;
+  readonly callback: QueryCallback | undefined;
 } {
   if (first === null || first === undefined) {
     throw new TypeError("Client was passed a null or undefined query");
   }
-  const given: object = typeof first === "string" ? { text: first } : Object(first);
-  if ("submit" in given) throw new Error("Cursors, streams and COPY are not supported in a race.");
+  const queryObject: object = typeof first === "string" ? { text: first } : Object(first);
+  if ("submit" in queryObject)
+    throw new Error("Cursors, streams and COPY are not supported in a race.");
   const fields = queryFields
-    .map((name) => [name, Reflect.get(given, name)])
+    .map((name) => [name, Reflect.get(queryObject, name)])
     .filter(([, value]) => value !== undefined);
   const config: pg.QueryConfig = { text: "", ...Object.fromEntries(fields) };
   const values = rest.find((each) => Array.isArray(each));
-  const callback = [...rest, Reflect.get(given, "callback")].find(
-    (each): each is Callback => typeof each === "function",
+  const callback = [...rest, Reflect.get(queryObject, "callback")].find(
+    (each): each is QueryCallback => typeof each === "function",
   );
   return { config: values === undefined ? config : { ...config, values }, callback };
 }
 
 /** Passes a result to the callback if there is one, and otherwise returns the promise. */
-export function answer<Result>(
+export function toCallbackOrPromise<Result>(
   result: Promise<Result>,
-  callback: Callback | undefined,
-  more: (given: Result) => readonly unknown[] = () => [],
+  callback: QueryCallback | undefined,
+  getExtraArgs: (value: Result) => readonly unknown[] = () => [],
 ): Promise<Result> | undefined {
   if (callback === undefined) return result;
   result.then(
-    (given) => callback(null, given, ...more(given)),
+    (value) => callback(null, value, ...getExtraArgs(value)),
     (error: unknown) => callback(error),
   );
   return undefined;

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { expectNoRace } from "./expect-no-race.ts";
 import type { RaceOfCalls } from "./types.ts";
 
-/** An application's own functions: nothing in them knows of races. */
+/** An application's own functions, which know nothing about races. */
 
 const schema = `
   create table products (id int primary key, stock int not null);
@@ -19,7 +19,7 @@ async function buyTicket(pool: pg.Pool, buyer: string, lock = ""): Promise<strin
       await client.query("rollback");
       return "sold out";
     }
-    // Such as a payment provider.
+    // Simulates a call to a payment provider.
     await new Promise((resolve) => setTimeout(resolve, 1));
     await client.query("update products set stock = stock - 1 where id = $1", [1]);
     await client.query("insert into orders (buyer) values ($1)", [buyer]);
@@ -43,7 +43,7 @@ const soldOnce: RaceOfCalls["rule"] = async (db) => {
   expect(rows[0].sold, "orders for one ticket").toBeLessThanOrEqual(1);
 };
 
-async function messageOf(race: RaceOfCalls): Promise<string> {
+async function getFailureMessage(race: RaceOfCalls): Promise<string> {
   const thrown = await expectNoRace(race).then(
     () => undefined,
     (error: unknown) => error,
@@ -51,8 +51,8 @@ async function messageOf(race: RaceOfCalls): Promise<string> {
   return thrown instanceof Error ? thrown.message : "nothing was thrown";
 }
 
-test("the last ticket is sold twice, and the message shows how", async () => {
-  const message = await messageOf({ schema, calls: buyers(), rule: soldOnce });
+test("without a lock the last ticket is sold twice, and the error message shows the interleaving", async () => {
+  const message = await getFailureMessage({ schema, calls: buyers(), rule: soldOnce });
   expect(message).toMatchInlineSnapshot(`
     "22 of 24 interleavings of ana and ben fail at read committed
       22: "orders for one ticket: expected 2 to be less than or equal to 1" is broken
@@ -89,20 +89,20 @@ test("the last ticket is sold twice, and the message shows how", async () => {
   `);
 });
 
-test("with a lock, it is not", async () => {
-  const found = await expectNoRace({ schema, calls: buyers("for update"), rule: soldOnce });
-  expect(found.orders).toBe("8");
+test("with a row lock the last ticket is sold once in every interleaving", async () => {
+  const result = await expectNoRace({ schema, calls: buyers("for update"), rule: soldOnce });
+  expect(result.orders).toBe("8");
 });
 
 test("a rule can check what the calls returned", async () => {
   const rule: RaceOfCalls["rule"] = (_, { ana, ben }) => !(ana === "bought" && ben === "bought");
-  expect(await messageOf({ schema, calls: buyers(), rule })).toContain(
+  expect(await getFailureMessage({ schema, calls: buyers(), rule })).toContain(
     "22 of 24 interleavings of ana and ben fail at read committed",
   );
 });
 
-test("without a rule, an order has to be serializable", async () => {
-  expect(await messageOf({ schema, calls: buyers() })).toContain(
+test("without a rule, every interleaving must be serializable", async () => {
+  expect(await getFailureMessage({ schema, calls: buyers() })).toContain(
     '"the outcome matches a serial order" is broken',
   );
   expect(await expectNoRace({ schema, calls: buyers("for update") })).toMatchObject({
@@ -110,8 +110,8 @@ test("without a rule, an order has to be serializable", async () => {
   });
 });
 
-test("code that branches, and sends several statements at once", async () => {
-  const either = async (pool: pg.Pool) => {
+test("calls that branch on a result and send parallel queries are explored", async () => {
+  const buyIfInStock = async (pool: pg.Pool) => {
     const { rows } = await pool.query("select stock from products");
     const [{ stock }] = rows;
     if (stock === 0) return "nothing";
@@ -121,17 +121,22 @@ test("code that branches, and sends several statements at once", async () => {
     ]);
     return "bought";
   };
-  const rule: RaceOfCalls["rule"] = async (db, told) => {
+  const rule: RaceOfCalls["rule"] = async (db, results) => {
     const { rows } = await db.query("select count(*)::int as n from orders");
-    return rows[0].n === Object.values(told).filter((each) => each === "bought").length;
+    return rows[0].n === Object.values(results).filter((each) => each === "bought").length;
   };
-  const found = await expectNoRace({ schema, calls: { ana: either, ben: either }, rule });
-  // The first looks, then the other does: now, when all six orders of what they write are left, or later.
-  expect(found.orders).toBe(String(2 * (6 + 1 + 1)));
+  const result = await expectNoRace({
+    schema,
+    calls: { ana: buyIfInStock, ben: buyIfInStock },
+    rule,
+  });
+  // One call reads first. The other reads either at once, which leaves all six interleavings of their writes, or
+  // later.
+  expect(result.orders).toBe(String(2 * (6 + 1 + 1)));
 });
 
-test("a call that queries the pool inside its transaction waits for itself", async () => {
-  const message = await messageOf({
+test("a call that queries the pool inside its own transaction is reported as blocked by itself", async () => {
+  const message = await getFailureMessage({
     schema,
     calls: {
       ana: async (pool) => {
@@ -151,7 +156,7 @@ test("a call that queries the pool inside its transaction waits for itself", asy
   );
 });
 
-test("a pool that is too small is empty for ever", async () => {
+test("a pool that is too small is reported as exhausted", async () => {
   const nested = async (pool: pg.Pool) => {
     const client = await pool.connect();
     await client.query("select stock from products");
@@ -159,16 +164,16 @@ test("a pool that is too small is empty for ever", async () => {
     client.release();
   };
   const race: RaceOfCalls = { schema, calls: { ana: nested, ben: nested }, rule: () => true };
-  expect(await messageOf({ ...race, max: 2 })).toContain(
+  expect(await getFailureMessage({ ...race, max: 2 })).toContain(
     "ana is waiting for a connection: the pool (size 2) is exhausted",
   );
-  // The second to ask for another one gets it when the first is done.
+  // The second call to request another connection gets it when the first call is done.
   expect(await expectNoRace({ ...race, max: 3 })).toMatchObject({ orders: "4" });
 });
 
-test("a nondeterministic call has no counts", async () => {
+test("a nondeterministic call leaves the race undecided", async () => {
   let calls = 0;
-  const message = await messageOf({
+  const message = await getFailureMessage({
     schema,
     calls: {
       ana: (pool) => {
@@ -181,7 +186,7 @@ test("a nondeterministic call has no counts", async () => {
   expect(message).toContain("not decided: ana is not deterministic: it sent another statement");
 });
 
-test("the application's own retries are turns too", async () => {
+test("the statements of an application's own retries are interleaved too", async () => {
   const add = async (pool: pg.Pool, amount: number): Promise<void> => {
     const client = await pool.connect();
     try {
@@ -198,16 +203,16 @@ test("the application's own retries are turns too", async () => {
       client.release();
     }
   };
-  const found = await expectNoRace({
+  const result = await expectNoRace({
     schema,
     calls: { ana: (pool) => add(pool, 10), ben: (pool) => add(pool, 20) },
     rule: async (db) => (await db.query("select stock from products")).rows[0].stock === 31,
   });
-  expect(found.orders).toBe("14");
+  expect(result.orders).toBe("14");
 });
 
-test("the application's own migrations make the tables, also ones that no replica may empty", async () => {
-  const found = await expectNoRace({
+test("the schema can be a migration function, even one whose trigger forbids TRUNCATE", async () => {
+  const result = await expectNoRace({
     schema: async (pool) => {
       const client = await pool.connect();
       await client.query("create table sums (id bigint primary key, sum bigint not null)");
@@ -230,5 +235,5 @@ test("the application's own migrations make the tables, also ones that no replic
       await expect(db.query("truncate sums")).rejects.toThrow("never empty this");
     },
   });
-  expect(found.orders).toBe("2");
+  expect(result.orders).toBe("2");
 });

@@ -1,41 +1,45 @@
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
-import { passesOf } from "@receipts/formats/solver/race-walk.ts";
+import { getPasses } from "@receipts/formats/solver/race-walk.ts";
 import { RaceProblem } from "../problem.ts";
-import { notesOf } from "../report/notes.ts";
+import { getRaceNotes } from "../report/notes.ts";
 import { overlapLabel } from "../report/search-text.ts";
-import { failureText, holdsText, notesText } from "../report/text.ts";
-import { errorsAt, passes } from "../result/errors.ts";
+import { formatPassVerdict, renderFailureText, renderNotes } from "../report/text.ts";
+import { countErrors, isPassingRace } from "../result/errors.ts";
 import { type Server, startServer } from "../server/start-server.ts";
 import { currentCall } from "./current-call.ts";
 import { raceCalls } from "./race-calls.ts";
 import { openRaceDatabase } from "./race-database.ts";
 import type { NoRace, RaceDatabase, RaceOfCalls } from "./types.ts";
 
-const width = 110;
+const reportWidth = 110;
 
-/** Started for the first race of a process; it ends with the process. */
+/** The server, which is started for the first race of a process and stops when the process exits. */
 let server: Promise<Server> | undefined;
 
 /**
- * Runs the calls in every order of their statements on a private PostgreSQL. Throws when an order breaks the
- * rule; the message has the counts and the clearest such order with the database's answers.
+ * Runs the calls in every interleaving of their statements on a private PostgreSQL server. Throws when an interleaving
+ * breaks the rule. The message has the counts and the simplest failing interleaving, with the database's responses.
  */
-export async function expectNoRace(asked: RaceOfCalls): Promise<NoRace> {
+export async function expectNoRace(options: RaceOfCalls): Promise<NoRace> {
   server ??= startServer();
-  const { directory: folder } = await server;
-  const { runs, race, notes, unexplored, silence, failure } = await raceCalls(folder, {
-    ...asked,
-    onViolation,
-  });
-  if (silence !== undefined) throw new RaceProblem(silence);
+  const { directory } = await server;
+  const { runs, race, notes, unexplored, silentCallError, failingCallError } = await raceCalls(
+    directory,
+    {
+      ...options,
+      onViolation,
+    },
+  );
+  if (silentCallError !== undefined) throw new RaceProblem(silentCallError);
   const [level] = race.levels;
-  if (level?.orders && passes(race) && failure !== undefined) throw new RaceProblem(failure);
-  const remarks = [...notesOf(race), ...unexplored];
-  if (level?.orders && passes(race, asked.strict)) {
-    return { orders: level.orders, runs, ...reportPass(race, level, remarks) };
+  if (level?.orders && isPassingRace(race) && failingCallError !== undefined)
+    throw new RaceProblem(failingCallError);
+  const allNotes = [...getRaceNotes(race), ...unexplored];
+  if (level?.orders && isPassingRace(race, options.strict)) {
+    return { orders: level.orders, runs, ...reportPass(race, level, allNotes) };
   }
-  const message = [failureText(race, width, asked.strict), ...notes].join("\n");
-  const error = new Error(`${message}${notesText(notesOf(race))}`);
+  const message = [renderFailureText(race, reportWidth, options.strict), ...notes].join("\n");
+  const error = new Error(`${message}${renderNotes(getRaceNotes(race))}`);
   // A stack trace would only distract from the message.
   error.stack = `Error: ${error.message}`;
   throw error;
@@ -50,15 +54,16 @@ export async function raceDatabase(): Promise<RaceDatabase> {
   return openRaceDatabase((await server).directory);
 }
 
-/** Prints what qualifies a pass, if anything does, and returns it. */
+/** Prints and returns the errors and notes that qualify a pass, if there are any. */
 function reportPass(race: Race, level: RaceLevel, notes: readonly string[]): Partial<NoRace> {
-  const [, overlap] = passesOf(level);
-  const errors = errorsAt(errorsAt(level).length > 0 ? level : (overlap ?? level));
+  const [, overlap] = getPasses(level);
+  const errors = countErrors(countErrors(level).length > 0 ? level : (overlap ?? level));
   if (errors.length > 0 || notes.length > 0) {
-    const second = overlap === undefined ? "" : `; ${overlapLabel}: ${holdsText(race, overlap)}`;
-    const verdict = `${race.transactions.join(" and ")}: ${holdsText(race, level)}${second}`;
+    const overlapText =
+      overlap === undefined ? "" : `; ${overlapLabel}: ${formatPassVerdict(race, overlap)}`;
+    const verdict = `${race.transactions.join(" and ")}: ${formatPassVerdict(race, level)}${overlapText}`;
     // biome-ignore lint/suspicious/noConsole: test runners show the console beside the test that wrote to it.
-    console.warn(`yichus: ${verdict}${notesText(notes)}`.trimEnd());
+    console.warn(`yichus: ${verdict}${renderNotes(notes)}`.trimEnd());
   }
   return {
     ...(overlap?.orders ? { overlapping: overlap.orders } : {}),
@@ -70,13 +75,13 @@ function reportPass(race: Race, level: RaceLevel, notes: readonly string[]): Par
 /** Prints a violation before the race ends, since a test runner's timeout may come first. */
 function onViolation(race: Race): void {
   // biome-ignore lint/suspicious/noConsole: test runners show the console beside the test that wrote to it.
-  console.warn(`yichus: ${failureText(race, width)}`);
+  console.warn(`yichus: ${renderFailureText(race, reportWidth)}`);
 }
 
 /**
- * Waits for a turn of the current call. Await it in a fake, such as a cache or a payment service, just before
- * the fake reads or changes its state: the race then tries that access before and after every step of the other
- * calls. Outside a call of a race, it resolves at once.
+ * Waits until the scheduler lets the current call take a step. Await it in a fake, such as a cache or a payment
+ * service, just before the fake reads or changes its state. The race then tries that access before and after every
+ * step of the other calls. Outside a call of a race, it resolves at once.
  */
 export async function step(name = "step"): Promise<void> {
   await currentCall.getStore()?.step(name);

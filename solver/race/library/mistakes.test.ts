@@ -3,31 +3,31 @@ import { expect, test } from "vitest";
 import { expectNoRace } from "./expect-no-race.ts";
 import type { RaceOfCalls } from "./types.ts";
 
-/** Tests that would be green, or fail in riddles, because of a mistake in the test itself. */
+/** Mistakes in a user's test that would otherwise make it pass, or fail with a confusing message. */
 
 const schema = "create table products (id int primary key, stock int not null)";
-const take = (pool: pg.Pool) => pool.query("update products set stock = stock - 1");
+const decrementStock = (pool: pg.Pool) => pool.query("update products set stock = stock - 1");
 const rule = () => true;
-const calls = { ana: take, ben: take };
+const calls = { ana: decrementStock, ben: decrementStock };
 
 test.each<readonly [string, Partial<RaceOfCalls>, string]>([
   [
-    "a call that fails in every order",
-    { calls: { ana: take, ben: (pool) => pool.query("update product set stock = 0") } },
+    "a call that fails in every interleaving",
+    { calls: { ana: decrementStock, ben: (pool) => pool.query("update product set stock = 0") } },
     '"ben" fails in every interleaving, so nothing was tested: relation "product" does not exist',
   ],
   [
     "a call that uses a pool of its own",
-    { calls: { ana: take, ben: () => new pg.Pool() } },
+    { calls: { ana: decrementStock, ben: () => new pg.Pool() } },
     '"ben" sent no statements to the pool it was given, so nothing was tested. Check that it uses that pool and returns its promise.',
   ],
   [
-    "the same, where the rule is broken by it",
+    "calls that send no statement, under a rule that fails",
     { calls: { ana: () => "bought", ben: () => "bought" }, rule: () => false },
     '"ana" sent no statements to the pool it was given, so nothing was tested. Check that it uses that pool and returns its promise.',
   ],
   [
-    "a slip in the schema",
+    "a syntax error in the schema",
     { schema: `${schema};\n  create tabel orders (buyer text);` },
     'Schema setup failed on line 2, "create tabel orders (buyer text);": syntax error at or near "tabel"',
   ],
@@ -45,21 +45,21 @@ test.each<readonly [string, Partial<RaceOfCalls>, string]>([
     "a call that leaves its transaction open",
     {
       calls: {
-        ana: take,
+        ana: decrementStock,
         ben: (pool) => pool.query("begin; select 1 from products; table products"),
       },
     },
     '"ben" returned with a transaction still open. Commit or roll back on every path, on the client that sent BEGIN.',
   ],
-  ["a single call", { calls: { ana: take } }, "A race needs at least two calls."],
-])("%s is told", async (_, mistake, message) => {
+  ["a single call", { calls: { ana: decrementStock } }, "A race needs at least two calls."],
+])("expectNoRace throws a clear error for %s", async (_, mistake, message) => {
   const thrown = await expectNoRace({ schema, calls, rule, ...mistake }).catch((error) => error);
   expect(thrown).toBeInstanceOf(Error);
   expect(thrown.message).toBe(message);
   expect(Object.keys(thrown)).not.toContain("line");
 });
 
-test("a mistake is the end of no other race", async () => {
+test("a race with an invalid schema does not affect the next race", async () => {
   await expect(expectNoRace({ schema: "oops", calls })).rejects.toThrow("Schema setup failed");
   expect((await expectNoRace({ schema, calls })).orders).toBe("2");
 });

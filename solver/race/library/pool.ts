@@ -1,19 +1,19 @@
 import type pg from "pg";
-import type { Driver } from "./application-driver.ts";
+import type { PgDriver } from "./application-driver.ts";
 import {
-  answer,
-  type Callback,
-  type ListenedConnection,
-  noServer,
-  queryOf,
+  parseQueryArgs,
+  type QueryCallback,
   routeEvents,
   routeQueries,
+  toCallbackOrPromise,
+  unreachableConfig,
+  type WatchedConnection,
 } from "./client.ts";
 
-type Open = () => Promise<ListenedConnection>;
+type OpenConnection = () => Promise<WatchedConnection>;
 
 /** A client of the pool with its session, which it keeps from one checkout to the next. */
-type Member = { readonly client: pg.Client; connection: ListenedConnection };
+type PoolMember = { readonly client: pg.Client; connection: WatchedConnection };
 
 type PoolClient = pg.Client & { readonly release: (error?: unknown) => void };
 
@@ -23,14 +23,19 @@ type PoolClient = pg.Client & { readonly release: (error?: unknown) => void };
  * A library with another copy of the driver, as Prisma's adapter can have, does not recognize the pool and passes
  * it to `new Pool()` as options. The pool therefore also carries options that lead that pool back to the race.
  */
-export function racePool(driver: Driver, open: Open, max: number): pg.Pool {
-  const options = { ...noServer, Client: clientClass(driver, open), max, maxUses: 1 };
+export function createRacePool(driver: PgDriver, open: OpenConnection, max: number): pg.Pool {
+  const options = {
+    ...unreachableConfig,
+    Client: createClientClass(driver, open),
+    max,
+    maxUses: 1,
+  };
   const pool = new driver.Pool(options);
-  const members = new Map<number, Member>();
+  const members = new Map<number, PoolMember>();
   const counts = { used: 0, waiting: 0 };
-  const memberOf = (connection: ListenedConnection): Member => {
+  const getMember = (connection: WatchedConnection): PoolMember => {
     const member = members.get(connection.number) ?? {
-      client: new driver.Client(noServer),
+      client: new driver.Client(unreachableConfig),
       connection,
     };
     member.connection = connection;
@@ -39,18 +44,18 @@ export function racePool(driver: Driver, open: Open, max: number): pg.Pool {
     members.set(connection.number, member);
     routeQueries(driver, member.client, () => member.connection);
     Object.assign(member.client, {
-      end: (callback?: Callback) => answer(Promise.resolve(), callback),
+      end: (callback?: QueryCallback) => toCallbackOrPromise(Promise.resolve(), callback),
     });
     pool.emit("connect", member.client);
     return member;
   };
-  const checkOut = async (): Promise<Member & { readonly client: PoolClient }> => {
+  const checkOut = async (): Promise<PoolMember & { readonly client: PoolClient }> => {
     counts.waiting += 1;
     const connection = await open().finally(() => {
       counts.waiting -= 1;
     });
     counts.used += 1;
-    const { client } = memberOf(connection);
+    const { client } = getMember(connection);
     let isReleased = false;
     const release = (error?: unknown) => {
       if (isReleased) {
@@ -68,10 +73,10 @@ export function racePool(driver: Driver, open: Open, max: number): pg.Pool {
     return { client: Object.assign(client, { release }), connection };
   };
   /** Runs a query on a separate connection, as `pg` does even while the caller has a transaction open. */
-  const runAlone = async (config: pg.QueryConfig) => {
+  const queryOnNewConnection = async (config: pg.QueryConfig) => {
     const { client, connection } = await checkOut();
     const result = await client.query(config).catch((error: unknown) => {
-      // `pg` closes the connection after every error. That takes a turn, so do it only where others can tell.
+      // `pg` closes the connection after every error. That takes a step, so do it only where other calls can notice.
       client.release(connection.isInTransaction() ? error : undefined);
       throw error;
     });
@@ -84,28 +89,28 @@ export function racePool(driver: Driver, open: Open, max: number): pg.Pool {
     waitingCount: { get: () => counts.waiting },
   });
   return Object.assign(pool, options, {
-    connect: (callback?: Callback) =>
-      answer(
+    connect: (callback?: QueryCallback) =>
+      toCallbackOrPromise(
         checkOut().then(({ client }) => client),
         callback,
         ({ release }) => [release],
       ),
-    query: (...asked: readonly unknown[]) => {
-      const { config, callback } = queryOf(asked);
-      return answer(runAlone(config), callback);
+    query: (...args: readonly unknown[]) => {
+      const { config, callback } = parseQueryArgs(args);
+      return toCallbackOrPromise(queryOnNewConnection(config), callback);
     },
     // The race closes its connections itself.
-    end: (callback?: Callback) => answer(Promise.resolve(), callback),
+    end: (callback?: QueryCallback) => toCallbackOrPromise(Promise.resolve(), callback),
   });
 }
 
 /** Returns a subclass of `pg.Client` that connects to the race, whatever its settings. */
-function clientClass(driver: Driver, open: Open): new () => pg.Client {
+function createClientClass(driver: PgDriver, open: OpenConnection): new () => pg.Client {
   return class Client extends driver.Client {
     constructor() {
-      super(noServer);
-      let opened: Promise<ListenedConnection> | undefined;
-      const current = () => {
+      super(unreachableConfig);
+      let opened: Promise<WatchedConnection> | undefined;
+      const getConnection = () => {
         opened ??= open().then((connection) => {
           routeEvents(this, connection);
           return connection;
@@ -118,10 +123,10 @@ function clientClass(driver: Driver, open: Open): new () => pg.Client {
         const connection = await closing?.catch(() => undefined);
         connection?.release(connection.isInTransaction());
       };
-      routeQueries(driver, this, current);
+      routeQueries(driver, this, getConnection);
       Object.assign(this, {
-        connect: (callback?: Callback) => answer(current(), callback),
-        end: (callback?: Callback) => answer(end(), callback),
+        connect: (callback?: QueryCallback) => toCallbackOrPromise(getConnection(), callback),
+        end: (callback?: QueryCallback) => toCallbackOrPromise(end(), callback),
       });
     }
   };

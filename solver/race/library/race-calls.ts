@@ -1,92 +1,112 @@
 import { RaceProblem } from "../problem.ts";
 import { raceLevel } from "../race-level.ts";
-import { passes } from "../result/errors.ts";
-import { inDatabase } from "../run/database.ts";
-import { openWorld, type World } from "../run/world.ts";
-import { watchActivity } from "./activity.ts";
-import { applicationDriver, type Driver } from "./application-driver.ts";
+import { isPassingRace } from "../result/errors.ts";
+import { withTemporaryDatabase } from "../run/database.ts";
+import { openDatabaseState, type RaceDatabaseState } from "../run/database-state.ts";
+import { createActivityTracker } from "./activity.ts";
+import { loadApplicationDriver, type PgDriver } from "./application-driver.ts";
 import {
-  type Asked,
+  type CallsRaceResult,
   connectionsDefault,
-  type Given,
-  type Named,
-  type RacedCalls,
-  type Racer,
-  racePass,
+  type RaceBackend,
+  type RaceCallsOptions,
+  type RaceLabels,
+  type RaceRequest,
+  runRacePass,
 } from "./race-pass.ts";
 import { raceProxiedCalls } from "./race-proxied-calls.ts";
-import { applicationCall, type CallOptions, listenProblem, type Sightings } from "./run-call.ts";
+import {
+  type CallObservations,
+  type CallOptions,
+  createApplicationCall,
+  createListenError,
+} from "./run-call.ts";
 import { loadSchema } from "./schema.ts";
-import { unexploredNotes } from "./unexplored.ts";
-import { watchWaiting } from "./waiting.ts";
+import { getUnexploredNotes } from "./unexplored.ts";
+import { createWaitDetector } from "./wait-detector.ts";
 
-/** Runs some calls in every order of their statements, on the server with its socket in `folder`. */
-export async function raceCalls(folder: string, asked: Given, named?: Named): Promise<RacedCalls> {
-  const sides = Object.keys(asked.calls).length;
-  if (sides < 2) throw new RaceProblem("A race needs at least two calls.");
-  const driver = applicationDriver();
-  if (asked.database !== undefined)
-    return raceProxiedCalls(asked.database, { ...asked, named }, driver);
-  return inDatabase(folder, async (place) => {
-    await loadSchema(place, asked.schema, driver);
-    const world = await openWorld(place, { sides, logs: asked.logs });
+/** Runs the calls in every interleaving of their statements, on the server whose socket is in `directory`. */
+export async function raceCalls(
+  directory: string,
+  request: RaceCallsOptions,
+  labels?: RaceLabels,
+): Promise<CallsRaceResult> {
+  const participantCount = Object.keys(request.calls).length;
+  if (participantCount < 2) throw new RaceProblem("A race needs at least two calls.");
+  const driver = loadApplicationDriver();
+  if (request.database !== undefined)
+    return raceProxiedCalls(request.database, { ...request, labels }, driver);
+  return withTemporaryDatabase(directory, async (address) => {
+    await loadSchema(address, request.schema, driver);
+    const dbState = await openDatabaseState(address, { participantCount, logs: request.logs });
     try {
-      return await raceIn(world, { ...asked, named }, driver, true);
+      return await raceInDatabase(dbState, { ...request, labels }, driver, true);
     } finally {
-      await world.close();
+      await dbState.close();
     }
   });
 }
 
 /** Races the calls, and once more with their parallel queries reversed if they have any. */
-async function raceIn(
-  world: World,
-  asked: Asked,
-  driver: Driver,
+async function raceInDatabase(
+  dbState: RaceDatabaseState,
+  request: RaceRequest,
+  driver: PgDriver,
   mayBlock: boolean,
-): Promise<RacedCalls> {
-  const activity = watchActivity();
-  const waiting = watchWaiting(activity, mayBlock);
-  const sightings: Sightings = {
+): Promise<CallsRaceResult> {
+  const activity = createActivityTracker();
+  const waitDetector = createWaitDetector(activity, mayBlock);
+  const observations: CallObservations = {
     parallel: new Set(),
     outside: new Set(),
     leaking: new Set(),
     listening: new Set(),
   };
-  const options = { driver, max: asked.max ?? connectionsDefault, activity, waiting, sightings };
-  const pass = (isReversed: boolean) =>
-    racePass(world, asked, poolRacer(world, asked, { ...options, isReversed }));
-  const raceBoth = async () => {
-    const isGood = ({ race }: Pick<RacedCalls, "race">) => passes(race, asked.strict);
-    const sent = await pass(false);
-    if (sightings.parallel.size === 0 || !isGood(sent)) return sent;
-    const reversed = await pass(true);
-    const runs = sent.runs + reversed.runs;
-    if (isGood(reversed)) return { ...sent, runs };
+  const options = {
+    driver,
+    max: request.max ?? connectionsDefault,
+    activity,
+    waitDetector,
+    observations,
+  };
+  const runPass = (isReversed: boolean) =>
+    runRacePass(dbState, request, createPoolBackend(dbState, request, { ...options, isReversed }));
+  const runBothPasses = async () => {
+    const isPassing = ({ race }: Pick<CallsRaceResult, "race">) =>
+      isPassingRace(race, request.strict);
+    const forward = await runPass(false);
+    if (observations.parallel.size === 0 || !isPassing(forward)) return forward;
+    const reversed = await runPass(true);
+    const runs = forward.runs + reversed.runs;
+    if (isPassing(reversed)) return { ...forward, runs };
     return { ...reversed, runs, notes: [reversedNote, ...reversed.notes] };
   };
-  const [raced] = await Promise.allSettled([raceBoth()]);
+  const [settled] = await Promise.allSettled([runBothPasses()]);
   activity.stop();
-  waiting.clear();
-  const [listener] = sightings.listening;
-  if (listener !== undefined) throw listenProblem(listener);
-  if (waiting.isMistaken()) return raceIn(world, asked, driver, false);
-  if (raced.status === "rejected") throw raced.reason;
-  return { ...raced.value, unexplored: unexploredNotes(sightings, waiting.blocked) };
+  waitDetector.clear();
+  const [listener] = observations.listening;
+  if (listener !== undefined) throw createListenError(listener);
+  if (waitDetector.isMistaken()) return raceInDatabase(dbState, request, driver, false);
+  if (settled.status === "rejected") throw settled.reason;
+  return { ...settled.value, unexplored: getUnexploredNotes(observations, waitDetector.blocked) };
 }
 
 const reversedNote = "In these interleavings, the parallel queries of a call run in reverse order.";
 
-function poolRacer(world: World, asked: Asked, options: CallOptions): Racer {
-  const { waiting, driver, max } = options;
-  const calls = Object.entries(asked.calls).map(([name, work]) =>
-    applicationCall(name, work, options),
+function createPoolBackend(
+  dbState: RaceDatabaseState,
+  request: RaceRequest,
+  options: CallOptions,
+): RaceBackend {
+  const { waitDetector, driver, max } = options;
+  const calls = Object.entries(request.calls).map(([name, work]) =>
+    createApplicationCall(name, work, options),
   );
   const before = () => {
-    if (waiting.isMistaken()) throw new Error("a call that seemed blocked went on");
-    waiting.clear();
-    return asked.before?.();
+    if (waitDetector.isMistaken()) throw new Error("a call that seemed blocked went on");
+    waitDetector.clear();
+    return request.before?.();
   };
-  const explore: Racer["explore"] = (level) => raceLevel(world, calls, level);
+  const explore: RaceBackend["explore"] = (level) => raceLevel(dbState, calls, level);
   return { calls, before, explore, driver, connectionsMax: max };
 }

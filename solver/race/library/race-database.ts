@@ -1,60 +1,63 @@
 import { RaceProblem } from "../problem.ts";
-import { endOrder, pauseLinks, resumeLinks } from "../proxy/between-orders.ts";
-import type { Link } from "../proxy/link.ts";
-import { type Port, urlOf } from "../proxy/listen.ts";
-import { makeSwitchboard, openPort, type Switchboard } from "../proxy/switchboard.ts";
-import { createKeptDatabase, inKeptDatabase } from "../run/database.ts";
+import { endInterleaving, pauseLinks, resumeLinks } from "../proxy/between-interleavings.ts";
+import type { ProxyLink } from "../proxy/link.ts";
+import { type ProxyPort, toConnectionUrl } from "../proxy/listen.ts";
+import { createProxyState, openPort, type ProxyState } from "../proxy/proxy-state.ts";
+import { createPersistentDatabase, withPersistentDatabase } from "../run/database.ts";
 import type { RaceDatabase } from "./types.ts";
 
-/** What is behind a `RaceDatabase`. */
-export type Proxy = {
-  readonly board: Switchboard;
+/** The proxy behind a `RaceDatabase`. */
+export type DatabaseProxy = {
+  readonly proxy: ProxyState;
   readonly urlFor: RaceDatabase["urlFor"];
 };
 
-const proxies = new WeakMap<RaceDatabase, Proxy>();
+const proxies = new WeakMap<RaceDatabase, DatabaseProxy>();
 
 /** The first oid of a type that initdb did not create. */
 const firstUserOid = 16384;
 
 /** Creates a database that lasts as long as the server, with a proxy in front of it. */
-export async function openRaceDatabase(folder: string): Promise<RaceDatabase> {
-  const place = await createKeptDatabase(folder);
-  const board = makeSwitchboard(place);
-  const ports = new Map<string, Promise<Port>>();
+export async function openRaceDatabase(directory: string): Promise<RaceDatabase> {
+  const address = await createPersistentDatabase(directory);
+  const proxy = createProxyState(address);
+  const ports = new Map<string, Promise<ProxyPort>>();
   const urlFor = async (call: string) => {
-    const port = ports.get(call) ?? openPort(board, call);
+    const port = ports.get(call) ?? openPort(proxy, call);
     ports.set(call, port);
-    return urlOf(await port, place.database);
+    return toConnectionUrl(await port, address.database);
   };
-  const database = { url: urlOf(await openPort(board), place.database), urlFor };
-  proxies.set(database, { board, urlFor });
+  const database = { url: toConnectionUrl(await openPort(proxy), address.database), urlFor };
+  proxies.set(database, { proxy, urlFor });
   return database;
 }
 
 /** Runs `work` with the database emptied before and after. The application's connections stay open. */
 export function inRaceDatabase<Result>(
   database: RaceDatabase,
-  work: (proxy: Proxy) => Promise<Result>,
+  work: (databaseProxy: DatabaseProxy) => Promise<Result>,
 ): Promise<Result> {
-  const proxy = proxies.get(database);
-  if (proxy === undefined)
+  const databaseProxy = proxies.get(database);
+  if (databaseProxy === undefined)
     throw new RaceProblem("The option database must be a value that raceDatabase() returned.");
-  const { board } = proxy;
-  return inKeptDatabase(board.place, async () => {
+  const { proxy } = databaseProxy;
+  return withPersistentDatabase(proxy.address, async () => {
     try {
-      return await work(proxy);
+      return await work(databaseProxy);
     } finally {
-      await endOrder(board, 0);
-      await pauseLinks(board);
-      await Promise.all([...board.links].filter(isSpent).map((link) => link.drop()));
+      await endInterleaving(proxy, 0);
+      await pauseLinks(proxy);
+      await Promise.all([...proxy.links].filter(mustDisconnect).map((link) => link.drop()));
     }
-  }).finally(() => resumeLinks(board));
+  }).finally(() => resumeLinks(proxy));
 }
 
-/** An open transaction would block the cleanup, and a prepared statement cannot outlive the types that it uses. */
-function isSpent({ channel: { transaction, names } }: Link): boolean {
-  const hasOwnTypes = [...names.statements].some(
+/**
+ * Returns whether a connection must be closed. An open transaction would block the cleanup, and a prepared statement
+ * cannot outlive the types that it uses.
+ */
+function mustDisconnect({ channel: { transaction, prepared } }: ProxyLink): boolean {
+  const hasOwnTypes = [...prepared.statements].some(
     ([name, { parameters, types }]) =>
       name !== "" && [...parameters, ...types].some((oid) => oid >= firstUserOid),
   );

@@ -1,32 +1,32 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
-import type { Varying } from "../explore/varying.ts";
+import type { VaryingValues } from "../explore/varying.ts";
 import { runsMaxDefault } from "../limits.ts";
-import type { ExploredLevel, Judge, LevelOptions } from "../race-level.ts";
+import type { ExploredLevel, LevelOptions, RuleChecker } from "../race-level.ts";
+import { buildRaceResult } from "../result/build-result.ts";
 import { withChangedTables } from "../result/changed-tables.ts";
-import { writeRace } from "../result/write-race.ts";
-import type { Call } from "../run/side.ts";
-import type { World } from "../run/world.ts";
+import type { RaceDatabaseState } from "../run/database-state.ts";
+import type { RaceCall } from "../run/participant.ts";
 import {
+  createExceptionCheck,
+  createSerialChecker,
   errorRule,
-  exceptionCheck,
   type SerialOptions,
-  serialJudge,
   withDefaultRules,
 } from "../serial.ts";
-import type { Driver } from "./application-driver.ts";
-import { ruleCheck } from "./rule.ts";
-import { watchingCalls } from "./taking-part.ts";
+import type { PgDriver } from "./application-driver.ts";
+import { trackParticipation } from "./participation.ts";
+import { createRuleCheck } from "./rule.ts";
 import type { RaceOfCalls } from "./types.ts";
 
 export const connectionsDefault = 10;
 
 /** The source and labels of a published race. */
-export type Named = Pick<Race, "source" | "title"> & {
+export type RaceLabels = Pick<Race, "source" | "title"> & {
   /** The rule's name. */
   readonly rule: string;
 };
 
-export type RacedCalls = {
+export type CallsRaceResult = {
   readonly race: Race;
   readonly runs: number;
   /** The reasons why calls are blocked indefinitely. */
@@ -34,92 +34,97 @@ export type RacedCalls = {
   /** What the calls did that the race does not explore in full. */
   readonly unexplored: readonly string[];
   /** Why the race proves nothing: a call sends no statement, or always fails. */
-  readonly silence: string | undefined;
-  readonly failure: string | undefined;
+  readonly silentCallError: string | undefined;
+  readonly failingCallError: string | undefined;
 };
 
-export type Given = RaceOfCalls & {
-  /** Called with the result so far, when an order fails and the race goes on. */
+export type RaceCallsOptions = RaceOfCalls & {
+  /** Called with the result so far, when an interleaving fails and the race goes on. */
   readonly onViolation?: (race: Race) => void;
 };
 
-export type Asked = Given & { readonly named: Named | undefined };
+export type RaceRequest = RaceCallsOptions & { readonly labels: RaceLabels | undefined };
 
 /** How the calls reach the scheduler: through the pool that they are given, or through the proxy. */
-export type Racer = {
-  readonly calls: readonly Call[];
+export type RaceBackend = {
+  readonly calls: readonly RaceCall[];
   readonly before: () => unknown;
   readonly explore: (options: LevelOptions) => Promise<ExploredLevel>;
-  readonly driver: Driver;
+  readonly driver: PgDriver;
   readonly connectionsMax?: number;
 };
 
-/** Explores the orders of some calls, and judges each by the test's rule. */
-export async function racePass(
-  world: World,
-  asked: Asked,
-  { calls, before, explore, driver, ...limits }: Racer,
-): Promise<Omit<RacedCalls, "unexplored">> {
-  const { named, rule, isolation = "read committed", runs: runsMax = runsMaxDefault } = asked;
-  const names = Object.keys(asked.calls);
-  const varying: Varying = { columns: new Set(), places: new Set() };
-  const serial = { level: isolation, varying, before, ...limits };
-  const complaints: string[] = [];
+/** Explores the interleavings of the calls, and checks each against the test's rule. */
+export async function runRacePass(
+  dbState: RaceDatabaseState,
+  request: RaceRequest,
+  { calls, before, explore, driver, ...limits }: RaceBackend,
+): Promise<Omit<CallsRaceResult, "unexplored">> {
+  const { labels, rule, isolation = "read committed", runs: runsMax = runsMaxDefault } = request;
+  const names = Object.keys(request.calls);
+  const varying: VaryingValues = { columns: new Set(), places: new Set() };
+  const serialOptions = { level: isolation, varying, before, ...limits };
+  const failureMessages: string[] = [];
   const notes = new Set<string>();
-  const title = named?.rule ?? "the rule";
-  const check = rule && ruleCheck(world.observer, { names, rule, title, driver });
-  const judge =
+  const title = labels?.rule ?? "the rule";
+  const check = rule && createRuleCheck(dbState.observer, { names, rule, title, driver });
+  const checkRules =
     check === undefined
-      ? serialJudge(world, calls, serial)
-      : judgeOf(world, calls, { ...serial, check, complaints });
-  const watching = watchingCalls(names);
-  const write = (found: ExploredLevel) => {
+      ? createSerialChecker(dbState, calls, serialOptions)
+      : createChecker(dbState, calls, { ...serialOptions, check, failureMessages });
+  const participation = trackParticipation(names);
+  const buildResult = (levelResult: ExploredLevel) => {
     const head = {
-      source: named?.source ?? { path: names.join(", "), sha256: "0".repeat(64) },
-      title: named?.title ?? "",
+      source: labels?.source ?? { path: names.join(", "), sha256: "0".repeat(64) },
+      title: labels?.title ?? "",
       transactions: names,
-      rules: complaints.map((name) => ({ name, sql: null })),
+      rules: failureMessages.map((name) => ({ name, sql: null })),
     };
-    const written = writeRace(world, head, [{ level: isolation, ...found }], varying);
-    return rule === undefined ? withDefaultRules(written) : written;
+    const result = buildRaceResult(dbState, head, [{ level: isolation, ...levelResult }], varying);
+    return rule === undefined ? withDefaultRules(result) : result;
   };
   const explored = await explore({
-    ...serial,
-    judge: watching.watched(judge),
+    ...serialOptions,
+    checkRules: participation.wrapChecker(checkRules),
     isEach: false,
     runsMax,
-    stopsAtFirst: asked.first,
-    onViolation: (found) => asked.onViolation?.(write(found)),
-    onStuck: (why) => {
-      for (const each of why) notes.add(each);
+    stopsAtFirst: request.first,
+    onViolation: (levelResult) => request.onViolation?.(buildResult(levelResult)),
+    onStuck: (reasons) => {
+      for (const each of reasons) notes.add(each);
     },
   });
-  if (named !== undefined && complaints.length === 0) complaints.push(named.rule);
-  const race = write(explored);
+  if (labels !== undefined && failureMessages.length === 0) failureMessages.push(labels.rule);
+  const race = buildResult(explored);
   return {
-    race: named === undefined ? race : withChangedTables(race),
+    race: labels === undefined ? race : withChangedTables(race),
     runs: explored.runs,
     notes: [...notes],
-    silence: watching.silence(),
-    failure: watching.failure(),
+    silentCallError: participation.getSilentCallError(),
+    failingCallError: participation.getFailingCallError(),
   };
 }
 
-type JudgeOptions = SerialOptions & {
-  readonly check: ReturnType<typeof ruleCheck>;
+type CheckerOptions = SerialOptions & {
+  readonly check: ReturnType<typeof createRuleCheck>;
   /** Collects the names of the rules. */
-  readonly complaints: string[];
+  readonly failureMessages: string[];
 };
 
-/** Returns a judge that counts each distinct failure message as a separate rule. */
-function judgeOf(world: World, calls: readonly Call[], options: JudgeOptions): Judge {
-  const { check, complaints } = options;
-  const isUnexpected = exceptionCheck(world, calls, options);
-  return async (ran) => {
+/** Creates a rule checker that counts each distinct failure message as a separate rule. */
+function createChecker(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
+  options: CheckerOptions,
+): RuleChecker {
+  const { check, failureMessages } = options;
+  const isUnexpected = createExceptionCheck(dbState, calls, options);
+  return async (executed) => {
     // The rule goes first, because the serial orders reset the database.
-    const complaint = (await check(ran)) ?? ((await isUnexpected(ran)) ? errorRule : undefined);
-    if (complaint === undefined) return [];
-    if (!complaints.includes(complaint)) complaints.push(complaint);
-    return [complaints.indexOf(complaint)];
+    const failureMessage =
+      (await check(executed)) ?? ((await isUnexpected(executed)) ? errorRule : undefined);
+    if (failureMessage === undefined) return [];
+    if (!failureMessages.includes(failureMessage)) failureMessages.push(failureMessage);
+    return [failureMessages.indexOf(failureMessage)];
   };
 }

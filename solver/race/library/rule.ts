@@ -1,43 +1,43 @@
 import { stripVTControlCharacters } from "node:util";
-import type { RanOrder } from "../run/run-order.ts";
-import { isFromServer, type Observer } from "../run/session.ts";
-import type { Connection } from "../run/side.ts";
-import type { Driver } from "./application-driver.ts";
-import { racePool } from "./pool.ts";
+import type { CallConnection } from "../run/participant.ts";
+import type { ExecutedInterleaving } from "../run/run-interleaving.ts";
+import { isServerError, type ObserverClient } from "../run/session.ts";
+import type { PgDriver } from "./application-driver.ts";
+import { createRacePool } from "./pool.ts";
 import type { RaceOfCalls } from "./types.ts";
 
-export type RuleOptions = {
+export type RuleCheckOptions = {
   readonly names: readonly string[];
   readonly rule: NonNullable<RaceOfCalls["rule"]>;
   /** The failure message for a rule that returns false. */
   readonly title: string;
-  readonly driver: Driver;
+  readonly driver: PgDriver;
 };
 
-/** Returns a function that runs a test's rule after an order, and resolves to its failure message, if any. */
-export function ruleCheck(
-  observer: Observer,
-  { names, rule, title, driver }: RuleOptions,
-): (ran: RanOrder) => Promise<string | undefined> {
-  let opened = 0;
-  const open = async (): Promise<Connection> => ({
+/** Returns a function that runs a test's rule after an interleaving, and resolves to its failure message, if any. */
+export function createRuleCheck(
+  observer: ObserverClient,
+  { names, rule, title, driver }: RuleCheckOptions,
+): (executed: ExecutedInterleaving) => Promise<string | undefined> {
+  let connectionCount = 0;
+  const open = async (): Promise<CallConnection> => ({
     query: (query) => observer.query(query),
     isInTransaction: () => false,
-    number: opened++,
+    number: connectionCount++,
     onNotice: () => undefined,
     release: () => undefined,
   });
   return async ({ ended }) => {
-    const results = names.map((name, at) => {
-      const end = ended[at];
-      return [name, end?.ok === true ? end.returned : undefined] as const;
+    const results = names.map((name, index) => {
+      const outcome = ended[index];
+      return [name, outcome?.ok === true ? outcome.returned : undefined] as const;
     });
-    const db = racePool(driver, open, 1);
+    const db = createRacePool(driver, open, 1);
     try {
       return (await rule(db, Object.fromEntries(results))) === false ? title : undefined;
     } catch (error) {
       // A mistake in the rule's own SQL breaks no rule.
-      if (isFromServer(error)) throw error;
+      if (isServerError(error)) throw error;
       return stripVTControlCharacters(error instanceof Error ? error.message : String(error));
     }
   };

@@ -2,16 +2,16 @@ import { setImmediate } from "node:timers/promises";
 import type pg from "pg";
 import { isListen } from "../file/statements.ts";
 import { RaceProblem } from "../problem.ts";
-import type { Call, Connection, Controls } from "../run/side.ts";
-import type { Activity } from "./activity.ts";
-import type { Driver } from "./application-driver.ts";
-import type { ListenedConnection } from "./client.ts";
+import type { CallConnection, RaceCall, SchedulerControls } from "../run/participant.ts";
+import type { ActivityTracker } from "./activity.ts";
+import type { PgDriver } from "./application-driver.ts";
+import type { WatchedConnection } from "./client.ts";
 import { currentCall } from "./current-call.ts";
-import { racePool } from "./pool.ts";
-import type { Runner, Waiting } from "./waiting.ts";
+import { createRacePool } from "./pool.ts";
+import type { RunningCall, WaitDetector } from "./wait-detector.ts";
 
 /** The names of the calls that did something which a race explores only in part. */
-export type Sightings = {
+export type CallObservations = {
   readonly parallel: Set<string>;
   /** Waited for a timer, a file or the network, and took no explicit step. */
   readonly outside: Set<string>;
@@ -22,34 +22,34 @@ export type Sightings = {
 };
 
 export type CallOptions = {
-  readonly driver: Driver;
+  readonly driver: PgDriver;
   readonly max: number;
   /** Whether statements that a call sends together reach the scheduler in reverse order. */
   readonly isReversed: boolean;
-  readonly activity: Activity;
-  readonly waiting: Waiting;
-  readonly sightings: Sightings;
+  readonly activity: ActivityTracker;
+  readonly waitDetector: WaitDetector;
+  readonly observations: CallObservations;
 };
 
 /** Returns a call that runs one of the application's functions with a pool. */
-export function applicationCall(
+export function createApplicationCall(
   name: string,
   work: (pool: pg.Pool) => unknown,
   options: CallOptions,
-): Call {
-  const { driver, max, activity, sightings } = options;
+): RaceCall {
+  const { driver, max, activity, observations } = options;
   return {
     name,
     run: async (connect, controls) => {
       const call = startCall(name, connect, controls, options);
       const running = currentCall.run(call.runner, async () =>
-        work(racePool(driver, call.open, max)),
+        work(createRacePool(driver, call.open, max)),
       );
-      const [result] = await Promise.allSettled([Promise.race([running, call.refused])]);
+      const [result] = await Promise.allSettled([Promise.race([running, call.rejected])]);
       const { isOpen, hasStepped } = await call.finish();
-      if (activity.hasWaited(call.runner) && !hasStepped) sightings.outside.add(name);
+      if (activity.hasWaited(call.runner) && !hasStepped) observations.outside.add(name);
       if (result.status === "rejected") {
-        if (isOpen) sightings.leaking.add(name);
+        if (isOpen) observations.leaking.add(name);
         throw result.reason;
       }
       if (!isOpen) return result.value;
@@ -61,7 +61,7 @@ export function applicationCall(
 }
 
 /** The error for a call that depends on notifications. */
-export function listenProblem(name: string): RaceProblem {
+export function createListenError(name: string): RaceProblem {
   return new RaceProblem(
     `The race is not decided: "${name}" waits for notifications, and LISTEN is not explored. Race the code that handles a notification as a call of its own.`,
   );
@@ -69,29 +69,29 @@ export function listenProblem(name: string): RaceProblem {
 
 function startCall(
   name: string,
-  connect: () => Promise<Connection>,
-  controls: Controls,
+  connect: () => Promise<CallConnection>,
+  controls: SchedulerControls,
   options: CallOptions,
 ) {
   let hasStepped = false;
-  const runner: Runner = {
+  const runner: RunningCall = {
     name,
     requests: 0,
     isEnded: false,
-    setAtWork: controls.setAtWork,
+    setRunning: controls.setRunning,
     step: (label) => {
       hasStepped = true;
       return requests.send(Symbol(label), () => controls.step(label));
     },
   };
-  const requests = requestsOf(runner, options);
+  const requests = createRequestQueue(runner, options);
   /** The latest checkout of each session that is not closed. */
-  const sessions = new Map<number, Connection>();
-  let refuse: (problem: RaceProblem) => void = () => undefined;
-  const refused = new Promise<never>((_, reject) => {
-    refuse = reject;
+  const sessions = new Map<number, CallConnection>();
+  let rejectCall: (problem: RaceProblem) => void = () => undefined;
+  const rejected = new Promise<never>((_, reject) => {
+    rejectCall = reject;
   });
-  const open = async (): Promise<ListenedConnection> => {
+  const open = async (): Promise<WatchedConnection> => {
     const connection = await requests.run(connect);
     const { number } = connection;
     sessions.set(number, connection);
@@ -103,12 +103,12 @@ function startCall(
       },
       query: async (query) => {
         const result = await requests.send(number, () => connection.query(query));
-        // Let the call add its listener after the answer, too.
+        // Also let the call add its listener after the response.
         if (isListen(query.text))
-          requests.soon(() => {
+          requests.runSoon(() => {
             if (!client?.listenerCount("notification")) return;
-            options.sightings.listening.add(name);
-            refuse(listenProblem(name));
+            options.observations.listening.add(name);
+            rejectCall(createListenError(name));
           });
         return result;
       },
@@ -122,33 +122,36 @@ function startCall(
   const finish = async () => {
     await requests.drain();
     runner.isEnded = true;
-    options.waiting.moved(runner);
+    options.waitDetector.onProgress(runner);
     return { hasStepped, isOpen: [...sessions.values()].some((each) => each.isInTransaction()) };
   };
-  options.waiting.add(runner);
-  options.waiting.moved(runner);
-  return { runner, open, refused, finish };
+  options.waitDetector.add(runner);
+  options.waitDetector.onProgress(runner);
+  return { runner, open, rejected, finish };
 }
 
-/** Does what the server does when a connection closes. This can unblock other calls, so it takes a turn. */
-async function close(connection: Connection): Promise<void> {
+/** Does what the server does when a connection closes. This can unblock other calls, so it takes a step. */
+async function close(connection: CallConnection): Promise<void> {
   const rollback = connection.isInTransaction() ? "rollback; " : "";
   const text = `${rollback}select pg_advisory_unlock_all() /* the connection closes */`;
   await connection.query({ text }).finally(() => connection.release(true));
 }
 
 /** Passes a call's requests to the scheduler, and keeps count of them. */
-function requestsOf(runner: Runner, { waiting, sightings, isReversed }: CallOptions) {
+function createRequestQueue(
+  runner: RunningCall,
+  { waitDetector, observations, isReversed }: CallOptions,
+) {
   const unanswered = new Set<Promise<unknown>>();
   /** The sessions and steps with an unanswered statement, once for each. */
   const busy: (number | symbol)[] = [];
   const deferred: (() => Promise<void>)[] = [];
   const batch = new Map<number | symbol, (() => void)[]>();
-  const count = (change: number) => {
+  const adjustCount = (change: number) => {
     runner.requests += change;
-    if (!runner.isEnded) waiting.moved(runner);
+    if (!runner.isEnded) waitDetector.onProgress(runner);
   };
-  const keep = (promise: Promise<unknown>) => {
+  const track = (promise: Promise<unknown>) => {
     const forget = () => unanswered.delete(promise);
     unanswered.add(promise);
     promise.then(forget, forget);
@@ -156,37 +159,38 @@ function requestsOf(runner: Runner, { waiting, sightings, isReversed }: CallOpti
   /** Runs a request outside the call's context, so that the scheduler's own I/O is not attributed to it. */
   const run = <Result>(request: () => Promise<Result>): Promise<Result> =>
     currentCall.run(undefined, () => {
-      count(1);
+      adjustCount(1);
       const closing = deferred.splice(0).map((each) => each());
       const result = closing.length === 0 ? request() : Promise.all(closing).then(request);
-      const counted = result.finally(() => count(-1));
-      keep(counted);
+      const counted = result.finally(() => adjustCount(-1));
+      track(counted);
       return counted;
     });
   const flush = () => {
     const groups = [...batch.values()].reverse();
     batch.clear();
-    for (const go of groups.flat()) go();
+    for (const release of groups.flat()) release();
   };
-  const inReverse = (lane: number | symbol) =>
-    new Promise<void>((go) => {
+  const waitForReversedBatch = (lane: number | symbol) =>
+    new Promise<void>((release) => {
       if (batch.size === 0) void setImmediate().then(flush);
-      batch.set(lane, [...(batch.get(lane) ?? []), go]);
+      batch.set(lane, [...(batch.get(lane) ?? []), release]);
     });
   return {
     run,
     /** Sends a statement. Those of one lane keep their order. */
     send: <Result>(lane: number | symbol, request: () => Promise<Result>): Promise<Result> => {
-      if (busy.some((other) => other !== lane)) sightings.parallel.add(runner.name);
+      if (busy.some((other) => other !== lane)) observations.parallel.add(runner.name);
       busy.push(lane);
       return run(() => {
-        const result = isReversed ? inReverse(lane).then(request) : request();
+        const result = isReversed ? waitForReversedBatch(lane).then(request) : request();
         return result.finally(() => busy.splice(busy.indexOf(lane), 1));
       });
     },
     /** Runs a request before the next one, or at the end. In between, the call may be busy with other things. */
     defer: (request: () => Promise<void>) => void deferred.push(request),
-    soon: (check: () => void) => keep(currentCall.run(undefined, () => setImmediate().then(check))),
+    runSoon: (check: () => void) =>
+      track(currentCall.run(undefined, () => setImmediate().then(check))),
     /** Waits for the requests that the call did not await. */
     drain: async () => {
       while (unanswered.size > 0 || deferred.length > 0) {

@@ -2,26 +2,26 @@ import type pg from "pg";
 import { isStatement, readScript } from "../file/statements.ts";
 import { loadSetup } from "../load-setup.ts";
 import { RaceProblem } from "../problem.ts";
-import { clientConfig, type DatabaseAddress } from "../run/session.ts";
-import type { Driver } from "./application-driver.ts";
+import { type DatabaseAddress, getClientConfig } from "../run/session.ts";
+import type { PgDriver } from "./application-driver.ts";
 import type { RaceOfCalls } from "./types.ts";
 
 /** Creates the tables and rows of a race, from SQL or with the application's migrations. */
 export async function loadSchema(
-  place: DatabaseAddress,
+  address: DatabaseAddress,
   schema: RaceOfCalls["schema"],
-  driver: Driver,
+  driver: PgDriver,
 ): Promise<void> {
-  if (typeof schema === "function") return withPool(place, schema, driver);
+  if (typeof schema === "function") return withPool(address, schema, driver);
   const { items, problems } = readScript(schema);
   const [problem] = problems;
-  if (problem !== undefined) throw schemaProblem(schema, problem);
-  await loadSetup(place, items.filter(isStatement)).catch((error: unknown) => {
-    throw error instanceof RaceProblem ? schemaProblem(schema, error) : error;
+  if (problem !== undefined) throw createSchemaError(schema, problem);
+  await loadSetup(address, items.filter(isStatement)).catch((error: unknown) => {
+    throw error instanceof RaceProblem ? createSchemaError(schema, error) : error;
   });
 }
 
-function schemaProblem(
+function createSchemaError(
   schema: string,
   { line = 1, message }: Pick<RaceProblem, "line" | "message">,
 ): RaceProblem {
@@ -31,11 +31,11 @@ function schemaProblem(
 
 /** Runs the migrations on an ordinary pool, outside the race. */
 async function withPool(
-  place: DatabaseAddress,
+  address: DatabaseAddress,
   work: (pool: pg.Pool) => unknown,
-  driver: Driver,
+  driver: PgDriver,
 ): Promise<void> {
-  const options = clientConfig(place);
+  const options = getClientConfig(address);
   // A library that takes the pool for options must reach this server too, and not that of PGHOST.
   class Client extends driver.Client {
     constructor() {

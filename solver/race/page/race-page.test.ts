@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { raceText } from "../report/text.ts";
-import { passes } from "../result/errors.ts";
-import { racePage } from "./race-page.ts";
-import { reportOf } from "./report-data.ts";
+import { renderRaceText } from "../report/text.ts";
+import { isPassingRace } from "../result/errors.ts";
+import { renderRacePage } from "./race-page.ts";
+import { buildRaceReport } from "./report-data.ts";
 import { results } from "./results.testing.ts";
 
 test.for([
@@ -20,23 +20,23 @@ test.for([
   ["overlapUndecided", false, "Not decided"],
 ] as const)("the page of the %s result (strict: %s) is titled %s", ([name, isStrict, headline]) => {
   const race = results[name];
-  const page = racePage(race, isStrict);
+  const page = renderRacePage(race, isStrict);
   expect(page).toContain(`<title>${headline}: selling the last ticket</title>`);
-  expect(headline === "Passed").toBe(passes(race, isStrict));
-  const verdicts = reportOf(race, isStrict).passes.map(({ verdict }) => verdict);
+  expect(headline === "Passed").toBe(isPassingRace(race, isStrict));
+  const verdicts = buildRaceReport(race, isStrict).passes.map(({ verdict }) => verdict);
   expect(verdicts).not.toEqual([]);
   for (const verdict of verdicts) {
-    expect(raceText(race, 100, isStrict)).toContain(` ${verdict}\n`);
+    expect(renderRaceText(race, 100, isStrict)).toContain(` ${verdict}\n`);
     expect(page).toContain(`>${verdict}</span></dd>`);
   }
 });
 
 test("the bytes of a page do not depend on the order of a result's keys", () => {
   const { schema, ...rest } = results.broken;
-  expect(racePage({ ...rest, schema })).toBe(racePage(results.broken));
+  expect(renderRacePage({ ...rest, schema })).toBe(renderRacePage(results.broken));
 });
 
 test("a race without a title is named after its calls", () => {
-  const page = racePage({ ...results.broken, title: "" });
+  const page = renderRacePage({ ...results.broken, title: "" });
   expect(page).toContain("<title>Failed: the race between ana and ben</title>");
 });

@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { encodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import type { RaceReport } from "@receipts/formats/solver/race-report.ts";
-import { notesOf } from "../report/notes.ts";
-import { raceText } from "../report/text.ts";
+import { getRaceNotes } from "../report/notes.ts";
+import { renderRaceText } from "../report/text.ts";
 import player from "./player.generated.json" with { type: "json" };
-import { reportOf } from "./report-data.ts";
+import { buildRaceReport } from "./report-data.ts";
 
 /** Characters in a line of the text report. */
 const textWidth = 110;
@@ -12,18 +12,18 @@ const textWidth = 110;
 const headlines = { bad: "Failed", unknown: "Not decided", good: "Passed" } as const;
 
 /** Renders a result as one self-contained HTML page, with the player of the site. */
-export function racePage(result: Race, isStrict = false): string {
+export function renderRacePage(result: Race, isStrict = false): string {
   // The canonical form fixes the order of the keys.
   const race: Race = JSON.parse(encodeRace(result));
-  const report = reportOf(race, isStrict);
+  const report = buildRaceReport(race, isStrict);
   const [script, style] = [player.script.join("\n"), player.style.join("\n")];
-  const title = escaped(race.title || `the race between ${race.transactions.join(" and ")}`);
-  const kind = kindOf(report);
+  const title = escapeHtml(race.title || `the race between ${race.transactions.join(" and ")}`);
+  const kind = getVerdictKind(report);
   return `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src ${hashOf(script)}; style-src ${hashOf(style)}; base-uri 'none'; form-action 'none'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src ${toCspHash(script)}; style-src ${toCspHash(style)}; base-uri 'none'; form-action 'none'">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="generator" content="yichus race">
 <title>${headlines[kind]}: ${title}</title>
@@ -31,55 +31,59 @@ export function racePage(result: Race, isStrict = false): string {
 </head>
 <body>
 <main class="page">
-<p class="crumbs">yichus race · ${escaped(race.source.path)}</p>
+<p class="crumbs">yichus race · ${escapeHtml(race.source.path)}</p>
 <h1><span class="mark ${kind}">${headlines[kind]}:</span> ${title}</h1>
-${summaryOf(report, notesOf(race))}
+${renderSummary(report, getRaceNotes(race))}
 <section id="player" class="race" hidden></section>
 <h2 id="text">Text report</h2>
 <noscript><p>Enable JavaScript to step through the interleavings.</p></noscript>
 <pre role="region" aria-labelledby="text" tabindex="0">
-${escaped(raceText(race, textWidth, isStrict))}</pre>
+${escapeHtml(renderRaceText(race, textWidth, isStrict))}</pre>
 </main>
-<script id="report" type="application/json">${embedded(report)}</script>
+<script id="report" type="application/json">${toEmbeddedJson(report)}</script>
 <script>${script}</script>
 </body>
 </html>
 `;
 }
 
-function kindOf({ passes }: RaceReport): keyof typeof headlines {
+function getVerdictKind({ passes }: RaceReport): keyof typeof headlines {
   if (passes.some(({ kind }) => kind === "bad")) return "bad";
   return passes.length > 0 && passes.every(({ kind }) => kind === "good") ? "good" : "unknown";
 }
 
-function summaryOf({ race, passes }: RaceReport, notes: readonly string[]): string {
+function renderSummary({ race, passes }: RaceReport, notes: readonly string[]): string {
   const verdicts = passes.map(({ label, kind, verdict }) =>
-    entry(label, [`<span class="mark ${kind}">${escaped(verdict)}</span>`]),
+    renderEntry(label, [`<span class="mark ${kind}">${escapeHtml(verdict)}</span>`]),
   );
   const rules = race.rules.map(({ name, sql }) => {
-    const code = sql === null ? "" : `<code>${escaped(sql)}</code>`;
-    return name === sql ? code : `${escaped(name)} ${code}`;
+    const code = sql === null ? "" : `<code>${escapeHtml(sql)}</code>`;
+    return name === sql ? code : `${escapeHtml(name)} ${code}`;
   });
-  const entries = [...verdicts, entry("Rules", rules), entry("Notes", notes.map(escaped))];
+  const entries = [
+    ...verdicts,
+    renderEntry("Rules", rules),
+    renderEntry("Notes", notes.map(escapeHtml)),
+  ];
   return `<dl class="summary">\n${entries.join("")}</dl>`;
 }
 
 /** Renders a term with its descriptions, which are HTML. */
-function entry(term: string, descriptions: readonly string[]): string {
+function renderEntry(term: string, descriptions: readonly string[]): string {
   if (descriptions.length === 0) return "";
-  return `<div><dt>${escaped(term)}</dt>${descriptions.map((it) => `<dd>${it}</dd>`).join("")}</div>\n`;
+  return `<div><dt>${escapeHtml(term)}</dt>${descriptions.map((it) => `<dd>${it}</dd>`).join("")}</div>\n`;
 }
 
-function hashOf(text: string): string {
+function toCspHash(text: string): string {
   return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 }
 
 /** Escapes the content of an element. Users' text never goes into an attribute. */
-function escaped(text: string): string {
+function escapeHtml(text: string): string {
   return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 }
 
 /** Returns JSON that cannot end its script element or start a comment in it. */
-function embedded(report: RaceReport): string {
+function toEmbeddedJson(report: RaceReport): string {
   return JSON.stringify(report).replaceAll("<", "\\u003c");
 }

@@ -1,22 +1,22 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import type { RaceReport, ReportedPass } from "@receipts/formats/solver/race-report.ts";
-import { isBroken, passesOf } from "@receipts/formats/solver/race-walk.ts";
-import { isBrokenUncounted, overlapLabel, undecidedText } from "../report/search-text.ts";
-import { holdsText, serialLabel } from "../report/text.ts";
+import { getPasses, isBroken } from "@receipts/formats/solver/race-walk.ts";
+import { formatUndecided, isBrokenUncounted, overlapLabel } from "../report/search-text.ts";
+import { formatPassVerdict, serialLabel } from "../report/text.ts";
 import { hasError } from "../result/errors.ts";
 import { serialRule } from "../serial.ts";
 
 const strictRule = "no database error occurs (--strict)";
 
 /** Returns the verdict of each pass, and the result in the form that the player steps through. */
-export function reportOf(race: Race, isStrict: boolean): RaceReport {
-  const levels = race.levels.flatMap(passesOf);
+export function buildRaceReport(race: Race, isStrict: boolean): RaceReport {
+  const levels = race.levels.flatMap(getPasses);
   const isStrictError = (end: RaceEnd) => isStrict && hasError(end);
   const passes = levels.map((pass): ReportedPass => {
     const failure = pass.outcomes.find(isBroken) ?? pass.outcomes.find(isStrictError);
     return {
       label: race.levels.includes(pass) ? pass.level : `${pass.level}, ${overlapLabel}`,
-      ...verdictOf(race, pass, isStrict),
+      ...getVerdict(race, pass, isStrict),
       failure: failure?.clearest,
     };
   });
@@ -42,11 +42,11 @@ export function reportOf(race: Race, isStrict: boolean): RaceReport {
       nodes,
     },
     passes,
-    opening: candidates.find((at) => at >= 0) ?? 0,
+    opening: candidates.find((index) => index >= 0) ?? 0,
   };
 }
 
-function verdictOf(
+function getVerdict(
   race: Race,
   pass: RaceLevel,
   isStrict: boolean,
@@ -54,13 +54,13 @@ function verdictOf(
   const { orders, broken, outcomes } = pass;
   if (orders === null) {
     return isBrokenUncounted(pass)
-      ? { kind: "bad", verdict: `BROKEN, not counted: ${undecidedText(pass)}` }
-      : { kind: "unknown", verdict: `NOT DECIDED: ${undecidedText(pass)}` };
+      ? { kind: "bad", verdict: `BROKEN, not counted: ${formatUndecided(pass)}` }
+      : { kind: "unknown", verdict: `NOT DECIDED: ${formatUndecided(pass)}` };
   }
   if (broken !== "0") {
     return { kind: "bad", verdict: `BROKEN in ${broken} of ${orders} interleavings` };
   }
   return isStrict && outcomes.some(hasError)
-    ? { kind: "bad", verdict: `FAILED (--strict): ${holdsText(race, pass)}` }
-    : { kind: "good", verdict: holdsText(race, pass) };
+    ? { kind: "bad", verdict: `FAILED (--strict): ${formatPassVerdict(race, pass)}` }
+    : { kind: "good", verdict: formatPassVerdict(race, pass) };
 }

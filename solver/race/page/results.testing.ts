@@ -1,12 +1,12 @@
 import type { Race, RaceEnd, RaceValue } from "@receipts/formats/solver/race.ts";
-import { raceDocument } from "../result/document.ts";
-import type { Committed, LevelFound, RaceNode } from "../result/tree.ts";
+import { buildRaceDocument } from "../result/document.ts";
+import type { CommittedState, LevelResult, RaceNode } from "../result/tree.ts";
 
 /** Calls that each read a wide table `steps - 1` times and then update it, as an ORM does. */
-export type Shape = {
+export type RaceShape = {
   readonly names: readonly string[];
   readonly steps: number;
-  /** The end of the orders in which two calls overlap. Serial orders end well. */
+  /** The outcome of the interleavings in which two calls overlap. Serial orders pass. */
   readonly overlapped?: RaceEnd;
   /** A text that is put into every statement and value. */
   readonly text?: string;
@@ -16,13 +16,13 @@ export const ruleName = "one ticket is sold once";
 
 const columns = [
   "id",
-  ...Array.from({ length: 40 }, (_, at) => `customer_facing_attribute_${at}`),
+  ...Array.from({ length: 40 }, (_, index) => `customer_facing_attribute_${index}`),
   "updated_at",
   "sold",
 ];
 
-/** Returns a result with these levels. Only the trees are made up: the solver counts them. */
-function resultOf({ names, text }: Shape, levels: readonly LevelFound[]): Race {
+/** Returns a result with these levels. Only the trees are synthetic; the solver computes the counts. */
+function buildRace({ names, text }: RaceShape, levels: readonly LevelResult[]): Race {
   const head = {
     source: { path: text ?? "shop.json", sha256: "0".repeat(64) },
     title: text ?? "selling the last ticket",
@@ -30,95 +30,112 @@ function resultOf({ names, text }: Shape, levels: readonly LevelFound[]): Race {
     rules: [{ name: text ?? ruleName, sql: text ?? "select sold <= 1 from shop_ticket" }],
     tables: [{ name: "shop_ticket", columns }],
   };
-  return raceDocument(head, stateOf(0, text), levels);
+  return buildRaceDocument(head, buildState(0, text), levels);
 }
 
-/** Returns the graph of all orders. With `only`, it has just the orders that begin with these calls. */
-function ordersOf(shape: Shape, only: readonly number[] = []): RaceNode {
+/** Returns the graph of all interleavings. With `prefix`, it has just the interleavings that begin with these calls. */
+function buildTree(shape: RaceShape, prefix: readonly number[] = []): RaceNode {
   const { names, steps, overlapped, text } = shape;
-  const kept: RaceEnd = { broken: [], ends: names.map(() => "ok") };
-  const known = new Map<string, RaceNode>();
-  const from = (taken: readonly number[], hasOverlap: boolean): RaceNode => {
-    const key = `${taken} ${hasOverlap}`;
-    const node = known.get(key) ?? nodeAt(taken, hasOverlap);
-    known.set(key, node);
+  const passingEnd: RaceEnd = { broken: [], ends: names.map(() => "ok") };
+  const cache = new Map<string, RaceNode>();
+  const getNode = (stepCounts: readonly number[], hasOverlap: boolean): RaceNode => {
+    const key = `${stepCounts} ${hasOverlap}`;
+    const node = cache.get(key) ?? buildNode(stepCounts, hasOverlap);
+    cache.set(key, node);
     return node;
   };
-  const nodeAt = (taken: readonly number[], hasOverlap: boolean): RaceNode => {
-    const forced = only[taken.reduce((sum, count) => sum + count)];
-    const turns = taken.flatMap((count, who) => {
-      if (count === steps || (forced ?? who) !== who) return [];
-      const after = taken.with(who, count + 1);
-      const committed = stateOf(after.filter((it) => it === steps).length, text);
-      const isInside = taken.some((it, other) => other !== who && it > 0 && it < steps);
-      const turn = { who, committed, ...exchangeOf(who, count + 1 === steps, text) };
-      return [{ turn, next: from(after, hasOverlap || isInside) }];
+  const buildNode = (stepCounts: readonly number[], hasOverlap: boolean): RaceNode => {
+    const forced = prefix[stepCounts.reduce((sum, count) => sum + count)];
+    const edges = stepCounts.flatMap((count, participantIndex) => {
+      if (count === steps || (forced ?? participantIndex) !== participantIndex) return [];
+      const after = stepCounts.with(participantIndex, count + 1);
+      const committed = buildState(after.filter((it) => it === steps).length, text);
+      const isInside = stepCounts.some(
+        (it, other) => other !== participantIndex && it > 0 && it < steps,
+      );
+      const step = {
+        participantIndex,
+        committed,
+        ...buildExchange(participantIndex, count + 1 === steps, text),
+      };
+      return [{ step, next: getNode(after, hasOverlap || isInside) }];
     });
-    const end = hasOverlap ? (overlapped ?? kept) : kept;
-    return { turns, end: turns.length === 0 ? end : undefined };
+    const end = hasOverlap ? (overlapped ?? passingEnd) : passingEnd;
+    return { steps: edges, end: edges.length === 0 ? end : undefined };
   };
-  return from(
+  return getNode(
     names.map(() => 0),
     false,
   );
 }
 
-function exchangeOf(who: number, isLast: boolean, text = "") {
+function buildExchange(participantIndex: number, isLast: boolean, text = "") {
   const list = columns.map((column) => `"shop_ticket"."${column}"`).join(", ");
   const sql = isLast
     ? `UPDATE "shop_ticket" SET "sold" = "sold" + 1, "updated_at" = $2 WHERE "id" = $1`
     : `SELECT ${list} FROM "shop_ticket" WHERE "id" = $1 AND "updated_at" < $2`;
   const answer = isLast
     ? { done: "UPDATE 1" }
-    : { done: "SELECT 1", columns, rows: [rowOf(0, text)] };
+    : { done: "SELECT 1", columns, rows: [buildRow(0, text)] };
   const parameters: RaceValue[] = [`1${text}`, { varies: true }];
-  return { statement: { text: `${sql}${text}`, parameters }, answers: [[who, answer] as const] };
+  return {
+    statement: { text: `${sql}${text}`, parameters },
+    answers: [[participantIndex, answer] as const],
+  };
 }
 
-function stateOf(sold: number, text = ""): Committed {
-  return [[rowOf(sold, text)]];
+function buildState(sold: number, text = ""): CommittedState {
+  return [[buildRow(sold, text)]];
 }
 
-function rowOf(sold: number, text: string): RaceValue[] {
-  const attributes = columns.slice(1, -2).map((_, at) => (at % 5 === 4 ? null : `value ${at}`));
+function buildRow(sold: number, text: string): RaceValue[] {
+  const attributes = columns
+    .slice(1, -2)
+    .map((_, index) => (index % 5 === 4 ? null : `value ${index}`));
   return [`1${text}`, ...attributes, { varies: true }, String(sold)];
 }
 
-/** Returns a result with all orders at read committed. */
-export function decided(shape: Shape): Race {
-  return resultOf(shape, [
-    { level: "read committed", root: ordersOf(shape), undecided: undefined },
+/** Returns a result with all interleavings at read committed. */
+export function buildDecidedRace(shape: RaceShape): Race {
+  return buildRace(shape, [
+    { level: "read committed", root: buildTree(shape), undecided: undefined },
   ]);
 }
 
-const safe: Shape = { names: ["ana", "ben"], steps: 2 };
-const racy: Shape = { ...safe, overlapped: { broken: [0], ends: ["ok", "HTTP 500"] } };
-const all = (shape: Shape) => ({ root: ordersOf(shape), undecided: undefined });
-const partial = (shape: Shape, undecided: string, root: RaceNode) =>
-  resultOf(shape, [
+const safe: RaceShape = { names: ["ana", "ben"], steps: 2 };
+const racy: RaceShape = { ...safe, overlapped: { broken: [0], ends: ["ok", "HTTP 500"] } };
+const completePass = (shape: RaceShape) => ({ root: buildTree(shape), undecided: undefined });
+const buildUndecidedRace = (shape: RaceShape, undecided: string, root: RaceNode) =>
+  buildRace(shape, [
     { level: "read committed", root, undecided, notes: ["A poller was not raced."] },
   ]);
 
 /** A result of each kind. */
 export const results = {
-  passing: decided(safe),
-  broken: decided(racy),
-  overlap: resultOf(safe, [{ level: "read committed", ...all(safe), overlap: all(racy) }]),
-  later: resultOf(safe, [
-    { level: "read committed", ...all(safe) },
-    { level: "repeatable read", ...all(racy) },
+  passing: buildDecidedRace(safe),
+  broken: buildDecidedRace(racy),
+  overlap: buildRace(safe, [
+    { level: "read committed", ...completePass(safe), overlap: completePass(racy) },
   ]),
-  blocked: decided({ ...safe, overlapped: { broken: [], ends: ["ok", "waits"] } }),
-  deadlock: decided({ ...safe, overlapped: { broken: [], ends: ["ok", "40P01"] } }),
-  first: partial(racy, "stopped at the first violation", ordersOf(racy, [0])),
-  undecided: partial(safe, "more than 1 run", ordersOf(safe, [0, 0, 1, 1])),
-  unsteady: partial(racy, "ana is not deterministic: its SQL differs", ordersOf(racy, [0, 1])),
-  empty: partial(safe, "the application polls", { turns: [], end: undefined }),
-  overlapUndecided: resultOf(safe, [
+  later: buildRace(safe, [
+    { level: "read committed", ...completePass(safe) },
+    { level: "repeatable read", ...completePass(racy) },
+  ]),
+  blocked: buildDecidedRace({ ...safe, overlapped: { broken: [], ends: ["ok", "waits"] } }),
+  deadlock: buildDecidedRace({ ...safe, overlapped: { broken: [], ends: ["ok", "40P01"] } }),
+  first: buildUndecidedRace(racy, "stopped at the first violation", buildTree(racy, [0])),
+  undecided: buildUndecidedRace(safe, "more than 1 run", buildTree(safe, [0, 0, 1, 1])),
+  unsteady: buildUndecidedRace(
+    racy,
+    "ana is not deterministic: its SQL differs",
+    buildTree(racy, [0, 1]),
+  ),
+  empty: buildUndecidedRace(safe, "the application polls", { steps: [], end: undefined }),
+  overlapUndecided: buildRace(safe, [
     {
       level: "read committed",
-      ...all(safe),
-      overlap: { root: ordersOf(safe, [0, 0]), undecided: "more than 9 runs" },
+      ...completePass(safe),
+      overlap: { root: buildTree(safe, [0, 0]), undecided: "more than 9 runs" },
     },
   ]),
 };

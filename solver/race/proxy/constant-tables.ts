@@ -1,27 +1,31 @@
-import { shapeOf } from "../explore/varying.ts";
-import type { RanOrder } from "../run/run-order.ts";
-import type { World } from "../run/world.ts";
-import { type Classify, classifierOf } from "./visibility.ts";
+import { toStatementShape } from "../explore/varying.ts";
+import type { RaceDatabaseState } from "../run/database-state.ts";
+import type { ExecutedInterleaving } from "../run/run-interleaving.ts";
+import { createClassifier, type VisibilityClassifier } from "./visibility.ts";
 
 /**
- * The tables that no order has written so far. Reading them gives the same rows in every order, so such a query
- * needs no turn. That is sound as long as no order writes them: the first such write would have happened in an
- * order that was explored. It lets a race go on although the application reads its settings from a timed cache.
+ * The tables that no interleaving has written so far. Reading them gives the same rows in every interleaving, so such
+ * a query needs no step. That is sound as long as no interleaving writes them: the first such write would have
+ * happened in an interleaving that was explored. It lets a race go on although the application reads its settings from
+ * a timed cache.
  */
 export type ConstantTables = {
   /** Returns a classifier that hides the queries of the tables that are constant now. */
-  readonly classifier: () => Classify;
+  readonly classifier: () => VisibilityClassifier;
   /** Returns whether a table that was constant for the last classifier has since been written or locked. */
   readonly isOutdated: () => boolean;
-  readonly record: (ran: RanOrder) => void;
-  /** Returns whether the runs differ in queries of constant tables, and the last one is otherwise like an earlier one. */
+  readonly record: (executed: ExecutedInterleaving) => void;
+  /**
+   * Returns whether the runs differ only in queries of constant tables, and the last run otherwise matches an earlier
+   * one.
+   */
   readonly explainsLastRun: () => boolean;
   /** Returns the shapes of a call's other statements. */
-  readonly otherShapes: (ran: RanOrder, who: number) => string;
+  readonly otherShapes: (executed: ExecutedInterleaving, participantIndex: number) => string;
 };
 
-export async function watchConstantTables(world: World): Promise<ConstantTables> {
-  const { schema, observer, everWritten } = world;
+export async function watchConstantTables(dbState: RaceDatabaseState): Promise<ConstantTables> {
+  const { schema, observer, everWritten } = dbState;
   // Through policies and inheritance, a query reads tables that it does not name.
   const { rows } = await observer.query<{ oid: number }>(
     "select oid from pg_class where relkind = 'r' and not relhassubclass and not relrowsecurity",
@@ -29,40 +33,49 @@ export async function watchConstantTables(world: World): Promise<ConstantTables>
   const ordinary = rows.map(({ oid }) => oid);
   const runs: (readonly (readonly string[])[])[] = [];
   let isLocked = false;
-  const constant = () => new Set(isLocked ? [] : ordinary.filter((oid) => !everWritten.has(oid)));
-  let assumed = constant().size;
-  const shapesOf = (texts: readonly string[], classify?: Classify) =>
+  const getConstantTables = () =>
+    new Set(isLocked ? [] : ordinary.filter((oid) => !everWritten.has(oid)));
+  let assumedCount = getConstantTables().size;
+  const joinShapes = (texts: readonly string[], classify?: VisibilityClassifier) =>
     texts
       .filter((text) => classify?.(text).join() !== "catalog")
-      .map(shapeOf)
+      .map(toStatementShape)
       .join("\0");
   return {
     classifier: () => {
-      assumed = constant().size;
-      return classifierOf(schema, constant());
+      assumedCount = getConstantTables().size;
+      return createClassifier(schema, getConstantTables());
     },
-    isOutdated: () => constant().size < assumed,
-    record: (ran) => {
-      isLocked ||= ran.turns.some(({ seen }) => seen?.hidesRows);
-      runs.push(ran.ended.map((_, who) => textsOf(ran, who)));
+    isOutdated: () => getConstantTables().size < assumedCount,
+    record: (executed) => {
+      isLocked ||= executed.steps.some(({ observation }) => observation?.hidesRows);
+      runs.push(
+        executed.ended.map((_, participantIndex) => getStatementTexts(executed, participantIndex)),
+      );
     },
     explainsLastRun: () => {
-      const classify = classifierOf(schema, constant());
-      const calls = (runs.at(-1) ?? []).map((_, who) => {
-        const all = runs.map((run) => run[who] ?? []);
-        const rest = all.map((texts) => shapesOf(texts, classify));
-        const alike = all.filter((_, at) => rest[at] === rest.at(-1));
+      const classify = createClassifier(schema, getConstantTables());
+      const calls = (runs.at(-1) ?? []).map((_, participantIndex) => {
+        const all = runs.map((run) => run[participantIndex] ?? []);
+        const otherShapes = all.map((texts) => joinShapes(texts, classify));
+        const matchingRuns = all.filter((_, index) => otherShapes[index] === otherShapes.at(-1));
         return {
-          isKnown: alike.length > 1,
-          differs: new Set(alike.map((it) => shapesOf(it))).size > 1,
+          isKnown: matchingRuns.length > 1,
+          differs: new Set(matchingRuns.map((it) => joinShapes(it))).size > 1,
         };
       });
       return calls.every(({ isKnown }) => isKnown) && calls.some(({ differs }) => differs);
     },
-    otherShapes: (ran, who) => shapesOf(textsOf(ran, who), classifierOf(schema, constant())),
+    otherShapes: (executed, participantIndex) =>
+      joinShapes(
+        getStatementTexts(executed, participantIndex),
+        createClassifier(schema, getConstantTables()),
+      ),
   };
 }
 
-function textsOf({ turns }: RanOrder, side: number): readonly string[] {
-  return turns.flatMap(({ who, statement }) => (who === side ? statement.text : []));
+function getStatementTexts({ steps }: ExecutedInterleaving, callIndex: number): readonly string[] {
+  return steps.flatMap(({ participantIndex, statement }) =>
+    participantIndex === callIndex ? statement.text : [],
+  );
 }

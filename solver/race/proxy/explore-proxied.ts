@@ -1,104 +1,142 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { shapeOf } from "../explore/varying.ts";
-import { Undecided } from "../problem.ts";
-import { type ExploredLevel, type Judge, type LevelOptions, raceLevel } from "../race-level.ts";
-import { endOrder, resetDatabase, throwTrouble } from "./between-orders.ts";
-import { admitPollers, watchIdle } from "./pollers.ts";
-import type { Pace } from "./proxied-call.ts";
-import { proxyNotes } from "./proxy-notes.ts";
-import { type Racing, StartOver } from "./racing.ts";
-import { Stray } from "./switchboard.ts";
+import { toStatementShape } from "../explore/varying.ts";
+import { UndecidedError } from "../problem.ts";
+import {
+  type ExploredLevel,
+  type LevelOptions,
+  type RuleChecker,
+  raceLevel,
+} from "../race-level.ts";
+import { endInterleaving, resetDatabase, throwPendingError } from "./between-interleavings.ts";
+import { allowPollers, watchIdle } from "./pollers.ts";
+import type { CallPacing } from "./proxied-call.ts";
+import { getProxyNotes } from "./proxy-notes.ts";
+import { UnattributedStatementError } from "./proxy-state.ts";
+import { type ProxyRaceState, StartOverError } from "./race-state.ts";
 import { warmUp } from "./warm-up.ts";
 
-export type Found = ExploredLevel & { readonly isBroken: boolean };
+export type ProxiedLevelResult = ExploredLevel & { readonly isBroken: boolean };
 
-const nothing: Found = {
-  graph: { turns: [], end: undefined },
+const emptyResult: ProxiedLevelResult = {
+  graph: { steps: [], end: undefined },
   undecided: undefined,
   runs: 0,
   isBroken: false,
 };
 
-/** Decides one isolation level through the proxy. Throws `StartOver` after it has adapted to the application. */
-export async function exploreProxied(racing: Racing, options: LevelOptions): Promise<Found> {
-  const { board, world, calls, pace, constants } = racing;
-  const judge: Judge = (ran) => {
-    constants.record(ran);
-    return options.judge(ran);
+/** Decides one isolation level through the proxy. Throws `StartOverError` after it has adapted to the application. */
+export async function exploreProxied(
+  raceState: ProxyRaceState,
+  options: LevelOptions,
+): Promise<ProxiedLevelResult> {
+  const { proxy, dbState, calls, pacing, constants } = raceState;
+  const checkRules: RuleChecker = (executed) => {
+    constants.record(executed);
+    return options.checkRules(executed);
   };
   const onSurprise = () => {
-    if (mayHideConstants(racing) && constants.explainsLastRun()) hideConstants(racing);
+    if (mayHideConstants(raceState) && constants.explainsLastRun()) hideConstants(raceState);
   };
-  board.level = options.level;
-  let found = nothing;
+  proxy.level = options.level;
+  let levelResult = emptyResult;
   try {
-    admitPollers(board, racing.idle, world.schema);
-    racing.warmUp ??= await warmUp(racing, options);
-    pace.waits = waitsOf(racing);
-    const sharesMemory = board.isShared;
-    found = await raceLevel(world, calls, { ...options, judge, sharesMemory, onSurprise });
-    throwTrouble(board);
-    if ([found, found.overlap].some((pass) => pass?.undecided?.includes(" is not deterministic: ")))
+    allowPollers(proxy, raceState.idle, dbState.schema);
+    raceState.warmUp ??= await warmUp(raceState, options);
+    pacing.waits = chooseSilenceWaits(raceState);
+    const sharesMemory = proxy.isShared;
+    levelResult = await raceLevel(dbState, calls, {
+      ...options,
+      checkRules,
+      sharesMemory,
+      onSurprise,
+    });
+    throwPendingError(proxy);
+    if (
+      [levelResult, levelResult.overlap].some((pass) =>
+        pass?.undecided?.includes(" is not deterministic: "),
+      )
+    )
       onSurprise();
-    if (found.undecided === undefined) await checkIdle(racing);
-    if (board.isShared && !sharesMemory) throw new StartOver();
+    if (levelResult.undecided === undefined) await checkIdle(raceState);
+    if (proxy.isShared && !sharesMemory) throw new StartOverError();
   } catch (error) {
-    if (!(error instanceof Undecided)) throw error;
-    if (error instanceof Stray) await adaptTo(racing, error);
-    found = { ...found, undecided: found.undecided ?? error.message };
+    if (!(error instanceof UndecidedError)) throw error;
+    if (error instanceof UnattributedStatementError) await adaptToUnattributed(raceState, error);
+    levelResult = { ...levelResult, undecided: levelResult.undecided ?? error.message };
   }
-  const undecided = found.undecided ?? found.overlap?.undecided;
-  return { ...found, notes: [...(found.notes ?? []), ...proxyNotes(racing, undecided)] };
+  const undecided = levelResult.undecided ?? levelResult.overlap?.undecided;
+  return {
+    ...levelResult,
+    notes: [...(levelResult.notes ?? []), ...getProxyNotes(raceState, undecided)],
+  };
 }
 
-/** Throws if a table that was taken to be constant is not: the stray statement that read it, or `StartOver`. */
-export function checkConstants({ board, constants, hidesConstants, excused }: Racing): void {
+/**
+ * Throws if a table that was assumed to be constant is not. The error is the unattributed statement that read it, or
+ * `StartOverError`.
+ */
+export function checkConstants({
+  proxy,
+  constants,
+  hidesConstants,
+  tolerated,
+}: ProxyRaceState): void {
   if (!hidesConstants || !constants.isOutdated()) return;
-  board.classify = constants.classifier();
-  const isExcused = excused === undefined || board.classify(excused.text).join() === "catalog";
-  throw isExcused ? new StartOver() : excused;
+  proxy.classify = constants.classifier();
+  const isExcused = tolerated === undefined || proxy.classify(tolerated.text).join() === "catalog";
+  throw isExcused ? new StartOverError() : tolerated;
 }
 
-function waitsOf({ stray, pace }: Racing): Pace["waits"] {
-  if (stray !== undefined || pace.parallel.size > 0) return "always";
-  return pace.late.size > 0 ? "after the end" : "never";
+function chooseSilenceWaits({ unattributed, pacing }: ProxyRaceState): CallPacing["waits"] {
+  if (unattributed !== undefined || pacing.parallel.size > 0) return "always";
+  return pacing.late.size > 0 ? "after the end" : "never";
 }
 
-function mayHideConstants({ options, hidesConstants }: Racing): boolean {
+function mayHideConstants({ options, hidesConstants }: ProxyRaceState): boolean {
   return options.areSeparate && !hidesConstants;
 }
 
-function hideConstants(racing: Racing): never {
-  racing.board.classify = racing.constants.classifier();
-  Object.assign(racing, { hidesConstants: true, stray: undefined, warmUp: undefined });
-  throw new StartOver();
+function hideConstants(raceState: ProxyRaceState): never {
+  raceState.proxy.classify = raceState.constants.classifier();
+  Object.assign(raceState, { hidesConstants: true, unattributed: undefined, warmUp: undefined });
+  throw new StartOverError();
 }
 
-/** Starts over if a stray statement only reads constant tables, or may come from a call that was not waited for. */
-async function adaptTo(racing: Racing, stray: Stray): Promise<void> {
-  const { board, options, constants, pace } = racing;
+/**
+ * Starts over if an unattributed statement only reads constant tables, or may come from a call that was not waited
+ * for.
+ */
+async function adaptToUnattributed(
+  raceState: ProxyRaceState,
+  unattributed: UnattributedStatementError,
+): Promise<void> {
+  const { proxy, options, constants, pacing } = raceState;
   const isHarmless =
-    mayHideConstants(racing) && constants.classifier()(stray.text).join() === "catalog";
-  if (!isHarmless && pace.waits === "always") return;
-  // Let the work that it belongs to come to an end.
-  await endOrder(board);
-  await watchIdle(board, options.watchMs);
-  board.trouble = undefined;
-  racing.excused = isHarmless ? stray : undefined;
-  if (isHarmless) hideConstants(racing);
-  racing.stray = stray;
-  throw new StartOver();
+    mayHideConstants(raceState) && constants.classifier()(unattributed.text).join() === "catalog";
+  if (!isHarmless && pacing.waits === "always") return;
+  // Let the work that sent the statement finish.
+  await endInterleaving(proxy);
+  await watchIdle(proxy, options.watchMs);
+  proxy.pendingError = undefined;
+  raceState.tolerated = isHarmless ? unattributed : undefined;
+  if (isHarmless) hideConstants(raceState);
+  raceState.unattributed = unattributed;
+  throw new StartOverError();
 }
 
-/** Throws if the last order changed the schema or a constant table, or if the application does not come to rest. */
-async function checkIdle(racing: Racing): Promise<void> {
-  const { board, world, options, pace, stray } = racing;
+/** Throws if the last interleaving changed the schema or a constant table, or if the application does not become idle. */
+async function checkIdle(raceState: ProxyRaceState): Promise<void> {
+  const { proxy, dbState, options, pacing, unattributed } = raceState;
   await sleep(2 * options.watchMs);
-  await endOrder(board);
-  throwTrouble(board);
-  await resetDatabase(board, world);
-  checkConstants(racing);
+  await endInterleaving(proxy);
+  throwPendingError(proxy);
+  await resetDatabase(proxy, dbState);
+  checkConstants(raceState);
   // Waiting for silence has not explained the statement, so it did not come from a call.
-  const overlaps = pace.parallel.size + pace.late.size > 0;
-  if (stray !== undefined && !(overlaps && pace.shapes.has(shapeOf(stray.text)))) throw stray;
+  const overlaps = pacing.parallel.size + pacing.late.size > 0;
+  if (
+    unattributed !== undefined &&
+    !(overlaps && pacing.shapes.has(toStatementShape(unattributed.text)))
+  )
+    throw unattributed;
 }

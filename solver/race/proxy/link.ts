@@ -1,18 +1,25 @@
 import type { Socket } from "node:net";
 import { serialize } from "pg-protocol";
 import { addLogListener, parseAwaitedLock } from "../server/server-log.ts";
-import { type Channel, channelOf, type Router } from "./channel.ts";
-import type { Guest } from "./listen.ts";
-import { bodyOf, errorFieldsOf, isError, makeSplitter, readyForQuery, typeOf } from "./messages.ts";
-import { disconnect, endPipeline, perform } from "./perform.ts";
-import { noteSettings } from "./session-state.ts";
-import { actionOf, takeUnit, type Unit } from "./units.ts";
+import { type ChannelRouter, createChannel, type ProxyChannel } from "./channel.ts";
+import type { AuthenticatedClient } from "./listen.ts";
+import {
+  createBodyReader,
+  createMessageSplitter,
+  getMessageType,
+  isError,
+  parseErrorFields,
+  readyForQuery,
+} from "./messages.ts";
+import { disconnect, endPipeline, performAction } from "./perform.ts";
+import { recordSettings } from "./session-state.ts";
+import { type MessageUnit, parseAction, takeUnit } from "./units.ts";
 import { openUpstream } from "./upstream.ts";
 
 /** A client's connection through the proxy. */
-export type Link = {
-  readonly channel: Channel;
-  /** Returns whether the client waits for the server, and not for a turn. */
+export type ProxyLink = {
+  readonly channel: ProxyChannel;
+  /** Returns whether the client is waiting for the server, and not for the scheduler. */
   readonly isServed: () => boolean;
   /** Returns whether no request is in progress. */
   readonly isIdle: () => boolean;
@@ -23,28 +30,28 @@ export type Link = {
 export type LinkOptions = {
   readonly folder: string;
   readonly owner: string | undefined;
-  readonly router: Router;
+  readonly router: ChannelRouter;
 };
 
 /** Connects a client to the server, and serves its requests until either end closes. */
 export function openLink(
-  { socket, startup, parameters }: Guest,
-  { folder, owner, router }: LinkOptions,
-): Link {
+  { socket, startup, parameters }: AuthenticatedClient,
+  { folder: directory, owner, router }: LinkOptions,
+): ProxyLink {
   const inbox: Buffer[] = [];
   let [isServing, isPaused] = [true, false];
   let stopReading: () => void = () => undefined;
-  const upstream = openUpstream(folder, {
-    onAside: (message) => void socket.write(message),
+  const upstream = openUpstream(directory, {
+    onUnsolicited: (message) => void socket.write(message),
     onClose: () => {
       stopReading();
       // The last error is still to be written.
       setImmediate(() => socket.end());
-      router.moved(channel);
+      router.onActivity(channel);
     },
   });
-  const channel = channelOf(owner, upstream, router);
-  const serve = serverOf(channel, socket);
+  const channel = createChannel(owner, upstream, router);
+  const serve = createUnitHandler(channel, socket);
   const pause = async () => {
     isPaused = true;
     await router.untilResumed();
@@ -60,10 +67,10 @@ export function openLink(
       await serve(unit);
     }
   };
-  const work = (task: () => Promise<void>) => {
+  const runTask = (task: () => Promise<void>) => {
     isServing = true;
     const fail = (error: unknown) => {
-      router.refuse(channel, `sent a message that the proxy cannot read: ${error}`);
+      router.reportUndecided(channel, `sent a message that the proxy cannot read: ${error}`);
       socket.destroy();
       return upstream.close();
     };
@@ -71,23 +78,23 @@ export function openLink(
       .catch(fail)
       .then(() => {
         isServing = false;
-        router.moved(channel);
+        router.onActivity(channel);
       });
   };
   const receive = (messages: readonly Buffer[]) => {
     for (const message of messages) inbox.push(message);
-    if (!isServing) work(pump);
+    if (!isServing) runTask(pump);
   };
-  const split = makeSplitter();
+  const split = createMessageSplitter();
   socket.on("data", (chunk: Buffer) => receive(split(chunk)));
   socket.once("close", () => receive([serialize.end()]));
-  work(async () => {
+  runTask(async () => {
     const greeting = await upstream.exchange([startup]);
-    const key = greeting.find((message) => typeOf(message) === "K");
-    const process = key === undefined ? 0 : bodyOf(key).int32();
-    Object.assign(channel.session, { process });
-    stopReading = addLogListener(process, (message) => reportWait(channel, message));
-    noteSettings(channel, [...parameters].flat().join(" "));
+    const key = greeting.find((message) => getMessageType(message) === "K");
+    const pid = key === undefined ? 0 : createBodyReader(key).int32();
+    Object.assign(channel.session, { process: pid });
+    stopReading = addLogListener(pid, (message) => reportWait(channel, message));
+    recordSettings(channel, [...parameters].flat().join(" "));
     socket.write(Buffer.concat(key === undefined ? greeting : [...greeting, readyForQuery("I")]));
     await pump();
   });
@@ -100,18 +107,21 @@ export function openLink(
 }
 
 /** Returns a function that answers one unit as the server would. */
-function serverOf(channel: Channel, socket: Socket): (unit: Unit) => Promise<void> {
-  const { upstream, names, router } = channel;
+function createUnitHandler(
+  channel: ProxyChannel,
+  socket: Socket,
+): (unit: MessageUnit) => Promise<void> {
+  const { upstream, prepared, router } = channel;
   let replies: (readonly Buffer[])[] = [];
   /** After an error, the server ignores the rest of a pipeline. */
   let isSkipping = false;
-  const run = async (unit: Unit) => {
-    const heard = await perform(channel, actionOf(unit, names), unit.end);
-    const error = heard.find(isError);
+  const run = async (unit: MessageUnit) => {
+    const serverMessages = await performAction(channel, parseAction(unit, prepared), unit.end);
+    const error = serverMessages.find(isError);
     if (error !== undefined && upstream.isClosed()) {
-      router.refuse(channel, `lost its connection: ${errorFieldsOf(error).get("M")}`);
+      router.reportUndecided(channel, `lost its connection: ${parseErrorFields(error).get("M")}`);
     }
-    replies.push(heard);
+    replies.push(serverMessages);
     isSkipping = error !== undefined && unit.end !== "query";
   };
   return async (unit) => {
@@ -130,15 +140,15 @@ function serverOf(channel: Channel, socket: Socket): (unit: Unit) => Promise<voi
   };
 }
 
-function reportWait(channel: Channel, message: string): void {
-  const { session, passing, isAside, router } = channel;
+function reportWait(channel: ProxyChannel, message: string): void {
+  const { session, unscheduledText, isAside, router } = channel;
   const lock = parseAwaitedLock(message);
   if (lock === undefined) return;
-  if (passing === undefined) session.onWait(lock);
+  if (unscheduledText === undefined) session.onWait(lock);
   else if (!isAside) {
-    router.refuse(
+    router.reportUndecided(
       channel,
-      `waits for a lock outside a step, while it prepares or inspects: ${passing}`,
+      `waits for a lock outside a step, while it prepares or inspects: ${unscheduledText}`,
     );
   }
 }

@@ -1,11 +1,17 @@
 import { randomBytes, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
-import { bodyOf, errorResponse, makeSplitter, passwordRequest, typeOf } from "./messages.ts";
-import { socketPath } from "./upstream.ts";
+import {
+  createBodyReader,
+  createMessageSplitter,
+  errorResponse,
+  getMessageType,
+  passwordRequest,
+} from "./messages.ts";
+import { getSocketPath } from "./upstream.ts";
 
 /** A client that has given the password. */
-export type Guest = {
+export type AuthenticatedClient = {
   readonly socket: Socket;
   /** Its StartupMessage, and the parameters in it. */
   readonly startup: Buffer;
@@ -13,7 +19,7 @@ export type Guest = {
 };
 
 /** A port of the proxy. */
-export type Port = {
+export type ProxyPort = {
   readonly number: number;
   readonly password: string;
   /** Stops listening, and drops the connections. */
@@ -21,28 +27,28 @@ export type Port = {
 };
 
 /** The request codes that take the place of a protocol version. */
-const codes = { cancel: 80_877_102, ssl: 80_877_103, gss: 80_877_104 };
+const requestCodes = { cancel: 80_877_102, ssl: 80_877_103, gss: 80_877_104 };
 
 /** The server's own limit on a message before authentication. */
 const startupBytesMax = 10_000;
 
 /** Listens on a free loopback port with a random password. It does not keep the process alive. */
 export async function listen(
-  onGuest: (guest: Guest) => void,
+  onClient: (client: AuthenticatedClient) => void,
   onCancel: (request: Buffer) => void,
-): Promise<Port> {
+): Promise<ProxyPort> {
   const password = randomBytes(16).toString("hex");
   const sockets = new Set<Socket>();
   const server = createServer({ noDelay: true }, (socket) => {
     sockets.add(socket.unref());
     socket.on("error", () => undefined).once("close", () => sockets.delete(socket));
     readStartup(socket, (startup) => {
-      if (startup.readInt32BE(4) === codes.cancel) {
+      if (startup.readInt32BE(4) === requestCodes.cancel) {
         onCancel(startup);
         socket.end();
       } else {
         authenticate(socket, password, () =>
-          onGuest({ socket, startup, parameters: parametersOf(startup) }),
+          onClient({ socket, startup, parameters: parseStartupParameters(startup) }),
         );
       }
     });
@@ -56,23 +62,23 @@ export async function listen(
 }
 
 /** Listens on a port that passes everything to the server unchanged. */
-export function listenDirectly(folder: string, onConnect: () => void): Promise<Port> {
+export function listenDirectly(directory: string, onConnect: () => void): Promise<ProxyPort> {
   const open = (first: Buffer) => {
-    const server = connect(socketPath(folder)).on("error", () => undefined);
+    const server = connect(getSocketPath(directory)).on("error", () => undefined);
     server.write(first);
     return server;
   };
-  const join = ({ socket, startup }: Guest) => {
+  const pipeToServer = ({ socket, startup }: AuthenticatedClient) => {
     onConnect();
     const server = open(startup);
     socket.once("close", () => server.destroy());
     server.once("close", () => socket.end());
     socket.pipe(server).pipe(socket);
   };
-  return listen(join, (request) => void open(request).end());
+  return listen(pipeToServer, (request) => void open(request).end());
 }
 
-export function urlOf({ number, password }: Port, database: string): string {
+export function toConnectionUrl({ number, password }: ProxyPort, database: string): string {
   return `postgresql://postgres:${password}@127.0.0.1:${number}/${database}`;
 }
 
@@ -85,7 +91,7 @@ function readStartup(socket: Socket, onStartup: (startup: Buffer) => void): void
     const [length, code] = [bytes.readInt32BE(0), bytes.readInt32BE(4)];
     if (length > startupBytesMax || length < bytes.length) return void socket.destroy();
     if (bytes.length < length) return;
-    if (code === codes.ssl || code === codes.gss) {
+    if (code === requestCodes.ssl || code === requestCodes.gss) {
       bytes = Buffer.alloc(0);
       socket.write("N");
       return;
@@ -97,16 +103,16 @@ function readStartup(socket: Socket, onStartup: (startup: Buffer) => void): void
 }
 
 function authenticate(socket: Socket, password: string, onSuccess: () => void): void {
-  const split = makeSplitter();
+  const split = createMessageSplitter();
   const expected = Buffer.from(`${password}\0`);
   const read = (chunk: Buffer) => {
     if (socket.bytesRead > 2 * startupBytesMax) return void socket.destroy();
     const [message] = split(chunk);
     if (message === undefined) return;
     socket.off("data", read);
-    const given = bodyOf(message).bytes(message.length);
-    const isRight = given.length === expected.length && timingSafeEqual(given, expected);
-    if (typeOf(message) === "p" && isRight) onSuccess();
+    const received = createBodyReader(message).bytes(message.length);
+    const isCorrect = received.length === expected.length && timingSafeEqual(received, expected);
+    if (getMessageType(message) === "p" && isCorrect) onSuccess();
     else socket.end(errorResponse("FATAL", "28P01", wrongPassword));
   };
   socket.on("data", read).write(passwordRequest);
@@ -115,9 +121,11 @@ function authenticate(socket: Socket, password: string, onSuccess: () => void): 
 const wrongPassword =
   "password authentication failed: yichus race needs the password in DATABASE_URL or PGPASSWORD";
 
-function parametersOf(startup: Buffer): ReadonlyMap<string, string> {
-  const words = startup.toString("utf8", 8).split("\0");
+function parseStartupParameters(startup: Buffer): ReadonlyMap<string, string> {
+  const fields = startup.toString("utf8", 8).split("\0");
   return new Map(
-    words.flatMap((word, at) => (at % 2 === 0 ? [[word, words[at + 1] ?? ""] as const] : [])),
+    fields.flatMap((field, index) =>
+      index % 2 === 0 ? [[field, fields[index + 1] ?? ""] as const] : [],
+    ),
   );
 }

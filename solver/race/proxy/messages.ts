@@ -7,32 +7,32 @@ import { BufferReader } from "pg-protocol/dist/buffer-reader.js";
 const headerSize = 5;
 
 /** Returns the letter that identifies a message. */
-export function typeOf(message: Buffer): string {
+export function getMessageType(message: Buffer): string {
   return String.fromCharCode(message[0] ?? 0);
 }
 
 /** Returns a reader at the start of a message's body. */
-export function bodyOf(message: Buffer): BufferReader {
+export function createBodyReader(message: Buffer): BufferReader {
   const reader = new BufferReader();
   reader.setBuffer(headerSize, message);
   return reader;
 }
 
 /** Reads a 16-bit count, and that many items. */
-export function listOf<Item>(body: BufferReader, read: () => Item): readonly Item[] {
+export function readList<Item>(body: BufferReader, read: () => Item): readonly Item[] {
   return Array.from({ length: body.int16() & 0xffff }, read);
 }
 
 /** Reads the values of a Bind or a DataRow. */
-export function valuesOf(body: BufferReader): readonly (Buffer | null)[] {
-  return listOf(body, () => {
+export function readValues(body: BufferReader): readonly (Buffer | null)[] {
+  return readList(body, () => {
     const length = body.int32();
     return length < 0 ? null : body.bytes(length);
   });
 }
 
 /** Returns a function that takes the chunks of a stream, and returns the messages that each one completes. */
-export function makeSplitter(): (chunk: Buffer) => readonly Buffer[] {
+export function createMessageSplitter(): (chunk: Buffer) => readonly Buffer[] {
   let chunks: Buffer[] = [];
   let missing = headerSize;
   return (chunk) => {
@@ -55,27 +55,27 @@ export function makeSplitter(): (chunk: Buffer) => readonly Buffer[] {
 }
 
 export function readyForQuery(status: string): Buffer {
-  return messageOf("Z", status);
+  return encodeMessage("Z", status);
 }
 
 export function errorResponse(severity: "ERROR" | "FATAL", code: string, text: string): Buffer {
-  return messageOf("E", `S${severity}\0V${severity}\0C${code}\0M${text}\0\0`);
+  return encodeMessage("E", `S${severity}\0V${severity}\0C${code}\0M${text}\0\0`);
 }
 
 /** AuthenticationCleartextPassword, which every driver supports. */
-export const passwordRequest = messageOf("R", "\0\0\0\x03");
+export const passwordRequest = encodeMessage("R", "\0\0\0\x03");
 
 /** Returns the fields of an ErrorResponse by their letters. */
-export function errorFieldsOf(message: Buffer): ReadonlyMap<string, string> {
+export function parseErrorFields(message: Buffer): ReadonlyMap<string, string> {
   const fields = message.toString("utf8", headerSize).split("\0");
   return new Map(fields.map((field) => [field.slice(0, 1), field.slice(1)]));
 }
 
 export function isError(message: Buffer): boolean {
-  return typeOf(message) === "E";
+  return getMessageType(message) === "E";
 }
 
-function messageOf(type: string, body: string): Buffer {
+function encodeMessage(type: string, body: string): Buffer {
   const message = Buffer.from(`${type}\0\0\0\0${body}`);
   message.writeInt32BE(message.length - 1, 1);
   return message;

@@ -1,50 +1,54 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { shapeOf } from "../explore/varying.ts";
-import { Undecided } from "../problem.ts";
-import { hazardsIn } from "../run/hazards.ts";
-import type { Schema } from "../run/schema.ts";
-import { bareText, kindOf } from "../run/sql-text.ts";
-import { outsideCalls } from "./between-orders.ts";
-import type { Switchboard } from "./switchboard.ts";
+import { toStatementShape } from "../explore/varying.ts";
+import { UndecidedError } from "../problem.ts";
+import { findHazards } from "../run/hazards.ts";
+import type { RaceSchema } from "../run/schema.ts";
+import { getStatementKind, normalizeSql } from "../run/sql-text.ts";
+import { runOutsideCalls } from "./between-interleavings.ts";
+import type { ProxyState } from "./proxy-state.ts";
 
 const sliceMs = 10;
 
 /** Watches the idle application for some time, and returns the texts of its visible statements. */
-export async function watchIdle(board: Switchboard, ms: number): Promise<readonly string[]> {
+export async function watchIdle(proxy: ProxyState, ms: number): Promise<readonly string[]> {
   const texts = new Set<string>();
   // On a busy machine, time counts only while this process runs and the application does not wait for the server.
   const watch = async () => {
-    for (let [idle, all] = [0, 0]; idle < ms && all < 4 * ms; all += sliceMs) {
+    for (let [idleMs, totalMs] = [0, 0]; idleMs < ms && totalMs < 4 * ms; totalMs += sliceMs) {
       await sleep(sliceMs);
-      if ([...board.links].every((link) => link.isIdle())) idle += sliceMs;
+      if ([...proxy.links].every((link) => link.isIdle())) idleMs += sliceMs;
     }
   };
-  await outsideCalls(board, watch, (text) => void texts.add(text));
+  await runOutsideCalls(proxy, watch, (text) => void texts.add(text));
   return [...texts];
 }
 
-/** Lets the queries of pollers pass without a turn. Throws `Undecided` if one of them may write or lock. */
-export function admitPollers(board: Switchboard, texts: readonly string[], schema: Schema): void {
-  const [writing] = texts
-    .filter((text) => !isReading(text, schema))
-    .map(shapeOf)
+/** Lets the queries of pollers pass without a step. Throws `UndecidedError` if one of them may write or lock. */
+export function allowPollers(
+  proxy: ProxyState,
+  texts: readonly string[],
+  schema: RaceSchema,
+): void {
+  const [firstWrite] = texts
+    .filter((text) => !isReadOnlyQuery(text, schema))
+    .map(toStatementShape)
     .sort();
-  if (writing !== undefined) {
-    throw new Undecided(
-      `the application writes or locks while no call is running; turn its job runners and pollers off: ${writing}`,
+  if (firstWrite !== undefined) {
+    throw new UndecidedError(
+      `the application writes or locks while no call is running; turn its job runners and pollers off: ${firstWrite}`,
     );
   }
-  for (const text of texts) board.polled.add(shapeOf(text));
+  for (const text of texts) proxy.polled.add(toStatementShape(text));
 }
 
 /** Returns whether a text is one query that cannot write or lock. */
-export function isReading(text: string, { code }: Schema): boolean {
-  const bare = bareText(text);
+export function isReadOnlyQuery(text: string, { code }: RaceSchema): boolean {
+  const bare = normalizeSql(text);
   const calls = [...text.toLowerCase().matchAll(/([\w$]+)"?\s*\(/g)];
   return (
-    kindOf(text) === "query" &&
+    getStatementKind(text) === "query" &&
     !/\b(?:insert|update|delete|merge|into)\b/.test(bare) &&
-    !hazardsIn(bare, code.functions).has("row locks") &&
+    !findHazards(bare, code.functions).has("row locks") &&
     !calls.some(([, name = ""]) => code.functions.has(name))
   );
 }

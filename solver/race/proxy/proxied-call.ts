@@ -1,27 +1,27 @@
 import { performance } from "node:perf_hooks";
 import { setImmediate } from "node:timers/promises";
-import { shapeOf } from "../explore/varying.ts";
+import { toStatementShape } from "../explore/varying.ts";
 import { computingMsMax, idleMsMax } from "../limits.ts";
 import { RaceProblem } from "../problem.ts";
-import type { Delivery } from "../run/session.ts";
-import type { Call } from "../run/side.ts";
-import { kindOf } from "../run/sql-text.ts";
-import { stepText } from "../step-text.ts";
-import { WireError } from "./answers.ts";
-import { resumeLinks } from "./between-orders.ts";
-import { untilSilent } from "./silence.ts";
+import type { RaceCall } from "../run/participant.ts";
+import type { DriverResult } from "../run/session.ts";
+import { getStatementKind } from "../run/sql-text.ts";
+import { toStepStatement } from "../step-text.ts";
+import { resumeLinks } from "./between-interleavings.ts";
 import {
-  type Caller,
-  deliver,
-  fail,
+  type ActiveCall,
+  createActiveCall,
+  deliverRequest,
+  failProxy,
   isDraining,
-  makeCaller,
-  Stray,
-  type Switchboard,
-} from "./switchboard.ts";
+  type ProxyState,
+  UnattributedStatementError,
+} from "./proxy-state.ts";
+import { WireError } from "./replies.ts";
+import { waitUntilSilent } from "./silence.ts";
 
 /** Code whose statements arrive at the proxy: a request, a command or a function. */
-export type Work = {
+export type ProxiedWork = {
   readonly name: string;
   readonly start: (context: WorkContext) => Promise<unknown>;
   /** Returns whether one of its threads can run. */
@@ -31,17 +31,17 @@ export type Work = {
 };
 
 export type WorkContext = {
-  /** Resolves in a turn of its own. */
+  /** Resolves when the scheduler runs this explicit step. */
   readonly step: (name: string) => Promise<void>;
   /** Returns the database error of its last statement, not counting the end of the transaction. */
   readonly lastError: () => WireError | undefined;
 };
 
-/** How the calls of a race are watched, and what that has shown. */
-export type Pace = {
+/** How the calls of a race are paced, and what has been observed about them. */
+export type CallPacing = {
   /** When to wait for silence, in case a call sends a statement beside another or after its end. */
   waits: "never" | "after the end" | "always";
-  /** The names of the calls that did so. */
+  /** The names of the calls that sent parallel statements, and of those that sent statements after they ended. */
   readonly parallel: Set<string>;
   readonly late: Set<string>;
   /** The shapes of the statements that were scheduled after a wait for silence. */
@@ -50,13 +50,13 @@ export type Pace = {
   started: Promise<void>;
 };
 
-/** The progress of a call in one order. */
-type Progress = {
-  readonly board: Switchboard;
-  readonly pace: Pace;
-  readonly work: Work;
-  readonly caller: Caller;
-  /** The number of statements that the scheduler has and has not answered. */
+/** The progress of a call in one interleaving. */
+type CallProgress = {
+  readonly proxy: ProxyState;
+  readonly pacing: CallPacing;
+  readonly work: ProxiedWork;
+  readonly caller: ActiveCall;
+  /** The number of submitted statements that the scheduler has not answered. */
   unanswered: number;
   result: PromiseSettledResult<unknown> | undefined;
   lastError: WireError | undefined;
@@ -65,51 +65,55 @@ type Progress = {
 /** How often a waiting call checks its limits, and the longest wait for silence. */
 const tickMs = 1000;
 
-export function makePace(): Pace {
-  const sightings = {
+export function createCallPacing(): CallPacing {
+  const observations = {
     parallel: new Set<string>(),
     late: new Set<string>(),
     shapes: new Set<string>(),
   };
-  return { waits: "always", started: Promise.resolve(), ...sightings };
+  return { waits: "always", started: Promise.resolve(), ...observations };
 }
 
 /**
- * Returns a call for the scheduler. Only one call is at work at a time, from its start or an answer until its next
+ * Creates a call for the scheduler. Only one call runs at a time, from its start or a response until its next
  * statement or its end, so that a statement on a shared connection has only one possible sender.
  */
-export function proxiedCall(board: Switchboard, pace: Pace, work: Work): Call {
+export function createProxiedCall(
+  proxy: ProxyState,
+  pacing: CallPacing,
+  work: ProxiedWork,
+): RaceCall {
   return {
     name: work.name,
     run: async (_, controls) => {
-      const caller = makeCaller(work.name, controls);
-      const progress: Progress = {
-        board,
-        pace,
+      const caller = createActiveCall(work.name, controls);
+      const progress: CallProgress = {
+        proxy,
+        pacing,
         work,
         caller,
         unanswered: 0,
         result: undefined,
         lastError: undefined,
       };
-      board.callers = [...board.callers, caller];
-      const previous = Promise.all([pace.started, resumeLinks(board)]);
-      let onRest: () => void = () => undefined;
-      pace.started = new Promise((resolve) => {
-        onRest = resolve;
+      proxy.callers = [...proxy.callers, caller];
+      const previous = Promise.all([pacing.started, resumeLinks(proxy)]);
+      let onIdle: () => void = () => undefined;
+      pacing.started = new Promise((resolve) => {
+        onIdle = resolve;
       });
       // The calls before it may take longer than the scheduler waits for a silent call.
-      const timer = setInterval(() => caller.isAtWork || controls.setBusy(true), tickMs);
+      const timer = setInterval(() => caller.isRunning || controls.setBusy(true), tickMs);
       await previous;
       clearInterval(timer);
       try {
-        if (!controls.isOver()) await follow(progress, onRest);
+        if (!controls.isOver()) await driveCall(progress, onIdle);
       } catch (error) {
         controls.fail(error);
         return undefined;
       } finally {
-        caller.isAtWork = false;
-        onRest();
+        caller.isRunning = false;
+        onIdle();
       }
       caller.isFinished = true;
       if (progress.result?.status === "rejected") throw progress.result.reason;
@@ -119,118 +123,123 @@ export function proxiedCall(board: Switchboard, pace: Pace, work: Work): Call {
 }
 
 /** Starts a call, and passes its statements to the scheduler until it is over. */
-async function follow(progress: Progress, onRest: () => void): Promise<void> {
-  const { board, work, caller } = progress;
-  const { controls, bell } = caller;
-  caller.isAtWork = true;
+async function driveCall(progress: CallProgress, onIdle: () => void): Promise<void> {
+  const { proxy, work, caller } = progress;
+  const { controls, notifier } = caller;
+  caller.isRunning = true;
   controls.setBusy(true);
   const context = {
-    step: (name: string) => step(board, caller, name),
+    step: (name: string) => submitExplicitStep(proxy, caller, name),
     lastError: () => progress.lastError,
   };
   void Promise.allSettled([work.start(context)]).then(([result]) => {
     progress.result = result;
-    bell.ring();
+    notifier.notify();
   });
   for (;;) {
-    await untilRest(progress);
-    const arrivals = caller.arrivals
+    await waitUntilIdle(progress);
+    const requests = caller.pendingRequests
       .splice(0)
       .sort((one, other) => (one.rank < other.rank ? -1 : 1));
-    if (arrivals.length + progress.unanswered === 0) return;
-    caller.isAtWork = false;
-    progress.unanswered += arrivals.length;
-    for (const { text, submit } of arrivals) submit((delivery) => resume(progress, text, delivery));
+    if (requests.length + progress.unanswered === 0) return;
+    caller.isRunning = false;
+    progress.unanswered += requests.length;
+    for (const { text, submit } of requests) submit((delivery) => resume(progress, text, delivery));
     // An explicit step reaches the scheduler a moment later.
-    if (arrivals.some(({ rank }) => rank === "")) await setImmediate();
-    if (!caller.isAtWork) controls.setBusy(false);
-    onRest();
-    while (!caller.isAtWork) await bell.next(tickMs);
+    if (requests.some(({ rank }) => rank === "")) await setImmediate();
+    if (!caller.isRunning) controls.setBusy(false);
+    onIdle();
+    while (!caller.isRunning) await notifier.wait(tickMs);
   }
 }
 
-function resume(progress: Progress, text: string, delivery: Delivery): void {
+function resume(progress: CallProgress, text: string, delivery: DriverResult): void {
   const { caller } = progress;
   const error = !delivery.ok && delivery.error instanceof WireError ? delivery.error : undefined;
   // 25P02 only repeats that the transaction has failed.
   const isCleanup =
     error === undefined
-      ? kindOf(text) === "end" || /^rollback\b/i.test(text)
+      ? getStatementKind(text) === "end" || /^rollback\b/i.test(text)
       : error.code === "25P02";
   if (!isCleanup) progress.lastError = error;
   progress.unanswered -= 1;
-  caller.isAtWork = true;
+  caller.isRunning = true;
   caller.controls.setBusy(true);
-  caller.bell.ring();
+  caller.notifier.notify();
 }
 
-function step(board: Switchboard, caller: Caller, name: string): Promise<void> {
-  const text = stepText(name);
+function submitExplicitStep(board: ProxyState, caller: ActiveCall, name: string): Promise<void> {
+  const text = toStepStatement(name);
   return new Promise((resolve, reject) => {
-    const submit = (onAnswer: (delivery: Delivery) => void) =>
+    const submit = (onAnswer: (delivery: DriverResult) => void) =>
       void caller.controls
         .step(name)
         .finally(() => onAnswer({ ok: true, result: undefined }))
         .then(resolve, reject);
-    if (deliver(caller, { text, rank: "", submit })) return;
-    if (!isDraining(board)) fail(board, new Stray(caller.name, text));
+    if (deliverRequest(caller, { text, rank: "", submit })) return;
+    if (!isDraining(board)) failProxy(board, new UnattributedStatementError(caller.name, text));
     resolve();
   });
 }
 
 /** Waits until a call has reached its next statements, or is over. */
-async function untilRest(progress: Progress): Promise<void> {
-  const { board, pace, work, caller } = progress;
-  const open = () => caller.arrivals.length + progress.unanswered;
-  const isAtRest = () => open() > 0 || isOver(progress);
-  let isCareful: boolean;
+async function waitUntilIdle(progress: CallProgress): Promise<void> {
+  const { proxy, pacing, work, caller } = progress;
+  const countPending = () => caller.pendingRequests.length + progress.unanswered;
+  const isIdle = () => countPending() > 0 || isOver(progress);
+  let waitsForSilence: boolean;
   do {
-    await until(progress, isAtRest);
-    isCareful =
-      pace.waits === "always" || (pace.waits !== "never" && progress.result !== undefined);
-    if (isCareful && !isDraining(board)) await untilSilent(board, work.isComputing, tickMs);
-  } while (!isAtRest());
-  const [first, second] = caller.arrivals;
-  if (!isCareful) {
-    if (second !== undefined && !isDraining(board)) fail(board, new Stray(work.name, second.text));
+    await waitUntil(progress, isIdle);
+    waitsForSilence =
+      pacing.waits === "always" || (pacing.waits !== "never" && progress.result !== undefined);
+    if (waitsForSilence && !isDraining(proxy))
+      await waitUntilSilent(proxy, work.isComputing, tickMs);
+  } while (!isIdle());
+  const [first, second] = caller.pendingRequests;
+  if (!waitsForSilence) {
+    if (second !== undefined && !isDraining(proxy))
+      failProxy(proxy, new UnattributedStatementError(work.name, second.text));
     return;
   }
-  for (const { text } of caller.arrivals) pace.shapes.add(shapeOf(text));
-  if (open() > 1) pace.parallel.add(work.name);
-  if (first !== undefined && isOver(progress)) pace.late.add(work.name);
+  for (const { text } of caller.pendingRequests) pacing.shapes.add(toStatementShape(text));
+  if (countPending() > 1) pacing.parallel.add(work.name);
+  if (first !== undefined && isOver(progress)) pacing.late.add(work.name);
 }
 
-/** A server may commit after it has responded, so a call also has to end its transactions. */
-function isOver({ board, work, caller, result }: Progress): boolean {
+/**
+ * Returns whether a call has finished. A server may commit after it has responded, so its transactions must have ended
+ * too.
+ */
+function isOver({ proxy, work, caller, result }: CallProgress): boolean {
   if (result === undefined) return false;
-  if (isDraining(board)) return true;
-  return ![...board.links].some(
+  if (isDraining(proxy)) return true;
+  return ![...proxy.links].some(
     ({ channel }) =>
       (work.disconnects && channel.owner === work.name) ||
-      (caller.channels.has(channel) && channel.transaction.hasTakenTurns),
+      (caller.channels.has(channel) && channel.transaction.hasTakenSteps),
   );
 }
 
-async function until(progress: Progress, isDone: () => boolean): Promise<void> {
+async function waitUntil(progress: CallProgress, isDone: () => boolean): Promise<void> {
   const { work, caller } = progress;
-  const began = performance.now();
-  for (let [active, ticked] = [began, began]; !isDone(); ) {
-    await caller.bell.next(tickMs);
+  const startTime = performance.now();
+  for (let [lastActiveTime, lastTickTime] = [startTime, startTime]; !isDone(); ) {
+    await caller.notifier.wait(tickMs);
     const now = performance.now();
-    if (isDone() || now - ticked < tickMs / 2) continue;
-    ticked = now;
+    if (isDone() || now - lastTickTime < tickMs / 2) continue;
+    lastTickTime = now;
     caller.controls.setBusy(true);
-    if (work.isComputing()) active = now;
-    if (now - active > idleMsMax) throw stalled(progress, idleMsMax);
-    if (now - began > computingMsMax) throw stalled(progress, computingMsMax);
+    if (work.isComputing()) lastActiveTime = now;
+    if (now - lastActiveTime > idleMsMax) throw createStalledError(progress, idleMsMax);
+    if (now - startTime > computingMsMax) throw createStalledError(progress, computingMsMax);
   }
 }
 
-function stalled({ work, result }: Progress, ms: number): RaceProblem {
-  const what = work.disconnects ? "a connection" : "a transaction";
+function createStalledError({ work, result }: CallProgress, ms: number): RaceProblem {
+  const resource = work.disconnects ? "a connection" : "a transaction";
   return new RaceProblem(
     result === undefined
       ? `${work.name} neither sent a statement nor finished within ${ms / 1000} s. Check whether it is waiting for something other than the database, such as a mutex or a full pool.`
-      : `${work.name} finished with ${what} still open, and did not close it within ${ms / 1000} s.`,
+      : `${work.name} finished with ${resource} still open, and did not close it within ${ms / 1000} s.`,
   );
 }

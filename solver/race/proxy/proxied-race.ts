@@ -1,104 +1,108 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { RaceProblem } from "../problem.ts";
 import type { LevelOptions } from "../race-level.ts";
-import { openWorld, type World } from "../run/world.ts";
+import { openDatabaseState, type RaceDatabaseState } from "../run/database-state.ts";
 import {
-  endOrder,
-  outsideCalls,
+  endInterleaving,
   resetDatabase,
   resetSessions,
   resumeLinks,
-  throwTrouble,
-} from "./between-orders.ts";
+  runOutsideCalls,
+  throwPendingError,
+} from "./between-interleavings.ts";
 import { watchConstantTables } from "./constant-tables.ts";
-import { checkConstants, exploreProxied, type Found } from "./explore-proxied.ts";
+import { checkConstants, exploreProxied, type ProxiedLevelResult } from "./explore-proxied.ts";
 import { watchIdle } from "./pollers.ts";
-import { makePace, proxiedCall } from "./proxied-call.ts";
-import { type ProxiedOptions, type Racing, StartOver } from "./racing.ts";
-import type { Switchboard } from "./switchboard.ts";
-import { classifierOf } from "./visibility.ts";
+import { createCallPacing, createProxiedCall } from "./proxied-call.ts";
+import type { ProxyState } from "./proxy-state.ts";
+import { type ProxiedOptions, type ProxyRaceState, StartOverError } from "./race-state.ts";
+import { createClassifier } from "./visibility.ts";
 
 /** The calls of a race through the proxy. */
-export type Proxied = Pick<Racing, "world" | "calls" | "before"> & {
+export type ProxiedRace = Pick<ProxyRaceState, "dbState" | "calls" | "before"> & {
   /** Takes the place of `raceLevel`. */
-  readonly explore: (options: LevelOptions) => Promise<Found>;
+  readonly explore: (options: LevelOptions) => Promise<ProxiedLevelResult>;
 };
 
 /**
- * Takes the current contents of the switchboard's database as the start of every order, and calls `race`. That is
- * called again when the calls do something that the warm-up did not show, such as sending parallel queries.
+ * Takes the current contents of the proxy's database as the start of every interleaving, and calls `race`. Calls it
+ * again when the calls do something that the warm-up did not show, such as sending parallel queries.
  */
 export async function raceThroughProxy<Result>(
-  board: Switchboard,
+  proxy: ProxyState,
   options: ProxiedOptions,
-  race: (proxied: Proxied) => Promise<Result>,
+  race: (proxied: ProxiedRace) => Promise<Result>,
 ): Promise<Result> {
   const { works, watchMs, logs } = options;
-  const isActive = (await watchIdle(board, watchMs)).length > 0;
-  await resetSessions(board);
-  const guests = [...board.links].map(({ channel }) => channel.session.process);
-  const world = await openWorld(board.place, { sides: works.length, logs, guests });
+  const isActive = (await watchIdle(proxy, watchMs)).length > 0;
+  await resetSessions(proxy);
+  const applicationPids = [...proxy.links].map(({ channel }) => channel.session.process);
+  const dbState = await openDatabaseState(proxy.address, {
+    participantCount: works.length,
+    logs,
+    applicationPids,
+  });
   try {
-    await resumeLinks(board);
-    if (world.schema.tables.length === 0) {
+    await resumeLinks(proxy);
+    if (dbState.schema.tables.length === 0) {
       throw new RaceProblem(
         "The race's database has no tables after the setup, so there is nothing to race. Check that the migrations ran on it.",
       );
     }
-    Object.assign(board, {
-      classify: classifierOf(world.schema),
+    Object.assign(proxy, {
+      classify: createClassifier(dbState.schema),
       isShared: false,
-      trouble: undefined,
+      pendingError: undefined,
     });
     // The first statements may have been the end of the application's start.
-    const idle = isActive ? await watchIdle(board, 2 * watchMs) : [];
-    const racing = await startRacing(board, world, options, idle);
-    const { calls, before } = racing;
+    const idle = isActive ? await watchIdle(proxy, 2 * watchMs) : [];
+    const raceState = await createRaceState(proxy, dbState, options, idle);
+    const { calls, before } = raceState;
     for (;;) {
       try {
         return await race({
-          world,
+          dbState,
           calls,
           before,
-          explore: (level) => exploreProxied(racing, level),
+          explore: (level) => exploreProxied(raceState, level),
         });
       } catch (error) {
-        if (!(error instanceof StartOver)) throw error;
+        if (!(error instanceof StartOverError)) throw error;
       }
     }
   } finally {
-    Object.assign(board, { classify: classifierOf(), onOutside: () => undefined });
-    await endOrder(board, watchMs);
-    for (const seen of [board.polled, board.ownLevels]) seen.clear();
-    await world.close();
+    Object.assign(proxy, { classify: createClassifier(), onOutside: () => undefined });
+    await endInterleaving(proxy, watchMs);
+    for (const collected of [proxy.polled, proxy.ownLevels]) collected.clear();
+    await dbState.close();
   }
 }
 
-async function startRacing(
-  board: Switchboard,
-  world: World,
+async function createRaceState(
+  proxy: ProxyState,
+  dbState: RaceDatabaseState,
   options: ProxiedOptions,
   idle: readonly string[],
-): Promise<Racing> {
-  const pace = makePace();
-  const reset = () => resetDatabase(board, world);
+): Promise<ProxyRaceState> {
+  const pacing = createCallPacing();
+  const reset = () => resetDatabase(proxy, dbState);
   const before = async () => {
-    if (options.restarts === true && board.callers.length > 0) await sleep(2 * options.watchMs);
-    const unfinished = await endOrder(board);
-    throwTrouble(board);
-    checkConstants(racing);
-    await outsideCalls(board, () => options.before({ world, unfinished, reset }));
-    board.onOutside = undefined;
-    await resetSessions(board);
+    if (options.restarts === true && proxy.callers.length > 0) await sleep(2 * options.watchMs);
+    const unfinished = await endInterleaving(proxy);
+    throwPendingError(proxy);
+    checkConstants(raceState);
+    await runOutsideCalls(proxy, () => options.before({ dbState, unfinished, reset }));
+    proxy.onOutside = undefined;
+    await resetSessions(proxy);
   };
-  const racing: Racing = {
-    ...{ board, world, options, pace, idle, before },
-    calls: options.works.map((work) => proxiedCall(board, pace, work)),
-    constants: await watchConstantTables(world),
+  const raceState: ProxyRaceState = {
+    ...{ proxy, dbState, options, pacing, idle, before },
+    calls: options.works.map((work) => createProxiedCall(proxy, pacing, work)),
+    constants: await watchConstantTables(dbState),
     hidesConstants: false,
-    excused: undefined,
-    stray: undefined,
+    tolerated: undefined,
+    unattributed: undefined,
     warmUp: undefined,
   };
-  return racing;
+  return raceState;
 }

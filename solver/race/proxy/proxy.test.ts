@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { passesOf } from "@receipts/formats/solver/race-walk.ts";
+import { getPasses } from "@receipts/formats/solver/race-walk.ts";
 import pg from "pg";
 import { serialize } from "pg-protocol";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
@@ -9,7 +9,7 @@ import { raceCalls } from "../library/race-calls.ts";
 import { openRaceDatabase } from "../library/race-database.ts";
 import type { RaceDatabase, RaceOfCalls } from "../library/types.ts";
 import { type Server, startServer } from "../server/start-server.ts";
-import { connectWire, executing, type WireClient } from "./wire.testing.ts";
+import { connectWire, encodeExtendedQuery, type WireClient } from "./wire.testing.ts";
 
 let server: Server;
 let database: RaceDatabase;
@@ -24,7 +24,7 @@ afterEach(async () => {
   for (const cleanup of cleanups.splice(0)) await cleanup();
 });
 
-function poolOn(connectionString: string, options: pg.PoolConfig = {}): pg.Pool {
+function createPool(connectionString: string, options: pg.PoolConfig = {}): pg.Pool {
   const pool = new pg.Pool({ connectionString, ...options });
   cleanups.push(() => pool.end());
   return pool;
@@ -33,32 +33,32 @@ function poolOn(connectionString: string, options: pg.PoolConfig = {}): pg.Pool 
 const schema = `create table stock (n int); insert into stock values (1);
   create table orders (buyer text); create table other (n int); insert into other values (0)`;
 
-type Work = (pool: pg.Pool, name: string) => unknown;
+type CallFunction = (pool: pg.Pool, name: string) => unknown;
 
-const both = (work: Work) => ({
+const forBothCalls = (work: CallFunction) => ({
   ana: (pool: pg.Pool) => work(pool, "ana"),
   ben: (pool: pg.Pool) => work(pool, "ben"),
 });
 
 const soldOnce = async (db: pg.Pool) => ((await db.query("table orders")).rowCount ?? 0) <= 1;
 
-const race = (asked: Partial<RaceOfCalls>) =>
-  raceCalls(server.directory, { database, schema, calls: {}, rule: soldOnce, ...asked });
+const race = (overrides: Partial<RaceOfCalls>) =>
+  raceCalls(server.directory, { database, schema, calls: {}, rule: soldOnce, ...overrides });
 
 /** Returns `broken of all` for each pass, or why it is not decided. */
-const counts = ({ race: { levels } }: { race: Race }) =>
-  levels.flatMap(passesOf).map((pass) => pass.undecided ?? `${pass.broken} of ${pass.orders}`);
+const getCounts = ({ race: { levels } }: { race: Race }) =>
+  levels.flatMap(getPasses).map((pass) => pass.undecided ?? `${pass.broken} of ${pass.orders}`);
 
-const notes = ({ race: { levels } }: { race: Race }) => levels[0]?.notes ?? [];
+const getNotes = ({ race: { levels } }: { race: Race }) => levels[0]?.notes ?? [];
 
-type Selling = {
+type BuyOptions = {
   readonly lock?: string;
   readonly first?: readonly string[];
   readonly between?: readonly string[];
 };
 
-const buying =
-  ({ lock = "", first = ["begin"], between = [] }: Selling = {}): Work =>
+const buyTicket =
+  ({ lock = "", first = ["begin"], between = [] }: BuyOptions = {}): CallFunction =>
   async (pool, name) => {
     const db = await pool.connect();
     try {
@@ -74,7 +74,7 @@ const buying =
     }
   };
 
-const sending =
+const sendStatements =
   (...texts: readonly string[]) =>
   async (pool: pg.Pool) => {
     const db = await pool.connect();
@@ -86,27 +86,27 @@ const sending =
   };
 
 test.for([
-  ["the last ticket", both(buying()), "read committed"],
-  ["a row lock", both(buying({ lock: "for update" })), "read committed"],
-  ["a snapshot", both(buying()), "repeatable read"],
-  ["serializable transactions", both(buying()), "serializable"],
+  ["selling the last ticket", forBothCalls(buyTicket()), "read committed"],
+  ["a row lock", forBothCalls(buyTicket({ lock: "for update" })), "read committed"],
+  ["a snapshot", forBothCalls(buyTicket()), "repeatable read"],
+  ["serializable transactions", forBothCalls(buyTicket()), "serializable"],
   [
     "overlapping autocommit writes",
-    both(sending("insert into orders select 'x' where not exists (table orders)")),
+    forBothCalls(sendStatements("insert into orders select 'x' where not exists (table orders)")),
     "read committed",
   ],
   [
     "an advisory lock",
-    both(buying({ first: ["begin", "select pg_advisory_xact_lock(1)"] })),
+    forBothCalls(buyTicket({ first: ["begin", "select pg_advisory_xact_lock(1)"] })),
     "read committed",
   ],
   [
     "a deadlock",
     {
       ana: (pool: pg.Pool) =>
-        buying({ lock: "for update", between: ["update other set n = 1"] })(pool, "ana"),
+        buyTicket({ lock: "for update", between: ["update other set n = 1"] })(pool, "ana"),
       ben: (pool: pg.Pool) =>
-        buying({ first: ["begin", "update other set n = 2"], lock: "for update" })(pool, "ben"),
+        buyTicket({ first: ["begin", "update other set n = 2"], lock: "for update" })(pool, "ben"),
     },
     "read committed",
   ],
@@ -132,7 +132,9 @@ test("statements that no other call can notice take no step", async () => {
     "release a",
   ];
   const between = ["deallocate all", "show timezone", "savepoint b", "select version()"];
-  expect(counts(await race({ calls: both(buying({ first, between })) }))).toEqual(["22 of 24"]);
+  expect(getCounts(await race({ calls: forBothCalls(buyTicket({ first, between })) }))).toEqual([
+    "22 of 24",
+  ]);
 });
 
 test.for([
@@ -143,35 +145,38 @@ test.for([
   ["select now() is null"],
   ["select table_to_xml('other', true, true, '') is null"],
   ["notify news"],
-])("%s takes a step", async ([text = ""]) => {
+])("the statement %s is scheduled as a step", async ([text = ""]) => {
   const peek = "create function peek() returns int stable language sql as 'table other'";
-  const calls = { ana: sending("select from other", text), ben: sending("select from other") };
-  expect(counts(await race({ schema: `${schema}; ${peek}`, calls }))).toEqual(["0 of 3"]);
+  const calls = {
+    ana: sendStatements("select from other", text),
+    ben: sendStatements("select from other"),
+  };
+  expect(getCounts(await race({ schema: `${schema}; ${peek}`, calls }))).toEqual(["0 of 3"]);
 });
 
 test("above read committed, SELECT 1 takes a step, because it takes the snapshot", async () => {
   const calls = {
-    ana: sending(
+    ana: sendStatements(
       "begin",
       "set transaction isolation level repeatable read",
       "select 1",
       "insert into orders select 'a' from other where n = 1",
       "commit",
     ),
-    ben: sending("update other set n = 1"),
+    ben: sendStatements("update other set n = 1"),
   };
   const rule = async (db: pg.Pool) => (await db.query("table orders")).rowCount === 0;
-  expect(counts(await race({ calls, rule }))).toEqual(["1 of 4"]);
+  expect(getCounts(await race({ calls, rule }))).toEqual(["1 of 4"]);
 });
 
-test("the isolation option outlasts RESET ALL, and yields to the level that a client sets itself", async () => {
+test("the isolation option survives RESET ALL, but a level that the client sets itself overrides it", async () => {
   const after = (text: string) =>
-    race({ isolation: "serializable", calls: both(buying({ first: [text, "begin"] })) });
-  expect(counts(await after("reset all"))).toEqual(["0 of 24"]);
-  const own = "set session characteristics as transaction isolation level read committed";
-  const overridden = await after(own);
-  expect(counts(overridden)).toEqual(["22 of 24"]);
-  expect(notes(overridden).join()).toContain("(read committed), which overrides serializable");
+    race({ isolation: "serializable", calls: forBothCalls(buyTicket({ first: [text, "begin"] })) });
+  expect(getCounts(await after("reset all"))).toEqual(["0 of 24"]);
+  const setLevelSql = "set session characteristics as transaction isolation level read committed";
+  const overridden = await after(setLevelSql);
+  expect(getCounts(overridden)).toEqual(["22 of 24"]);
+  expect(getNotes(overridden).join()).toContain("(read committed), which overrides serializable");
 });
 
 test.for([
@@ -182,23 +187,25 @@ test.for([
     {},
   ],
 ] as const)(
-  "a level that a client has from %s applies, also after RESET ALL",
+  "an isolation level that a client gets from %s applies, even after RESET ALL",
   async ([, sql, options]) => {
-    const pool = poolOn(database.url, options);
-    const calls = both((_, name) => buying({ first: ["reset all", "begin"] })(pool, name));
-    const found = await race({ schema: `${schema}; ${sql}`, calls });
-    expect(counts(found)).toEqual(["0 of 24"]);
-    expect(notes(found).join()).toContain("(serializable), which overrides read committed");
+    const pool = createPool(database.url, options);
+    const calls = forBothCalls((_, name) =>
+      buyTicket({ first: ["reset all", "begin"] })(pool, name),
+    );
+    const result = await race({ schema: `${schema}; ${sql}`, calls });
+    expect(getCounts(result)).toEqual(["0 of 24"]);
+    expect(getNotes(result).join()).toContain("(serializable), which overrides read committed");
   },
 );
 
-async function wireCalls(work: (client: WireClient, name: string) => Promise<unknown>) {
-  const callOf = async (name: string) => {
+async function createWireCalls(work: (client: WireClient, name: string) => Promise<unknown>) {
+  const createCall = async (name: string) => {
     const client = await connectWire(new URL(await database.urlFor(name)));
     cleanups.push(client.close);
     return () => work(client, name);
   };
-  return { ana: await callOf("ana"), ben: await callOf("ben") };
+  return { ana: await createCall("ana"), ben: await createCall("ben") };
 }
 
 test("the statements of a pipeline are steps of one transaction, which commits at the Sync", async () => {
@@ -206,23 +213,26 @@ test("the statements of a pipeline are steps of one transaction, which commits a
     "select from stock",
     "insert into orders select 'x' where not exists (table orders)",
   ];
-  const calls = await wireCalls(({ send }) =>
-    send([...texts.flatMap((text) => executing(text)), serialize.sync()]),
+  const calls = await createWireCalls(({ send }) =>
+    send([...texts.flatMap((text) => encodeExtendedQuery(text)), serialize.sync()]),
   );
-  expect(counts(await race({ calls }))).toEqual(["12 of 20"]);
+  expect(getCounts(await race({ calls }))).toEqual(["12 of 20"]);
 });
 
 test("a pipeline of procedure calls is one transaction", async () => {
-  const { ana } = await wireCalls(({ send }) =>
-    send([...executing("call sell()"), ...executing("call sell()"), serialize.sync()]),
+  const { ana } = await createWireCalls(({ send }) =>
+    send([
+      ...encodeExtendedQuery("call sell()"),
+      ...encodeExtendedQuery("call sell()"),
+      serialize.sync(),
+    ]),
   );
-  const ben = sending("update other set n = (select count(*) from orders)");
+  const ben = sendStatements("update other set n = (select count(*) from orders)");
   const sell = "create procedure sell() language sql as $$ insert into orders values ('x') $$";
   const rule = async (db: pg.Pool) => (await db.query("table other")).rows[0].n !== 1;
-  expect(counts(await race({ schema: `${schema}; ${sell}`, calls: { ana, ben }, rule }))).toEqual([
-    "0 of 4",
-    "0 of 10",
-  ]);
+  expect(
+    getCounts(await race({ schema: `${schema}; ${sell}`, calls: { ana, ben }, rule })),
+  ).toEqual(["0 of 4", "0 of 10"]);
 });
 
 test("a transaction that is still in progress when the race ends keeps its connection", async () => {
@@ -236,50 +246,56 @@ test("a transaction that is still in progress when the race ends keeps its conne
     committed = sleep(100).then(() => client.query("commit"));
     throw new Error("the migration failed");
   };
-  await expect(race({ schema: migrate, calls: both(buying()) })).rejects.toThrow(
+  await expect(race({ schema: migrate, calls: forBothCalls(buyTicket()) })).rejects.toThrow(
     "the migration failed",
   );
   await expect(committed).resolves.toMatchObject({ command: "COMMIT" });
 });
 
 test("a write that arrives while the rule runs leaves the race undecided", async () => {
-  const pool = poolOn(database.url);
+  const pool = createPool(database.url);
   const rule = async () => void (await pool.query("delete from orders"));
-  const found = await race({ calls: both(sending("table stock")), rule });
-  expect(counts(found)).toEqual([expect.stringContaining("on its own")]);
+  const result = await race({ calls: forBothCalls(sendStatements("table stock")), rule });
+  expect(getCounts(result)).toEqual([expect.stringContaining("on its own")]);
 });
 
 test("a poller that reads in transactions on the calls' own pool changes no count and gets no error", async () => {
   const pools = {
-    ana: poolOn(await database.urlFor("ana")),
-    ben: poolOn(await database.urlFor("ben")),
+    ana: createPool(await database.urlFor("ana")),
+    ben: createPool(await database.urlFor("ben")),
   };
   const errors: unknown[] = [];
   let polling: Promise<unknown> | undefined;
   let isPolling = true;
   const poll = async (pool: pg.Pool) => {
-    const read = sending("begin", "select 1 from orders", "select 1 from stock", "commit");
+    const read = sendStatements("begin", "select 1 from orders", "select 1 from stock", "commit");
     while (isPolling)
       await read(pool).then(
         () => sleep(25),
         (error) => errors.push(error),
       );
   };
-  const migrate = async (own: pg.Pool) => {
-    await own.query(schema);
+  const migrate = async (migrationPool: pg.Pool) => {
+    await migrationPool.query(schema);
     polling = Promise.all([pools.ana, pools.ben].map(poll));
   };
-  const calls = both((_, name) => buying()(name === "ana" ? pools.ana : pools.ben, name));
-  const seen: number[] = [];
-  const found = await race({ schema: migrate, calls, before: () => seen.push(errors.length) });
+  const calls = forBothCalls((_, name) =>
+    buyTicket()(name === "ana" ? pools.ana : pools.ben, name),
+  );
+  const errorCounts: number[] = [];
+  const result = await race({
+    schema: migrate,
+    calls,
+    before: () => errorCounts.push(errors.length),
+  });
   isPolling = false;
   await polling;
-  expect([counts(found), seen.at(-1)]).toEqual([["22 of 24"], 0]);
+  expect([getCounts(result), errorCounts.at(-1)]).toEqual([["22 of 24"], 0]);
 });
 
 test("a round trip that only prepares a statement takes no step, no lock and no snapshot", async () => {
   const text = "insert into orders select 'a' from other where n = 1";
-  const { ana } = await wireCalls(async ({ send }) => {
+  const { ana } = await createWireCalls(async ({ send }) => {
     await send([serialize.query("begin isolation level repeatable read")]);
     await send([serialize.parse({ text }), serialize.describe({ type: "S" }), serialize.sync()]);
     await send([serialize.bind(), serialize.execute(), serialize.sync()]);
@@ -287,36 +303,38 @@ test("a round trip that only prepares a statement takes no step, no lock and no 
     await send([serialize.parse({ text: "update stock set n = 0" }), serialize.sync()]);
     await send([serialize.query("commit")]);
   });
-  const ben = sending("begin; lock stock in share mode nowait; update other set n = 1; commit");
+  const ben = sendStatements(
+    "begin; lock stock in share mode nowait; update other set n = 1; commit",
+  );
   const rule = async (db: pg.Pool) => (await db.query("table orders")).rowCount === 0;
-  const found = await race({ calls: { ana, ben }, rule });
-  expect(counts(found)).toEqual(["1 of 4"]);
-  expect(found.race.levels[0]?.outcomes.flatMap(({ ends }) => ends)).not.toContain("55P03");
+  const result = await race({ calls: { ana, ben }, rule });
+  expect(getCounts(result)).toEqual(["1 of 4"]);
+  expect(result.race.levels[0]?.outcomes.flatMap(({ ends }) => ends)).not.toContain("55P03");
 });
 
 test("closing a connection releases its locks in a step", async () => {
-  const calls = both(async (_, name) => {
+  const calls = forBothCalls(async (_, name) => {
     const client = new pg.Client(await database.urlFor(name));
     await client.connect();
     await client.query("select pg_advisory_lock(1)");
     await client.query("insert into orders select 'x' where not exists (table orders)");
     void client.end();
   });
-  const found = await race({ calls });
-  expect(counts(found)).toEqual(["0 of 6", "0 of 8"]);
-  expect(found.race.statements.map(({ text }) => text).join()).toContain("the connection closes");
+  const result = await race({ calls });
+  expect(getCounts(result)).toEqual(["0 of 6", "0 of 8"]);
+  expect(result.race.statements.map(({ text }) => text).join()).toContain("the connection closes");
 });
 
 test("a lock that a call leaves in its pool blocks the other call forever, in every interleaving", async () => {
-  const found = await race({ calls: both(sending("select pg_advisory_lock(1)")) });
-  expect(counts(found)).toEqual(["2 of 2"]);
-  expect(found.notes.join()).toContain("ben is blocked forever on a lock held by ana");
+  const result = await race({ calls: forBothCalls(sendStatements("select pg_advisory_lock(1)")) });
+  expect(getCounts(result)).toEqual(["2 of 2"]);
+  expect(result.notes.join()).toContain("ben is blocked forever on a lock held by ana");
 });
 
 test("calls that share a client run every interleaving, so a shared variable is not missed", async () => {
-  const pool = poolOn(database.url);
+  const pool = createPool(database.url);
   let inside = 0;
-  const calls = both(async () => {
+  const calls = forBothCalls(async () => {
     await pool.query("select from other");
     inside += 1;
     await pool.query("select from stock");
@@ -324,26 +342,33 @@ test("calls that share a client run every interleaving, so a shared variable is 
     inside -= 1;
     if (isCrowded) await pool.query("insert into orders values ('x'), ('y')");
   });
-  const found = await race({ calls, rule: () => soldOnce(pool) });
-  expect(counts(found)).toEqual(["8 of 10"]);
+  const result = await race({ calls, rule: () => soldOnce(pool) });
+  expect(getCounts(result)).toEqual(["8 of 10"]);
   // A note would mean that the reduction was tried, and dropped only because a check caught it.
-  expect(notes(found)).toEqual([]);
+  expect(getNotes(result)).toEqual([]);
 });
 
 test("a shared client keeps its connections from one race to the next, and may run the migrations", async () => {
-  const pool = poolOn(database.url);
-  const asked = { schema: () => pool.query(schema) };
-  const broken = await race({ ...asked, calls: both((_, name) => buying()(pool, name)) });
-  const fixed = await race({
-    ...asked,
-    calls: both((_, name) => buying({ lock: "for update" })(pool, name)),
+  const pool = createPool(database.url);
+  const overrides = { schema: () => pool.query(schema) };
+  const broken = await race({
+    ...overrides,
+    calls: forBothCalls((_, name) => buyTicket()(pool, name)),
   });
-  expect([counts(broken), counts(fixed), pool.totalCount]).toEqual([["22 of 24"], ["0 of 8"], 2]);
+  const fixed = await race({
+    ...overrides,
+    calls: forBothCalls((_, name) => buyTicket({ lock: "for update" })(pool, name)),
+  });
+  expect([getCounts(broken), getCounts(fixed), pool.totalCount]).toEqual([
+    ["22 of 24"],
+    ["0 of 8"],
+    2,
+  ]);
 });
 
 test("an explicit step interleaves state outside the database", async () => {
   let isTaken = false;
-  const calls = both(async (pool, name) => {
+  const calls = forBothCalls(async (pool, name) => {
     await step("read");
     if (isTaken) return;
     await step("write");
@@ -353,14 +378,16 @@ test("an explicit step interleaves state outside the database", async () => {
   const before = () => {
     isTaken = false;
   };
-  expect(counts(await race({ calls, before }))).toEqual(["12 of 16"]);
+  expect(getCounts(await race({ calls, before }))).toEqual(["12 of 16"]);
 });
 
 test("parallel queries are raced in a fixed order, with a note", async () => {
-  const calls = both((pool) => Promise.all([pool.query("table stock"), pool.query("table other")]));
-  const found = await race({ calls });
-  expect(counts(found)).toEqual(["0 of 6"]);
-  expect(notes(found)).toEqual([expect.stringContaining("ana and ben sent parallel queries")]);
+  const calls = forBothCalls((pool) =>
+    Promise.all([pool.query("table stock"), pool.query("table other")]),
+  );
+  const result = await race({ calls });
+  expect(getCounts(result)).toEqual(["0 of 6"]);
+  expect(getNotes(result)).toEqual([expect.stringContaining("ana and ben sent parallel queries")]);
 });
 
 test.for([
@@ -369,15 +396,15 @@ test.for([
 ] as const)(
   "work that starts right after a call returns, %s, is raced, with a note",
   async ([, isLate]) => {
-    const calls = both(async (pool, name) => {
+    const calls = forBothCalls(async (pool, name) => {
       await pool.query("update other set n = n + 1");
       const { rows } = await pool.query("update other set n = n - 1 returning n + 1 as n");
       if (isLate(rows[0].n))
         void pool.query("insert into orders values ($1), ($1)", [name]).catch(() => undefined);
     });
-    const found = await race({ calls, first: true });
-    expect(found.race.levels[0]?.outcomes[0]?.broken).toEqual([0]);
-    expect(notes(found).join()).toContain("sent statements after responding");
+    const result = await race({ calls, first: true });
+    expect(result.race.levels[0]?.outcomes[0]?.broken).toEqual([0]);
+    expect(getNotes(result).join()).toContain("sent statements after responding");
   },
 );
 
@@ -393,16 +420,19 @@ test.for([
     "a statement that takes no step: set no_such = 1",
     ["begin", "update stock set n = 0", "set no_such = 1"],
   ],
-] as const)("a race is not decided, and says %s", async ([reason, texts]) => {
-  const calls = both(async (pool) => {
-    pool.on("connect", (client) => client.on("error", () => undefined));
-    await sending(...texts)(pool);
-  });
-  expect(counts(await race({ calls }))).toEqual([expect.stringContaining(reason)]);
-});
+] as const)(
+  "an unsupported statement leaves the race undecided with the reason: %s",
+  async ([reason, texts]) => {
+    const calls = forBothCalls(async (pool) => {
+      pool.on("connect", (client) => client.on("error", () => undefined));
+      await sendStatements(...texts)(pool);
+    });
+    expect(getCounts(await race({ calls }))).toEqual([expect.stringContaining(reason)]);
+  },
+);
 
 test("a call that sends no statement is an error", async () => {
-  const calls = { ana: sending("table stock"), ben: sending("select 1") };
+  const calls = { ana: sendStatements("table stock"), ben: sendStatements("select 1") };
   await expect(race({ calls })).rejects.toThrow('"ben" sent no statement to the race\'s database');
 });
 
@@ -417,36 +447,39 @@ test.for([
     [expect.stringContaining("writes or locks while no call is running")],
     [],
   ],
-] as const)("a poller that sends %s is named in the verdict", async ([text, expected, remarks]) => {
-  const pool = poolOn(database.url, { max: 1 });
-  let isPolling = true;
-  cleanups.unshift(() => {
-    isPolling = false;
-  });
-  const poll = async () => {
-    while (isPolling)
-      await pool.query(text).then(
-        () => sleep(40),
-        () => sleep(40),
-      );
-  };
-  const migrate = async (own: pg.Pool) => {
-    await own.query(schema);
-    await pool.query("select 1");
-    void poll();
-  };
-  const found = await race({ schema: migrate, calls: both(buying()) });
-  expect(counts(found)).toEqual(expected);
-  expect(notes(found)).toEqual(remarks.map((remark) => expect.stringContaining(remark)));
-});
+] as const)(
+  "a poller that sends %s is named in the verdict",
+  async ([text, expected, expectedNotes]) => {
+    const pool = createPool(database.url, { max: 1 });
+    let isPolling = true;
+    cleanups.unshift(() => {
+      isPolling = false;
+    });
+    const poll = async () => {
+      while (isPolling)
+        await pool.query(text).then(
+          () => sleep(40),
+          () => sleep(40),
+        );
+    };
+    const migrate = async (migrationPool: pg.Pool) => {
+      await migrationPool.query(schema);
+      await pool.query("select 1");
+      void poll();
+    };
+    const result = await race({ schema: migrate, calls: forBothCalls(buyTicket()) });
+    expect(getCounts(result)).toEqual(expected);
+    expect(getNotes(result)).toEqual(expectedNotes.map((note) => expect.stringContaining(note)));
+  },
+);
 
 test("a statement from a background job between the calls leaves the race undecided", async () => {
-  const worker = poolOn(await database.urlFor("worker"));
-  const calls = both(async (pool) => {
+  const worker = createPool(await database.urlFor("worker"));
+  const calls = forBothCalls(async (pool) => {
     await pool.query("table stock");
     await worker.query("delete from orders");
   });
-  expect(counts(await race({ calls }))).toEqual([
+  expect(getCounts(await race({ calls }))).toEqual([
     expect.stringContaining("worker sent a statement on its own"),
   ]);
 });
@@ -458,18 +491,18 @@ test.for([
   "a cache of the table %s has a note only if a call writes to that table",
   async ([table, expected]) => {
     const cache = new Map<string, unknown>();
-    const calls = both(async (pool) => {
+    const calls = forBothCalls(async (pool) => {
       if (!cache.has(table)) cache.set(table, await pool.query(`table ${table}`));
       await pool.query("update stock set n = 0");
     });
-    expect(notes(await race({ calls }))).toEqual(expected);
+    expect(getNotes(await race({ calls }))).toEqual(expected);
   },
 );
 
 test.for([
   ["a wrong password", { password: "wrong" }, "28P01"],
   ["another database", { pathname: "/postgres" }, "3D000"],
-] as const)("the proxy listens on loopback, and refuses %s", async ([, change, code]) => {
+] as const)("the proxy listens on loopback and rejects %s", async ([, change, code]) => {
   const url = Object.assign(new URL(database.url), change);
   expect(url.hostname).toBe("127.0.0.1");
   await expect(new pg.Client(url.href).connect()).rejects.toMatchObject({ code });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { serialize } from "pg-protocol";
 import { expect, test } from "vitest";
-import { makeSplitter, typeOf } from "./messages.ts";
+import { createMessageSplitter, getMessageType } from "./messages.ts";
 import { takeUnit } from "./units.ts";
 
 test.for([
@@ -17,30 +17,30 @@ test.for([
   ["PBEC", "", "PBEC"],
   [`${"C".repeat(14)}EHS`, `${"C".repeat(14)}E sync`, ""],
   [`${"C".repeat(40)}BES`, `${"C".repeat(40)}BE sync`, ""],
-] as const)("the messages %s are cut into the units %s", ([types, expected, rest]) => {
+] as const)("takeUnit splits the messages %s into the units %s", ([types, expected, rest]) => {
   const inbox = [...types].map((type): Buffer => Buffer.from(type));
   const units: string[] = [];
   for (let unit = takeUnit(inbox); unit !== undefined; unit = takeUnit(inbox)) {
-    units.push(`${unit.messages.map(typeOf).join("").replace("X", "")} ${unit.end}`);
+    units.push(`${unit.messages.map(getMessageType).join("").replace("X", "")} ${unit.end}`);
   }
   expect([units.join(", "), inbox.join("")]).toEqual([expected, rest]);
 });
 
-test("a stream gives the same messages however it is chunked", () => {
-  const law = fc.property(
+test("the message splitter returns the same messages however the stream is chunked", () => {
+  const property = fc.property(
     fc.array(fc.string()),
     fc.array(fc.integer({ min: 1, max: 12 })),
     (texts, sizes) => {
       const messages = texts.flatMap((text) => [serialize.query(text), serialize.sync()]);
       let rest = Buffer.concat(messages);
-      const split = makeSplitter();
-      const found = [...sizes, rest.length].flatMap((size) => {
+      const split = createMessageSplitter();
+      const actual = [...sizes, rest.length].flatMap((size) => {
         const chunk = rest.subarray(0, size);
         rest = rest.subarray(size);
         return split(chunk);
       });
-      expect(found).toEqual(messages);
+      expect(actual).toEqual(messages);
     },
   );
-  fc.assert(law);
+  fc.assert(property);
 });

@@ -1,11 +1,11 @@
 import { serialize } from "pg-protocol";
-import type { Reply } from "../run/session.ts";
-import { type Description, emptyDescription, replyOf } from "./answers.ts";
-import { bodyOf, listOf, typeOf, valuesOf } from "./messages.ts";
-import { textsOf } from "./values.ts";
+import type { StatementReply } from "../run/session.ts";
+import { createBodyReader, getMessageType, readList, readValues } from "./messages.ts";
+import { createEmptyDescription, parseReply, type StatementDescription } from "./replies.ts";
+import { decodeValues } from "./values.ts";
 
 /** A client's messages up to and including at most one Query or Execute. */
-export type Unit = {
+export type MessageUnit = {
   /** Without Sync and Flush. */
   readonly messages: readonly Buffer[];
   /** The client waits for ReadyForQuery after `sync` and `query`, and for the replies after `flush`. */
@@ -13,7 +13,7 @@ export type Unit = {
 };
 
 /** What a unit does. */
-export type Action = {
+export type UnitAction = {
   /** `bind` opens a portal without running it, and `fetch` runs a portal of an earlier unit. */
   readonly step: "execute" | "bind" | "fetch" | "prepare" | "nothing";
   readonly text: string;
@@ -21,26 +21,26 @@ export type Action = {
   /** The unit's messages as a complete request. */
   readonly request: readonly Buffer[];
   /** Reads the server's replies to `request`. */
-  readonly read: (heard: readonly Buffer[]) => Reply;
+  readonly read: (serverMessages: readonly Buffer[]) => StatementReply;
 };
 
-type Prepared = Description & { readonly text: string };
+type PreparedStatement = StatementDescription & { readonly text: string };
 
-type Portal = Pick<Action, "values"> & {
-  readonly statement: Prepared;
+type Portal = Pick<UnitAction, "values"> & {
+  readonly statement: PreparedStatement;
   readonly formats: readonly number[];
 };
 
 /** The prepared statements and portals of a connection, by name. */
-export type Names = {
-  readonly statements: Map<string, Prepared>;
+export type PreparedObjects = {
+  readonly statements: Map<string, PreparedStatement>;
   readonly portals: Map<string, Portal>;
 };
 
 /** An Execute is complete once the next message shows whether a Sync belongs to it. F is a FunctionCall. */
 const unitPattern = /^(?:[QFX]|[^EHSQFX]*(?:E[CH]*S|EC*H|E(?=C*[^C])|H*S|H|(?=[QFX])))/;
 
-const ends: Readonly<Record<string, Unit["end"]>> = {
+const endsByType: Readonly<Record<string, MessageUnit["end"]>> = {
   S: "sync",
   Q: "query",
   F: "query",
@@ -49,38 +49,41 @@ const ends: Readonly<Record<string, Unit["end"]>> = {
 };
 
 /** Removes the next unit from the messages of a client. Returns `undefined` while it is incomplete. */
-export function takeUnit(inbox: Buffer[]): Unit | undefined {
+export function takeUnit(inbox: Buffer[]): MessageUnit | undefined {
   let types = "";
   // A long pipeline is cut without looking at all of it.
   for (let length = 16; types.length < inbox.length; length *= 2) {
-    types = inbox.slice(0, length).map(typeOf).join("");
-    const found = unitPattern.exec(types)?.[0];
-    if (found === undefined || (found.length === length && length < inbox.length)) continue;
-    const messages = inbox.splice(0, found.length).filter((it) => !"SH".includes(typeOf(it)));
-    return { messages, end: ends[found.slice(-1)] ?? "more" };
+    types = inbox.slice(0, length).map(getMessageType).join("");
+    const match = unitPattern.exec(types)?.[0];
+    if (match === undefined || (match.length === length && length < inbox.length)) continue;
+    const messages = inbox
+      .splice(0, match.length)
+      .filter((it) => !"SH".includes(getMessageType(it)));
+    return { messages, end: endsByType[match.slice(-1)] ?? "more" };
   }
   return undefined;
 }
 
 /** Reads a unit, and records the statements and portals that it creates. */
-export function actionOf({ messages, end }: Unit, names: Names): Action {
+export function parseAction({ messages, end }: MessageUnit, prepared: PreparedObjects): UnitAction {
   const request = end === "query" ? messages : [...messages, serialize.sync()];
-  let step: Action["step"] = "nothing";
-  let portal = portalOf(statementOf(""));
+  let step: UnitAction["step"] = "nothing";
+  let portal = createPortal(createStatement(""));
   for (const message of messages) {
-    const type = typeOf(message);
-    const found = readMessage(message, names);
-    if (found === undefined || (type === "D" && step !== "nothing")) continue;
-    if (type === "E") step = step === "bind" && found === portal ? "execute" : "fetch";
-    else step = steps[type] ?? step;
-    portal = found;
+    const type = getMessageType(message);
+    const referenced = readMessage(message, prepared);
+    if (referenced === undefined || (type === "D" && step !== "nothing")) continue;
+    if (type === "E") step = step === "bind" && referenced === portal ? "execute" : "fetch";
+    else step = stepsByType[type] ?? step;
+    portal = referenced;
   }
   const { statement, values, formats } = portal;
-  const read = (heard: readonly Buffer[]) => replyOf(heard, statement, formats);
+  const read = (serverMessages: readonly Buffer[]) =>
+    parseReply(serverMessages, statement, formats);
   return { step, text: statement.text, values, request, read };
 }
 
-const steps: Readonly<Record<string, Action["step"]>> = {
+const stepsByType: Readonly<Record<string, UnitAction["step"]>> = {
   Q: "execute",
   F: "execute",
   P: "prepare",
@@ -89,38 +92,42 @@ const steps: Readonly<Record<string, Action["step"]>> = {
 };
 
 /** Returns the statement or portal that a message refers to. */
-function readMessage(message: Buffer, { statements, portals }: Names): Portal | undefined {
-  const body = bodyOf(message);
-  switch (typeOf(message)) {
+function readMessage(
+  message: Buffer,
+  { statements, portals }: PreparedObjects,
+): Portal | undefined {
+  const body = createBodyReader(message);
+  switch (getMessageType(message)) {
     case "Q":
-      return portalOf(statementOf(body.cstring()));
+      return createPortal(createStatement(body.cstring()));
     case "F":
-      return portalOf(statementOf("function call"));
+      return createPortal(createStatement("function call"));
     case "P": {
       const [name, text] = [body.cstring(), body.cstring()];
       const statement = {
-        ...statementOf(text),
-        parameters: listOf(body, () => body.uint32()),
+        ...createStatement(text),
+        parameters: readList(body, () => body.uint32()),
       };
       statements.set(name, statement);
-      return portalOf(statement);
+      return createPortal(statement);
     }
     case "B": {
-      const [name, of] = [body.cstring(), body.cstring()];
+      const [name, statementName] = [body.cstring(), body.cstring()];
       // SQL's PREPARE creates statements too.
-      const statement = statements.get(of) ?? statementOf(`execute ${of}`);
-      const given = listOf(body, () => body.int16());
-      const values = textsOf(valuesOf(body), given, statement.parameters);
-      const portal = { statement, values, formats: listOf(body, () => body.int16()) };
+      const statement =
+        statements.get(statementName) ?? createStatement(`execute ${statementName}`);
+      const parameterFormats = readList(body, () => body.int16());
+      const values = decodeValues(readValues(body), parameterFormats, statement.parameters);
+      const portal = { statement, values, formats: readList(body, () => body.int16()) };
       portals.set(name, portal);
       return portal;
     }
     case "E":
-      return portals.get(body.cstring()) ?? portalOf(statementOf("fetch"));
+      return portals.get(body.cstring()) ?? createPortal(createStatement("fetch"));
     case "D": {
       const [kind, name] = [body.string(1), body.cstring()];
       const statement = statements.get(name);
-      return kind === "P" ? portals.get(name) : statement && portalOf(statement);
+      return kind === "P" ? portals.get(name) : statement && createPortal(statement);
     }
     case "C":
       (body.string(1) === "P" ? portals : statements).delete(body.cstring());
@@ -130,13 +137,13 @@ function readMessage(message: Buffer, { statements, portals }: Names): Portal | 
   }
 }
 
-/** The text loses its final semicolon, which only some clients send. */
-function statementOf(text: string): Prepared {
+/** Creates a prepared statement. Removes the final semicolon, which only some clients send. */
+function createStatement(text: string): PreparedStatement {
   let end = text.length;
   while (/[\s;]/.test(text.charAt(end - 1))) end -= 1;
-  return { ...emptyDescription(), text: text.slice(0, end).trimStart() };
+  return { ...createEmptyDescription(), text: text.slice(0, end).trimStart() };
 }
 
-function portalOf(statement: Prepared): Portal {
+function createPortal(statement: PreparedStatement): Portal {
   return { statement, values: [], formats: [] };
 }

@@ -1,20 +1,26 @@
 import { connect } from "node:net";
 import { join } from "node:path";
 import { serialize } from "pg-protocol";
-import { type Reply, type SessionState, states } from "../run/session.ts";
-import { replyOf } from "./answers.ts";
-import { bodyOf, errorResponse, isError, makeSplitter, typeOf } from "./messages.ts";
-import { makeOwnRequests } from "./own-requests.ts";
+import { type SessionState, type StatementReply, sessionStates } from "../run/session.ts";
+import {
+  createBodyReader,
+  createMessageSplitter,
+  errorResponse,
+  getMessageType,
+  isError,
+} from "./messages.ts";
+import { parseReply } from "./replies.ts";
+import { createSchedulerRequests } from "./scheduler-requests.ts";
 
-/** The server's side of a proxied connection. Requests are sent one at a time, in the order of the calls. */
-export type Upstream = {
+/** The server side of a proxied connection. Requests are sent one at a time, in the order in which they are made. */
+export type UpstreamConnection = {
   /** The letter of the last ReadyForQuery. */
   readonly status: () => string;
   readonly state: () => SessionState;
   /** Sends messages that end in one Sync or Query, and resolves with the replies before ReadyForQuery. */
   readonly exchange: (messages: readonly Buffer[]) => Promise<readonly Buffer[]>;
   /** Runs the scheduler's own SQL. */
-  readonly run: (text: string) => Promise<Reply>;
+  readonly run: (text: string) => Promise<StatementReply>;
   readonly isClosed: () => boolean;
   /** Resolves when the server process has exited, and so has published its counts. */
   readonly close: () => Promise<void>;
@@ -22,73 +28,83 @@ export type Upstream = {
 
 export type UpstreamEvents = {
   /** Called with the messages for the client that answer no request of it, such as notifications. */
-  readonly onAside: (message: Buffer) => void;
+  readonly onUnsolicited: (message: Buffer) => void;
   readonly onClose: () => void;
 };
 
-const lost = errorResponse("FATAL", "08006", "the connection to the server was lost");
+const connectionLostError = errorResponse(
+  "FATAL",
+  "08006",
+  "the connection to the server was lost",
+);
 
-export function socketPath(folder: string): string {
-  return join(folder, ".s.PGSQL.5432");
+export function getSocketPath(directory: string): string {
+  return join(directory, ".s.PGSQL.5432");
 }
 
-/** Connects to the server in a socket folder. The first exchange has to be the startup message. */
-export function openUpstream(folder: string, { onAside, onClose }: UpstreamEvents): Upstream {
-  const socket = connect(socketPath(folder)).unref();
-  const split = makeSplitter();
-  const own = makeOwnRequests();
+/** Connects to the server in a socket directory. The first exchange has to be the startup message. */
+export function openUpstream(
+  directory: string,
+  { onUnsolicited, onClose }: UpstreamEvents,
+): UpstreamConnection {
+  const socket = connect(getSocketPath(directory)).unref();
+  const split = createMessageSplitter();
+  const schedulerRequests = createSchedulerRequests();
   let status = "I";
   let isClosed = false;
-  let current: { readonly heard: Buffer[]; readonly done: () => void } | undefined;
-  const hear = (message: Buffer) => {
-    const type = typeOf(message);
-    own.hear(message);
-    if (current === undefined || type === "A") onAside(message);
+  let current: { readonly serverMessages: Buffer[]; readonly done: () => void } | undefined;
+  const onMessage = (message: Buffer) => {
+    const type = getMessageType(message);
+    schedulerRequests.onServerMessage(message);
+    if (current === undefined || type === "A") onUnsolicited(message);
     else if (type === "Z") {
-      status = bodyOf(message).string(1);
+      status = createBodyReader(message).string(1);
       current.done();
-    } else if (type === "G") refuseCopy();
-    else current.heard.push(message);
+    } else if (type === "G") rejectCopy();
+    else current.serverMessages.push(message);
   };
-  const refuseCopy = () => {
-    current?.heard.push(
+  const rejectCopy = () => {
+    current?.serverMessages.push(
       errorResponse("FATAL", "0A000", "yichus race does not support COPY FROM STDIN"),
     );
     socket.destroy();
   };
-  socket.on("data", (chunk: Buffer) => split(chunk).forEach(hear));
+  socket.on("data", (chunk: Buffer) => split(chunk).forEach(onMessage));
   socket.on("error", () => undefined);
   socket.once("close", () => {
     [isClosed, status] = [true, "I"];
-    if (current?.heard.some(isError) === false) current.heard.push(lost);
+    if (current?.serverMessages.some(isError) === false)
+      current.serverMessages.push(connectionLostError);
     current?.done();
     onClose();
   });
   let last: Promise<unknown> = Promise.resolve();
-  const exchange: Upstream["exchange"] = (messages) => {
+  const exchange: UpstreamConnection["exchange"] = (messages) => {
     const send = (resolve: (heard: readonly Buffer[]) => void) => {
-      const heard: Buffer[] = [];
+      const serverMessages: Buffer[] = [];
       const done = () => {
         current = undefined;
         socket.unref();
-        resolve(heard);
+        resolve(serverMessages);
       };
-      current = { heard, done };
+      current = { serverMessages, done };
       socket.ref().write(Buffer.concat(messages));
     };
-    const answered = last.then(() => (isClosed ? [lost] : new Promise<readonly Buffer[]>(send)));
+    const answered = last.then(() =>
+      isClosed ? [connectionLostError] : new Promise<readonly Buffer[]>(send),
+    );
     last = answered;
     return answered;
   };
   return {
     status: () => status,
-    state: () => states[status] ?? "failed",
+    state: () => sessionStates[status] ?? "failed",
     exchange,
     run: async (text) => {
-      const heard = await exchange([own.requestFor(text)]);
+      const heard = await exchange([schedulerRequests.requestFor(text)]);
       // The client keeps track of some settings, which a rollback may have changed.
-      for (const message of heard) if (typeOf(message) === "S") onAside(message);
-      return replyOf(heard);
+      for (const message of heard) if (getMessageType(message) === "S") onUnsolicited(message);
+      return parseReply(heard);
     },
     isClosed: () => isClosed,
     close: async () => void (await exchange([serialize.end()])),

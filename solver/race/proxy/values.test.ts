@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { asText, connect } from "../run/session.ts";
+import { connect, textTypeParsers } from "../run/session.ts";
 import { type Server, startServer } from "../server/start-server.ts";
-import { textsOf } from "./values.ts";
+import { decodeValues } from "./values.ts";
 
 let server: Server;
 beforeAll(async () => {
@@ -29,25 +29,30 @@ test.for([
   ["date", ["1999-12-31", "2024-02-29"]],
   ["timestamp", ["1969-07-20 20:17:40.5", "2024-01-01 00:00:00", "2024-01-01 00:00:10.000001"]],
   ["timestamptz", ["2024-01-01 12:00:00.25+00"]],
-] as const)("a binary %s reads as the server prints it", async ([type, values]) => {
-  const client = await connect({ host: server.directory, database: "postgres" });
-  const {
-    rows: [known],
-  } = await client.query("select oid, typsend::text from pg_type where oid = $1::regtype", [type]);
-  for (const value of values) {
-    const text = `select $1::${type} as text, encode(${known.typsend}($1::${type}), 'hex') as hex`;
+] as const)(
+  "a binary %s value decodes to the text that the server prints",
+  async ([type, values]) => {
+    const client = await connect({ host: server.directory, database: "postgres" });
     const {
-      rows: [row],
-    } = await client.query({ text, values: [value], types: asText });
-    expect(textsOf([Buffer.from(row.hex, "hex")], [1], [known.oid])).toEqual([row.text]);
-  }
-  await client.end();
-});
+      rows: [typeInfo],
+    } = await client.query("select oid, typsend::text from pg_type where oid = $1::regtype", [
+      type,
+    ]);
+    for (const value of values) {
+      const text = `select $1::${type} as text, encode(${typeInfo.typsend}($1::${type}), 'hex') as hex`;
+      const {
+        rows: [row],
+      } = await client.query({ text, values: [value], types: textTypeParsers });
+      expect(decodeValues([Buffer.from(row.hex, "hex")], [1], [typeInfo.oid])).toEqual([row.text]);
+    }
+    await client.end();
+  },
+);
 
 test("a binary value that cannot be decoded is shown in hexadecimal, and formats apply by position", () => {
   const infinity = Buffer.from("7fffffffffffffff", "hex");
   const values = [infinity, Buffer.from("1"), null, Buffer.from([1])];
-  expect(textsOf(values, [1, 0, 1, 1], [1114, 23, 23, 23])).toEqual([
+  expect(decodeValues(values, [1, 0, 1, 1], [1114, 23, 23, 23])).toEqual([
     "\\x7fffffffffffffff",
     "1",
     null,

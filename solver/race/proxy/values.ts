@@ -16,14 +16,14 @@ const decoders: Readonly<Record<number, (bytes: Buffer) => string>> = {
   25: asText,
   26: (bytes) => String(bytes.readUInt32BE()),
   114: asText,
-  700: (bytes) => shortestFloat(bytes.readFloatBE()),
+  700: (bytes) => formatShortestFloat(bytes.readFloatBE()),
   701: (bytes) => String(bytes.readDoubleBE()),
   1042: asText,
   1043: asText,
   1082: (bytes) => new Date(epochMs + bytes.readInt32BE() * 86_400_000).toISOString().slice(0, 10),
-  1114: timestampText,
-  1184: (bytes) => `${timestampText(bytes)}+00`,
-  1700: numericText,
+  1114: decodeTimestamp,
+  1184: (bytes) => `${decodeTimestamp(bytes)}+00`,
+  1700: decodeNumeric,
   2950: (bytes) => bytes.toString("hex").replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-"),
   3802: (bytes) => bytes.toString("utf8", 1),
 };
@@ -32,19 +32,19 @@ const decoders: Readonly<Record<number, (bytes: Buffer) => string>> = {
  * Returns the values of a message in the server's text format. `formats` has a code for each value, one for all,
  * or none for text. A binary value of another type, or outside JavaScript's range, is shown in hexadecimal.
  */
-export function textsOf(
+export function decodeValues(
   values: readonly (Buffer | null)[],
   formats: readonly number[],
   types: readonly number[],
 ): (string | null)[] {
-  return values.map((bytes, at) => {
+  return values.map((bytes, index) => {
     if (bytes === null) return null;
-    const isBinary = formats[formats.length === 1 ? 0 : at] === 1;
-    return isBinary ? binaryText(bytes, types[at] ?? 0) : bytes.toString();
+    const isBinary = formats[formats.length === 1 ? 0 : index] === 1;
+    return isBinary ? decodeBinary(bytes, types[index] ?? 0) : bytes.toString();
   });
 }
 
-function binaryText(bytes: Buffer, type: number): string {
+function decodeBinary(bytes: Buffer, type: number): string {
   try {
     const text = decoders[type]?.(bytes);
     if (text !== undefined) return text;
@@ -54,7 +54,7 @@ function binaryText(bytes: Buffer, type: number): string {
   return `\\x${bytes.toString("hex")}`;
 }
 
-function shortestFloat(value: number): string {
+function formatShortestFloat(value: number): string {
   for (let digits = 1; digits < 9; digits += 1) {
     const short = Number(value.toPrecision(digits));
     if (Math.fround(short) === value) return String(short);
@@ -62,7 +62,7 @@ function shortestFloat(value: number): string {
   return String(Number(value.toPrecision(9)));
 }
 
-function timestampText(bytes: Buffer): string {
+function decodeTimestamp(bytes: Buffer): string {
   const micros = bytes.readBigInt64BE();
   const fraction = ((micros % 1_000_000n) + 1_000_000n) % 1_000_000n;
   const second = new Date(epochMs + Number((micros - fraction) / 1000n)).toISOString();
@@ -71,16 +71,19 @@ function timestampText(bytes: Buffer): string {
 }
 
 /** The digits are in base 10,000, and `weight` is the exponent of the first. */
-function numericText(bytes: Buffer): string {
+function decodeNumeric(bytes: Buffer): string {
   const [count, weight] = [bytes.readInt16BE(0), bytes.readInt16BE(2)];
   const [sign, scale] = [bytes.readUInt16BE(4), bytes.readInt16BE(6)];
   if (sign > 0x4000) return { 53248: "Infinity", 61440: "-Infinity" }[sign] ?? "NaN";
   const digits = (from: number, length: number) =>
     Array.from({ length }, (_, offset) => {
-      const at = from + offset;
-      return String(at >= 0 && at < count ? bytes.readInt16BE(8 + 2 * at) : 0).padStart(4, "0");
+      const index = from + offset;
+      return String(index >= 0 && index < count ? bytes.readInt16BE(8 + 2 * index) : 0).padStart(
+        4,
+        "0",
+      );
     }).join("");
-  const whole = digits(0, Math.max(0, weight + 1)).replace(/^0+/, "") || "0";
+  const integerPart = digits(0, Math.max(0, weight + 1)).replace(/^0+/, "") || "0";
   const fraction = digits(weight + 1, Math.ceil(scale / 4)).slice(0, scale);
-  return `${sign === 0 ? "" : "-"}${whole}${scale > 0 ? `.${fraction}` : ""}`;
+  return `${sign === 0 ? "" : "-"}${integerPart}${scale > 0 ? `.${fraction}` : ""}`;
 }

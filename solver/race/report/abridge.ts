@@ -10,29 +10,31 @@ const valueCharactersMax = 80;
 export const columnsMax = 8;
 
 /** Returns a statement on one line, without a long select list. */
-export function statementWords(text: string): string {
+export function formatStatement(text: string): string {
   const line = text.replace(/\s+/g, " ");
-  const [whole = "", start, list = ""] =
+  const [match = "", start, list = ""] =
     /^(.*?\bselect (?:distinct )?)([^()']*?) from /i.exec(line) ?? [];
   const short =
     list.length > listCharactersMax
-      ? `${start}… ${line.slice(whole.length - "from ".length)}`
+      ? `${start}… ${line.slice(match.length - "from ".length)}`
       : line;
-  return cut(short, statementCharactersMax, statementCharactersMax / 3);
+  return truncate(short, statementCharactersMax, statementCharactersMax / 3);
 }
 
 /** Returns a value on one line. */
-export function valueWords(value: RaceValue): string {
+export function formatValue(value: RaceValue): string {
   if (value === null) return "null";
-  return typeof value === "string" ? shortValue(value.replace(/\s*[\n\r]\s*/g, " ")) : "(varies)";
+  return typeof value === "string"
+    ? truncateValue(value.replace(/\s*[\n\r]\s*/g, " "))
+    : "(varies)";
 }
 
-export function shortValue(text: string): string {
-  return cut(text, valueCharactersMax, 0);
+export function truncateValue(text: string): string {
+  return truncate(text, valueCharactersMax, 0);
 }
 
 /** Keeps the start of a long text, and the last `tail` characters, where a statement has its conditions. */
-function cut(text: string, max: number, tail: number): string {
+function truncate(text: string, max: number, tail: number): string {
   if (text.length <= max) return text;
   const characters = [...text];
   return [

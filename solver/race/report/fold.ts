@@ -1,18 +1,18 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
-import { committedTables, type WalkedTurn } from "@receipts/formats/solver/race-walk.ts";
-import { bareText } from "../run/sql-text.ts";
+import { getCommittedTables, type ResolvedStep } from "@receipts/formats/solver/race-walk.ts";
+import { normalizeSql } from "../run/sql-text.ts";
 
-/** A turn of a trace, or consecutive turns that are left out. `number` is that of the last one, from 1. */
-export type Shown =
-  | { readonly number: number; readonly turn: WalkedTurn }
-  | { readonly number: number; readonly folded: readonly WalkedTurn[] };
+/** A step of a trace, or consecutive steps that are left out. `number` is that of the last one, from 1. */
+export type TraceEntry =
+  | { readonly number: number; readonly turn: ResolvedStep }
+  | { readonly number: number; readonly folded: readonly ResolvedStep[] };
 
-/** A trace with more turns is folded. */
-const turnsMax = 16;
+/** A trace with more steps is folded. */
+const stepsMax = 16;
 
-/** The tables that a turn names or changes. */
-type Access = {
-  readonly who: number;
+/** The tables that a step names or changes. */
+type TableAccess = {
+  readonly participantIndex: number;
   readonly named: readonly string[];
   /** An INSERT that only appends rows does not read its table. */
   readonly reads: readonly string[];
@@ -20,72 +20,76 @@ type Access = {
 };
 
 /**
- * Folds the turns of a long trace that do not conflict with another transaction. A table is contested when one
- * transaction reads it and another writes it, or when a statement on it waits or fails. A result has no
- * footprints, so the tables come from the SQL text and the committed changes. A turn that names no table stays,
- * unless it only reads: an application's result lists only the tables that change.
+ * Folds the steps of a long trace that do not conflict with another transaction. A table is contested when one
+ * transaction reads it and another writes it, or when a statement on it waits or fails. A result has no footprints, so
+ * the tables come from the SQL text and the committed changes. A step that names no table stays, unless it only reads:
+ * an application's result lists only the tables that change.
  */
-export function foldTurns(race: Race, turns: readonly WalkedTurn[]): readonly Shown[] {
-  const all = turns.map((turn, at) => ({ number: at + 1, turn }));
-  if (turns.length <= turnsMax) return all;
-  const initial = committedTables(race, race.initial);
-  const accesses = turns.map((turn, at) => accessOf(turn, turns[at - 1]?.committed ?? initial));
+export function foldSteps(race: Race, steps: readonly ResolvedStep[]): readonly TraceEntry[] {
+  const allEntries = steps.map((step, index) => ({ number: index + 1, turn: step }));
+  if (steps.length <= stepsMax) return allEntries;
+  const initial = getCommittedTables(race, race.initial);
+  const accesses = steps.map((step, index) =>
+    getTableAccess(step, steps[index - 1]?.committed ?? initial),
+  );
   const contested = new Set(
-    accesses.flatMap(({ who, named, reads }, at) =>
-      isEventful(turns[at])
+    accesses.flatMap(({ participantIndex, named, reads }, index) =>
+      waitsFailsOrUnblocks(steps[index])
         ? named
         : reads.filter((name) =>
-            accesses.some((other) => other.who !== who && other.writes.includes(name)),
+            accesses.some(
+              (other) => other.participantIndex !== participantIndex && other.writes.includes(name),
+            ),
           ),
     ),
   );
-  if (contested.size === 0) return all;
-  const shown: Shown[] = [];
-  for (const [at, { number, turn }] of all.entries()) {
-    const { named = [], writes = [] } = accesses[at] ?? {};
+  if (contested.size === 0) return allEntries;
+  const entries: TraceEntry[] = [];
+  for (const [index, { number, turn: step }] of allEntries.entries()) {
+    const { named = [], writes = [] } = accesses[index] ?? {};
     const isKept =
-      isEventful(turn) ||
-      turn.statement.begin !== undefined ||
-      (named.length === 0 && !isPlainRead(turn.statement.text)) ||
+      waitsFailsOrUnblocks(step) ||
+      step.statement.begin !== undefined ||
+      (named.length === 0 && !isPlainRead(step.statement.text)) ||
       [...named, ...writes].some((name) => contested.has(name));
-    const last = shown.at(-1);
-    if (isKept) shown.push({ number, turn });
-    else if (last === undefined || "turn" in last) shown.push({ number, folded: [turn] });
-    else shown.splice(-1, 1, { number, folded: [...last.folded, turn] });
+    const last = entries.at(-1);
+    if (isKept) entries.push({ number, turn: step });
+    else if (last === undefined || "turn" in last) entries.push({ number, folded: [step] });
+    else entries.splice(-1, 1, { number, folded: [...last.folded, step] });
   }
-  return shown;
+  return entries;
 }
 
 function isPlainRead(text: string): boolean {
-  const bare = bareText(text);
+  const bare = normalizeSql(text);
   return /^\(*select\b.*\bfrom\b/s.test(bare) && !/\b(?:update|share)\b|advisory/.test(bare);
 }
 
-/** Returns whether a turn waits, fails or unblocks another transaction. */
-function isEventful(turn: WalkedTurn | undefined): boolean {
-  if (turn === undefined) return false;
+/** Returns whether a step waits, fails or unblocks another transaction. */
+function waitsFailsOrUnblocks(step: ResolvedStep | undefined): boolean {
+  if (step === undefined) return false;
   return (
-    turn.waits || turn.answers.some(({ who, answer }) => who !== turn.who || "refused" in answer)
+    step.waits || step.answers.some(({ who, answer }) => who !== step.who || "refused" in answer)
   );
 }
 
-function accessOf(
-  { who, statement, committed }: WalkedTurn,
-  before: WalkedTurn["committed"],
-): Access {
+function getTableAccess(
+  { who: participantIndex, statement, committed }: ResolvedStep,
+  before: ResolvedStep["committed"],
+): TableAccess {
   const text = statement.text.toLowerCase();
-  const namesIn = (sql: string) => {
+  const findTableNames = (sql: string) => {
     const words = new Set(sql.match(/[\p{L}\p{N}_$]+/gu));
     const names = committed.map(({ name }) => name);
     return names.filter((name) => words.has(name.toLowerCase().replace(/^.*\./, "")));
   };
-  const named = namesIn(text);
+  const named = findTableNames(text);
   const isUpsert = /\bon\s+conflict\b/.test(text);
-  const changed = committed.filter(({ rows }, at) => rows !== before[at]?.rows);
+  const changed = committed.filter(({ rows }, index) => rows !== before[index]?.rows);
   return {
-    who,
+    participantIndex,
     named,
-    reads: isUpsert ? named : namesIn(text.replace(/\binsert\s+into\s+[^\s(]+/g, "")),
+    reads: isUpsert ? named : findTableNames(text.replace(/\binsert\s+into\s+[^\s(]+/g, "")),
     writes: [
       ...(/\b(insert|update|delete|merge|truncate|lock)\b/.test(text) ? named : []),
       ...changed.map(({ name }) => name),

@@ -1,102 +1,136 @@
-import type { RaceAnswer, RaceValue } from "@receipts/formats/solver/race.ts";
-import type { WalkedTurn } from "@receipts/formats/solver/race-walk.ts";
-import { isStep } from "../step-text.ts";
-import { shortValue, statementWords } from "./abridge.ts";
-import type { Shown } from "./fold.ts";
-import { answerWords } from "./words.ts";
+import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
+import type { ResolvedStep } from "@receipts/formats/solver/race-walk.ts";
+import { isExplicitStep } from "../step-text.ts";
+import { formatStatement, truncateValue } from "./abridge.ts";
+import type { TraceEntry } from "./fold.ts";
+import { formatAnswer } from "./format.ts";
 
 /** The narrowest lane, in characters, in which SQL is readable. */
-const laneMin = 32;
+const laneWidthMin = 32;
 const gap = 2;
 
-/** Draws turns from top to bottom: in a lane for each transaction if `width` allows, otherwise as a list. */
-export function lanesText(
-  turns: readonly Shown[],
+/** Draws steps from top to bottom: in a lane for each transaction if `width` allows, otherwise as a list. */
+export function renderLanes(
+  entries: readonly TraceEntry[],
   names: readonly string[],
   width: number,
 ): string {
-  const margin = String(Math.max(0, ...turns.map(({ number }) => number))).length + gap;
-  const lane = Math.floor((width - margin) / names.length) - gap;
-  if (lane < laneMin) return listText(turns, names, width);
-  const head = row("", margin, names, lane);
-  const rule = row(
+  const margin = String(Math.max(0, ...entries.map(({ number }) => number))).length + gap;
+  const laneWidth = Math.floor((width - margin) / names.length) - gap;
+  if (laneWidth < laneWidthMin) return renderList(entries, names, width);
+  const head = renderRow("", margin, names, laneWidth);
+  const underline = renderRow(
     "",
     margin,
     names.map((name) => "─".repeat(name.length)),
-    lane,
+    laneWidth,
   );
-  const lines = turns.flatMap((turn) => {
-    const cells = names.map((_, who) => wrapped(cellOf(turn, who), lane));
+  const lines = entries.flatMap((entry) => {
+    const cells = names.map((_, participantIndex) =>
+      wrapLines(renderCell(entry, participantIndex), laneWidth),
+    );
     const height = Math.max(...cells.map(({ length }) => length));
     return Array.from({ length: height }, (_, line) =>
-      row(
-        line === 0 && "turn" in turn ? String(turn.number) : "",
+      renderRow(
+        line === 0 && "turn" in entry ? String(entry.number) : "",
         margin,
         cells.map((cell) => cell[line] ?? ""),
-        lane,
+        laneWidth,
       ),
     );
   });
-  return `${[head, rule, ...lines].join("\n")}\n`;
+  return `${[head, underline, ...lines].join("\n")}\n`;
 }
 
-function row(number: string, margin: number, cells: readonly string[], lane: number): string {
-  const padded = cells.map((cell) => cell.padEnd(lane + gap)).join("");
+function renderRow(
+  number: string,
+  margin: number,
+  cells: readonly string[],
+  laneWidth: number,
+): string {
+  const padded = cells.map((cell) => cell.padEnd(laneWidth + gap)).join("");
   return `${number.padEnd(margin)}${padded}`.trimEnd();
 }
 
-function listText(turns: readonly Shown[], names: readonly string[], width: number): string {
-  const label = Math.max(...names.map(({ length }) => length)) + gap;
-  const lines = turns.flatMap((turn) =>
-    [...new Set([...("turn" in turn ? [turn.turn.who] : []), ...names.keys()])].flatMap((who) => {
-      const told = wrapped(cellOf(turn, who), Math.max(width - label, laneMin));
-      return told.map((line, n) => `${(n === 0 ? (names[who] ?? "") : "").padEnd(label)}${line}`);
-    }),
+function renderList(
+  entries: readonly TraceEntry[],
+  names: readonly string[],
+  width: number,
+): string {
+  const labelWidth = Math.max(...names.map(({ length }) => length)) + gap;
+  const lines = entries.flatMap((entry) =>
+    [...new Set([...("turn" in entry ? [entry.turn.who] : []), ...names.keys()])].flatMap(
+      (participantIndex) => {
+        const textLines = wrapLines(
+          renderCell(entry, participantIndex),
+          Math.max(width - labelWidth, laneWidthMin),
+        );
+        return textLines.map(
+          (line, n) =>
+            `${(n === 0 ? (names[participantIndex] ?? "") : "").padEnd(labelWidth)}${line}`,
+        );
+      },
+    ),
   );
   return `${lines.join("\n")}\n`;
 }
 
-/** Returns the lines of one transaction in a turn: its statement and its answers. */
-function linesOf({ who, statement, answers, waits }: WalkedTurn, whose: number): readonly string[] {
-  const told = answers
-    // Omit an answer that only repeats the statement, such as COMMIT.
-    .filter((one) => one.who === whose && !isEcho(statement.text, one.answer))
-    .map(({ answer }) => `${who === whose ? "→" : "resumes →"} ${answerWords(answer)}`);
-  if (who !== whose) return told;
+/** Returns the lines of one transaction in a step: its statement and its responses. */
+function renderStepLines(
+  { who: participantIndex, statement, answers, waits }: ResolvedStep,
+  laneIndex: number,
+): readonly string[] {
+  const answerLines = answers
+    // Omit a response that only repeats the statement, such as COMMIT.
+    .filter((one) => one.who === laneIndex && !isEcho(statement.text, one.answer))
+    .map(
+      ({ answer }) =>
+        `${participantIndex === laneIndex ? "→" : "resumes →"} ${formatAnswer(answer)}`,
+    );
+  if (participantIndex !== laneIndex) return answerLines;
   const { begin, text, parameters = [] } = statement;
-  if (isStep(text)) return [text.replace("-- ", "")];
-  const values = parameters.map((value, at) => `$${at + 1} = ${parameterWords(value)}`).join(", ");
-  const sent = statementWords(`${begin === undefined ? "" : `${begin}; `}${text}`);
-  return [sent, ...(values === "" ? [] : [`  ${values}`]), ...told, ...(waits ? ["→ waits"] : [])];
+  if (isExplicitStep(text)) return [text.replace("-- ", "")];
+  const values = parameters
+    .map((value, index) => `$${index + 1} = ${formatParameter(value)}`)
+    .join(", ");
+  const statementText = formatStatement(`${begin === undefined ? "" : `${begin}; `}${text}`);
+  return [
+    statementText,
+    ...(values === "" ? [] : [`  ${values}`]),
+    ...answerLines,
+    ...(waits ? ["→ waits"] : []),
+  ];
 }
 
-function parameterWords(value: RaceValue): string {
+function formatParameter(value: RaceValue): string {
   return typeof value === "object" && value !== null
     ? "(varies)"
-    : shortValue(JSON.stringify(value));
+    : truncateValue(JSON.stringify(value));
 }
 
-/** Returns the lines of one transaction in a turn or a fold. */
-function cellOf(shown: Shown, whose: number): readonly string[] {
-  if ("turn" in shown) return linesOf(shown.turn, whose);
-  const count = shown.folded.filter(({ who }) => who === whose).length;
+/** Returns the lines of one transaction in a step or a fold. */
+function renderCell(entry: TraceEntry, laneIndex: number): readonly string[] {
+  if ("turn" in entry) return renderStepLines(entry.turn, laneIndex);
+  const count = entry.folded.filter(
+    ({ who: participantIndex }) => participantIndex === laneIndex,
+  ).length;
   return count === 0 ? [] : [`… ${count} other statement${count === 1 ? "" : "s"}`];
 }
 
-function isEcho(text: string, answer: RaceAnswer): boolean {
+function isEcho(text: string, answer: RaceResponse): boolean {
   return "done" in answer && answer.done.toLowerCase() === text.toLowerCase();
 }
 
 /** Wraps lines at spaces, and indents the continuations. */
-function wrapped(lines: readonly string[], width: number): readonly string[] {
+function wrapLines(lines: readonly string[], width: number): readonly string[] {
   return lines.flatMap((line) => {
     const parts: string[] = [];
     let rest = line;
     while (rest.length > width) {
       const space = rest.lastIndexOf(" ", width);
-      const at = space > 2 ? space : width;
-      parts.push(rest.slice(0, at));
-      rest = `  ${rest.slice(at).trimStart()}`;
+      const index = space > 2 ? space : width;
+      parts.push(rest.slice(0, index));
+      rest = `  ${rest.slice(index).trimStart()}`;
     }
     return [...parts, rest];
   });

@@ -5,21 +5,26 @@ import { serialRule } from "../serial.ts";
 import { isSqlState } from "../sql-state.ts";
 
 /** Returns what a reader needs to know to interpret the counts of a result. */
-export function notesOf({ transactions, rules, levels, statements }: Race): readonly string[] {
+export function getRaceNotes({ transactions, rules, levels, statements }: Race): readonly string[] {
   const outcomes = levels.flatMap((level) => level.outcomes);
   const isDecided = levels.every(({ orders }) => orders !== null);
   const notes = transactions
-    .filter((_, who) => isDecided && outcomes.every(({ ends }) => isSqlState(ends[who] ?? "")))
+    .filter(
+      (_, participantIndex) =>
+        isDecided && outcomes.every(({ ends }) => isSqlState(ends[participantIndex] ?? "")),
+    )
     .map((name) => `${name} fails in every interleaving.`);
   if (statements.some(({ text }) => isListen(text))) {
     notes.push("LISTEN is not explored: a race delivers no notifications.");
   }
-  const own = levels.flatMap((level) => level.notes ?? []);
+  const levelNotes = levels.flatMap((level) => level.notes ?? []);
   const isApplication = outcomes.some(({ statuses }) => statuses !== undefined);
-  const { clearest = [] } = outcomes.find(isBroken) ?? {};
+  const { clearest: simplestSchedule = [] } = outcomes.find(isBroken) ?? {};
   if (
     isApplication &&
-    clearest.filter((who, at) => who !== clearest[at - 1]).length === transactions.length
+    simplestSchedule.filter(
+      (participantIndex, index) => participantIndex !== simplestSchedule[index - 1],
+    ).length === transactions.length
   ) {
     notes.push(
       "The interleaving shown is serial, so this failure needs no concurrency. Check the setup and the rule.",
@@ -34,5 +39,5 @@ export function notesOf({ transactions, rules, levels, statements }: Race): read
       "Without a rule, every query result must match a serial order too. If only the final state matters, write a rule.",
     );
   }
-  return [...new Set([...own, ...notes])];
+  return [...new Set([...levelNotes, ...notes])];
 }

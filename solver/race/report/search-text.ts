@@ -10,7 +10,7 @@ export function isBrokenUncounted({ undecided, outcomes }: RaceLevel): boolean {
 }
 
 /** Renders why a level has no counts, and what the search established. */
-export function undecidedText({ undecided, preemptions, outcomes }: RaceLevel): string {
+export function formatUndecided({ undecided, preemptions, outcomes }: RaceLevel): string {
   if (preemptions === undefined || outcomes.some(isBroken)) return `${undecided}`;
   const bound = `${preemptions} preemption${preemptions === 1 ? "" : "s"}`;
   return `${undecided}; no violation ${preemptions === 0 ? "without preemptions" : `with up to ${bound}`}`;

@@ -1,29 +1,30 @@
 import type { RaceValue } from "@receipts/formats/solver/race.ts";
 import type { CommittedTable } from "@receipts/formats/solver/race-walk.ts";
-import { without } from "../explore/changes.ts";
+import { subtractRows } from "../explore/row-diff.ts";
 import { columnsMax } from "./abridge.ts";
-import { rowWords } from "./words.ts";
+import { formatRow } from "./format.ts";
 
 /** With more tables, or more rows or columns in a table, only the changed ones are shown. */
 const tablesMax = 8;
 const rowsMax = 12;
 
-/** Renders the tables at the end of an order. */
-export function stateText(
+/** Renders the tables at the end of an interleaving. */
+export function renderFinalState(
   initial: readonly CommittedTable[],
   final: readonly CommittedTable[],
 ): string {
-  const lines = final.flatMap(({ name, columns, rows }, at) => {
-    const before = initial[at]?.rows ?? [];
-    const added = without(rows, before);
+  const lines = final.flatMap(({ name, columns, rows }, index) => {
+    const before = initial[index]?.rows ?? [];
+    const added = subtractRows(rows, before);
     const isChanged = added.length > 0 || rows.length !== before.length;
     if (final.length > tablesMax && !isChanged) return [];
     const isLarge = rows.length > rowsMax || columns.length > columnsMax;
-    const shown = isLarge ? added.slice(0, rowsMax) : rows;
-    const hidden = rows.length - shown.length;
-    const rest = hidden === 0 ? [] : [`${hidden} ${shown.length > 0 ? "more " : ""}rows`];
+    const visibleRows = isLarge ? added.slice(0, rowsMax) : rows;
+    const hiddenCount = rows.length - visibleRows.length;
+    const rest =
+      hiddenCount === 0 ? [] : [`${hiddenCount} ${visibleRows.length > 0 ? "more " : ""}rows`];
     const cells = [
-      ...shown.map((row) => rowWords(columns, row, changedColumns(row, before))),
+      ...visibleRows.map((row) => formatRow(columns, row, findChangedColumns(row, before))),
       ...rest,
     ];
     return [`  ${name}: ${cells.join("; ") || "empty"}\n`];
@@ -35,12 +36,12 @@ export function stateText(
 }
 
 /** Returns the first column, which is usually the key, and those that differ from the earlier row with that key. */
-function changedColumns(
+function findChangedColumns(
   row: readonly RaceValue[],
   before: CommittedTable["rows"],
 ): readonly number[] {
   const earlier = typeof row[0] === "string" ? before.find(([key]) => key === row[0]) : undefined;
   return [...row.keys()].filter(
-    (at) => at === 0 || JSON.stringify(row[at]) !== JSON.stringify(earlier?.[at]),
+    (index) => index === 0 || JSON.stringify(row[index]) !== JSON.stringify(earlier?.[index]),
   );
 }

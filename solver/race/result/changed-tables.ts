@@ -1,7 +1,7 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 
 /**
- * Removes the tables that no order changes. An application's migrations create many, and some hold the time of
+ * Removes the tables that no interleaving changes. An application's migrations create many, and some hold the time of
  * the migration, which differs between runs.
  */
 export function withChangedTables(race: Race): Race {
@@ -13,7 +13,7 @@ export function withChangedTables(race: Race): Race {
   return {
     ...race,
     tables: race.tables.filter((_, table) => changed.includes(table)),
-    contents: race.contents.filter((_, at) => used.includes(at)),
-    committed: committed.map((state) => state.map((at) => used.indexOf(at))),
+    contents: race.contents.filter((_, index) => used.includes(index)),
+    committed: committed.map((state) => state.map((index) => used.indexOf(index))),
   };
 }

@@ -1,88 +1,107 @@
-import type { RaceAnswer, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
-import { changesOf, without } from "../explore/changes.ts";
-import type { Graph } from "../explore/graph.ts";
+import type { RaceResponse, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
+import type { StepGraph } from "../explore/graph.ts";
+import { diffRows, subtractRows } from "../explore/row-diff.ts";
 import {
-  columnKey,
-  masked,
-  maskedText,
-  parameterText,
-  placeKey,
-  placeOfColumn,
-  type Varying,
+  formatParameter,
+  locateColumn,
+  maskStatementText,
+  maskValue,
+  toColumnKey,
+  toPositionKey,
+  type VaryingValues,
 } from "../explore/varying.ts";
-import type { SentStatement, TakenTurn } from "../run/run-order.ts";
-import type { Table } from "../run/schema.ts";
-import type { SessionAnswer } from "../run/session.ts";
-import type { Tables } from "../run/world.ts";
-import type { Committed, RaceNode } from "./tree.ts";
+import type { TableSnapshot } from "../run/database-state.ts";
+import type { ExecutedStep, SentStatement } from "../run/run-interleaving.ts";
+import type { SchemaTable } from "../run/schema.ts";
+import type { QueryResponse } from "../run/session.ts";
+import type { CommittedState, RaceNode } from "./tree.ts";
 
 /** The tables of a race, and the values to mask because they vary. */
-export type Reading = { readonly tables: readonly Table[]; readonly varying: Varying };
+export type MaskingContext = {
+  readonly tables: readonly SchemaTable[];
+  readonly varying: VaryingValues;
+};
 
 const varies: RaceValue = { varies: true };
 
 /** Returns the tables with their rows sorted and varying values masked. */
-export function committedOf(tables: Tables, { tables: known, varying }: Reading): Committed {
-  return known.map((table, at) => maskedRows(table, tables[at] ?? [], varying));
+export function toCommittedState(
+  tables: TableSnapshot,
+  { tables: schemaTables, varying }: MaskingContext,
+): CommittedState {
+  return schemaTables.map((table, index) => maskRows(table, tables[index] ?? [], varying));
 }
 
-function maskedRows({ oid, numbers }: Table, rows: Tables[number], { columns }: Varying) {
-  const keys = numbers.map((number) => columnKey(oid, number));
+function maskRows(
+  { oid, numbers }: SchemaTable,
+  rows: TableSnapshot[number],
+  { columns }: VaryingValues,
+) {
+  const keys = numbers.map((number) => toColumnKey(oid, number));
   return rows
-    .map((row) => row.map((value, column) => masked(value, columns, keys[column] ?? "")))
+    .map((row) => row.map((value, column) => maskValue(value, columns, keys[column] ?? "")))
     .sort(compareRows);
 }
 
 /**
- * Adds the committed tables to every turn of a graph. A turn was observed in one order only, so its changes to
- * the rows are applied to the state of each order that contains it.
+ * Adds the committed tables to every step of a graph. A step was observed in one interleaving only, so its changes to
+ * the rows are applied to the state of each interleaving that contains it.
  */
-export function treeOf(graph: Graph, initial: Committed, reading: Reading): RaceNode {
-  const made = new Map<Graph, RaceNode>();
-  const from = (node: Graph, state: Committed): RaceNode => {
-    const known = made.get(node);
-    if (known !== undefined) return known;
-    const turns = node.turns.map(({ turn, next }) => {
-      const committed = stateAfter(state, turn, reading);
-      const { who, statement, answers } = turn;
+export function buildRaceTree(
+  graph: StepGraph,
+  initial: CommittedState,
+  masking: MaskingContext,
+): RaceNode {
+  const cache = new Map<StepGraph, RaceNode>();
+  const visit = (node: StepGraph, state: CommittedState): RaceNode => {
+    const cached = cache.get(node);
+    if (cached !== undefined) return cached;
+    const steps = node.steps.map(({ step, next }) => {
+      const committed = applyStep(state, step, masking);
+      const { participantIndex, statement, answers } = step;
       const { text } = statement;
       return {
-        turn: {
-          who,
-          statement: statementOf(statement, reading),
+        step: {
+          participantIndex,
+          statement: toRaceStatement(statement, masking),
           answers: answers.map(
-            ([whose, answer]) => [whose, answerOf(text, answer, reading)] as const,
+            ([responderIndex, answer]) =>
+              [responderIndex, toRaceAnswer(text, answer, masking)] as const,
           ),
           committed,
         },
-        next: from(next, committed),
+        next: visit(next, committed),
       };
     });
-    const written = { turns, end: node.end };
-    made.set(node, written);
-    return written;
+    const raceNode = { steps, end: node.end };
+    cache.set(node, raceNode);
+    return raceNode;
   };
-  return from(graph, initial);
+  return visit(graph, initial);
 }
 
-function stateAfter(state: Committed, { seen }: TakenTurn, reading: Reading): Committed {
-  if (seen?.committed === undefined) return state;
-  const { before, after } = seen.committed;
-  return state.map((rows, at) => {
-    const table = reading.tables[at];
-    if (table === undefined || before[at] === after[at]) return rows;
-    const { removed, added } = changesOf(
-      maskedRows(table, before[at] ?? [], reading.varying),
-      maskedRows(table, after[at] ?? [], reading.varying),
+function applyStep(
+  state: CommittedState,
+  { observation }: ExecutedStep,
+  masking: MaskingContext,
+): CommittedState {
+  if (observation?.committed === undefined) return state;
+  const { before, after } = observation.committed;
+  return state.map((rows, index) => {
+    const table = masking.tables[index];
+    if (table === undefined || before[index] === after[index]) return rows;
+    const { removed, added } = diffRows(
+      maskRows(table, before[index] ?? [], masking.varying),
+      maskRows(table, after[index] ?? [], masking.varying),
     );
-    return [...without(rows, removed), ...added].sort(compareRows);
+    return [...subtractRows(rows, removed), ...added].sort(compareRows);
   });
 }
 
 /** Compares rows by the first value that differs. Numbers sort numerically, and before other values. */
 function compareRows(one: readonly RaceValue[], other: readonly RaceValue[]): number {
-  for (const [at, value] of one.entries()) {
-    const [first, second] = [sortKey(value), sortKey(other[at] ?? null)];
+  for (const [index, value] of one.entries()) {
+    const [first, second] = [sortKey(value), sortKey(other[index] ?? null)];
     if (first.number !== second.number) return first.number < second.number ? -1 : 1;
     if (first.text !== second.text) return first.text < second.text ? -1 : 1;
   }
@@ -95,32 +114,38 @@ function sortKey(value: RaceValue): { readonly number: number; readonly text: st
   return { number: isNumber ? Number(value) : Number.POSITIVE_INFINITY, text };
 }
 
-function statementOf(
+function toRaceStatement(
   { begin, text, parameters }: SentStatement,
-  { varying }: Reading,
+  { varying }: MaskingContext,
 ): RaceStatement {
-  const values = parameters.map((value, at) =>
-    varying.places.has(placeKey(text, "parameter", at)) ? varies : parameterText(value),
+  const values = parameters.map((value, index) =>
+    varying.places.has(toPositionKey(text, "parameter", index)) ? varies : formatParameter(value),
   );
   return {
     ...(begin === undefined ? {} : { begin }),
-    text: maskedText(text, varying),
+    text: maskStatementText(text, varying),
     ...(values.length === 0 ? {} : { parameters: values }),
   };
 }
 
-/** Returns an answer with varying values masked and no error message, which depends on the server's version. */
-export function answerOf(text: string, answer: SessionAnswer, { varying }: Reading): RaceAnswer {
+/** Returns a response with varying values masked and no error message, which depends on the server's version. */
+export function toRaceAnswer(
+  text: string,
+  answer: QueryResponse,
+  { varying }: MaskingContext,
+): RaceResponse {
   if ("refused" in answer) {
     const { refused, constraint } = answer;
     return constraint === undefined ? { refused } : { refused, constraint };
   }
   const { done, columns, rows } = answer;
   if (columns === undefined) return { done };
-  const places = columns.map((_, at) => placeOfColumn(text, answer, at, varying));
+  const columnKeys = columns.map((_, index) => locateColumn(text, answer, index, varying));
   return {
     done,
     columns: columns.map(({ name }) => name),
-    rows: rows.map((row) => places.map((place, at) => masked(row[at] ?? null, ...place))),
+    rows: rows.map((row) =>
+      columnKeys.map((columnKey, index) => maskValue(row[index] ?? null, ...columnKey)),
+    ),
   };
 }

@@ -1,65 +1,69 @@
-import type { Race, RaceTurn } from "@receipts/formats/solver/race.ts";
-import { outcomesOf } from "./outcomes.ts";
-import type { Committed, LevelFound, PassFound, RaceNode } from "./tree.ts";
+import type { Race, RaceStep } from "@receipts/formats/solver/race.ts";
+import { summarizeOutcomes } from "./outcomes.ts";
+import type { CommittedState, LevelResult, PassResult, RaceNode } from "./tree.ts";
 
-/** The fields of a result that do not depend on the orders. */
+/** The fields of a result that do not depend on the interleavings. */
 export type RaceHead = Pick<Race, "source" | "title" | "transactions" | "rules" | "tables">;
 
 /**
- * Builds the result. It numbers everything in a walk of the finished trees, so the document does not depend on
- * how the orders were found.
+ * Builds the result. It numbers everything in a walk of the finished trees, so the document does not depend on how the
+ * interleavings were found.
  */
-export function raceDocument(
+export function buildRaceDocument(
   { source, title, transactions, rules, tables }: RaceHead,
-  initial: Committed,
-  found: readonly LevelFound[],
+  initial: CommittedState,
+  levelResults: readonly LevelResult[],
 ): Race {
-  const statements = listOnce<Race["statements"][number]>();
-  const answers = listOnce<Race["answers"][number]>();
-  const contents = listOnce<Race["contents"][number]>();
-  const committed = listOnce<Race["committed"][number]>();
-  const nodes = listOnce<Race["nodes"][number]>();
-  const placed = new Map<RaceNode, number>();
-  const placeRows = once((rows: Committed[number]) => contents.place(rows.map((row) => [...row])));
-  const placeState = once((state: Committed) => committed.place(state.map(placeRows)));
-  const placeNode = (node: RaceNode): number => {
-    const known = placed.get(node);
-    if (known !== undefined) return known;
-    const turns = node.turns.map(({ turn, next }): RaceTurn => {
-      const told = turn.answers.map(([who, answer]): [number, typeof answer] => [who, answer]);
+  const statements = createInternTable<Race["statements"][number]>();
+  const answers = createInternTable<Race["answers"][number]>();
+  const contents = createInternTable<Race["contents"][number]>();
+  const committed = createInternTable<Race["committed"][number]>();
+  const nodes = createInternTable<Race["nodes"][number]>();
+  const nodeIndexes = new Map<RaceNode, number>();
+  const internRows = memoize((rows: CommittedState[number]) =>
+    contents.intern(rows.map((row) => [...row])),
+  );
+  const internState = memoize((state: CommittedState) => committed.intern(state.map(internRows)));
+  const internNode = (node: RaceNode): number => {
+    const cached = nodeIndexes.get(node);
+    if (cached !== undefined) return cached;
+    const steps = node.steps.map(({ step, next }): RaceStep => {
+      const stepAnswers = step.answers.map(
+        ([participantIndex, answer]): [number, typeof answer] => [participantIndex, answer],
+      );
       return [
-        turn.who,
-        statements.place(turn.statement),
-        answers.place(told),
-        placeState(turn.committed),
-        placeNode(next),
+        step.participantIndex,
+        statements.intern(step.statement),
+        answers.intern(stepAnswers),
+        internState(step.committed),
+        internNode(next),
       ];
     });
-    const place = nodes.place(node.end ?? turns);
-    placed.set(node, place);
-    return place;
+    const index = nodes.intern(node.end ?? steps);
+    nodeIndexes.set(node, index);
+    return index;
   };
-  const start = placeState(initial);
-  const passOf = ({ root, undecided, preemptions }: PassFound) => {
-    const from = placeNode(root);
-    const ended = outcomesOf({ nodes: nodes.items, answers: answers.items }, from);
+  const start = internState(initial);
+  const buildPass = ({ root, undecided, preemptions }: PassResult) => {
+    const rootIndex = internNode(root);
+    const summary = summarizeOutcomes({ nodes: nodes.items, answers: answers.items }, rootIndex);
     const isDecided = undecided === undefined;
     return {
-      orders: isDecided ? String(ended.orders) : null,
-      broken: isDecided ? String(ended.broken) : null,
+      orders: isDecided ? String(summary.orders) : null,
+      broken: isDecided ? String(summary.broken) : null,
       undecided: undecided ?? null,
       ...(preemptions === undefined ? {} : { preemptions }),
-      outcomes: ended.outcomes.map(({ orders, ...outcome }) => ({
+      outcomes: summary.outcomes.map(({ orders, ...outcome }) => ({
         ...outcome,
         orders: isDecided ? String(orders) : null,
       })),
-      start: from,
+      start: rootIndex,
     };
   };
-  const levels = found.map(({ level, overlap, notes = [], ...pass }) => ({
+  const levels = levelResults.map(({ level, overlap, notes = [], ...pass }) => ({
     level,
-    ...passOf(pass),
-    ...(overlap === undefined ? {} : { overlap: passOf(overlap) }),
+    ...buildPass(pass),
+    ...(overlap === undefined ? {} : { overlap: buildPass(overlap) }),
     ...(notes.length === 0 ? {} : { notes: [...notes] }),
   }));
   return {
@@ -79,28 +83,31 @@ export function raceDocument(
   };
 }
 
-/** Returns a list that stores equal items once. */
-function listOnce<Item>(): { readonly items: Item[]; readonly place: (item: Item) => number } {
+/** Creates a list that stores equal items once. `intern` returns an item's index. */
+function createInternTable<Item>(): {
+  readonly items: Item[];
+  readonly intern: (item: Item) => number;
+} {
   const items: Item[] = [];
-  const places = new Map<string, number>();
+  const indexes = new Map<string, number>();
   return {
     items,
-    place: (item) => {
+    intern: (item) => {
       const text = JSON.stringify(item);
-      const known = places.get(text);
-      if (known !== undefined) return known;
-      places.set(text, items.length);
+      const cached = indexes.get(text);
+      if (cached !== undefined) return cached;
+      indexes.set(text, items.length);
       return items.push(item) - 1;
     },
   };
 }
 
-/** Memoizes a function by the identity of its argument: most turns leave most tables as they are. */
-function once<Key>(find: (key: Key) => number): (key: Key) => number {
-  const known = new Map<Key, number>();
+/** Memoizes a function by the identity of its argument: most steps leave most tables as they are. */
+function memoize<Key>(find: (key: Key) => number): (key: Key) => number {
+  const cached = new Map<Key, number>();
   return (key) => {
-    const place = known.get(key) ?? find(key);
-    known.set(key, place);
-    return place;
+    const index = cached.get(key) ?? find(key);
+    cached.set(key, index);
+    return index;
   };
 }

@@ -1,34 +1,37 @@
 import type {
-  RaceAnswer,
   RaceEnd,
   RaceLevel,
+  RaceResponse,
   RaceStatement,
   RaceValue,
 } from "@receipts/formats/solver/race.ts";
 
-/** What a table holds, sorted. */
-type Contents = readonly (readonly RaceValue[])[];
+/** The rows of a table, sorted. */
+type TableContents = readonly (readonly RaceValue[])[];
 
-/** Every table as a connection outside reads it, in the order of the race's tables. */
-export type Committed = readonly Contents[];
+/** The committed rows of every table, as another connection would read them, in the order of the race's tables. */
+export type CommittedState = readonly TableContents[];
 
-/** One turn as it was taken. Transactions are named by their places. */
-type Turn = {
-  readonly who: number;
+/** One executed step. Transactions are identified by their indexes. */
+type TreeStep = {
+  readonly participantIndex: number;
   readonly statement: RaceStatement;
-  /** Answers by side: none if the statement waits, several if it unblocks others. */
-  readonly answers: readonly (readonly [number, RaceAnswer])[];
-  readonly committed: Committed;
+  /**
+   * The responses with their participant indexes. There are none if the statement waits, and several if it unblocks
+   * others.
+   */
+  readonly answers: readonly (readonly [number, RaceResponse])[];
+  readonly committed: CommittedState;
 };
 
-/** The turns that are possible at a moment, each with what follows; at an end there are none. */
+/** The steps that are possible in a state, each with the node that follows. A final state has none. */
 export type RaceNode = {
-  readonly turns: readonly { readonly turn: Turn; readonly next: RaceNode }[];
+  readonly steps: readonly { readonly step: TreeStep; readonly next: RaceNode }[];
   readonly end: RaceEnd | undefined;
 };
 
 /** What one exploration found. */
-export type PassFound = {
+export type PassResult = {
   readonly root: RaceNode;
   /** Why the tree is incomplete; `undefined` when it is complete. */
   readonly undecided: string | undefined;
@@ -36,8 +39,8 @@ export type PassFound = {
 };
 
 /** What was found at one isolation level. */
-export type LevelFound = PassFound & {
+export type LevelResult = PassResult & {
   readonly level: RaceLevel["level"];
-  readonly overlap?: PassFound | undefined;
+  readonly overlap?: PassResult | undefined;
   readonly notes?: readonly string[] | undefined;
 };

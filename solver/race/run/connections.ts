@@ -1,25 +1,25 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import type pg from "pg";
 import {
-  command,
   connect,
   type DatabaseAddress,
-  type Observer,
-  type OwnSession,
+  type ManagedSession,
+  type ObserverClient,
   openSession,
-  type Session,
+  type RaceSession,
+  sendCommand,
 } from "./session.ts";
-import { publishCounts } from "./writes.ts";
+import { publishCountsSql } from "./write-counts.ts";
 
 /** All connections to a race's database. */
-export type Connections = {
+export type RaceConnections = {
   /** Stays valid when its connection is replaced. */
-  readonly observer: Observer;
-  /** By side: the sessions that are open. */
-  readonly sessions: readonly (readonly OwnSession[])[];
+  readonly observer: ObserverClient;
+  /** For each participant: the sessions that are open. */
+  readonly sessions: readonly (readonly ManagedSession[])[];
   /** The sessions that have state which only a new connection clears. */
-  readonly spent: Set<Session>;
-  readonly openSession: (side: number) => Promise<OwnSession>;
+  readonly dirtySessions: Set<RaceSession>;
+  readonly openSession: (participantIndex: number) => Promise<ManagedSession>;
   /** Clears or closes each session, sets its default isolation level, and publishes all counts. */
   readonly clear: (level?: RaceLevel["level"]) => Promise<void>;
   readonly close: () => Promise<void>;
@@ -28,56 +28,61 @@ export type Connections = {
 };
 
 /** Returns SQL that clears a session's state, and publishes its counts. */
-const forget = (level: RaceLevel["level"]) =>
+const getResetSql = (level: RaceLevel["level"]) =>
   `close all; set session authorization default; reset role; reset all; deallocate all; unlisten *;
   discard sequences; discard temp; select pg_advisory_unlock_all();
-  set default_transaction_isolation = '${level}'; ${publishCounts}`;
+  set default_transaction_isolation = '${level}'; ${publishCountsSql}`;
 
 /** Takes over `first` as the observer's connection. */
-export function connectionsTo(
-  place: DatabaseAddress,
+export function createConnections(
+  address: DatabaseAddress,
   first: pg.Client,
-  sides: number,
-): Connections {
+  participantCount: number,
+): RaceConnections {
   let client = first;
   let level: RaceLevel["level"] = "read committed";
-  const sessions: OwnSession[][] = Array.from({ length: sides }, () => []);
-  const spent = new Set<Session>();
-  const closeSpent = async () => {
-    const closing = sessions.flat().filter((it) => spent.has(it));
-    for (const own of sessions) own.splice(0, own.length, ...own.filter((it) => !spent.has(it)));
+  const sessions: ManagedSession[][] = Array.from({ length: participantCount }, () => []);
+  const dirtySessions = new Set<RaceSession>();
+  const closeDirty = async () => {
+    const closing = sessions.flat().filter((it) => dirtySessions.has(it));
+    for (const participantSessions of sessions)
+      participantSessions.splice(
+        0,
+        participantSessions.length,
+        ...participantSessions.filter((it) => !dirtySessions.has(it)),
+      );
     await Promise.all(closing.map((session) => session.close()));
-    spent.clear();
+    dirtySessions.clear();
   };
-  const clear = async (session: OwnSession) => {
+  const clear = async (session: ManagedSession) => {
     session.forgetPrepared();
-    const [answer] = await session.send({ text: forget(level) });
-    if ("refused" in answer) spent.add(session);
+    const [answer] = await session.send({ text: getResetSql(level) });
+    if ("refused" in answer) dirtySessions.add(session);
   };
   return {
     observer: {
-      query: (...given: readonly unknown[]) => Reflect.apply(client.query, client, given),
+      query: (...args: readonly unknown[]) => Reflect.apply(client.query, client, args),
     },
     sessions,
-    spent,
-    openSession: async (side) => {
-      const session = await openSession(place);
-      sessions[side]?.push(session);
-      await command(session, forget(level));
+    dirtySessions,
+    openSession: async (participantIndex) => {
+      const session = await openSession(address);
+      sessions[participantIndex]?.push(session);
+      await sendCommand(session, getResetSql(level));
       return session;
     },
     clear: async (next = level) => {
       level = next;
       // A rule may have written through the observer.
-      await Promise.all([client.query(publishCounts), ...sessions.flat().map(clear)]);
-      await closeSpent();
+      await Promise.all([client.query(publishCountsSql), ...sessions.flat().map(clear)]);
+      await closeDirty();
     },
     close: async () => {
-      for (const session of sessions.flat()) spent.add(session);
-      await Promise.all([client.end(), closeSpent()]);
+      for (const session of sessions.flat()) dirtySessions.add(session);
+      await Promise.all([client.end(), closeDirty()]);
     },
     reconnect: async () => {
-      client = await connect(place);
+      client = await connect(address);
     },
   };
 }

@@ -1,23 +1,23 @@
 import type pg from "pg";
 import { RaceProblem } from "../problem.ts";
-import { connect, type DatabaseAddress, type Observer } from "./session.ts";
+import { connect, type DatabaseAddress, type ObserverClient } from "./session.ts";
 
-/** Databases that this process has made, to name the next one. */
-let made = 0;
+/** The number of databases that this process has created, used to name the next one. */
+let databaseCount = 0;
 
-/** By socket folder: the end of the last race that was asked for. */
+/** For each socket directory, a promise that settles when the last queued race ends. */
 const queues = new Map<string, Promise<unknown>>();
 
 /**
  * Runs `work` in a new, empty database, and afterwards drops that database and the roles that were created.
  * Races on one server run one at a time, because they share roles and transaction ids.
  */
-export function inDatabase<Result>(
+export function withTemporaryDatabase<Result>(
   host: string,
-  work: (place: DatabaseAddress) => Promise<Result>,
+  work: (address: DatabaseAddress) => Promise<Result>,
 ): Promise<Result> {
   const database = nextName();
-  return exclusively(host, async (admin) => {
+  return runExclusively(host, async (admin) => {
     await copyDatabase(admin, "template0", database);
     try {
       return await work({ host, database });
@@ -29,34 +29,34 @@ export function inDatabase<Result>(
 }
 
 /** Creates a database that is not dropped, so that connections to it can outlast a race. */
-export async function createKeptDatabase(host: string): Promise<DatabaseAddress> {
+export async function createPersistentDatabase(host: string): Promise<DatabaseAddress> {
   const database = nextName();
   await asAdmin(host, (admin) => copyDatabase(admin, "template0", database));
   return { host, database };
 }
 
-/** Runs `work` as `inDatabase` does, in a kept database whose schemas are dropped before and after. */
-export function inKeptDatabase<Result>(
-  place: DatabaseAddress,
+/** Runs `work` as `withTemporaryDatabase` does, in a persistent database whose schemas are dropped before and after. */
+export function withPersistentDatabase<Result>(
+  address: DatabaseAddress,
   work: () => Promise<Result>,
 ): Promise<Result> {
-  return exclusively(place.host, async () => {
-    await dropSchemas(place);
+  return runExclusively(address.host, async () => {
+    await dropSchemas(address);
     try {
       return await work();
     } finally {
-      await dropSchemas(place);
+      await dropSchemas(address);
     }
   });
 }
 
 function nextName(): string {
-  made += 1;
-  return `yichus_race_${made}`;
+  databaseCount += 1;
+  return `yichus_race_${databaseCount}`;
 }
 
 /** Runs `work` after the earlier races on a server, and restores the roles and settings. */
-function exclusively<Result>(
+function runExclusively<Result>(
   host: string,
   work: (admin: pg.Client) => Promise<Result>,
 ): Promise<Result> {
@@ -77,8 +77,8 @@ function exclusively<Result>(
   return result;
 }
 
-async function dropSchemas(place: DatabaseAddress): Promise<void> {
-  const client = await connect(place);
+async function dropSchemas(address: DatabaseAddress): Promise<void> {
+  const client = await connect(address);
   try {
     const { rows } = await client.query<{ name: string }>(`select quote_ident(nspname) as name
       from pg_namespace where nspname not like 'pg\\_%' and nspname <> 'information_schema'`);
@@ -91,15 +91,15 @@ async function dropSchemas(place: DatabaseAddress): Promise<void> {
 }
 
 /** A copy of a database, with the roles and settings at that time. */
-export type Template = {
+export type DatabaseTemplate = {
   /** Returns whether the roles or settings differ from those of the copy. */
-  readonly isClusterChanged: (client: Observer) => Promise<boolean>;
+  readonly isClusterChanged: (client: ObserverClient) => Promise<boolean>;
   /** Replaces the database by the copy. */
   readonly restore: () => Promise<void>;
 };
 
 /** Copies a database, to which nobody may be connected. */
-export function saveTemplate({ host, database }: DatabaseAddress): Promise<Template> {
+export function saveTemplate({ host, database }: DatabaseAddress): Promise<DatabaseTemplate> {
   return asAdmin(host, async (admin) => {
     await copyDatabase(admin, database, `${database}_start`);
     const cluster = await readCluster(admin);
@@ -107,11 +107,11 @@ export function saveTemplate({ host, database }: DatabaseAddress): Promise<Templ
       isClusterChanged: async (client) =>
         JSON.stringify(await readCluster(client)) !== JSON.stringify(cluster),
       restore: () =>
-        asAdmin(host, async (again) => {
-          await again.query(`drop database ${database} with (force)`);
-          await copyDatabase(again, `${database}_start`, database);
-          await restoreCluster(again, cluster);
-          if ((await readCluster(again)).rights === cluster.rights) return;
+        asAdmin(host, async (restoreAdmin) => {
+          await restoreAdmin.query(`drop database ${database} with (force)`);
+          await copyDatabase(restoreAdmin, `${database}_start`, database);
+          await restoreCluster(restoreAdmin, cluster);
+          if ((await readCluster(restoreAdmin)).rights === cluster.rights) return;
           throw new RaceProblem(
             "A transaction changes a role of the setup, which cannot be restored between interleavings. Change the role in the setup instead.",
           );
@@ -140,7 +140,7 @@ async function copyDatabase(admin: pg.Client, from: string, to: string): Promise
 /** The state that all databases of a server share. The texts are JSON. */
 type Cluster = { readonly roles: string; readonly rights: string; readonly settings: string };
 
-async function readCluster(client: Observer): Promise<Cluster> {
+async function readCluster(client: ObserverClient): Promise<Cluster> {
   const { rows } = await client.query<Cluster>(`select
     (select json_agg(oid order by oid) from pg_authid)::text as roles,
     json_build_array((select json_agg(a order by oid) from pg_authid a),
@@ -155,8 +155,8 @@ async function readCluster(client: Observer): Promise<Cluster> {
 
 /** Drops the roles that are new, and restores the settings of ALTER ROLE and ALTER DATABASE. */
 async function restoreCluster(admin: pg.Client, { roles, settings }: Cluster): Promise<void> {
-  const now = await readCluster(admin);
-  if (now.roles !== roles) {
+  const current = await readCluster(admin);
+  if (current.roles !== roles) {
     const { rows } = await admin.query<{ name: string }>(
       `select quote_ident(rolname) as name from pg_authid
       where oid::text not in (select json_array_elements_text($1))`,
@@ -165,7 +165,7 @@ async function restoreCluster(admin: pg.Client, { roles, settings }: Cluster): P
     const names = rows.map(({ name }) => name).join(", ");
     if (names !== "") await admin.query(`drop owned by ${names}; drop role ${names}`);
   }
-  if (now.settings === settings) return;
+  if (current.settings === settings) return;
   await admin.query("delete from pg_db_role_setting");
   await admin.query(
     `insert into pg_db_role_setting select coalesce(d.oid, 0), role, config

@@ -1,27 +1,27 @@
 import type { Hazard, Hazards } from "./hazards.ts";
-import type { Lock, Probe } from "./locks.ts";
-import type { Schema } from "./schema.ts";
-import type { TextKind } from "./sql-text.ts";
+import type { ServerLock, SessionProbe } from "./locks.ts";
+import type { RaceSchema } from "./schema.ts";
+import type { StatementKind } from "./sql-text.ts";
 
 /**
- * What one side did in a turn: the relations that a statement touched, also through functions, triggers and
+ * What one participant did in a step: the relations that a statement touched, also through functions, triggers and
  * foreign keys, or those that the end of a transaction unlocked. An autocommit statement has one of each.
  */
-export type Part = {
-  readonly side: number;
-  readonly what: "statement" | "end" | "nothing";
-  /** Whether its effects are not known for certain. Such a turn is never swapped. */
-  readonly isAlone: boolean;
+export type AccessSet = {
+  readonly participantIndex: number;
+  readonly kind: "statement" | "end" | "nothing";
+  /** Whether its effects are not known for certain. Such a step is never swapped. */
+  readonly dependsOnAll: boolean;
   readonly mayBeSerializable: boolean;
   /** Whether it began a transaction, which fixes the value of `now()`. */
   readonly starts: boolean;
   readonly readsClock: boolean;
-  /** Whether it sees the latest commits, and whether that snapshot is still used after this turn. */
+  /** Whether it sees the latest commits, and whether that snapshot is still used after this step. */
   readonly takesSnapshot: boolean;
   readonly keepsSnapshot: boolean;
   /** Whether it joined or reordered the queue for a lock. */
   readonly queues: boolean;
-  /** Whether it acquired or released a transaction id, which other sides can observe. */
+  /** Whether it acquired or released a transaction id, which other participants can observe. */
   readonly movesId: boolean;
   /** Whether its transaction has written anything so far. */
   readonly hasWritten: boolean;
@@ -35,36 +35,36 @@ export type Part = {
   readonly appends: ReadonlySet<number>;
 };
 
-/** The observations of one session in a turn. */
-export type Observed = {
-  readonly side: number;
-  readonly kind: TextKind;
+/** The observations of one session in a step. */
+export type SessionObservation = {
+  readonly participantIndex: number;
+  readonly kind: StatementKind;
   /** The hazards of the statement's text. */
   readonly hazards: Hazards;
   readonly outcome: "answered" | "refused" | "waits";
-  /** Whether the statement was sent in an earlier turn, and waited. */
+  /** Whether the statement was sent in an earlier step, and waited. */
   readonly isResumed: boolean;
   readonly starts: boolean;
   /** Whether the transaction ended with the statement. */
   readonly ends: boolean;
   /** Whether an earlier statement of the transaction was opaque. */
   readonly wasOpaque: boolean;
-  /** The session's locks before and after the turn. */
-  readonly before: readonly Lock[];
-  readonly after: readonly Lock[];
+  /** The session's locks before and after the step. */
+  readonly before: readonly ServerLock[];
+  readonly after: readonly ServerLock[];
   /** The transaction's probes before and after the statement, where they could be taken. */
-  readonly baseline: Probe | undefined;
-  readonly probe: Probe | undefined;
+  readonly baseline: SessionProbe | undefined;
+  readonly probe: SessionProbe | undefined;
 };
 
-const none: ReadonlySet<number> = new Set();
+const noRelations: ReadonlySet<number> = new Set();
 
-/** Returns a part that touches nothing, or that depends on everything. */
-export function emptyPart(side: number, isAlone: boolean): Part {
+/** Returns an access set that touches nothing, or that depends on everything. */
+export function createEmptyAccessSet(participantIndex: number, dependsOnAll: boolean): AccessSet {
   return {
-    side,
-    what: "nothing",
-    isAlone,
+    participantIndex,
+    kind: "nothing",
+    dependsOnAll,
     mayBeSerializable: true,
     starts: false,
     readsClock: false,
@@ -73,77 +73,95 @@ export function emptyPart(side: number, isAlone: boolean): Part {
     queues: false,
     movesId: false,
     hasWritten: false,
-    reads: none,
-    writes: none,
-    excludes: none,
-    shares: none,
-    appends: none,
+    reads: noRelations,
+    writes: noRelations,
+    excludes: noRelations,
+    shares: noRelations,
+    appends: noRelations,
   };
 }
 
-/** Returns a session's footprint in a turn, and the hazards of the code that it may have run. */
-export function footprintOf(
-  observed: Observed,
-  schema: Schema,
-): { readonly parts: readonly Part[]; readonly hazards: Hazards } {
-  const { side, kind, ends, before, after, baseline, probe } = observed;
+/** Returns a session's footprint in a step, and the hazards of the code that it may have run. */
+export function computeFootprint(
+  observed: SessionObservation,
+  schema: RaceSchema,
+): { readonly accessSets: readonly AccessSet[]; readonly hazards: Hazards } {
+  const { participantIndex, kind, ends, before, after, baseline, probe } = observed;
   const locks = kind === "end" ? before : (probe?.locks ?? after);
-  const held = heldBy(locks, schema);
-  const hazards = hazardsOf(observed, held, schema);
-  const changes = (of: (locks: readonly Lock[]) => string) =>
-    of(before) !== of(locks) || of(locks) !== of(after);
-  if (hazards.has("opaque") || changes(advisoryIn) || isUnknown(observed, held, schema)) {
+  const locked = getLockedRelations(locks, schema);
+  const hazards = collectHazards(observed, locked, schema);
+  const hasChanged = (toKey: (locks: readonly ServerLock[]) => string) =>
+    toKey(before) !== toKey(locks) || toKey(locks) !== toKey(after);
+  if (
+    hazards.has("opaque") ||
+    hasChanged(toAdvisoryLockKey) ||
+    isUnknown(observed, locked, schema)
+  ) {
     // Its locks may not show the tables that it touched.
     return {
-      parts: [emptyPart(side, true)],
+      accessSets: [createEmptyAccessSet(participantIndex, true)],
       hazards: new Set([...hazards, ...schema.code.anywhere]),
     };
   }
   const level = (probe ?? baseline)?.level;
-  const common: Part = {
-    ...emptyPart(side, false),
+  const common: AccessSet = {
+    ...createEmptyAccessSet(participantIndex, false),
     mayBeSerializable: level === undefined || level === "serializable",
     // An autocommit statement shows at once whether it reads its start time.
     starts: observed.starts && !(ends && !hazards.has("start time")),
-    movesId: changes(idsIn),
-    hasWritten: held.writes.size > 0,
+    movesId: hasChanged(toTransactionIdKey),
+    hasWritten: locked.writes.size > 0,
   };
-  const { reads, writes, excludes } = held;
-  const end: Part = { ...common, what: "end", reads, writes, excludes };
-  const ending = [...keyChecksOf(common, held, schema), end];
-  if (kind === "end") return { parts: ending, hazards };
-  if (kind !== "query") return { parts: [{ ...common, queues: kind === "release" }], hazards };
-  const statement = { ...common, ...statementOf({ ...observed, hazards }, held, schema) };
-  return { parts: ends ? [statement, ...ending] : [statement], hazards };
+  const { reads, writes, excludes } = locked;
+  const end: AccessSet = { ...common, kind: "end", reads, writes, excludes };
+  const ending = [...getDeferredKeyChecks(common, locked, schema), end];
+  if (kind === "end") return { accessSets: ending, hazards };
+  if (kind !== "query") return { accessSets: [{ ...common, queues: kind === "release" }], hazards };
+  const statement = { ...common, ...getStatementAccess({ ...observed, hazards }, locked, schema) };
+  return { accessSets: ends ? [statement, ...ending] : [statement], hazards };
 }
 
 /** Returns the queries with which a commit may check deferred foreign keys, as one statement. */
-function keyChecksOf(common: Part, held: Held, { deferredKeys }: Schema): readonly Part[] {
-  const reads = new Set([...held.changes].flatMap((oid) => deferredKeys.get(oid) ?? []));
+function getDeferredKeyChecks(
+  common: AccessSet,
+  locked: LockedRelations,
+  { deferredKeys }: RaceSchema,
+): readonly AccessSet[] {
+  const reads = new Set([...locked.changes].flatMap((oid) => deferredKeys.get(oid) ?? []));
   if (reads.size === 0) return [];
-  return [{ ...common, what: "statement", takesSnapshot: true, reads, shares: reads }];
+  return [{ ...common, kind: "statement", takesSnapshot: true, reads, shares: reads }];
 }
 
-/** Returns whether locks were released unseen, or other code ran than that of the statement. */
-function isUnknown(observed: Observed, held: Held, { deferring }: Schema): boolean {
+/** Returns whether a footprint is unknown, because locks were released unobserved or code other than the statement ran. */
+function isUnknown(
+  observed: SessionObservation,
+  locked: LockedRelations,
+  { deferring }: RaceSchema,
+): boolean {
   const { kind, outcome, ends, probe, wasOpaque } = observed;
-  if (held.hasOthers || outcome === "refused") return true;
+  if (locked.hasOthers || outcome === "refused") return true;
   // An autocommit query that waits after its probe is waiting in a deferred check.
   if (outcome === "waits") return kind !== "query" || probe !== undefined;
   if (kind === "query" && probe === undefined) return true;
-  return ends && (wasOpaque || meet(held.writes, deferring));
+  return ends && (wasOpaque || intersects(locked.writes, deferring));
 }
 
-function statementOf(observed: Observed, held: Held, schema: Schema): Partial<Part> {
+function getStatementAccess(
+  observed: SessionObservation,
+  locked: LockedRelations,
+  schema: RaceSchema,
+): Partial<AccessSet> {
   const { outcome, isResumed, ends, baseline, probe } = observed;
-  const { reads, writes, excludes } = held;
+  const { reads, writes, excludes } = locked;
   const level = (probe ?? baseline)?.level;
   const hasOneSnapshot = level === "repeatable read" || level === "serializable";
   const waits = outcome === "waits";
   return {
     // A wait also depends on the locks that the transaction already has, through the deadlock check.
-    ...(waits || isResumed ? { reads, writes, excludes } : touchedBy(observed, held, schema)),
-    what: "statement",
+    ...(waits || isResumed
+      ? { reads, writes, excludes }
+      : getTouchedRelations(observed, locked, schema)),
+    kind: "statement",
     readsClock: observed.hazards.has("clock"),
     takesSnapshot: !hasOneSnapshot || baseline === undefined,
     keepsSnapshot: waits || (hasOneSnapshot && baseline === undefined && !ends),
@@ -151,46 +169,60 @@ function statementOf(observed: Observed, held: Held, schema: Schema): Partial<Pa
   };
 }
 
-export function meet(one: ReadonlySet<number>, other: ReadonlySet<number>): boolean {
+export function intersects(one: ReadonlySet<number>, other: ReadonlySet<number>): boolean {
   for (const oid of one) if (other.has(oid)) return true;
   return false;
 }
 
 /** The relations that a transaction has locked so far, or waits for. */
-type Held = Pick<Part, "reads" | "writes" | "excludes"> & {
+type LockedRelations = Pick<AccessSet, "reads" | "writes" | "excludes"> & {
   /** Whether it has locked, for more than reading, an object that the setup did not create. */
   readonly hasOthers: boolean;
   /** Those of `writes` that it may have changed, and not only locked rows of. */
   readonly changes: ReadonlySet<number>;
 };
 
-function heldBy(locks: readonly Lock[], { relations }: Schema): Held {
+function getLockedRelations(
+  locks: readonly ServerLock[],
+  { relations }: RaceSchema,
+): LockedRelations {
   // Skip the predicate locks of serializable transactions.
-  const found = locks
+  const relationLocks = locks
     .filter(({ kind, mode }) => (kind === "relation" || kind === "object") && mode !== "SIReadLock")
     .map(({ mode, relation }) => ({ mode, ...relations.get(relation ?? 0) }));
-  const owners = (those: typeof found) => new Set(those.flatMap(({ owner }) => owner ?? []));
+  const owners = (subset: typeof relationLocks) =>
+    new Set(subset.flatMap(({ owner }) => owner ?? []));
   // Sequences are not transactional, so even reading one conflicts with an uncommitted write.
-  const written = found.filter(({ mode, kind }) => mode !== "AccessShareLock" || kind === "S");
+  const written = relationLocks.filter(
+    ({ mode, kind }) => mode !== "AccessShareLock" || kind === "S",
+  );
   return {
-    reads: owners(found),
+    reads: owners(relationLocks),
     writes: owners(written),
     changes: owners(written.filter(({ mode }) => mode !== "RowShareLock")),
-    excludes: owners(found.filter(({ mode }) => mode === "AccessExclusiveLock")),
+    excludes: owners(relationLocks.filter(({ mode }) => mode === "AccessExclusiveLock")),
     hasOthers:
-      written.some(({ kind }) => kind === undefined) || found.some(({ kind }) => kind === "f"),
+      written.some(({ kind }) => kind === undefined) ||
+      relationLocks.some(({ kind }) => kind === "f"),
   };
 }
 
-/** A trigger can run without a trace in the counters, so this counts all that the transaction has locked. */
-function hazardsOf({ kind, hazards }: Observed, held: Held, { code, logs }: Schema): Hazards {
+/**
+ * Collects a statement's hazards. A trigger can run without a trace in the counters, so this includes every relation
+ * that the transaction has locked.
+ */
+function collectHazards(
+  { kind, hazards }: SessionObservation,
+  locked: LockedRelations,
+  { code, logs }: RaceSchema,
+): Hazards {
   if (kind === "quiet" || kind === "release") return hazards;
   const isTime = (hazard: Hazard) => hazard === "clock" || hazard === "start time";
   return new Set([
     ...hazards,
     ...code.always,
-    ...[...held.reads].flatMap((oid) => [...(code.onRead.get(oid) ?? [])]),
-    ...[...held.writes].flatMap((oid) =>
+    ...[...locked.reads].flatMap((oid) => [...(code.onRead.get(oid) ?? [])]),
+    ...[...locked.writes].flatMap((oid) =>
       [...(code.onWrite.get(oid) ?? [])].filter((hazard) => !(logs.has(oid) && isTime(hazard))),
     ),
   ]);
@@ -200,11 +232,11 @@ function hazardsOf({ kind, hazards }: Observed, held: Held, { code, logs }: Sche
  * Narrows a transaction's relations to those of its last statement: the ones with a new lock, and the ones whose
  * activity counters moved.
  */
-function touchedBy(
-  { baseline, probe, hazards }: Observed,
-  held: Held,
-  { relations, logs }: Schema,
-): Pick<Part, "reads" | "writes" | "excludes" | "shares" | "appends"> {
+function getTouchedRelations(
+  { baseline, probe, hazards }: SessionObservation,
+  locked: LockedRelations,
+  { relations, logs }: RaceSchema,
+): Pick<AccessSet, "reads" | "writes" | "excludes" | "shares" | "appends"> {
   const [touched, scanned] = [new Set<number>(), new Set<number>()];
   for (const lock of probe?.locks ?? []) {
     const owner = relations.get(lock.relation ?? 0)?.owner;
@@ -217,17 +249,17 @@ function touchedBy(
   const appends = new Set([...touched].filter((oid) => logs.has(oid) && !scanned.has(oid)));
   const narrow = (oids: ReadonlySet<number>) =>
     new Set([...oids].filter((oid) => touched.has(oid) && !appends.has(oid)));
-  const writes = narrow(hazards.has("row locks") ? held.writes : held.changes);
+  const writes = narrow(hazards.has("row locks") ? locked.writes : locked.changes);
   return {
-    reads: narrow(held.reads),
+    reads: narrow(locked.reads),
     writes,
-    shares: new Set([...narrow(held.writes)].filter((oid) => !writes.has(oid))),
-    excludes: narrow(held.excludes),
+    shares: new Set([...narrow(locked.writes)].filter((oid) => !writes.has(oid))),
+    excludes: narrow(locked.excludes),
     appends,
   };
 }
 
-function advisoryIn(locks: readonly Lock[]): string {
+function toAdvisoryLockKey(locks: readonly ServerLock[]): string {
   const advisory = locks.filter(({ kind }) => kind === "advisory");
   return advisory
     .map(({ name, isGranted }) => `${name} ${isGranted}`)
@@ -235,10 +267,13 @@ function advisoryIn(locks: readonly Lock[]): string {
     .join();
 }
 
-/** A transaction and each of its subtransactions lock their own ids. */
-function idsIn(locks: readonly Lock[]): string {
-  const own = locks.filter(
+/**
+ * Returns the number of transaction id locks, as a key. A transaction and each of its subtransactions lock their own
+ * ids.
+ */
+function toTransactionIdKey(locks: readonly ServerLock[]): string {
+  const idLocks = locks.filter(
     ({ kind, mode }) => kind === "transactionid" && mode === "ExclusiveLock",
   );
-  return String(own.length);
+  return String(idLocks.length);
 }

@@ -1,4 +1,4 @@
-import { bareText, kindOf } from "./sql-text.ts";
+import { getStatementKind, normalizeSql } from "./sql-text.ts";
 
 /**
  * An effect of SQL code that its locks do not show:
@@ -46,63 +46,63 @@ const patterns: readonly (readonly [Hazard, RegExp])[] = [
 ];
 
 /** PostgreSQL's volatile or `pg_` names whose effects are local, or are tracked in another way. */
-const understood =
+const understoodFunctions =
   /^(?:nextval|currval|lastval|setval|random(?:_normal)?|gen_random_(?:uuid|bytes)|gen_salt|uuidv[47]|uuid_generate_v\w+|set_config|clock_timestamp|timeofday|system|bernoulli|txid_current\w*|pg_(?:catalog|typeof|notify|sleep\w*|backend_pid|(?:try_)?advisory_\w+|current_xact_id\w*|current_snapshot|snapshot_\w+|visible_in_snapshot))$/;
 
-const definition =
+const ddlPattern =
   /\b(?:create|alter|drop|truncate|refresh|grant|revoke|reassign|reindex|cluster|vacuum|import|comment\s+on|security\s+label)\b/;
 
 /** Returns whether the effects of a volatile function without a readable body are known. */
 export function isUnderstood(name: string): boolean {
-  return understood.test(name);
+  return understoodFunctions.test(name);
 }
 
 /** Returns the names that a text may refer to, in lower case. */
-function namesIn(text: string): ReadonlySet<string> {
+function extractNames(text: string): ReadonlySet<string> {
   const lower = text.toLowerCase();
   const quoted = [...lower.matchAll(/"([^"]+)"(?=\s*\()/g)].map(([, name = ""]) => name);
   return new Set([...(lower.match(/[\w$\u0080-\uffff]+/g) ?? []), ...quoted]);
 }
 
 /** Returns the hazards of an expression or a query, with those of the functions that it names. */
-export function hazardsIn(text: string, functions: FunctionHazards): Set<Hazard> {
-  const found = new Set(
+export function findHazards(text: string, functions: FunctionHazards): Set<Hazard> {
+  const hazards = new Set(
     patterns.flatMap(([hazard, pattern]) => (pattern.test(text) ? hazard : [])),
   );
-  for (const name of namesIn(text)) {
-    if (name.startsWith("pg_") && !isUnderstood(name)) found.add("opaque");
-    for (const hazard of functions.get(name) ?? []) found.add(hazard);
+  for (const name of extractNames(text)) {
+    if (name.startsWith("pg_") && !isUnderstood(name)) hazards.add("opaque");
+    for (const hazard of functions.get(name) ?? []) hazards.add(hazard);
   }
-  return found;
+  return hazards;
 }
 
 /** Returns the hazards that the commands in a function's body add to those of its expressions. */
-export function hazardsOfBody(body: string): readonly Hazard[] {
-  const bare = bareText(body);
-  if (definition.test(bare) || /\bexecute\b|\bdo\s+(?:\?|language\b)/.test(bare)) {
+export function findBodyHazards(body: string): readonly Hazard[] {
+  const bare = normalizeSql(body);
+  if (ddlPattern.test(bare) || /\bexecute\b|\bdo\s+(?:\?|language\b)/.test(bare)) {
     return ["opaque", "catalog"];
   }
   return /\bexception\s+when\b|\block\b|\bset\s+constraints\b/.test(bare) ? ["opaque"] : [];
 }
 
 /** Returns the hazards of a statement, apart from those of the tables that it touches. */
-export function hazardsOfStatement(
+export function findStatementHazards(
   {
     text,
     values = [],
   }: { readonly text: string; readonly values?: readonly unknown[] | undefined },
   functions: FunctionHazards,
 ): Hazards {
-  const found = hazardsIn(text, functions);
+  const hazards = findHazards(text, functions);
   const strings = values.filter((value) => typeof value === "string");
-  if (strings.some((value) => /^\s*now\s*$/i.test(value))) found.add("start time");
-  if (strings.includes("lock_timeout")) found.add("lock timeout");
-  const bare = bareText(text);
-  if (kindOf(text) === "other") {
-    found.add("opaque");
-    if (definition.test(bare) || /(?:^|;)\s*do\b/.test(bare)) found.add("catalog");
+  if (strings.some((value) => /^\s*now\s*$/i.test(value))) hazards.add("start time");
+  if (strings.includes("lock_timeout")) hazards.add("lock timeout");
+  const bare = normalizeSql(text);
+  if (getStatementKind(text) === "other") {
+    hazards.add("opaque");
+    if (ddlPattern.test(bare) || /(?:^|;)\s*do\b/.test(bare)) hazards.add("catalog");
   }
   // SELECT INTO creates a table.
-  if (/(?<!\b(?:insert|merge)\s+)\binto\b/.test(bare)) found.add("opaque").add("catalog");
-  return found;
+  if (/(?<!\b(?:insert|merge)\s+)\binto\b/.test(bare)) hazards.add("opaque").add("catalog");
+  return hazards;
 }

@@ -1,7 +1,12 @@
-import { asText, failureOf, type Observer, type Session } from "./session.ts";
+import {
+  createSessionError,
+  type ObserverClient,
+  type RaceSession,
+  textTypeParsers,
+} from "./session.ts";
 
 /** A lock that a process holds or waits for, as `pg_locks` has it. */
-export type Lock = {
+export type ServerLock = {
   readonly process: number;
   readonly kind: string;
   readonly mode: string;
@@ -15,7 +20,7 @@ export type Lock = {
 };
 
 /** What a session reports from inside its open transaction. */
-export type Probe = { readonly level: string; readonly locks: readonly Lock[] };
+export type SessionProbe = { readonly level: string; readonly locks: readonly ServerLock[] };
 
 type LockRow = Readonly<
   Record<
@@ -41,16 +46,16 @@ const columns = `pid, locktype, mode, granted, relation, database, page, tuple, 
   transactionid, classid, objid, objsubid`;
 
 export async function readLocks(
-  observer: Observer,
+  observer: ObserverClient,
   processes: readonly number[],
-): Promise<readonly Lock[]> {
+): Promise<readonly ServerLock[]> {
   const { rows } = await observer.query<LockRow>({
     name: "locks",
     text: `select ${columns} from pg_locks where pid = any($1)`,
     values: [processes],
-    types: asText,
+    types: textTypeParsers,
   });
-  return rows.map(lockOf);
+  return rows.map(toServerLock);
 }
 
 /** The server does not flush or reset these counters inside a transaction. */
@@ -63,17 +68,17 @@ export const probeText = `select ${columns}, current_setting('transaction_isolat
  * Asks a session for its locks and their counters. Call it only after the transaction's first query, since it
  * would otherwise take the transaction's snapshot.
  */
-export async function probeSession(session: Session): Promise<Probe> {
-  const [answer] = await session.send({ text: probeText, types: asText });
-  if ("refused" in answer) throw failureOf(answer);
+export async function probeSession(session: RaceSession): Promise<SessionProbe> {
+  const [answer] = await session.send({ text: probeText, types: textTypeParsers });
+  if ("refused" in answer) throw createSessionError(answer);
   const names = answer.columns?.map(({ name }) => name) ?? [];
   const rows = answer.rows.map(
-    (row) => Object.fromEntries(names.map((name, at) => [name, row[at]])) as LockRow,
+    (row) => Object.fromEntries(names.map((name, index) => [name, row[index]])) as LockRow,
   );
-  return { level: rows[0]?.level ?? "", locks: rows.map(lockOf) };
+  return { level: rows[0]?.level ?? "", locks: rows.map(toServerLock) };
 }
 
-function lockOf(row: LockRow): Lock {
+function toServerLock(row: LockRow): ServerLock {
   const scans = Number(row.scans ?? 0);
   return {
     process: Number(row.pid),
@@ -81,13 +86,13 @@ function lockOf(row: LockRow): Lock {
     mode: row.mode ?? "",
     isGranted: row.granted === "t",
     relation: row.relation === null ? null : Number(row.relation),
-    name: `${row.mode} on ${wordsFor(row)}`,
+    name: `${row.mode} on ${describeLockTarget(row)}`,
     scans,
     activity: scans + Number(row.others ?? 0),
   };
 }
 
-function wordsFor(row: LockRow): string {
+function describeLockTarget(row: LockRow): string {
   const relation = `relation ${row.relation} of database ${row.database}`;
   switch (row.locktype) {
     case "relation":

@@ -1,38 +1,44 @@
 import { RaceProblem } from "../problem.ts";
-import { isFromServer, type Observer } from "./session.ts";
+import { isServerError, type ObserverClient } from "./session.ts";
 
-type Found = { readonly oids: readonly number[]; readonly key: string | null };
+type LogTableRow = { readonly oids: readonly number[]; readonly key: string | null };
 
 /**
  * Returns the oids of the declared log tables and of their sequences. Throws when two inserts into such a table
  * could conflict, since their order then matters.
  */
 export async function readLogTables(
-  observer: Observer,
+  observer: ObserverClient,
   names: readonly string[],
 ): Promise<ReadonlySet<number>> {
   const oids = new Set<number>();
   for (const name of names) {
-    const found = await find(observer, name);
-    if (found === undefined) {
+    const table = await findLogTable(observer, name);
+    if (table === undefined) {
       throw new RaceProblem(
         `The log table "${name}" is not an ordinary table of the setup. Check its name, and add its schema if it has one.`,
       );
     }
-    if (found.key !== null) {
+    if (table.key !== null) {
       throw new RaceProblem(
-        `"${name}" cannot be a log table: two inserts can conflict on ${found.key}. Remove it from the log tables.`,
+        `"${name}" cannot be a log table: two inserts can conflict on ${table.key}. Remove it from the log tables.`,
       );
     }
-    for (const oid of found.oids) oids.add(oid);
+    for (const oid of table.oids) oids.add(oid);
   }
   return oids;
 }
 
-/** A unique key is harmless if a sequence or a random UUID fills one of its columns. */
-async function find(observer: Observer, name: string): Promise<Found | undefined> {
+/**
+ * Looks up a log table and any key on which inserts can conflict. A unique key is harmless if a sequence or a random
+ * UUID fills one of its columns.
+ */
+async function findLogTable(
+  observer: ObserverClient,
+  name: string,
+): Promise<LogTableRow | undefined> {
   try {
-    const { rows } = await observer.query<Found>(
+    const { rows } = await observer.query<LogTableRow>(
       `select c.oid || array(select objid from pg_depend join pg_class s on s.oid = objid
           where classid = 'pg_class'::regclass and refobjid = c.oid and s.relkind = 'S') as oids,
         (select min(indexrelid::regclass::text) from pg_index
@@ -46,7 +52,7 @@ async function find(observer: Observer, name: string): Promise<Found | undefined
     return rows[0];
   } catch (error) {
     // Before version 16, a name with invalid syntax is an error.
-    if (isFromServer(error)) return undefined;
+    if (isServerError(error)) return undefined;
     throw error;
   }
 }

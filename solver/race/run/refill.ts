@@ -1,21 +1,24 @@
-import { kept, type Schema } from "./schema.ts";
-import type { Observer } from "./session.ts";
+import { type RaceSchema, snapshotSchema } from "./schema.ts";
+import type { ObserverClient } from "./session.ts";
 
 /** Returns the SQL that restores the given tables and sequences, by oid, to their state after the setup. */
-export type Refill = (written: ReadonlySet<number>) => string;
+export type RefillSqlBuilder = (written: ReadonlySet<number>) => string;
 
 /**
- * Copies every table, so that each order can start from it. A table is restored by truncating it, which leaves
+ * Copies every table, so that each interleaving can start from it. A table is restored by truncating it, which leaves
  * no dead rows, so unsorted queries return their rows in the same order every time.
  */
-export async function prepareRefill(observer: Observer, schema: Schema): Promise<Refill> {
+export async function prepareRefill(
+  observer: ObserverClient,
+  schema: RaceSchema,
+): Promise<RefillSqlBuilder> {
   const { tables, relations } = schema;
   const fills = new Map<number, string>();
-  const copies = [`create schema ${kept}`];
+  const copies = [`create schema ${snapshotSchema}`];
   for (const { oid, stored } of tables) {
     const { name, kind } = relations.get(oid) ?? {};
     if (kind !== "r") continue;
-    const copy = `${kept}.t${oid}`;
+    const copy = `${snapshotSchema}.t${oid}`;
     copies.push(
       `create table ${copy} with (autovacuum_enabled = false) as select * from only ${name}`,
       `alter table ${name} set (autovacuum_enabled = false)`,
@@ -24,18 +27,19 @@ export async function prepareRefill(observer: Observer, schema: Schema): Promise
     fills.set(oid, `insert into ${into} select ${stored} from ${copy}`);
   }
   await observer.query(copies.join(";"));
-  const sequences = await sequenceResets(observer, schema);
-  const followers = await followersOf(observer);
-  const always = await alwaysTriggers(observer);
+  const sequences = await readSequenceResets(observer, schema);
+  const dependentTables = await readDependentTables(observer);
+  const alwaysTriggers = await readAlwaysTriggers(observer);
   return (written) => {
     const emptied = new Set(
       [...written].filter((oid) => /[rp]/.test(relations.get(oid)?.kind ?? "")),
     );
-    for (const oid of emptied) for (const other of followers.get(oid) ?? []) emptied.add(other);
+    for (const oid of emptied)
+      for (const other of dependentTables.get(oid) ?? []) emptied.add(other);
     const names = [...emptied].flatMap((oid) => relations.get(oid)?.name ?? []);
-    const triggers = always.filter(({ oid }) => emptied.has(oid));
+    const triggers = alwaysTriggers.filter(({ oid }) => emptied.has(oid));
     return [
-      // These writes must not count as those of the next order.
+      // These writes must not count as those of the next interleaving.
       "set local track_counts = off",
       // Triggers and foreign keys have already run for these rows, in the setup.
       "set local session_replication_role = replica",
@@ -48,9 +52,9 @@ export async function prepareRefill(observer: Observer, schema: Schema): Promise
   };
 }
 
-async function sequenceResets(
-  observer: Observer,
-  { relations }: Schema,
+async function readSequenceResets(
+  observer: ObserverClient,
+  { relations }: RaceSchema,
 ): Promise<ReadonlyMap<number, string>> {
   const resets = new Map<number, string>();
   for (const [oid, { name, kind }] of relations) {
@@ -64,7 +68,9 @@ async function sequenceResets(
 }
 
 /** Returns, for each table, those that TRUNCATE empties or requires with it: its children and its referrers. */
-async function followersOf(observer: Observer): Promise<ReadonlyMap<number, readonly number[]>> {
+async function readDependentTables(
+  observer: ObserverClient,
+): Promise<ReadonlyMap<number, readonly number[]>> {
   const { rows } = await observer.query<{ oid: number; others: readonly number[] }>(`
     select oid, array_agg(other) as others from (
       select confrelid, conrelid from pg_constraint where contype = 'f'
@@ -74,7 +80,7 @@ async function followersOf(observer: Observer): Promise<ReadonlyMap<number, read
 }
 
 /** Returns the triggers that fire on replicas too, such as those that forbid truncating. */
-async function alwaysTriggers(observer: Observer) {
+async function readAlwaysTriggers(observer: ObserverClient) {
   const { rows } = await observer.query<{ oid: number; table: string; name: string }>(`
     select tgrelid as oid, tgrelid::regclass::text as table, quote_ident(tgname) as name
     from pg_trigger join pg_class on pg_class.oid = tgrelid

@@ -1,10 +1,10 @@
 import type pg from "pg";
 import {
   type FunctionHazards,
+  findBodyHazards,
+  findHazards,
   type Hazard,
   type Hazards,
-  hazardsIn,
-  hazardsOfBody,
   isUnderstood,
 } from "./hazards.ts";
 
@@ -49,11 +49,11 @@ export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {
   const always = new Set<Hazard>();
   const anywhere = new Set(own.flatMap((name) => [...(functions.get(name) ?? [])]));
   for (const { place, oid, source } of rows) {
-    const found = hazardsIn(source ?? "", functions);
+    const hazards = findHazards(source ?? "", functions);
     const byOid = place === "read" ? onRead : onWrite;
-    for (const hazard of found) anywhere.add(hazard);
-    if (place === "always") for (const hazard of found) always.add(hazard);
-    else byOid.set(oid, new Set([...(byOid.get(oid) ?? []), ...found]));
+    for (const hazard of hazards) anywhere.add(hazard);
+    if (place === "always") for (const hazard of hazards) always.add(hazard);
+    else byOid.set(oid, new Set([...(byOid.get(oid) ?? []), ...hazards]));
   }
   return { functions, onRead, onWrite, always, anywhere };
 }
@@ -86,17 +86,24 @@ async function readFunctions(
   const readable = rows.filter(({ own, language }) => own && /^(?:sql|plpgsql)$/.test(language));
   for (const row of rows) {
     const { name, own, language, volatile, body } = row;
-    if (readable.includes(row)) add(name, hazardsOfBody(body));
-    else if (own && !/^(?:c|internal)$/.test(language)) add(name, unreadable);
+    if (readable.includes(row)) add(name, findBodyHazards(body));
+    else if (own && !/^(?:c|internal)$/.test(language)) add(name, unreadableCodeHazards);
     else if (volatile && !isUnderstood(name)) add(name, ["opaque"]);
   }
-  const size = () => [...functions.values()].reduce((sum, each) => sum + each.size, 0);
-  for (let before = -1; before !== size(); ) {
-    before = size();
-    for (const { name, head, body } of readable) add(name, hazardsIn(`${head} ${body}`, functions));
+  const countHazards = () => [...functions.values()].reduce((sum, each) => sum + each.size, 0);
+  for (let before = -1; before !== countHazards(); ) {
+    before = countHazards();
+    for (const { name, head, body } of readable)
+      add(name, findHazards(`${head} ${body}`, functions));
   }
   return { functions, own: rows.filter(({ own }) => own).map(({ name }) => name) };
 }
 
 /** What a function in another language, such as PL/Python, may do. */
-const unreadable: readonly Hazard[] = ["opaque", "start time", "ids", "catalog", "session"];
+const unreadableCodeHazards: readonly Hazard[] = [
+  "opaque",
+  "start time",
+  "ids",
+  "catalog",
+  "session",
+];

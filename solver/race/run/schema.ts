@@ -1,10 +1,10 @@
 import type pg from "pg";
 import { readLogTables } from "./log-tables.ts";
 import { readSchemaCode, type SchemaCode } from "./schema-code.ts";
-import type { Observer } from "./session.ts";
+import type { ObserverClient } from "./session.ts";
 
 /** A table or a materialized view of the setup. */
-export type Table = {
+export type SchemaTable = {
   /** With its schema where that is not `public`. */
   readonly name: string;
   readonly oid: number;
@@ -27,12 +27,12 @@ type Relation = {
 };
 
 /** The objects that the setup created. */
-export type Schema = {
-  readonly tables: readonly Table[];
+export type RaceSchema = {
+  readonly tables: readonly SchemaTable[];
   /** All relations by oid. */
   readonly relations: ReadonlyMap<number, Relation>;
-  /** The `columnKey` of each column that a sequence fills. */
-  readonly numbered: ReadonlySet<string>;
+  /** The `toColumnKey` of each column that a sequence fills. */
+  readonly serialColumns: ReadonlySet<string>;
   /** The tables for which a commit may run deferred triggers, or checks other than those in `deferredKeys`. */
   readonly deferring: ReadonlySet<number>;
   /** By table: the tables that a commit reads to check deferred foreign keys, if the transaction wrote to it. */
@@ -43,28 +43,31 @@ export type Schema = {
 };
 
 /** The schema that holds a copy of each table. */
-export const kept = "yichus_kept";
+export const snapshotSchema = "yichus_kept";
 
 /** A condition on `pg_class` that excludes PostgreSQL's relations and our copies. */
-const ofTheRace = `relnamespace in (select oid from pg_namespace
-  where nspname not like 'pg\\_%' and nspname not in ('information_schema', '${kept}'))`;
+const userRelationFilter = `relnamespace in (select oid from pg_namespace
+  where nspname not like 'pg\\_%' and nspname not in ('information_schema', '${snapshotSchema}'))`;
 
 /** Describes the objects that the setup created. `logs` names the tables whose row order does not matter. */
-export async function readSchema(observer: pg.Client, logs: readonly string[]): Promise<Schema> {
+export async function readSchema(
+  observer: pg.Client,
+  logs: readonly string[],
+): Promise<RaceSchema> {
   return {
-    tables: await tablesOf(observer),
-    relations: await relationsOf(observer),
-    numbered: await numberedColumns(observer),
-    ...(await deferredChecks(observer)),
+    tables: await readTableDefinitions(observer),
+    relations: await readRelations(observer),
+    serialColumns: await readSerialColumns(observer),
+    ...(await readDeferredChecks(observer)),
     logs: await readLogTables(observer, logs),
     code: await readSchemaCode(observer),
   };
 }
 
-/** A foreign key on a partitioned table reads partitions that its triggers do not name. */
-async function deferredChecks(
+/** Reads the deferred checks. A foreign key on a partitioned table reads partitions that its triggers do not name. */
+async function readDeferredChecks(
   observer: pg.Client,
-): Promise<Pick<Schema, "deferring" | "deferredKeys">> {
+): Promise<Pick<RaceSchema, "deferring" | "deferredKeys">> {
   const { rows } = await observer.query<{ oid: number; areKeys: boolean; others: number[] }>(`
     select tgrelid as oid, array_agg(distinct tgconstrrelid) as others,
       bool_and(coalesce(contype = 'f' and relkind = 'r' and tgparentid = 0, false)) as "areKeys"
@@ -77,7 +80,7 @@ async function deferredChecks(
   };
 }
 
-async function numberedColumns(observer: pg.Client): Promise<ReadonlySet<string>> {
+async function readSerialColumns(observer: pg.Client): Promise<ReadonlySet<string>> {
   const { rows } = await observer.query<{ key: string }>(`
     select attrelid || ' ' || attnum as key from pg_attribute
       left join pg_attrdef on adrelid = attrelid and adnum = attnum
@@ -85,8 +88,8 @@ async function numberedColumns(observer: pg.Client): Promise<ReadonlySet<string>
   return new Set(rows.map(({ key }) => key));
 }
 
-async function tablesOf(observer: pg.Client): Promise<readonly Table[]> {
-  const { rows } = await observer.query<Table>(`
+async function readTableDefinitions(observer: pg.Client): Promise<readonly SchemaTable[]> {
+  const { rows } = await observer.query<SchemaTable>(`
     select c.oid,
       'table only ' || c.oid::regclass as read,
       case when n.nspname = 'public' then '' else n.nspname || '.' end || relname as name,
@@ -97,16 +100,16 @@ async function tablesOf(observer: pg.Client): Promise<readonly Table[]> {
       array_to_string(array(select quote_ident(attname) from pg_attribute where attrelid = c.oid
         and attnum > 0 and not attisdropped and attgenerated = '' order by attnum), ', ') as stored
     from pg_class c join pg_namespace n on n.oid = relnamespace
-    where relkind in ('r', 'm') and relispopulated and ${ofTheRace}
+    where relkind in ('r', 'm') and relispopulated and ${userRelationFilter}
     order by n.nspname <> 'public', n.nspname collate "C", relname collate "C"`);
   return rows;
 }
 
 /** Reads the relations that exist now. */
-export async function relationsOf(observer: Observer): Promise<Schema["relations"]> {
+export async function readRelations(observer: ObserverClient): Promise<RaceSchema["relations"]> {
   const { rows } = await observer.query<Relation & { oid: number }>(`
     with own as (select oid, relkind, reltoastrelid from pg_class
-        where relkind in ('r', 'p', 'S', 'm', 'v', 'f') and ${ofTheRace}),
+        where relkind in ('r', 'p', 'S', 'm', 'v', 'f') and ${userRelationFilter}),
       stored as (select oid, relkind as kind, oid as owner from own
         union all select reltoastrelid, 't', oid from own where reltoastrelid <> 0)
     select oid, oid::regclass::text as name, kind, owner from stored

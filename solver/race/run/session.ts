@@ -1,34 +1,34 @@
 import type { EventEmitter } from "node:events";
 import pg from "pg";
-import { Undecided } from "../problem.ts";
+import { UndecidedError } from "../problem.ts";
 import { addLogListener, isLogAvailable, parseAwaitedLock } from "../server/server-log.ts";
 import type { Hazards } from "./hazards.ts";
 
-/** A column of an answer, with its source table and column number, or 0 if it has none. */
-type AnswerColumn = {
+/** A column of a response, with its source table and column number, or 0 if it has none. */
+type ResponseColumn = {
   readonly name: string;
   readonly table: number;
   readonly number: number;
 };
 
 /** A successful answer, with values in the server's text format. */
-export type Answered = {
+export type SuccessResponse = {
   readonly done: string;
-  readonly columns: readonly AnswerColumn[] | undefined;
+  readonly columns: readonly ResponseColumn[] | undefined;
   readonly rows: readonly (readonly (string | null)[])[];
 };
 
 /** An error from the server; `refused` is its SQLSTATE. */
-type Refused = {
+type ErrorResponse = {
   readonly refused: string;
   readonly constraint: string | undefined;
   readonly message: string;
 };
 
-export type SessionAnswer = Answered | Refused;
+export type QueryResponse = SuccessResponse | ErrorResponse;
 
 /** The driver's result or error, for the code that sent the statement. */
-export type Delivery =
+export type DriverResult =
   | { readonly ok: true; readonly result: unknown }
   | { readonly ok: false; readonly error: unknown };
 
@@ -36,26 +36,30 @@ export type Delivery =
 export type SessionState = "none" | "open" | "failed";
 
 /** States by the status letter of the protocol's ReadyForQuery message. */
-export const states: Readonly<Record<string, SessionState>> = { I: "none", T: "open", E: "failed" };
+export const sessionStates: Readonly<Record<string, SessionState>> = {
+  I: "none",
+  T: "open",
+  E: "failed",
+};
 
 /** The outcome of a statement, for the scheduler and for the code that sent it. */
-export type Reply = readonly [SessionAnswer, Delivery];
+export type StatementReply = readonly [QueryResponse, DriverResult];
 
 /** A connection that reports when its statement waits for a lock. */
-export type Session = {
+export type RaceSession = {
   /** The id of its server process. */
   readonly process: number;
   /** Queues a statement, and resolves when the server is ready for the next one. */
-  readonly send: (query: pg.QueryConfig) => Promise<Reply>;
+  readonly send: (query: pg.QueryConfig) => Promise<StatementReply>;
   readonly state: () => SessionState;
   /** Called with the name of the lock that the statement waits for, after the server's deadlock check. */
   onWait: (lock: string) => void;
-  /** The timeouts that may have been set without a turn. */
+  /** The timeouts that may have been set without a step. */
   readonly timeouts?: Hazards;
 };
 
 /** A session that the scheduler opened itself, and lends to a call. */
-export type OwnSession = Session & {
+export type ManagedSession = RaceSession & {
   /** Called with each notice above the level LOG, which an application does not receive by default. */
   onNotice: (notice: unknown) => void;
   /** Makes the driver prepare its named statements again, after DEALLOCATE ALL. */
@@ -63,8 +67,8 @@ export type OwnSession = Session & {
   readonly close: () => Promise<void>;
 };
 
-/** The connection that resets and inspects the database, and takes no turns. */
-export type Observer = Pick<pg.Client, "query">;
+/** The connection that resets and inspects the database, and takes no steps. */
+export type ObserverClient = Pick<pg.Client, "query">;
 
 /** Where a server is, and the database in it. */
 export type DatabaseAddress = { readonly host: string; readonly database: string };
@@ -83,10 +87,10 @@ const sessionSettings = [
 ];
 
 /** Type parsers that leave every value in the server's text format. */
-export const asText = { getTypeParser: () => (text: string) => text };
+export const textTypeParsers = { getTypeParser: () => (text: string) => text };
 
 /** Returns the driver's settings for a database. It names each one that a PG* variable could otherwise set. */
-export function clientConfig({ host, database }: DatabaseAddress): pg.ClientConfig {
+export function getClientConfig({ host, database }: DatabaseAddress): pg.ClientConfig {
   const config = {
     host,
     database,
@@ -103,9 +107,9 @@ export function clientConfig({ host, database }: DatabaseAddress): pg.ClientConf
 }
 
 /** Connects as the superuser, as the settings require. */
-export async function connect(place: DatabaseAddress): Promise<pg.Client> {
+export async function connect(address: DatabaseAddress): Promise<pg.Client> {
   const options = sessionSettings.map((setting) => `-c ${setting}`).join(" ");
-  const client = new pg.Client({ ...clientConfig(place), options });
+  const client = new pg.Client({ ...getClientConfig(address), options });
   // A broken connection also fails its current statement, which reports the error.
   client.on("error", () => undefined);
   await client.connect();
@@ -113,52 +117,54 @@ export async function connect(place: DatabaseAddress): Promise<pg.Client> {
 }
 
 /** Opens a session for the code of a race. */
-export async function openSession(place: DatabaseAddress): Promise<OwnSession> {
-  const client = await connect(place);
-  const wire = wireOf(client);
+export async function openSession(address: DatabaseAddress): Promise<ManagedSession> {
+  const client = await connect(address);
+  const wire = getWireConnection(client);
   const { rows } = await client.query<{ pid: number }>("select pg_backend_pid() as pid");
   let state: SessionState = "none";
   let onReady: () => void = () => undefined;
-  let seen = {
+  let response = {
     done: "",
-    columns: undefined as Answered["columns"],
+    columns: undefined as SuccessResponse["columns"],
     rows: [] as (string | null)[][],
   };
   wire.on("rowDescription", ({ fields }: RowDescription) => {
     const columns = fields.map(({ name, tableID, columnID }) => {
       return { name, table: tableID, number: columnID };
     });
-    seen = { done: "", columns, rows: [] };
+    response = { done: "", columns, rows: [] };
   });
   wire.on("dataRow", ({ fields }: { readonly fields: (string | null)[] }) => {
-    seen.rows.push([...fields]);
+    response.rows.push([...fields]);
   });
   wire.on("commandComplete", ({ text }: { readonly text: string }) => {
     // Of several statements in one text, the last answer counts.
-    seen =
-      seen.done === "" ? { ...seen, done: text } : { done: text, columns: undefined, rows: [] };
+    response =
+      response.done === ""
+        ? { ...response, done: text }
+        : { done: text, columns: undefined, rows: [] };
   });
   wire.on("readyForQuery", ({ status }: { readonly status: string }) => {
-    state = states[status] ?? "failed";
+    state = sessionStates[status] ?? "failed";
     onReady();
   });
   // After a FATAL error, the server closes the connection instead.
   wire.on("end", () => onReady());
-  const sendNow = async (query: pg.QueryConfig): Promise<Reply> => {
-    seen = { done: "", columns: undefined, rows: [] };
+  const sendNow = async (query: pg.QueryConfig): Promise<StatementReply> => {
+    response = { done: "", columns: undefined, rows: [] };
     // The server sends an error before it releases the locks, and ReadyForQuery after.
     const ready = new Promise<void>((resolve) => {
       onReady = resolve;
     });
     const delivery = await client.query(query).then(
-      (result): Delivery => ({ ok: true, result }),
-      (error: unknown): Delivery => ({ ok: false, error }),
+      (result): DriverResult => ({ ok: true, result }),
+      (error: unknown): DriverResult => ({ ok: false, error }),
     );
-    if (delivery.ok || isFromServer(delivery.error)) await ready;
-    return [delivery.ok ? seen : refusal(delivery.error), delivery];
+    if (delivery.ok || isServerError(delivery.error)) await ready;
+    return [delivery.ok ? response : toErrorResponse(delivery.error), delivery];
   };
   let last: Promise<unknown> = Promise.resolve();
-  const session: OwnSession = {
+  const session: ManagedSession = {
     process: Number(rows[0]?.pid),
     send: (query) => {
       const sent = last.then(() => sendNow(query));
@@ -179,7 +185,7 @@ export async function openSession(place: DatabaseAddress): Promise<OwnSession> {
   const report = (message: string) => {
     const lock = parseAwaitedLock(message);
     if (lock === undefined || reportedOnce.delete(message)) return;
-    if (isLogAvailable(place.host)) reportedOnce.add(message);
+    if (isLogAvailable(address.host)) reportedOnce.add(message);
     session.onWait(lock);
   };
   const stopReading = addLogListener(session.process, report);
@@ -193,16 +199,16 @@ export async function openSession(place: DatabaseAddress): Promise<OwnSession> {
 }
 
 /** Sends one of the scheduler's own commands, and throws if it fails. */
-export async function command(session: Session, text: string): Promise<Answered> {
+export async function sendCommand(session: RaceSession, text: string): Promise<SuccessResponse> {
   const [answer] = await session.send({ text });
-  if ("refused" in answer) throw failureOf(answer);
+  if ("refused" in answer) throw createSessionError(answer);
   return answer;
 }
 
 /** Returns the error for a failed command of the scheduler, as when a timeout has ended the session. */
-export function failureOf(answer: SessionAnswer): Undecided {
-  const why = "refused" in answer ? answer.message : answer.done;
-  return new Undecided(`a session failed between two statements: ${why}`);
+export function createSessionError(answer: QueryResponse): UndecidedError {
+  const reason = "refused" in answer ? answer.message : answer.done;
+  return new UndecidedError(`a session failed between two statements: ${reason}`);
 }
 
 type RowDescription = {
@@ -223,24 +229,25 @@ export type ServerError = {
 };
 
 /** Recognizes a server error by its fields, since an application may use another copy of the driver. */
-export function isFromServer(error: unknown): error is ServerError {
+export function isServerError(error: unknown): error is ServerError {
   return error instanceof Error && "severity" in error && "code" in error;
 }
 
 /** Returns the line, from 1, of an error's position in a text. */
-export function lineOf(text: string, position: string): number {
+export function getLineNumber(text: string, position: string): number {
   return text.slice(0, Number(position) - 1).split("\n").length;
 }
 
-function refusal(error: unknown): Refused {
+function toErrorResponse(error: unknown): ErrorResponse {
   // The driver rejected the statement before sending it.
-  if (!isFromServer(error)) return { refused: "XX000", constraint: undefined, message: `${error}` };
+  if (!isServerError(error))
+    return { refused: "XX000", constraint: undefined, message: `${error}` };
   const { code, constraint, message } = error;
   return { refused: code, constraint, message };
 }
 
 /** Returns the driver's internal connection, which emits each protocol message. */
-function wireOf(client: pg.Client): EventEmitter {
+function getWireConnection(client: pg.Client): EventEmitter {
   const wire: unknown = Reflect.get(client, "connection");
   if (typeof wire === "object" && wire !== null && "on" in wire) return wire as EventEmitter;
   throw new Error("pg has no connection to listen to");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { kindOf, replaceLiterals } from "./sql-text.ts";
+import { getStatementKind, replaceLiterals } from "./sql-text.ts";
 
 test.for([
   ["/* a; b */ SELECT ';', $x$ ; $x$, \";\" -- ;\n;", "query"],
@@ -14,8 +14,8 @@ test.for([
   ["commit and chain", "other"],
   ["COMMIT;", "end"],
   ["-- step: cache", "other"],
-] as const)("the kind of %j is %s", ([text, kind]) => {
-  expect(kindOf(text)).toBe(kind);
+] as const)("getStatementKind classifies %j as %s", ([text, kind]) => {
+  expect(getStatementKind(text)).toBe(kind);
 });
 
 test.for([
@@ -25,6 +25,6 @@ test.for([
   ],
   ['ROLLBACK TO SAVEPOINT "a-1"', "ROLLBACK TO SAVEPOINT ?"],
   ["savepoint trx12", "savepoint ?"],
-] as const)("the values in %j are replaced to give %j", ([text, shape]) => {
+] as const)("replaceLiterals turns %j into %j", ([text, shape]) => {
   expect(replaceLiterals(text, () => "?")).toBe(shape);
 });

@@ -6,42 +6,42 @@
  * - `end`: a plain COMMIT or ROLLBACK;
  * - `other`: anything else, including a text of several statements.
  */
-export type TextKind = "query" | "quiet" | "release" | "end" | "other";
+export type StatementKind = "query" | "quiet" | "release" | "end" | "other";
 
 /** Comments, strings and quoted names. Nested comments are not matched as a whole. */
-const quoted =
+const quotedPattern =
   /--[^\n\r]*|\/\*[\s\S]*?\*\/|(?<![\w$])[eE]'(?:[^'\\]|\\[\s\S]|'')*'|'(?:[^']|'')*'|"(?:[^"]|"")*"|(?<![\w$])(\$(?:[^\W\d]\w*)?\$)[\s\S]*?\1/g;
 
-const kinds: readonly (readonly [TextKind, RegExp])[] = [
+const kindPatterns: readonly (readonly [StatementKind, RegExp])[] = [
   ["query", /^[\s(]*(?:select|insert|update|delete|merge|with|values|table)\b/],
   ["quiet", /^(?:show|savepoint|reset|set(?!\s+(?:constraints|transaction\s+snapshot)\b))\b/],
   ["release", /^release\b/],
   ["end", /^(?:commit|end|rollback|abort)(?:\s+(?:work|transaction))?$/],
 ];
 
-export function kindOf(text: string): TextKind {
-  const bare = bareText(text).replace(/[\s;]+$/, "");
+export function getStatementKind(text: string): StatementKind {
+  const bare = normalizeSql(text).replace(/[\s;]+$/, "");
   // A backslash before a quote ends the string or not, depending on a setting.
   const isAmbiguous = /\*\/|['$]\w*\$|'/.test(bare) || (text.includes("\\'") && text.includes(";"));
   const hasNestedComment = /\/\*(?:(?!\*\/)[\s\S])*\/\*/.test(text);
   if (isAmbiguous || hasNestedComment || bare.includes(";")) return "other";
-  return kinds.find(([, pattern]) => pattern.test(bare))?.[0] ?? "other";
+  return kindPatterns.find(([, pattern]) => pattern.test(bare))?.[0] ?? "other";
 }
 
 /** Returns a text in lower case and without comments, with `?` for each string and quoted name. */
-export function bareText(text: string): string {
+export function normalizeSql(text: string): string {
   return text
-    .replace(quoted, (match) => (/^(?:--|\/\*)/.test(match) ? " " : " ? "))
+    .replace(quotedPattern, (match) => (/^(?:--|\/\*)/.test(match) ? " " : " ? "))
     .trim()
     .toLowerCase();
 }
 
-/** Returns whether a text runs several queries, or code that may, with no chance for another side in between. */
+/** Returns whether a text runs several queries, or code that may, with no chance for another participant in between. */
 export function isCompound(text: string, isAutocommit: boolean): boolean {
-  const statements = bareText(text)
+  const statements = normalizeSql(text)
     .split(";")
     .map((each) => each.trim());
-  const queries = statements.filter((each) => kindOf(each) === "query");
+  const queries = statements.filter((each) => getStatementKind(each) === "query");
   const isCommitted =
     queries.length > 0 && statements.some((each) => /^(?:commit|end)\b/.test(each));
   const isCode = statements.some((each) => /^(?:do|call|execute)\b/.test(each));
@@ -51,8 +51,8 @@ export function isCompound(text: string, isAutocommit: boolean): boolean {
   );
 }
 
-const literal = new RegExp(
-  String.raw`(?<=\b(?:savepoint|rollback\s+to|release)\s+)(?!savepoint\b)(?:\w+|"[^"]*")|${quoted.source}|(?<![\w$.])(?:\d+\.\d+|\d{6,})(?:e[-+]?\d+)?`,
+const literalPattern = new RegExp(
+  String.raw`(?<=\b(?:savepoint|rollback\s+to|release)\s+)(?!savepoint\b)(?:\w+|"[^"]*")|${quotedPattern.source}|(?<![\w$.])(?:\d+\.\d+|\d{6,})(?:e[-+]?\d+)?`,
   "gi",
 );
 
@@ -62,10 +62,10 @@ const literal = new RegExp(
  */
 export function replaceLiterals(
   text: string,
-  replace: (value: string, at: number) => string,
+  replace: (value: string, index: number) => string,
 ): string {
   let count = 0;
-  return text.replace(literal, (match: string, _tag: unknown, offset: number) => {
+  return text.replace(literalPattern, (match: string, _tag: unknown, offset: number) => {
     const isName =
       match.startsWith('"') && !/(?:savepoint|to|release)\s+$/i.test(text.slice(0, offset));
     if (isName) return match;

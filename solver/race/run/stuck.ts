@@ -1,32 +1,36 @@
-import type { Slots } from "./slots.ts";
-import type { Order } from "./take-turn.ts";
+import type { InterleavingState } from "./run-step.ts";
+import type { PoolSlots } from "./slots.ts";
 
-/** Returns what each stuck side waits for. These are deadlocks that the server cannot detect. */
+/** Returns what each stuck participant waits for. These are deadlocks that the server cannot detect. */
 export async function explainStuck(
-  { world, sides }: Order,
-  { max, queue }: Slots,
+  { dbState, participants }: InterleavingState,
+  { max, queue }: PoolSlots,
 ): Promise<readonly string[]> {
-  const told: string[] = [];
-  for (const { name, requests, ended } of sides) {
+  const messages: string[] = [];
+  for (const { name, requests, ended } of participants) {
     const [waiting] = requests;
     if (waiting === undefined) {
       if (ended === undefined) {
-        const what = `a connection: the pool (size ${max}) is exhausted`;
-        told.push(`${name} is waiting for ${queue.length > 0 ? what : "another call"}`);
+        const poolMessage = `a connection: the pool (size ${max}) is exhausted`;
+        messages.push(`${name} is waiting for ${queue.length > 0 ? poolMessage : "another call"}`);
       }
       continue;
     }
-    const { rows } = await world.observer.query<{ pids: readonly number[] }>(
+    const { rows } = await dbState.observer.query<{ pids: readonly number[] }>(
       "select pg_blocking_pids($1) as pids",
       [waiting.session.process],
     );
-    const holders = sides.flatMap((side) =>
-      [...side.sessions].some(({ process }) => rows[0]?.pids.includes(process)) ? [side.name] : [],
+    const holders = participants.flatMap((participant) =>
+      [...participant.sessions].some(({ process }) => rows[0]?.pids.includes(process))
+        ? [participant.name]
+        : [],
     );
-    const whose = holders.includes(name)
+    const holderNames = holders.includes(name)
       ? `another connection of ${name}`
       : holders.join(" and ") || "a connection outside the calls";
-    told.push(`${name} is blocked forever on a lock held by ${whose}: ${waiting.query.text}`);
+    messages.push(
+      `${name} is blocked forever on a lock held by ${holderNames}: ${waiting.query.text}`,
+    );
   }
-  return told;
+  return messages;
 }

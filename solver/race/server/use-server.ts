@@ -1,6 +1,6 @@
 import { isAbsolute } from "node:path";
 import { RaceProblem } from "../problem.ts";
-import { resumeAll } from "../run/holding.ts";
+import { resumeAllProcesses } from "../run/pause-process.ts";
 import { type Server, startServer } from "./start-server.ts";
 
 /** The exit code that a shell expects after each signal. */
@@ -16,7 +16,7 @@ export async function useServer<Result>(
 ): Promise<Result> {
   const server = canSpawn() ? await startServer(undefined, parent) : getProvidedServer();
   const exitOnSignal = (signal: keyof typeof signals) => {
-    resumeAll();
+    resumeAllProcesses();
     process.exit(signals[signal]);
   };
   for (const signal of ["SIGHUP", "SIGINT", "SIGTERM"] as const) process.once(signal, exitOnSignal);

@@ -1,34 +1,34 @@
 import { lstatSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
 import { requireChromium } from "../../../scripts/browser.ts";
-import { forShortTests } from "../../support/v8-flags.ts";
+import { testV8Flags } from "../../support/v8-flags.ts";
 
-/** How long a test waits for what a page should show: a busy machine may need it all. */
-const milliseconds = 120_000;
+/** How long a test waits for a page to show something. A busy machine may need all of it. */
+const timeoutMs = 120_000;
 
-/** What tests can do without. */
-export type Visits = {
+/** Browser features that a test can turn off. */
+export type BrowserOptions = {
   /**
-   * With `false` pages are laid out and take keys, but no frame is drawn. What waits for a frame waits in vain
-   * then: the mouse, the editor, `requestAnimationFrame`, an observer of sight or size.
+   * If `false`, pages are laid out and receive key events, but no frame is drawn. Anything that needs a frame then
+   * hangs: the mouse, the editor, `requestAnimationFrame`, and intersection and resize observers.
    */
   readonly draws?: boolean;
 };
 
-/** Flags of V8: a heap with room for all that a short visit makes, which is then seldom collected. */
-const roomyHeap = [
+/** V8 flags for a heap that is large enough for a short visit, so that it is seldom collected. */
+const largeHeapFlags = [
   "--min-semi-space-size=32",
   "--max-semi-space-size=32",
   "--initial-old-space-size=256",
   "--no-parallel-scavenge",
 ];
 
-/** Returns options for tests, which open many pages and stay on none. Benchmarks do without them. */
-export function forShortVisits({ draws = true }: Visits = {}): readonly string[] {
+/** Returns Chromium flags for tests, which open many pages briefly. Benchmarks do not use them. */
+export function getTestBrowserArgs({ draws = true }: BrowserOptions = {}): readonly string[] {
   return [
-    // With commas: after a flag that it does not know, V8 drops all that only a space sets apart.
-    `--js-flags=${[...forShortTests, ...roomyHeap].join(",")}`,
-    // Drawing and loading need no processes of their own, and a tab keeps its frame from page to page.
+    // Separate the flags with commas. After an unknown flag, V8 drops all later space-separated ones.
+    `--js-flags=${[...testV8Flags, ...largeHeapFlags].join(",")}`,
+    // Rendering and networking need no separate processes, and a tab reuses its frame between pages.
     ...(canDrawInProcess(requireChromium()) ? ["--in-process-gpu"] : []),
     "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",
     ...(draws ? [] : ["--enable-begin-frame-control"]),
@@ -47,7 +47,7 @@ function canDrawInProcess(executable: string): boolean {
  * Starts the Chromium of this machine, with a profile of its own that is thrown away. `more` are further
  * options of its command line.
  */
-export async function openBrowser(more: readonly string[] = []): Promise<Browser> {
+export async function openBrowser(extraArgs: readonly string[] = []): Promise<Browser> {
   const browser = await chromium.launch({
     executablePath: requireChromium(),
     args: [
@@ -60,16 +60,16 @@ export async function openBrowser(more: readonly string[] = []): Promise<Browser
       "--disable-component-update",
       "--disable-sync",
       "--disable-smooth-scrolling",
-      // One process draws all pages of the site: to start one for each took longer than to draw it.
+      // Render all pages of the site in one process. Starting one per page took longer than rendering it.
       "--process-per-site",
-      ...more,
+      ...extraArgs,
     ],
   });
-  // A page that is opened without a context gets one in this way too.
+  // A page that is opened without a context also gets one through this method.
   const newContext = browser.newContext.bind(browser);
   browser.newContext = async (options) => {
     const context = await newContext(options);
-    context.setDefaultTimeout(milliseconds);
+    context.setDefaultTimeout(timeoutMs);
     return context;
   };
   return browser;

@@ -1,14 +1,14 @@
 import { existsSync } from "node:fs";
 import { type Browser, launch } from "puppeteer-core";
 
-const places = [process.env["FIREFOX_PATH"], "/usr/bin/firefox-esr", "/usr/bin/firefox"];
+const executablePaths = [process.env["FIREFOX_PATH"], "/usr/bin/firefox-esr", "/usr/bin/firefox"];
 
-const executablePath = places.find((path) => path !== undefined && existsSync(path));
+const executablePath = executablePaths.find((path) => path !== undefined && existsSync(path));
 
-/** Whether this machine has a Firefox. `npm test` has installed one where that can be done. */
+/** Whether this machine has Firefox. `npm test` installs it where possible. */
 export const hasFirefox = executablePath !== undefined;
 
-/** Starts the Firefox of this machine with its policies as shipped, in a profile of its own that is thrown away. */
+/** Starts this machine's Firefox with its default policies and a temporary profile. */
 export function openFirefox(): Promise<Browser> {
   if (executablePath === undefined) throw new Error("there is no Firefox");
   return launch({
@@ -17,13 +17,13 @@ export function openFirefox(): Promise<Browser> {
     // No test listens to requests, and reporting one takes longer than answering it.
     networkEnabled: false,
     extraPrefsFirefox: {
-      // What takes the focus is in sight at once, and not after a while of scrolling.
+      // Reduced motion brings a focused element into view at once, without smooth scrolling.
       "ui.prefersReducedMotion": 1,
-      // A test ends before optimising PostgreSQL has paid off, and needs no process that is started in advance.
+      // A test ends before optimising PostgreSQL's WebAssembly would pay off, and needs no prelaunched process.
       "javascript.options.wasm_optimizingjit": false,
       "dom.ipc.processPrelaunch.enabled": false,
       "browser.newtab.preload": false,
-      // Frames a second.
+      // Frames per second.
       "layout.frame_rate": 15,
     },
   });

@@ -1,29 +1,29 @@
 import type { Page } from "playwright-core";
 
-/** What somebody without a mouse finds in a part of a page, each by its name or text. */
-export type Walk = {
-  /** Where the keyboard stopped, in this order. */
+/** The result of tabbing through part of a page. Elements are identified by their name or text. */
+export type KeyboardWalk = {
+  /** The tab stops, in order. */
   readonly stops: readonly string[];
-  /** Controls that can be seen and are not stopped at. */
+  /** Visible controls that Tab did not reach. */
   readonly missed: readonly string[];
-  /** Stops that stand before an earlier stop on the page. */
+  /** Stops that precede an earlier stop in document order. */
   readonly backward: readonly string[];
-  /** Stops that show no outline, or that are out of sight. */
+  /** Stops that have no focus outline or are outside the viewport. */
   readonly unseen: readonly string[];
-  /** Whether the keyboard comes out at the end, and back in from there. */
+  /** Whether Tab leaves the element at its end, and Shift+Tab returns into it. */
   readonly leaves: boolean;
 };
 
 const stopsMax = 400;
 
 /**
- * Goes through a part of the page with the tabulator, from its start to the first stop behind it, and
- * one step back. Looks into shadow trees. Of a group of radio buttons one is a stop.
+ * Tabs through an element from its start to the first stop after it, and then one step back. Descends into shadow
+ * trees. A radio group counts as one stop.
  */
-export async function walk(page: Page, selector: string): Promise<Walk> {
-  await page.evaluate(begin, selector);
+export async function walkByKeyboard(page: Page, selector: string): Promise<KeyboardWalk> {
+  await page.evaluate(beginWalk, selector);
   let isInside = true;
-  for (let at = 0; isInside && at < stopsMax; at += 1) {
+  for (let index = 0; isInside && index < stopsMax; index += 1) {
     await page.keyboard.press("Tab");
     isInside = await page.evaluate(async () => (await window.keyboardWalk?.stop()) === true);
   }
@@ -38,27 +38,27 @@ declare global {
   interface Window {
     keyboardWalk?: {
       readonly stop: () => Promise<boolean>;
-      readonly end: (hasLeft: boolean) => Walk;
+      readonly end: (hasLeft: boolean) => KeyboardWalk;
     };
   }
 }
 
-/** Runs in the page: takes the focus to the start of the part, and keeps what is seen on the way. */
-function begin(selector: string): void {
+/** Runs in the page. Moves the focus to the start of the element, and records each stop. */
+function beginWalk(selector: string): void {
   const host = document.querySelector<HTMLElement>(selector);
   if (host === null) throw new Error(`nothing is ${selector}`);
   const stops: Element[] = [];
   const unseen: Element[] = [];
-  const name = (it: Element): string => {
+  const describeElement = (it: Element): string => {
     const label = it instanceof HTMLInputElement ? it.labels?.[0]?.textContent : undefined;
-    const called = it.getAttribute("aria-label") ?? it.getAttribute("name") ?? label;
-    return `${it.localName} ${called ?? it.textContent?.trim().slice(0, 40) ?? ""}`;
+    const accessibleName = it.getAttribute("aria-label") ?? it.getAttribute("name") ?? label;
+    return `${it.localName} ${accessibleName ?? it.textContent?.trim().slice(0, 40) ?? ""}`;
   };
-  const within = (root: ParentNode): readonly Element[] =>
+  const listDescendants = (root: ParentNode): readonly Element[] =>
     [...root.querySelectorAll("*")].flatMap((it) =>
-      it.shadowRoot === null ? [it] : [it, ...within(it.shadowRoot)],
+      it.shadowRoot === null ? [it] : [it, ...listDescendants(it.shadowRoot)],
     );
-  const focused = (): Element | null => {
+  const getFocused = (): Element | null => {
     let active = document.activeElement;
     while (active?.shadowRoot?.activeElement != null) active = active.shadowRoot.activeElement;
     return active;
@@ -66,10 +66,10 @@ function begin(selector: string): void {
   const isControl = (it: Element): boolean => {
     if (!(it instanceof HTMLElement) || it.tabIndex < 0 || !it.checkVisibility()) return false;
     if (it.matches(":disabled") || it.closest("[inert]") !== null) return false;
-    // A group of radio buttons is entered at the chosen one.
+    // A radio group is entered at its checked button.
     return !(it instanceof HTMLInputElement && it.type === "radio" && !it.checked);
   };
-  const isSeen = (it: Element): boolean => {
+  const hasVisibleFocus = (it: Element): boolean => {
     const outlined = [it, it.closest(".cm-editor")].some((part) => {
       if (part === null) return false;
       const { outlineStyle, outlineWidth } = getComputedStyle(part);
@@ -82,28 +82,34 @@ function begin(selector: string): void {
   host.focus();
   window.keyboardWalk = {
     stop: async () => {
-      const active = focused();
-      const isInside = active !== null && within(host).includes(active);
+      const active = getFocused();
+      const isInside = active !== null && listDescendants(host).includes(active);
       if (!isInside) return false;
       stops.push(active);
       // An editor draws its outline some time after it has the focus. After one failure, waiting is pointless.
-      for (let tries = 0; tries < 1000 && unseen.length === 0 && !isSeen(active); tries += 1) {
+      for (
+        let tries = 0;
+        tries < 1000 && unseen.length === 0 && !hasVisibleFocus(active);
+        tries += 1
+      ) {
         await new Promise((resolve) => setTimeout(resolve, 20));
       }
-      if (!isSeen(active)) unseen.push(active);
+      if (!hasVisibleFocus(active)) unseen.push(active);
       return true;
     },
     end: (hasLeft) => {
       host.removeAttribute("tabindex");
-      const all = within(host);
-      const back = focused();
-      const places = stops.map((it) => all.indexOf(it));
+      const all = listDescendants(host);
+      const focusedAfterReturn = getFocused();
+      const positions = stops.map((it) => all.indexOf(it));
       return {
-        stops: stops.map(name),
-        missed: all.filter((it) => isControl(it) && !stops.includes(it)).map(name),
-        backward: stops.filter((_, at) => (places[at] ?? 0) < (places[at - 1] ?? -1)).map(name),
-        unseen: unseen.map(name),
-        leaves: hasLeft && back !== null && all.includes(back),
+        stops: stops.map(describeElement),
+        missed: all.filter((it) => isControl(it) && !stops.includes(it)).map(describeElement),
+        backward: stops
+          .filter((_, index) => (positions[index] ?? 0) < (positions[index - 1] ?? -1))
+          .map(describeElement),
+        unseen: unseen.map(describeElement),
+        leaves: hasLeft && focusedAfterReturn !== null && all.includes(focusedAfterReturn),
       };
     },
   };

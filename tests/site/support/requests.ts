@@ -4,7 +4,7 @@ import type { Page } from "playwright-core";
  * Returns a growing list of the URLs that the page requests from now on and that match the pattern. The pattern
  * is required because a browser also requests icons and fonts, at times that no test controls.
  */
-export function requestsFor(page: Page, pattern: RegExp): readonly string[] {
+export function recordRequests(page: Page, pattern: RegExp): readonly string[] {
   const urls: string[] = [];
   page.on("request", (request) => {
     if (pattern.test(request.url())) urls.push(request.url());

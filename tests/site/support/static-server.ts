@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { createServer, type ServerResponse } from "node:http";
 import path from "node:path";
-import { type HostHeaders, hostHeaders } from "./host-headers.ts";
+import { type HostHeaders, readHostHeaders } from "./host-headers.ts";
 
-const types: Readonly<Record<string, string>> = {
+const mediaTypes: Readonly<Record<string, string>> = {
   ".css": "text/css; charset=utf-8",
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
@@ -22,18 +22,18 @@ export type SiteServer = {
 };
 
 /**
- * Serves a built folder under `base` the way a static host does: exact bytes, a folder's `index.html`,
- * and `404.html` with status 404 for everything else, outside the base too. The headers are those that
- * `_headers` asks of a host: the pages, and each worker, have to do their work under the strictest policy.
+ * Serves a built site under `base` as a static host does: exact bytes, a directory's `index.html`, and `404.html` with
+ * status 404 for everything else, also outside the base. It sends the headers from `_headers`, so the pages and
+ * workers must work under the strictest policy.
  */
-export async function serveSite(folder: string, base: string): Promise<SiteServer> {
-  if (!existsSync(path.join(folder, "404.html"))) {
-    throw new Error(`${folder} holds no site: build it first`);
+export async function serveSite(directory: string, base: string): Promise<SiteServer> {
+  if (!existsSync(path.join(directory, "404.html"))) {
+    throw new Error(`${directory} holds no site: build it first`);
   }
-  const headersOf = hostHeaders(folder);
+  const getHeaders = readHostHeaders(directory);
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? "/", "http://localhost");
-    answer({ folder, base, headersOf }, decodeURIComponent(pathname), response);
+    respond({ directory, base, getHeaders }, decodeURIComponent(pathname), response);
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const address = server.address();
@@ -48,25 +48,25 @@ export async function serveSite(folder: string, base: string): Promise<SiteServe
   };
 }
 
-type Site = { readonly folder: string; readonly base: string; readonly headersOf: HostHeaders };
+type Site = { readonly directory: string; readonly base: string; readonly getHeaders: HostHeaders };
 
-function answer(site: Site, pathname: string, response: ServerResponse): void {
-  const { folder, base, headersOf } = site;
+function respond(site: Site, pathname: string, response: ServerResponse): void {
+  const { directory, base, getHeaders } = site;
   const name = pathname.startsWith(base) ? pathname.slice(base.length) : undefined;
-  const file = name === undefined ? undefined : fileAt(folder, name);
-  const found = file ?? path.join(folder, "404.html");
-  const bytes = readFileSync(found);
+  const file = name === undefined ? undefined : resolveFile(directory, name);
+  const servedFile = file ?? path.join(directory, "404.html");
+  const bytes = readFileSync(servedFile);
   response.writeHead(file === undefined ? 404 : 200, {
-    ...headersOf(`/${name ?? "404.html"}`),
-    "content-type": types[path.extname(found)] ?? "application/octet-stream",
+    ...getHeaders(`/${name ?? "404.html"}`),
+    "content-type": mediaTypes[path.extname(servedFile)] ?? "application/octet-stream",
     "content-length": bytes.length,
   });
   response.end(bytes);
 }
 
-function fileAt(folder: string, name: string): string | undefined {
-  const target = path.join(folder, name);
-  if (!target.startsWith(path.resolve(folder))) return undefined;
+function resolveFile(directory: string, name: string): string | undefined {
+  const target = path.join(directory, name);
+  if (!target.startsWith(path.resolve(directory))) return undefined;
   const file = name === "" || name.endsWith("/") ? path.join(target, "index.html") : target;
   return existsSync(file) && statSync(file).isFile() ? file : undefined;
 }

@@ -1,30 +1,35 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import type { RaceReport, ReportedPass } from "@receipts/formats/solver/race-report.ts";
 import { isBroken } from "@receipts/formats/solver/race-walk.ts";
-import { raceWords } from "../../../i18n/race-words.ts";
-import { element, type Markup, mark } from "../../../markup/markup.ts";
-import { boardOf } from "../board.ts";
-import { control } from "../controls.ts";
-import { logOf } from "../log.ts";
-import { saysOf } from "../sentences.ts";
-import { levelAt, type Moment } from "../shown-race.ts";
-import { waysOf } from "../ways.ts";
-import { stepOf, tablesOf, varies } from "./step.ts";
+import { raceMessages } from "../../../i18n/race-words.ts";
+import { element, type Markup, verdictBadge } from "../../../markup/markup.ts";
+import { renderBoard } from "../board.ts";
+import { renderControl } from "../controls.ts";
+import { renderLog } from "../log.ts";
+import { renderOverview } from "../overview.ts";
+import { getLevel, type PlayerState } from "../race-view.ts";
+import { renderRaceStatus } from "../status-text.ts";
+import { renderCommittedTables, renderStepDetails, variesPlaceholder } from "./step.ts";
 
 /** Renders the frame of a report's player, with an empty element for each part. */
-export function reportFrame({ passes, opening }: RaceReport): Markup {
+export function renderReportFrame({ passes, opening: initialLevel }: RaceReport): Markup {
   const part = (tag: string, name: string, role?: string) =>
     element(tag, { class: name, "data-part": name, role });
-  const choice = ({ label }: ReportedPass, value: number) => {
+  const renderLevelRadio = ({ label }: ReportedPass, value: number) => {
     const radio = { type: "radio", name: "level", "data-does": "level", value };
-    return element("label", {}, element("input", { ...radio, checked: value === opening }), label);
+    return element(
+      "label",
+      {},
+      element("input", { ...radio, checked: value === initialLevel }),
+      label,
+    );
   };
-  const legend = element("legend", {}, raceWords.en.levels);
+  const legend = element("legend", {}, raceMessages.en.levels);
   return element(
     "div",
     { class: "played" },
     element("h2", {}, "Interleavings"),
-    element("fieldset", { class: "levels" }, legend, passes.map(choice)),
+    element("fieldset", { class: "levels" }, legend, passes.map(renderLevelRadio)),
     part("p", "fact"),
     part("div", "controls"),
     part("div", "board"),
@@ -34,73 +39,81 @@ export function reportFrame({ passes, opening }: RaceReport): Markup {
     element(
       "details",
       { class: "log" },
-      element("summary", {}, raceWords.en.log),
+      element("summary", {}, raceMessages.en.log),
       element("div", { "data-part": "log" }),
     ),
   );
 }
 
-/** Renders the parts. The nodes of a level without counts lack orders, so nothing is counted from them. */
-export function reportParts(
-  moment: Moment,
+/** Renders the parts. The nodes of a level without counts omit some interleavings, so nothing is counted from them. */
+export function renderReportParts(
+  playerState: PlayerState,
   { kind, verdict, failure }: ReportedPass,
 ): readonly (readonly [string, Markup])[] {
-  const { shown, state, next } = moment;
-  const isCounted = levelAt(shown.race, state.level).orders !== null;
+  const { view, state, next } = playerState;
+  const isCounted = getLevel(view.race, state.level).orders !== null;
   const isStart = state.choices.length === 0;
   const controls = [
-    control("again", shown.words.again, isStart),
-    control("undo", "Previous step", isStart),
-    control("next", "Next step", next.length === 0),
-    control(
+    renderControl("again", view.messages.startOver, isStart),
+    renderControl("undo", "Previous step", isStart),
+    renderControl("next", "Next step", next.length === 0),
+    renderControl(
       "clearest",
-      failure ? shown.words.clearest : shown.words.example,
+      failure ? view.messages.showFailure : view.messages.example,
       isStart && next.length === 0,
     ),
   ];
   return [
-    ["fact", mark(kind, verdict)],
+    ["fact", verdictBadge(kind, verdict)],
     ["controls", controls],
-    ["board", boardOf(isCounted ? moment : uncounted(moment), "played")],
-    ["says", statusOf(moment, isCounted)],
-    ["step", stepOf(moment)],
-    ["tables", tablesOf(moment)],
-    ["ways", isCounted ? waysOf(moment, "played") : undefined],
-    ["log", logOf(moment, varies)],
+    ["board", renderBoard(isCounted ? playerState : withUncountedMessages(playerState), "played")],
+    ["says", renderStatus(playerState, isCounted)],
+    ["step", renderStepDetails(playerState)],
+    ["tables", renderCommittedTables(playerState)],
+    ["ways", isCounted ? renderOverview(playerState, "played") : undefined],
+    ["log", renderLog(playerState, variesPlaceholder)],
   ];
 }
 
-/** Adapts the words to a level without counts, where a call that has no next turn may not be done. */
-function uncounted(moment: Moment): Moment {
-  const { shown, node } = moment;
-  if (!Array.isArray(shown.race.nodes[node])) return moment;
+/** Adapts the messages to a level without counts, where a call that has no next step may be unfinished. */
+function withUncountedMessages(playerState: PlayerState): PlayerState {
+  const { view, node } = playerState;
+  if (!Array.isArray(view.race.nodes[node])) return playerState;
   const unknown = "has no recorded next step";
-  const words = { ...shown.words, isDone: unknown, wasRefused: unknown };
-  return { ...moment, shown: { ...shown, words } };
+  const messages = { ...view.messages, isDone: unknown, wasAborted: unknown };
+  return { ...playerState, view: { ...view, messages } };
 }
 
-function statusOf(moment: Moment, isCounted: boolean): Markup {
-  const node = moment.shown.race.nodes[moment.node];
-  if (node !== undefined && !Array.isArray(node)) return endingOf(moment, node, isCounted);
-  if (isCounted) return saysOf(moment);
-  if (moment.next.length > 0) return "The search is incomplete. Only recorded steps can be chosen.";
-  return moment.turns.length === 0
+function renderStatus(playerState: PlayerState, isCounted: boolean): Markup {
+  const node = playerState.view.race.nodes[playerState.node];
+  if (node !== undefined && !Array.isArray(node))
+    return renderOutcome(playerState, node, isCounted);
+  if (isCounted) return renderRaceStatus(playerState);
+  if (playerState.next.length > 0)
+    return "The search is incomplete. Only recorded steps can be chosen.";
+  return playerState.steps.length === 0
     ? "No interleaving was recorded."
     : "The search did not continue from here.";
 }
 
-function endingOf({ shown: { race, words } }: Moment, end: RaceEnd, isCounted: boolean): Markup {
-  const rules = end.broken.map((rule) => words.broken(race.rules[rule]?.name ?? ""));
-  const calls = end.ends.flatMap((how, who) => {
-    const name = race.transactions[who] ?? "";
-    if (how === "ok") return [];
-    if (how === "waits") return [words.stuck(name)];
-    const meaning = Object.hasOwn(words.refusals, how) ? ` (${words.refusals[how]})` : "";
-    return [`${name} ended with ${how}${meaning}.`];
+function renderOutcome(
+  { view: { race, messages } }: PlayerState,
+  end: RaceEnd,
+  isCounted: boolean,
+): Markup {
+  const rules = end.broken.map((rule) => messages.broken(race.rules[rule]?.name ?? ""));
+  const calls = end.ends.flatMap((outcome, participantIndex) => {
+    const name = race.transactions[participantIndex] ?? "";
+    if (outcome === "ok") return [];
+    if (outcome === "waits") return [messages.stuck(name)];
+    const meaning = Object.hasOwn(messages.errorNames, outcome)
+      ? ` (${messages.errorNames[outcome]})`
+      : "";
+    return [`${name} ended with ${outcome}${meaning}.`];
   });
-  const kept = isCounted
-    ? mark("good", "This interleaving breaks no rule.")
-    : mark("unknown", "This interleaving breaks no rule, but the search is incomplete.");
-  const verdict = isBroken(end) ? mark("bad", "This interleaving fails.") : kept;
+  const passing = isCounted
+    ? verdictBadge("good", "This interleaving breaks no rule.")
+    : verdictBadge("unknown", "This interleaving breaks no rule, but the search is incomplete.");
+  const verdict = isBroken(end) ? verdictBadge("bad", "This interleaving fails.") : passing;
   return [verdict, " ", [...rules, ...calls].join(" ")];
 }

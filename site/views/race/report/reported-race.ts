@@ -1,39 +1,39 @@
 import type { Race, RaceStatement } from "@receipts/formats/solver/race.ts";
-import { committedTables, ordersLeft } from "@receipts/formats/solver/race-walk.ts";
-import type { Watched } from "../../../i18n/race-stories.ts";
-import { raceWords, type StatementWords } from "../../../i18n/race-words.ts";
-import { valuesIn } from "../course.ts";
-import { changing, type ShownRace } from "../shown-race.ts";
+import { countInterleavings, getCommittedTables } from "@receipts/formats/solver/race-walk.ts";
+import type { WatchedColumn } from "../../../i18n/race-stories.ts";
+import { raceMessages, type StatementLabels } from "../../../i18n/race-words.ts";
+import { findChangingColumns, type RaceView } from "../race-view.ts";
+import { formatWatchedValues } from "../timeline.ts";
 
 /** The board has room for this many committed columns, each with this many characters. */
 const watchedMax = 3;
 const watchedCharactersMax = 16;
 const boxValuesMax = 5;
 
-/** Prepares a user's race for the player. It has no story, so the words come from its statements. */
-export function reportedRace(race: Race): ShownRace {
-  const wide = wideStatements(race);
+/** Prepares a user's race for the player. It has no hand-written labels, so they are derived from its statements. */
+export function createReportRaceView(race: Race): RaceView {
+  const wide = findWideStatements(race);
   return {
     race,
-    words: { ...raceWords.en, isRefused: "fails", wasRefused: "is done, after an error" },
-    story: {
-      deeds: race.statements
-        .map((statement, at) => deedOf(race, statement, wide.has(at)))
+    messages: { ...raceMessages.en, isAborted: "fails", wasAborted: "is done, after an error" },
+    labels: {
+      statements: race.statements
+        .map((statement, index) => createStatementLabel(race, statement, wide.has(index)))
         // One statement may be a prefix of another.
-        .sort((one, other) => other.starts.length - one.starts.length),
+        .sort((first, second) => second.prefix.length - first.prefix.length),
       failing: { one: "fails", many: "fail" },
       broken: "fails",
-      kept: "passes",
+      passed: "passes",
     },
     names: race.transactions,
-    watched: watchedIn(race),
-    left: ordersLeft(race),
-    document: "",
+    watched: selectWatchedColumns(race),
+    remaining: countInterleavings(race),
+    documentUrl: "",
   };
 }
 
-/** Returns the indexes of the statements whose answers have too many values for a box. */
-function wideStatements({ nodes, answers }: Race): ReadonlySet<number> {
+/** Returns the indexes of the statements whose results have too many values for a box. */
+function findWideStatements({ nodes, answers }: Race): ReadonlySet<number> {
   const isWide = answers.map((all) =>
     all.some(([, answer]) => "done" in answer && (answer.rows?.flat().length ?? 0) > boxValuesMax),
   );
@@ -42,30 +42,41 @@ function wideStatements({ nodes, answers }: Race): ReadonlySet<number> {
 }
 
 /** Describes a statement by its verb and the first table that it names. */
-function deedOf({ tables }: Race, { text }: RaceStatement, isWide: boolean): StatementWords {
-  const starts = text.trimStart().toLowerCase();
-  const sql = starts.replace(/^(?:\s|\/\*.*?\*\/|--[^\n]*\n)+/s, "");
-  const deed = raceWords.en.deeds.find((it) => it.starts !== "" && sql.startsWith(it.starts));
-  if (deed === undefined) {
+function createStatementLabel(
+  { tables }: Race,
+  { text }: RaceStatement,
+  isWide: boolean,
+): StatementLabels {
+  const prefix = text.trimStart().toLowerCase();
+  const sql = prefix.replace(/^(?:\s|\/\*.*?\*\/|--[^\n]*\n)+/s, "");
+  const genericLabel = raceMessages.en.statements.find(
+    (candidate) => candidate.prefix !== "" && sql.startsWith(candidate.prefix),
+  );
+  if (genericLabel === undefined) {
     const [first = "runs"] = /^-- step: [^#]*|^\w+/.exec(sql) ?? [];
     const word = first.replace("-- ", "");
-    return { starts, next: word, did: word, nothing: word };
+    return { prefix, next: word, done: word, noRows: word };
   }
   const table = [...sql.matchAll(/\b(?:from|into|update)\s+(?:"?\w+"?\.)?"?(\w+)/g)]
     .map(([, name]) => name)
-    .find((name) => tables.some((it) => it.name.toLowerCase().split(".").at(-1) === name));
-  if (table === undefined) return { ...deed, starts, did: isWide ? deed.next : deed.did };
-  const next = `${deed.next} ${table}`;
-  const did = deed.did.includes("#") && !isWide ? `${next}: #` : next;
-  return { starts, next, did, nothing: `${next}: no rows` };
+    .find((name) =>
+      tables.some((candidate) => candidate.name.toLowerCase().split(".").at(-1) === name),
+    );
+  if (table === undefined)
+    return { ...genericLabel, prefix, done: isWide ? genericLabel.next : genericLabel.done };
+  const next = `${genericLabel.next} ${table}`;
+  const completed = genericLabel.done.includes("#") && !isWide ? `${next}: #` : next;
+  return { prefix, next, done: completed, noRows: `${next}: no rows` };
 }
 
 /** Returns the changing columns if they fit below the board, and otherwise none. */
-function watchedIn(race: Race): readonly Watched[] {
-  const watched = changing(race);
+function selectWatchedColumns(race: Race): readonly WatchedColumn[] {
+  const watched = findChangingColumns(race);
   const fits = (state: number) =>
-    valuesIn(watched, committedTables(race, state)).every(
+    formatWatchedValues(watched, getCommittedTables(race, state)).every(
       ({ length }) => length <= watchedCharactersMax,
     );
-  return watched.length <= watchedMax && race.committed.every((_, at) => fits(at)) ? watched : [];
+  return watched.length <= watchedMax && race.committed.every((_, index) => fits(index))
+    ? watched
+    : [];
 }

@@ -1,61 +1,69 @@
-import type { RaceAnswer, RaceValue } from "@receipts/formats/solver/race.ts";
-import { type CommittedTable, committedTables } from "@receipts/formats/solver/race-walk.ts";
+import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
+import { type CommittedTable, getCommittedTables } from "@receipts/formats/solver/race-walk.ts";
 import { element, type Markup } from "../../../markup/markup.ts";
-import { valueText } from "../log.ts";
-import type { Moment } from "../shown-race.ts";
+import { formatRaceValue } from "../log.ts";
+import type { PlayerState } from "../race-view.ts";
 
 type Row = readonly RaceValue[];
 
-export const varies = "(varies)";
+export const variesPlaceholder = "(varies)";
 
-/** Further rows of an answer or a table are only counted. */
+/** Rows of a result or a table beyond this limit are only counted. */
 const rowsMax = 12;
-/** A statement with more characters is wrapped inside words, to keep its answer in sight. */
-const longStatement = 500;
+/** A statement with more characters wraps inside words, so that its result stays visible. */
+const longStatementLength = 500;
 
-/** Renders the last turn in full: its statement, parameters and answers. */
-export function stepOf({ shown: { names, words }, turns }: Moment): Markup {
-  const turn = turns.at(-1);
-  if (turn === undefined) return element("p", {}, words.nothingSent);
-  const { who, statement, answers, waits } = turn;
+/** Renders the last step in full: its statement, parameters and results. */
+export function renderStepDetails({ view: { names, messages }, steps }: PlayerState): Markup {
+  const step = steps.at(-1);
+  if (step === undefined) return element("p", {}, messages.nothingSent);
+  const { who: participantIndex, statement, answers, waits } = step;
   const { begin, text, parameters = [] } = statement;
-  const numbers = parameters.map((_, at) => `$${at + 1}`);
+  const numbers = parameters.map((_, index) => `$${index + 1}`);
   return [
-    element("h3", {}, `Step ${turns.length}: ${names[who]}`),
+    element("h3", {}, `Step ${steps.length}: ${names[participantIndex]}`),
     element(
       "pre",
-      { class: text.length > longStatement && "long" },
+      { class: text.length > longStatementLength && "long" },
       begin === undefined ? text : `${begin};\n${text}`,
     ),
-    rowsOf(numbers, parameters.length === 0 ? [] : [parameters]),
-    waits ? element("p", {}, words.waitsFor(names[who] ?? "")) : undefined,
-    answers.map((it) =>
-      answerOf(it.who === who ? "→" : `${names[it.who]} resumes →`, it.answer, words.refusals),
+    renderRows(numbers, parameters.length === 0 ? [] : [parameters]),
+    waits ? element("p", {}, messages.waitsFor(names[participantIndex] ?? "")) : undefined,
+    answers.map((entry) =>
+      renderResponse(
+        entry.who === participantIndex ? "→" : `${names[entry.who]} resumes →`,
+        entry.answer,
+        messages.errorNames,
+      ),
     ),
   ];
 }
 
-function answerOf(
-  lead: string,
-  answer: RaceAnswer,
-  refusals: Readonly<Record<string, string>>,
+function renderResponse(
+  prefix: string,
+  response: RaceResponse,
+  errorNames: Readonly<Record<string, string>>,
 ): Markup {
-  if ("refused" in answer) {
-    const { refused, constraint } = answer;
-    const details = [`ERROR ${refused}`, refusals[refused], constraint];
-    return element("p", {}, `${lead} ${details.filter((it) => it !== undefined).join(", ")}`);
+  if ("refused" in response) {
+    const { refused, constraint } = response;
+    const details = [`ERROR ${refused}`, errorNames[refused], constraint];
+    return element(
+      "p",
+      {},
+      `${prefix} ${details.filter((entry) => entry !== undefined).join(", ")}`,
+    );
   }
-  const { done, columns = [], rows = [] } = answer;
-  return [element("p", {}, `${lead} ${done}`), rowsOf(columns, rows)];
+  const { done, columns = [], rows = [] } = response;
+  return [element("p", {}, `${prefix} ${done}`), renderRows(columns, rows)];
 }
 
-/** Renders the committed contents of the tables that change in some order, with new values marked. */
-export function tablesOf({ shown: { race }, turns }: Moment): Markup {
-  const initial = committedTables(race, race.initial);
+/** Renders the committed contents of the tables that change in some interleaving, with new values marked. */
+export function renderCommittedTables({ view: { race }, steps }: PlayerState): Markup {
+  const initial = getCommittedTables(race, race.initial);
   const [first = []] = race.committed;
-  const tables = (turns.at(-1)?.committed ?? initial).flatMap((table, at) =>
-    race.committed.some((state) => state[at] !== first[at])
-      ? [tableOf(table, initial[at]?.rows ?? [])]
+  const tables = (steps.at(-1)?.committed ?? initial).flatMap((table, index) =>
+    race.committed.some((state) => state[index] !== first[index])
+      ? [renderTable(table, initial[index]?.rows ?? [])]
       : [],
   );
   return [
@@ -64,34 +72,40 @@ export function tablesOf({ shown: { race }, turns }: Moment): Markup {
   ];
 }
 
-function tableOf({ name, columns, rows }: CommittedTable, initial: readonly Row[]): Markup {
-  const old = new Set(initial.map((row) => JSON.stringify(row)));
-  const isOld = (row: Row) => old.has(JSON.stringify(row));
-  const present = new Set(rows.map((row) => JSON.stringify(row)));
-  const gone = initial.filter((row) => !present.has(JSON.stringify(row)));
+function renderTable({ name, columns, rows }: CommittedTable, initial: readonly Row[]): Markup {
+  const initialRows = new Set(initial.map((row) => JSON.stringify(row)));
+  const isOld = (row: Row) => initialRows.has(JSON.stringify(row));
+  const currentRows = new Set(rows.map((row) => JSON.stringify(row)));
+  const removed = initial.filter((row) => !currentRows.has(JSON.stringify(row)));
   // A result has no keys. A row counts as an update of a removed row with the same first column.
-  const isNew = (row: Row, at: number) => {
-    const before = gone.find(([first]) => JSON.stringify(first) === JSON.stringify(row[0]));
-    return !isOld(row) && JSON.stringify(before?.[at]) !== JSON.stringify(row[at]);
+  const isNew = (row: Row, index: number) => {
+    const before = removed.find(([first]) => JSON.stringify(first) === JSON.stringify(row[0]));
+    return !isOld(row) && JSON.stringify(before?.[index]) !== JSON.stringify(row[index]);
   };
   const sorted =
-    rows.length > rowsMax ? [...rows.filter((it) => !isOld(it)), ...rows.filter(isOld)] : rows;
+    rows.length > rowsMax
+      ? [...rows.filter((entry) => !isOld(entry)), ...rows.filter(isOld)]
+      : rows;
   return [
-    element("p", {}, element("b", {}, name), `: ${rowCount(rows.length)}`),
-    rowsOf(columns, sorted, isNew),
+    element("p", {}, element("b", {}, name), `: ${formatRowCount(rows.length)}`),
+    renderRows(columns, sorted, isNew),
   ];
 }
 
 /** Renders rows as pairs of column and value, which wrap however wide the table is. */
-function rowsOf(
+function renderRows(
   columns: readonly string[],
   rows: readonly Row[],
-  isNew: (row: Row, at: number) => boolean = () => false,
+  isNew: (row: Row, index: number) => boolean = () => false,
 ): Markup {
   if (rows.length === 0) return undefined;
   const pairs = (row: Row) =>
-    columns.map((column, at) => {
-      const value = element(isNew(row, at) ? "mark" : "span", {}, valueText(row[at], varies));
+    columns.map((column, index) => {
+      const value = element(
+        isNew(row, index) ? "mark" : "span",
+        {},
+        formatRaceValue(row[index], variesPlaceholder),
+      );
       return [element("span", { class: "pair" }, element("i", {}, column), " ", value), " "];
     });
   const more = rows.length - rowsMax;
@@ -99,10 +113,10 @@ function rowsOf(
     "ul",
     { class: "rows" },
     rows.slice(0, rowsMax).map((row) => element("li", {}, pairs(row))),
-    more > 0 ? element("li", {}, `${rowCount(more)} not shown`) : undefined,
+    more > 0 ? element("li", {}, `${formatRowCount(more)} not shown`) : undefined,
   );
 }
 
-function rowCount(count: number): string {
+function formatRowCount(count: number): string {
   return `${count} row${count === 1 ? "" : "s"}`;
 }

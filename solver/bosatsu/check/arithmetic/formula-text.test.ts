@@ -2,27 +2,27 @@ import { expect, test } from "vitest";
 import type { Formula } from "./formula.ts";
 import { and, atLeast, equal, lessThan, not, or } from "./formula.ts";
 import { describeFact, describeSum } from "./formula-text.ts";
-import { constantOf, minus, plus, times, variableOf } from "./linear.ts";
+import { linearConstant, linearVariable, minus, plus, times } from "./linear.ts";
 
 const names = new Map([
   ["n", "n"],
   ["m", "m"],
 ]);
-const [n, m, unnamed] = [variableOf("n"), variableOf("m"), variableOf("u")];
-const five = constantOf(5n);
+const [n, m, unnamed] = [linearVariable("n"), linearVariable("m"), linearVariable("u")];
+const five = linearConstant(5n);
 
 const sums = [
   ["n", n],
   ["n - 5", minus(n, five)],
   ["5 - n", minus(five, n)],
-  ["-n", minus(constantOf(0n), n)],
+  ["-n", minus(linearConstant(0n), n)],
   ["2 * n + m - 5", minus(plus(times(n, 2n), m), five)],
-  ["-5", constantOf(-5n)],
+  ["-5", linearConstant(-5n)],
   [undefined, plus(n, unnamed)],
 ] as const;
 
 for (const [expected, sum] of sums) {
-  test(`a sum reads ${expected}`, () => expect(describeSum(sum, names)).toBe(expected));
+  test(`describes a sum as ${expected}`, () => expect(describeSum(sum, names)).toBe(expected));
 }
 
 const facts: readonly (readonly [readonly string[] | undefined, Formula])[] = [
@@ -43,6 +43,6 @@ const facts: readonly (readonly [readonly string[] | undefined, Formula])[] = [
 ];
 
 for (const [index, [expected, fact]] of facts.entries()) {
-  test(`fact ${index} reads ${expected}`, () =>
+  test(`describes fact ${index} as ${expected}`, () =>
     expect(describeFact(fact, names)).toEqual(expected));
 }

@@ -1,11 +1,11 @@
 import type { Formula } from "./formula.ts";
-import { negated } from "./formula.ts";
-import type { Linear } from "./linear.ts";
+import { negateInequality } from "./formula.ts";
+import type { LinearSum } from "./linear.ts";
 
 type Names = ReadonlyMap<string, string>;
 
 /** Returns a sum as text, such as `n - 1`; `undefined` when a variable has no name. */
-export function describeSum(sum: Linear, names: Names): string | undefined {
+export function describeSum(sum: LinearSum, names: Names): string | undefined {
   const parts: { readonly negative: boolean; readonly text: string }[] = [];
   for (const [variable, coefficient] of sum.terms) {
     const name = names.get(variable);
@@ -40,12 +40,12 @@ export function describeFact(fact: Formula, names: Names): readonly string[] | u
 /** Returns the conjuncts of a formula as text, or those of its negation when `holds` is false. */
 function describe(formula: Formula, holds: boolean, names: Names): readonly string[] | undefined {
   if (formula.tag === "not") return describe(formula.part, !holds, names);
-  if (formula.tag === "not-negative") return comparison(formula.sum, holds, names);
+  if (formula.tag === "not-negative") return describeComparison(formula.sum, holds, names);
   if ((formula.tag === "and") === holds) {
     const parts = formula.parts.map((part) => describe(part, holds, names));
-    return equality(formula.parts, holds, names) ?? parts.flatMap((part) => part ?? []);
+    return describeEquality(formula.parts, holds, names) ?? parts.flatMap((part) => part ?? []);
   }
-  const inequality = equality(formula.parts, true, names);
+  const inequality = describeEquality(formula.parts, true, names);
   if (formula.tag === "and" && inequality !== undefined) {
     return inequality.map((it) => it.replace(" = ", " != "));
   }
@@ -57,7 +57,7 @@ function describe(formula: Formula, holds: boolean, names: Names): readonly stri
 }
 
 /** Recognizes `s >= 0 and -s >= 0`, and describes it as an equation. */
-function equality(
+function describeEquality(
   parts: readonly Formula[],
   holds: boolean,
   names: Names,
@@ -71,30 +71,34 @@ function equality(
   return sides && [`${sides.left} = ${sides.right}`];
 }
 
-function comparison(sum: Linear, holds: boolean, names: Names): readonly string[] | undefined {
-  const sides = splitSides(holds ? sum : negated(sum), names);
+function describeComparison(
+  sum: LinearSum,
+  holds: boolean,
+  names: Names,
+): readonly string[] | undefined {
+  const sides = splitSides(holds ? sum : negateInequality(sum), names);
   return sides && [`${sides.left} ${sides.turned ? "<=" : ">="} ${sides.right}`];
 }
 
 /** `left >= right`, or `left <= right` when turned around so that a name stands on the left. */
 type Sides = { readonly left: string; readonly right: string; readonly turned: boolean };
 
-function splitSides({ constant, terms }: Linear, names: Names): Sides | undefined {
+function splitSides({ constant, terms }: LinearSum, names: Names): Sides | undefined {
   const turned = [...terms.values()].every((it) => it < 0n);
   const toLeft = [...terms].filter(([, it]) => it > 0n !== turned);
   const toRight = [...terms].filter(([, it]) => it > 0n === turned);
   const sign = turned ? -1n : 1n;
-  const left = scaled(0n, toLeft, sign);
-  const right = scaled(-constant * sign, toRight, -sign);
+  const left = formatTerm(0n, toLeft, sign);
+  const right = formatTerm(-constant * sign, toRight, -sign);
   const [leftText, rightText] = [describeSum(left, names), describeSum(right, names)];
   if (leftText === undefined || rightText === undefined) return undefined;
   return { left: leftText, right: rightText, turned };
 }
 
-function scaled(
+function formatTerm(
   constant: bigint,
   terms: readonly (readonly [string, bigint])[],
   by: bigint,
-): Linear {
+): LinearSum {
   return { constant, terms: new Map(terms.map(([name, it]) => [name, it * by] as const)) };
 }

@@ -1,11 +1,11 @@
-import type { Linear, Solution } from "./linear.ts";
-import { asConstant, constantOf, feasibility, minus, plus, times } from "./linear.ts";
+import type { LinearSum, Solution } from "./linear.ts";
+import { asConstant, checkFeasibility, linearConstant, minus, plus, times } from "./linear.ts";
 
 // A small prover for linear integer arithmetic, which shows that recursion on an Int terminates.
 
-/** A statement about whole numbers. */
+/** A formula over the integers. */
 export type Formula =
-  | { readonly tag: "not-negative"; readonly sum: Linear }
+  | { readonly tag: "not-negative"; readonly sum: LinearSum }
   | { readonly tag: "and" | "or"; readonly parts: readonly Formula[] }
   | { readonly tag: "not"; readonly part: Formula };
 
@@ -34,18 +34,18 @@ export function not(part: Formula): Formula {
   return part.tag === "not" ? part.part : { tag: "not", part };
 }
 
-export function atLeast(left: Linear, right: Linear): Formula {
+export function atLeast(left: LinearSum, right: LinearSum): Formula {
   const sum = minus(left, right);
   const constant = asConstant(sum);
   if (constant !== undefined) return constant >= 0n ? always : never;
   return { tag: "not-negative", sum };
 }
 
-export function lessThan(left: Linear, right: Linear): Formula {
-  return atLeast(right, plus(left, constantOf(1n)));
+export function lessThan(left: LinearSum, right: LinearSum): Formula {
+  return atLeast(right, plus(left, linearConstant(1n)));
 }
 
-export function equal(left: Linear, right: Linear): Formula {
+export function equal(left: LinearSum, right: LinearSum): Formula {
   return and(atLeast(left, right), atLeast(right, left));
 }
 
@@ -58,23 +58,23 @@ export type Proof =
   | { readonly tag: "open"; readonly counterexample: Solution | undefined };
 
 /** The prover gives up after this many case splits. */
-const situationsMax = 3_000;
+const caseSplitsMax = 3_000;
 
-/** Tells whether facts are provably contradictory, so that the code under them is unreachable. */
-export function contradict(facts: readonly Formula[], laws: Laws): boolean {
-  const all = [...facts, ...facts.flatMap((fact) => relevant([], fact, laws))];
+/** Returns whether facts are provably contradictory, so that the code under them is unreachable. */
+export function areContradictory(facts: readonly Formula[], axioms: Axioms): boolean {
+  const all = [...facts, ...facts.flatMap((fact) => findRelevantFacts([], fact, axioms))];
   const open = [...new Set(all)].map((formula) => ({ formula, holds: true }));
-  return explore({ open, sums: [], choices: [] }, { situations: situationsMax }) === "closed";
+  return explore({ open, sums: [], choices: [] }, { situations: caseSplitsMax }) === "closed";
 }
 
 /** Statements that are always true, by the variable that each is about. */
-export type Laws = ReadonlyMap<string, Formula>;
+export type Axioms = ReadonlyMap<string, Formula>;
 
-/** Proves a goal by refuting its negation together with the facts and laws, case by case. */
-export function prove(facts: readonly Formula[], goal: Formula, laws: Laws = new Map()): Proof {
-  const given = [not(goal), ...relevant(facts, goal, laws)];
-  const open = given.map((formula) => ({ formula, holds: true }));
-  const budget = { situations: situationsMax };
+/** Proves a goal by refuting its negation together with the facts and axioms, case by case. */
+export function prove(facts: readonly Formula[], goal: Formula, axioms: Axioms = new Map()): Proof {
+  const assumptions = [not(goal), ...findRelevantFacts(facts, goal, axioms)];
+  const open = assumptions.map((formula) => ({ formula, holds: true }));
+  const budget = { situations: caseSplitsMax };
   const outcome = explore({ open, sums: [], choices: [] }, budget);
   return outcome === "closed"
     ? { tag: "proved" }
@@ -82,10 +82,14 @@ export function prove(facts: readonly Formula[], goal: Formula, laws: Laws = new
 }
 
 /**
- * Returns the facts that share a variable with the goal, directly or through other facts or laws, and
- * the laws of all those variables.
+ * Returns the facts that share a variable with the goal, directly or through other facts or axioms, and the axioms of
+ * all those variables.
  */
-function relevant(facts: readonly Formula[], goal: Formula, laws: Laws): readonly Formula[] {
+function findRelevantFacts(
+  facts: readonly Formula[],
+  goal: Formula,
+  axioms: Axioms,
+): readonly Formula[] {
   const names = new Set<string>();
   const found = new Set<Formula>();
   const open: string[] = [];
@@ -95,10 +99,10 @@ function relevant(facts: readonly Formula[], goal: Formula, laws: Laws): readonl
       names.add(name);
     }
   };
-  const byVariable = factsByVariable(facts, laws);
-  learn(mentionedBy(goal, laws));
+  const byVariable = factsByVariable(facts, axioms);
+  learn(collectMentionedVariables(goal, axioms));
   for (let name = open.pop(); name !== undefined; name = open.pop()) {
-    const law = laws.get(name);
+    const law = axioms.get(name);
     if (law !== undefined) found.add(law);
     for (const { fact, variables } of byVariable.get(name) ?? []) {
       found.add(fact);
@@ -110,10 +114,10 @@ function relevant(facts: readonly Formula[], goal: Formula, laws: Laws): readonl
 
 type Fact = { readonly fact: Formula; readonly variables: ReadonlySet<string> };
 
-function factsByVariable(facts: readonly Formula[], laws: Laws): Map<string, readonly Fact[]> {
+function factsByVariable(facts: readonly Formula[], axioms: Axioms): Map<string, readonly Fact[]> {
   const byVariable = new Map<string, Fact[]>();
   for (const fact of facts) {
-    const variables = mentionedBy(fact, laws);
+    const variables = collectMentionedVariables(fact, axioms);
     for (const name of variables) {
       const known = byVariable.get(name) ?? [];
       known.push({ fact, variables });
@@ -123,17 +127,17 @@ function factsByVariable(facts: readonly Formula[], laws: Laws): Map<string, rea
   return byVariable;
 }
 
-function mentionedBy(formula: Formula, laws: Laws): ReadonlySet<string> {
-  const mentioned = new Set(variablesOf(formula));
+function collectMentionedVariables(formula: Formula, axioms: Axioms): ReadonlySet<string> {
+  const mentioned = new Set(collectVariables(formula));
   for (const name of mentioned) {
-    const law = laws.get(name);
+    const law = axioms.get(name);
     if (law === undefined) continue;
-    for (const other of variablesOf(law)) mentioned.add(other);
+    for (const other of collectVariables(law)) mentioned.add(other);
   }
   return mentioned;
 }
 
-function variablesOf(formula: Formula): ReadonlySet<string> {
+function collectVariables(formula: Formula): ReadonlySet<string> {
   const names = new Set<string>();
   const seen = new Set<Formula>();
   const open = [formula];
@@ -153,20 +157,20 @@ type Signed = { readonly formula: Formula; readonly holds: boolean };
  * A branch of the search: formulas still to expand, inequalities assumed, and disjunctions still to
  * split.
  */
-type Situation = {
+type SearchBranch = {
   readonly open: readonly Signed[];
-  readonly sums: readonly Linear[];
+  readonly sums: readonly LinearSum[];
   readonly choices: readonly (readonly Signed[])[];
 };
 
 type Outcome = "closed" | { readonly solution: Solution | undefined };
 
-function explore(situation: Situation, budget: { situations: number }): Outcome {
+function explore(branch: SearchBranch, budget: { situations: number }): Outcome {
   budget.situations -= 1;
   if (budget.situations < 0) return { solution: undefined };
-  const read = readAll(situation);
+  const read = expandFormulas(branch);
   if (read === "closed") return "closed";
-  const feasible = feasibility(read.sums);
+  const feasible = checkFeasibility(read.sums);
   if (feasible.tag === "refuted") return "closed";
   const [choice, ...choices] = read.choices.toSorted((left, right) => left.length - right.length);
   if (choice === undefined) return { solution: feasible.solution };
@@ -177,17 +181,17 @@ function explore(situation: Situation, budget: { situations: number }): Outcome 
   return "closed";
 }
 
-function readAll(situation: Situation): "closed" | Omit<Situation, "open"> {
-  const open = [...situation.open];
-  const sums = [...situation.sums];
-  const choices = [...situation.choices];
+function expandFormulas(branch: SearchBranch): "closed" | Omit<SearchBranch, "open"> {
+  const open = [...branch.open];
+  const sums = [...branch.sums];
+  const choices = [...branch.choices];
   for (let signed = open.pop(); signed !== undefined; signed = open.pop()) {
     const { formula, holds } = signed;
     if (formula.tag === "not-negative") {
-      sums.push(holds ? formula.sum : negated(formula.sum));
+      sums.push(holds ? formula.sum : negateInequality(formula.sum));
       continue;
     }
-    const parts = partsOf(formula, holds);
+    const parts = splitFormula(formula, holds);
     if (parts.all) open.push(...parts.signed);
     else if (parts.signed.length === 0) return "closed";
     else choices.push(parts.signed);
@@ -196,7 +200,7 @@ function readAll(situation: Situation): "closed" | Omit<Situation, "open"> {
 }
 
 /** Splits a formula into parts, of which either all or at least one must hold. */
-function partsOf(
+function splitFormula(
   formula: Exclude<Formula, { readonly tag: "not-negative" }>,
   holds: boolean,
 ): { readonly all: boolean; readonly signed: readonly Signed[] } {
@@ -208,6 +212,6 @@ function partsOf(
 }
 
 /** Negates `sum >= 0`: over the integers that is `-sum - 1 >= 0`. */
-export function negated(sum: Linear): Linear {
-  return minus(times(sum, -1n), constantOf(1n));
+export function negateInequality(sum: LinearSum): LinearSum {
+  return minus(times(sum, -1n), linearConstant(1n));
 }

@@ -1,21 +1,21 @@
 // Linear expressions over the integers, and a test of whether inequalities between them have a
 // solution.
 
-/** A sum of whole multiples of variables and a constant. No coefficient is zero. */
-export type Linear = {
+/** A sum of integer multiples of variables, plus a constant. No coefficient is zero. */
+export type LinearSum = {
   readonly constant: bigint;
   readonly terms: ReadonlyMap<string, bigint>;
 };
 
-export function constantOf(value: bigint): Linear {
+export function linearConstant(value: bigint): LinearSum {
   return { constant: value, terms: new Map() };
 }
 
-export function variableOf(name: string): Linear {
+export function linearVariable(name: string): LinearSum {
   return { constant: 0n, terms: new Map([[name, 1n]]) };
 }
 
-export function plus(left: Linear, right: Linear): Linear {
+export function plus(left: LinearSum, right: LinearSum): LinearSum {
   const terms = new Map(left.terms);
   for (const [name, coefficient] of right.terms) {
     const sum = (terms.get(name) ?? 0n) + coefficient;
@@ -25,18 +25,18 @@ export function plus(left: Linear, right: Linear): Linear {
   return { constant: left.constant + right.constant, terms };
 }
 
-export function times(linear: Linear, factor: bigint): Linear {
-  if (factor === 0n) return constantOf(0n);
+export function times(linear: LinearSum, factor: bigint): LinearSum {
+  if (factor === 0n) return linearConstant(0n);
   const terms = new Map([...linear.terms].map(([name, it]) => [name, it * factor] as const));
   return { constant: linear.constant * factor, terms };
 }
 
-export function minus(left: Linear, right: Linear): Linear {
+export function minus(left: LinearSum, right: LinearSum): LinearSum {
   return plus(left, times(right, -1n));
 }
 
 /** Returns the value when there are no variables. */
-export function asConstant(linear: Linear): bigint | undefined {
+export function asConstant(linear: LinearSum): bigint | undefined {
   return linear.terms.size === 0 ? linear.constant : undefined;
 }
 
@@ -60,34 +60,34 @@ export type Feasibility =
 const sumsMax = 1_000;
 
 /**
- * Eliminates one variable after another by adding every lower bound of it to every upper bound
- * (Fourier and Motzkin), and rounds each sum to whole numbers on the way: 2x - 1 >= 0 is x - 1 >= 0.
- * A constant below zero in the end refutes the whole. Without one, values are tried going back.
+ * Eliminates one variable at a time by adding each of its lower bounds to each upper bound (Fourier-Motzkin), and
+ * rounds each sum to integers along the way: 2x - 1 >= 0 becomes x - 1 >= 0. A negative constant at the end refutes
+ * the system. Otherwise values are tried by back substitution.
  */
-export function feasibility(sums: readonly Linear[]): Feasibility {
+export function checkFeasibility(sums: readonly LinearSum[]): Feasibility {
   const eliminated: Elimination[] = [];
-  let system = tightest(sums);
+  let system = keepTightest(sums);
   while (system !== undefined && system.length > 0) {
-    const { name, made } = cheapestVariable(system);
-    if (made > sumsMax) return { tag: "open", solution: undefined };
+    const { name, made: createdCount } = cheapestVariable(system);
+    if (createdCount > sumsMax) return { tag: "open", solution: undefined };
     const step: Elimination = eliminate(system, name);
     eliminated.push(step);
-    system = tightest(step.rest);
+    system = keepTightest(step.rest);
   }
   if (system === undefined) return { tag: "refuted" };
   return { tag: "open", solution: solveBackwards(eliminated) };
 }
 
 /** Rounds the sums and keeps the tightest for each direction. Returns `undefined` on a contradiction. */
-function tightest(sums: readonly Linear[]): readonly Linear[] | undefined {
-  const byDirection = new Map<string, Linear>();
+function keepTightest(sums: readonly LinearSum[]): readonly LinearSum[] | undefined {
+  const byDirection = new Map<string, LinearSum>();
   for (const sum of sums) {
     const rounded = round(sum);
     if (rounded.terms.size === 0) {
       if (rounded.constant < 0n) return undefined;
       continue;
     }
-    const direction = directionOf(rounded);
+    const direction = getDirectionKey(rounded);
     const known = byDirection.get(direction);
     if (known === undefined || rounded.constant < known.constant) {
       byDirection.set(direction, rounded);
@@ -96,22 +96,22 @@ function tightest(sums: readonly Linear[]): readonly Linear[] | undefined {
   return [...byDirection.values()];
 }
 
-function round(sum: Linear): Linear {
+function round(sum: LinearSum): LinearSum {
   let divisor = 0n;
-  for (const coefficient of sum.terms.values()) divisor = greatestDivisor(divisor, coefficient);
+  for (const coefficient of sum.terms.values()) divisor = gcd(divisor, coefficient);
   if (divisor <= 1n) return sum;
   const by = divisor;
   const terms = new Map([...sum.terms].map(([name, it]) => [name, it / by] as const));
   return { constant: floorDivide(sum.constant, by), terms };
 }
 
-function greatestDivisor(left: bigint, right: bigint): bigint {
+function gcd(left: bigint, right: bigint): bigint {
   let [a, b] = [left < 0n ? -left : left, right < 0n ? -right : right];
   while (b !== 0n) [a, b] = [b, a % b];
   return a;
 }
 
-function directionOf({ terms }: Linear): string {
+function getDirectionKey({ terms }: LinearSum): string {
   const names = [...terms.keys()].sort();
   return names.map((name) => `${terms.get(name)} ${name}`).join(" + ");
 }
@@ -120,7 +120,7 @@ function directionOf({ terms }: Linear): string {
  * Returns the variable whose elimination leaves the fewest sums, and how many it creates. Names break
  * ties.
  */
-function cheapestVariable(system: readonly Linear[]): {
+function cheapestVariable(system: readonly LinearSum[]): {
   readonly name: string;
   readonly made: number;
 } {
@@ -136,9 +136,9 @@ function cheapestVariable(system: readonly Linear[]): {
   let best: { readonly name: string; readonly made: number; readonly grown: number } | undefined;
   for (const name of [...uses.keys()].sort()) {
     const { below = 0, above = 0 } = uses.get(name) ?? {};
-    const made = below * above;
-    const grown = made - below - above;
-    if (best === undefined || grown < best.grown) best = { name, made, grown };
+    const createdCount = below * above;
+    const grown = createdCount - below - above;
+    if (best === undefined || grown < best.grown) best = { name, made: createdCount, grown };
   }
   if (best === undefined) throw new Error("no variable in sums that are not constant");
   return best;
@@ -147,11 +147,11 @@ function cheapestVariable(system: readonly Linear[]): {
 /** A variable with the sums that bound it, and what follows without it. */
 type Elimination = {
   readonly name: string;
-  readonly bounds: readonly Linear[];
-  readonly rest: readonly Linear[];
+  readonly bounds: readonly LinearSum[];
+  readonly rest: readonly LinearSum[];
 };
 
-function eliminate(system: readonly Linear[], name: string): Elimination {
+function eliminate(system: readonly LinearSum[], name: string): Elimination {
   const bounds = system.filter(({ terms }) => terms.has(name));
   const rest = system.filter(({ terms }) => !terms.has(name));
   for (const below of bounds) {
@@ -175,7 +175,7 @@ function solveBackwards(eliminated: readonly Elimination[]): Solution | undefine
   const solve = (at: number): boolean => {
     const step = eliminated[at];
     if (step === undefined) return true;
-    for (const value of candidates(step, solution)) {
+    for (const value of listCandidates(step, solution)) {
       tries += 1;
       if (tries > triesMax) return false;
       solution.set(step.name, value);
@@ -191,11 +191,11 @@ function solveBackwards(eliminated: readonly Elimination[]): Solution | undefine
  * Returns values to try within the bounds: the one nearest to zero, its neighbours, and the bounds
  * themselves.
  */
-function candidates({ name, bounds }: Elimination, known: Solution): readonly bigint[] {
+function listCandidates({ name, bounds }: Elimination, known: Solution): readonly bigint[] {
   let [low, high]: [bigint | undefined, bigint | undefined] = [undefined, undefined];
   for (const bound of bounds) {
     const coefficient = bound.terms.get(name) ?? 0n;
-    const rest = sumAt(bound, new Map(known).set(name, 0n));
+    const rest = evaluateSum(bound, new Map(known).set(name, 0n));
     if (coefficient > 0n) {
       const least = -floorDivide(rest, coefficient);
       if (low === undefined || least > low) low = least;
@@ -205,8 +205,10 @@ function candidates({ name, bounds }: Elimination, known: Solution): readonly bi
     }
   }
   const nearest = clamp(0n, low, high);
-  const wanted = [nearest, nearest + 1n, nearest - 1n, low, high].filter((it) => it !== undefined);
-  return [...new Set(wanted)].filter((it) => clamp(it, low, high) === it);
+  const preferred = [nearest, nearest + 1n, nearest - 1n, low, high].filter(
+    (it) => it !== undefined,
+  );
+  return [...new Set(preferred)].filter((it) => clamp(it, low, high) === it);
 }
 
 function clamp(value: bigint, low: bigint | undefined, high: bigint | undefined): bigint {
@@ -215,7 +217,7 @@ function clamp(value: bigint, low: bigint | undefined, high: bigint | undefined)
 }
 
 /** Evaluates a sum. A variable without a value counts as zero. */
-export function sumAt(linear: Linear, values: Solution): bigint {
+export function evaluateSum(linear: LinearSum, values: Solution): bigint {
   let sum = linear.constant;
   for (const [name, coefficient] of linear.terms) sum += coefficient * (values.get(name) ?? 0n);
   return sum;

@@ -1,16 +1,24 @@
 import type { Formula } from "./formula.ts";
 import { and, atLeast, equal, not, or } from "./formula.ts";
-import type { Linear } from "./linear.ts";
-import { asConstant, constantOf, floorDivide, minus, plus, times, variableOf } from "./linear.ts";
-import type { Known, Variables } from "./symbol.ts";
+import type { LinearSum } from "./linear.ts";
+import {
+  asConstant,
+  floorDivide,
+  linearConstant,
+  linearVariable,
+  minus,
+  plus,
+  times,
+} from "./linear.ts";
+import type { SymbolicValue, SymbolicVariables } from "./symbol.ts";
 import { asBool, asInt, bool, compare, int } from "./symbol.ts";
 
 /** Evaluates Predef's arithmetic and logic symbolically. Returns `undefined` for any other function. */
-export function builtIn(
-  variables: Variables,
+export function lowerBuiltIn(
+  variables: SymbolicVariables,
   name: string,
-  args: readonly Known[],
-): Known | undefined {
+  args: readonly SymbolicValue[],
+): SymbolicValue | undefined {
   const [first, second] = args;
   if (first === undefined) return undefined;
   if (name === "not") {
@@ -18,15 +26,18 @@ export function builtIn(
     return holds && bool(not(holds));
   }
   if (second === undefined || args.length !== 2) return undefined;
-  return onInts(variables, name, first, second) ?? onBools(variables, name, first, second);
+  return (
+    lowerIntOperation(variables, name, first, second) ??
+    lowerBoolOperation(variables, name, first, second)
+  );
 }
 
-function onInts(
-  variables: Variables,
+function lowerIntOperation(
+  variables: SymbolicVariables,
   name: string,
-  first: Known,
-  second: Known,
-): Known | undefined {
+  first: SymbolicValue,
+  second: SymbolicValue,
+): SymbolicValue | undefined {
   const [left, right] = [asInt(first), asInt(second)];
   if (left === undefined || right === undefined) return undefined;
   switch (name) {
@@ -35,11 +46,11 @@ function onInts(
     case "sub":
       return int(minus(left, right));
     case "mul":
-      return product(left, right);
+      return lowerProduct(left, right);
     case "div":
-      return quotient(variables, left, right);
+      return lowerQuotient(variables, left, right);
     case "mod_Int":
-      return remainder(variables, left, right);
+      return lowerRemainder(variables, left, right);
     case "cmp_Int":
       return compare(left, right);
     case "eq_Int":
@@ -49,55 +60,69 @@ function onInts(
   }
 }
 
-function product(left: Linear, right: Linear): Known | undefined {
+function lowerProduct(left: LinearSum, right: LinearSum): SymbolicValue | undefined {
   const [one, other] = [asConstant(left), asConstant(right)];
   if (one !== undefined) return int(times(right, one));
   return other === undefined ? undefined : int(times(left, other));
 }
 
 /** Division rounds down, and by zero gives zero. */
-function quotient(variables: Variables, left: Linear, right: Linear): Known | undefined {
+function lowerQuotient(
+  variables: SymbolicVariables,
+  left: LinearSum,
+  right: LinearSum,
+): SymbolicValue | undefined {
   const divisor = asConstant(right);
   if (divisor === undefined) return undefined;
-  return int(divisor === 0n ? constantOf(0n) : quotientBy(variables, left, divisor));
+  return int(
+    divisor === 0n ? linearConstant(0n) : createQuotientVariable(variables, left, divisor),
+  );
 }
 
 /** Returns the remainder for a constant divisor. Modulo zero, that is the dividend. */
-function remainder(variables: Variables, left: Linear, right: Linear): Known | undefined {
+function lowerRemainder(
+  variables: SymbolicVariables,
+  left: LinearSum,
+  right: LinearSum,
+): SymbolicValue | undefined {
   const divisor = asConstant(right);
   if (divisor === undefined) return undefined;
   if (divisor === 0n) return int(left);
-  return int(minus(left, times(quotientBy(variables, left, divisor), divisor)));
+  return int(minus(left, times(createQuotientVariable(variables, left, divisor), divisor)));
 }
 
-/**
- * Returns a variable for the quotient; its law is that the remainder lies between zero and the divisor.
- */
-function quotientBy({ laws }: Variables, left: Linear, divisor: bigint): Linear {
+/** Returns a variable for the quotient, with the axiom that the remainder lies between zero and the divisor. */
+function createQuotientVariable(
+  { laws }: SymbolicVariables,
+  left: LinearSum,
+  divisor: bigint,
+): LinearSum {
   const known = asConstant(left);
   if (known !== undefined) {
-    return constantOf(divisor > 0n ? floorDivide(known, divisor) : floorDivide(-known, -divisor));
+    return linearConstant(
+      divisor > 0n ? floorDivide(known, divisor) : floorDivide(-known, -divisor),
+    );
   }
   const terms = [...left.terms].sort(([one], [other]) => (one < other ? -1 : 1));
   const text = terms.map(([name, coefficient]) => `${coefficient} ${name}`).join(" + ");
   const name = `(${text} + ${left.constant}) / ${divisor}`;
-  const rest = minus(left, times(variableOf(name), divisor));
-  const zero = constantOf(0n);
-  const nearest = constantOf(divisor > 0n ? divisor - 1n : divisor + 1n);
+  const rest = minus(left, times(linearVariable(name), divisor));
+  const zero = linearConstant(0n);
+  const nearest = linearConstant(divisor > 0n ? divisor - 1n : divisor + 1n);
   const law =
     divisor > 0n
       ? and(atLeast(rest, zero), atLeast(nearest, rest))
       : and(atLeast(zero, rest), atLeast(rest, nearest));
   laws.set(name, law);
-  return variableOf(name);
+  return linearVariable(name);
 }
 
-function onBools(
-  variables: Variables,
+function lowerBoolOperation(
+  variables: SymbolicVariables,
   name: string,
-  first: Known,
-  second: Known,
-): Known | undefined {
+  first: SymbolicValue,
+  second: SymbolicValue,
+): SymbolicValue | undefined {
   const connective = connectives.get(name);
   if (connective === undefined) return undefined;
   const [left, right] = [asBool(variables, first), asBool(variables, second)];
@@ -109,10 +134,10 @@ const connectives: ReadonlyMap<string, (left: Formula, right: Formula) => Formul
   ["and", (left: Formula, right: Formula) => and(left, right)],
   ["or", (left: Formula, right: Formula) => or(left, right)],
   ["implies", (left: Formula, right: Formula) => or(not(left), right)],
-  ["xor", different],
-  ["eq_Bool", (left: Formula, right: Formula) => not(different(left, right))],
+  ["xor", xor],
+  ["eq_Bool", (left: Formula, right: Formula) => not(xor(left, right))],
 ]);
 
-function different(left: Formula, right: Formula): Formula {
+function xor(left: Formula, right: Formula): Formula {
   return or(and(left, not(right)), and(not(left), right));
 }

@@ -2,18 +2,33 @@ import type { CorePattern, Expr, ExprOf, Guard } from "../../tree/core.ts";
 import { withoutTypes } from "../../tree/expr-children.ts";
 import type { Type } from "../../tree/type.ts";
 import { predef } from "../../tree/type.ts";
-import { qualified, typeKey } from "../declared-types.ts";
+import { qualifyName, typeKey } from "../declared-types.ts";
 import type { Formula } from "./formula.ts";
 import { always, and, equal, not, or } from "./formula.ts";
-import { constantOf, variableOf } from "./linear.ts";
-import { builtIn } from "./lower-arithmetic.ts";
+import { linearConstant, linearVariable } from "./linear.ts";
+import { lowerBuiltIn } from "./lower-arithmetic.ts";
 import type { Binder, PatternReader } from "./lower-pattern.ts";
 import { lowerPattern } from "./lower-pattern.ts";
 import type { Definition, Frame, Lowering } from "./lowering.ts";
-import { createFrame, definitionOf, depthMax, globalOf, renamed } from "./lowering.ts";
-import { alternativesOf } from "./pattern-alternatives.ts";
-import type { Known } from "./symbol.ts";
-import { asBool, asInt, asOrder, bool, freshPlace, int, place, unknownFact } from "./symbol.ts";
+import {
+  createFrame,
+  depthMax,
+  getGlobal,
+  getInlinableDefinition,
+  resolveAlias,
+} from "./lowering.ts";
+import { expandAlternatives } from "./pattern-alternatives.ts";
+import type { SymbolicValue } from "./symbol.ts";
+import {
+  asBool,
+  asInt,
+  asOrder,
+  bool,
+  createFreshOpaque,
+  createOpaque,
+  createProposition,
+  int,
+} from "./symbol.ts";
 
 /** Larger matches are treated as opaque values. */
 const branchesMax = 32;
@@ -23,12 +38,12 @@ const branchesMax = 32;
  * become formulas. Anything else becomes a `place`: an opaque value of which only the identity is
  * known.
  */
-export function lower(lowering: Lowering, frame: Frame, expr: Expr): Known {
+export function lower(lowering: Lowering, frame: Frame, expr: Expr): SymbolicValue {
   const found = frame.exprs.get(expr);
   if (found !== undefined) return found;
   const { budget } = lowering;
   budget.steps -= 1;
-  if (budget.steps < 0 || budget.depth >= depthMax) return exprPlace(frame, expr);
+  if (budget.steps < 0 || budget.depth >= depthMax) return createOpaqueForExpr(frame, expr);
   budget.depth += 1;
   const known = lowerNew(lowering, frame, expr);
   budget.depth -= 1;
@@ -36,52 +51,56 @@ export function lower(lowering: Lowering, frame: Frame, expr: Expr): Known {
   return known;
 }
 
-function exprPlace(frame: Frame, expr: Expr): Known {
-  const known = place(`${frame.prefix}expr ${frame.exprs.size}`);
+function createOpaqueForExpr(frame: Frame, expr: Expr): SymbolicValue {
+  const known = createOpaque(`${frame.prefix}expr ${frame.exprs.size}`);
   frame.exprs.set(expr, known);
   return known;
 }
 
-function lowerNew(lowering: Lowering, frame: Frame, expr: Expr): Known {
+function lowerNew(lowering: Lowering, frame: Frame, expr: Expr): SymbolicValue {
   switch (expr.tag) {
     case "local":
       return lowerLocal(lowering, frame, expr);
     case "global":
-      return lowerGlobal(lowering, expr) ?? exprPlace(frame, expr);
+      return lowerGlobal(lowering, expr) ?? createOpaqueForExpr(frame, expr);
     case "constructor":
       return { tag: "data", ref: expr.ref, args: [] };
     case "literal":
-      if (expr.literal.tag === "int") return int(constantOf(expr.literal.value));
-      return exprPlace(frame, expr);
+      if (expr.literal.tag === "int") return int(linearConstant(expr.literal.value));
+      return createOpaqueForExpr(frame, expr);
     case "annotate":
       return lower(lowering, frame, expr.value);
     case "generic":
     case "block":
       return lower(lowering, frame, expr.body);
     case "apply":
-      return lowerApply(lowering, frame, expr) ?? exprPlace(frame, expr);
+      return lowerApply(lowering, frame, expr) ?? createOpaqueForExpr(frame, expr);
     case "match":
-      return lowerMatch(lowering, frame, expr) ?? exprPlace(frame, expr);
+      return lowerMatch(lowering, frame, expr) ?? createOpaqueForExpr(frame, expr);
     case "lambda":
     case "list":
-      return exprPlace(frame, expr);
+      return createOpaqueForExpr(frame, expr);
   }
 }
 
-function lowerLocal(lowering: Lowering, frame: Frame, local: ExprOf<"local">): Known {
-  const known = valueOfLocal(lowering, frame, local);
+function lowerLocal(lowering: Lowering, frame: Frame, local: ExprOf<"local">): SymbolicValue {
+  const known = computeLocalValue(lowering, frame, local);
   if (known.tag === "place") nameInt(lowering, frame, local, known);
   return known;
 }
 
-function valueOfLocal(lowering: Lowering, frame: Frame, { id }: ExprOf<"local">): Known {
+function computeLocalValue(
+  lowering: Lowering,
+  frame: Frame,
+  { id }: ExprOf<"local">,
+): SymbolicValue {
   const site = frame.sites.get(id);
   if (!frame.locals.has(id) && site?.tag === "let") {
     frame.locals.set(id, lower(lowering, frame, site.value));
   } else if (!frame.locals.has(id) && site?.tag === "pattern") {
     matches(lowering, frame, site.pattern, site.scrutinee);
   }
-  const known = frame.locals.get(id) ?? place(`${frame.prefix}local ${id}`);
+  const known = frame.locals.get(id) ?? createOpaque(`${frame.prefix}local ${id}`);
   frame.locals.set(id, known);
   return known;
 }
@@ -90,7 +109,7 @@ function nameInt(
   { variables }: Lowering,
   frame: Frame,
   { name }: Binder,
-  known: Extract<Known, { readonly tag: "place" }>,
+  known: Extract<SymbolicValue, { readonly tag: "place" }>,
 ): void {
   if (frame.prefix === "" && !variables.names.has(known.key)) variables.names.set(known.key, name);
 }
@@ -127,13 +146,13 @@ function guardHolds(lowering: Lowering, frame: Frame, guard: Guard | undefined):
 function holds(lowering: Lowering, frame: Frame, expr: Expr): Formula {
   const { variables } = lowering;
   const known = asBool(variables, lower(lowering, frame, expr));
-  return known ?? unknownFact(variables, freshPlace(variables).key);
+  return known ?? createProposition(variables, createFreshOpaque(variables).key);
 }
 
 // Definitions
 
-function lowerGlobal(lowering: Lowering, global: ExprOf<"global">): Known | undefined {
-  const found = globalOf(lowering, global);
+function lowerGlobal(lowering: Lowering, global: ExprOf<"global">): SymbolicValue | undefined {
+  const found = getGlobal(lowering, global);
   const { definition } = found;
   if (definition === undefined || definition.lambda !== undefined) return undefined;
   const { name, checked, value } = definition;
@@ -145,34 +164,35 @@ function lowerApply(
   lowering: Lowering,
   frame: Frame,
   { fn, args }: ExprOf<"apply">,
-): Known | undefined {
+): SymbolicValue | undefined {
   const called = withoutTypes(fn);
-  const given = (): readonly Known[] => args.map((arg) => lower(lowering, frame, arg));
-  if (called.tag === "constructor") return { tag: "data", ref: called.ref, args: given() };
+  const lowerArguments = (): readonly SymbolicValue[] =>
+    args.map((arg) => lower(lowering, frame, arg));
+  if (called.tag === "constructor") return { tag: "data", ref: called.ref, args: lowerArguments() };
   if (called.tag !== "global") return undefined;
-  const global = renamed(lowering, called);
+  const global = resolveAlias(lowering, called);
   if (global.package === predef) {
-    const answer = builtIn(lowering.variables, global.name, given());
+    const answer = lowerBuiltIn(lowering.variables, global.name, lowerArguments());
     if (answer !== undefined) return answer;
   }
-  const definition = definitionOf(lowering, global);
+  const definition = getInlinableDefinition(lowering, global);
   if (definition?.lambda?.params.length !== args.length) return undefined;
-  return inlined(lowering, definition, given());
+  return lowerInlinedCall(lowering, definition, lowerArguments());
 }
 
 /** Lowers a call by inlining the body of the function. */
-function inlined(
+function lowerInlinedCall(
   lowering: Lowering,
   { name, checked, lambda }: Definition,
-  args: readonly Known[],
-): Known | undefined {
+  args: readonly SymbolicValue[],
+): SymbolicValue | undefined {
   if (lambda === undefined) return undefined;
   const { variables } = lowering;
   const frame = createFrame(
     lowering,
     checked,
     lambda.body,
-    `${freshPlace(variables).key} in ${name}: `,
+    `${createFreshOpaque(variables).key} in ${name}: `,
   );
   for (const [index, { local }] of lambda.params.entries()) {
     const arg = args[index];
@@ -184,17 +204,22 @@ function inlined(
 // Matches
 
 /** Lowers a match whose result is an Int, a Bool or a Comparison. */
-function lowerMatch(lowering: Lowering, frame: Frame, match: ExprOf<"match">): Known | undefined {
+function lowerMatch(
+  lowering: Lowering,
+  frame: Frame,
+  match: ExprOf<"match">,
+): SymbolicValue | undefined {
   const type = frame.checked.exprTypes.get(match);
   const shape = type === undefined ? undefined : shapes.get(typeKey(type));
   if (shape === undefined || match.branches.length > branchesMax) return undefined;
   const { variables } = lowering;
-  const taken = takenBranches(lowering, frame, match);
+  const taken = getBranchConditions(lowering, frame, match);
   const results = match.branches.map(({ body }) => lower(lowering, frame, body));
-  const choose = (holdsIn: (known: Known) => Formula | undefined): Formula =>
+  const choose = (holdsIn: (known: SymbolicValue) => Formula | undefined): Formula =>
     or(
       ...results.map((known, at) => {
-        const value = holdsIn(known) ?? unknownFact(variables, freshPlace(variables).key);
+        const value =
+          holdsIn(known) ?? createProposition(variables, createFreshOpaque(variables).key);
         return and(taken[at] ?? always, value);
       }),
     );
@@ -208,24 +233,24 @@ function lowerMatch(lowering: Lowering, frame: Frame, match: ExprOf<"match">): K
       greater: choose((known) => orders.get(known)?.greater),
     };
   }
-  const whole = freshPlace(variables);
+  const combined = createFreshOpaque(variables);
   const choices = results.map((known, at) => {
     const value = asInt(known);
     const chosen = taken[at] ?? always;
-    return value === undefined ? chosen : and(chosen, equal(variableOf(whole.key), value));
+    return value === undefined ? chosen : and(chosen, equal(linearVariable(combined.key), value));
   });
-  variables.laws.set(whole.key, or(...choices));
-  return whole;
+  variables.laws.set(combined.key, or(...choices));
+  return combined;
 }
 
 const shapes: ReadonlyMap<string, "Int" | "Bool" | "Comparison"> = new Map([
-  [qualified(predef, "Int"), "Int"],
-  [qualified(predef, "Bool"), "Bool"],
-  [qualified(predef, "Comparison"), "Comparison"],
+  [qualifyName(predef, "Int"), "Int"],
+  [qualifyName(predef, "Bool"), "Bool"],
+  [qualifyName(predef, "Comparison"), "Comparison"],
 ]);
 
 /** Returns the condition under which each branch is taken: it applies, and no earlier one does. */
-function takenBranches(
+function getBranchConditions(
   lowering: Lowering,
   frame: Frame,
   { scrutinee, branches }: ExprOf<"match">,
@@ -238,7 +263,7 @@ function takenBranches(
 }
 
 /** Returns the facts that hold on reaching a branch's body or its guard. */
-export function branchFacts(
+export function getBranchFacts(
   lowering: Lowering,
   frame: Frame,
   match: ExprOf<"match">,
@@ -248,7 +273,7 @@ export function branchFacts(
   for (const [index, { pattern, guard }] of match.branches.entries()) {
     if (index > at.branch) break;
     const matched = matches(lowering, frame, pattern, match.scrutinee);
-    if (index < at.branch) facts.push(...notTaken(lowering, frame, match, index));
+    if (index < at.branch) facts.push(...getSkippedBranchFacts(lowering, frame, match, index));
     else if (at.inGuard) facts.push(matched);
     else facts.push(matched, guardHolds(lowering, frame, guard));
   }
@@ -259,7 +284,7 @@ export function branchFacts(
  * Returns the facts that follow from skipping a branch. If its pattern has alternatives, the guard
  * failed for each one that matches.
  */
-function notTaken(
+function getSkippedBranchFacts(
   lowering: Lowering,
   frame: Frame,
   { scrutinee, branches }: ExprOf<"match">,
@@ -268,16 +293,16 @@ function notTaken(
   const branch = branches[index];
   if (branch === undefined) return [];
   const { pattern, guard } = branch;
-  const whole = not(
+  const combined = not(
     and(matches(lowering, frame, pattern, scrutinee), guardHolds(lowering, frame, guard)),
   );
-  const alternatives = guard === undefined ? [] : alternativesOf(pattern);
-  if (alternatives.length < 2) return [whole];
+  const alternatives = guard === undefined ? [] : expandAlternatives(pattern);
+  if (alternatives.length < 2) return [combined];
   const known = lower(lowering, frame, scrutinee);
   return alternatives.map((alternative) => {
     const own: Frame = {
       ...frame,
-      prefix: `${freshPlace(lowering.variables).key} of ${frame.prefix}`,
+      prefix: `${createFreshOpaque(lowering.variables).key} of ${frame.prefix}`,
       locals: new Map(frame.locals),
       exprs: new Map([[scrutinee, known]]),
       patterns: new Map(),

@@ -2,34 +2,34 @@ import type { CheckedPackage } from "../../tree/checked.ts";
 import type { CorePattern, Expr, ExprOf, LocalId } from "../../tree/core.ts";
 import { withoutTypes } from "../../tree/expr-children.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
-import { qualified } from "../declared-types.ts";
+import { qualifyName } from "../declared-types.ts";
 import type { Formula } from "./formula.ts";
-import type { Site } from "./sites.ts";
-import { sitesIn } from "./sites.ts";
-import type { Known, Variables } from "./symbol.ts";
+import type { BindingSite } from "./sites.ts";
+import { findBindingSites } from "./sites.ts";
+import type { SymbolicValue, SymbolicVariables } from "./symbol.ts";
 import { createVariables } from "./symbol.ts";
 
 /** The state of symbolic evaluation (`lower.ts`) for one top-level value. */
 export type Lowering = {
-  readonly variables: Variables;
+  readonly variables: SymbolicVariables;
   readonly declared: DeclaredTypes;
   readonly packages: ReadonlyMap<string, CheckedPackage>;
   readonly budget: { steps: number; depth: number };
-  readonly sites: Map<Expr, ReadonlyMap<LocalId, Site>>;
+  readonly sites: Map<Expr, ReadonlyMap<LocalId, BindingSite>>;
   /** A cache, so that two mentions of a top-level name have the same value. */
   readonly globals: Map<string, Global>;
 };
 
-type Global = { readonly definition: Definition | undefined; known: Known | undefined };
+type Global = { readonly definition: Definition | undefined; known: SymbolicValue | undefined };
 
 /** The symbolic values of a definition's locals during one call. */
 export type Frame = {
   readonly checked: CheckedPackage;
-  /** Keeps the places of calls apart. Empty for the definition that is being checked. */
+  /** Distinguishes the opaque values of different calls. Empty for the definition that is being checked. */
   readonly prefix: string;
-  readonly sites: ReadonlyMap<LocalId, Site>;
-  readonly locals: Map<LocalId, Known>;
-  readonly exprs: Map<Expr, Known>;
+  readonly sites: ReadonlyMap<LocalId, BindingSite>;
+  readonly locals: Map<LocalId, SymbolicValue>;
+  readonly exprs: Map<Expr, SymbolicValue>;
   readonly patterns: Map<CorePattern, Formula>;
 };
 
@@ -52,7 +52,7 @@ export function createFrame(
   root: Expr,
   prefix: string,
 ): Frame {
-  const known = sites.get(root) ?? sitesIn(root);
+  const known = sites.get(root) ?? findBindingSites(root);
   sites.set(root, known);
   return {
     checked,
@@ -65,7 +65,7 @@ export function createFrame(
 }
 
 /** Resets the step budget for the next proof. */
-export function refill({ budget }: Lowering): void {
+export function resetBudget({ budget }: Lowering): void {
   budget.steps = stepsMax;
 }
 
@@ -81,10 +81,10 @@ export type Definition = {
 };
 
 /** Follows aliases such as `operator - = sub` to the original name. */
-export function renamed(lowering: Lowering, global: Mention): Mention {
+export function resolveAlias(lowering: Lowering, global: Mention): Mention {
   let last = global;
   for (let links = 0; links < depthMax; links += 1) {
-    const value = definitionOf(lowering, last)?.value;
+    const value = getInlinableDefinition(lowering, last)?.value;
     if (value?.tag !== "global") break;
     last = value;
   }
@@ -92,12 +92,15 @@ export function renamed(lowering: Lowering, global: Mention): Mention {
 }
 
 /** Returns the definition of a name, if it can be inlined. */
-export function definitionOf(lowering: Lowering, global: Mention): Definition | undefined {
-  return globalOf(lowering, global).definition;
+export function getInlinableDefinition(
+  lowering: Lowering,
+  global: Mention,
+): Definition | undefined {
+  return getGlobal(lowering, global).definition;
 }
 
-export function globalOf(lowering: Lowering, { package: owner, name }: Mention): Global {
-  const key = qualified(owner, name);
+export function getGlobal(lowering: Lowering, { package: owner, name }: Mention): Global {
+  const key = qualifyName(owner, name);
   const found = lowering.globals.get(key) ?? {
     definition: findDefinition(lowering, owner, name),
     known: undefined,
@@ -117,5 +120,5 @@ function findDefinition(
     return undefined;
   const value = withoutTypes(top.value);
   const lambda = value.tag === "lambda" ? value : undefined;
-  return { name: qualified(owner, name), checked, value, lambda };
+  return { name: qualifyName(owner, name), checked, value, lambda };
 }

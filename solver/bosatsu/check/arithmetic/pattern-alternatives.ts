@@ -7,7 +7,7 @@ const alternativesMax = 16;
  * Returns the patterns without `|` that together match what this one does: `(a | b, c | d)` has four.
  * Where there are too many, it is the pattern itself.
  */
-export function alternativesOf(pattern: CorePattern): readonly CorePattern[] {
+export function expandAlternatives(pattern: CorePattern): readonly CorePattern[] {
   const all = expand(pattern);
   return all.length > alternativesMax ? [pattern] : all;
 }

@@ -3,12 +3,12 @@ import type { Literal } from "../../tree/syntax.ts";
 import { predef } from "../../tree/type.ts";
 import type { Formula } from "./formula.ts";
 import { always, and, atLeast, equal, lessThan, never } from "./formula.ts";
-import type { Linear } from "./linear.ts";
-import { constantOf, variableOf } from "./linear.ts";
+import type { LinearSum } from "./linear.ts";
+import { linearConstant, linearVariable } from "./linear.ts";
 
 /** A symbolic value. A `place` is opaque: all that is known is that equal keys mean equal values. */
-export type Known =
-  | { readonly tag: "int"; readonly value: Linear }
+export type SymbolicValue =
+  | { readonly tag: "int"; readonly value: LinearSum }
   | { readonly tag: "bool"; readonly holds: Formula }
   /** A Comparison: exactly one of the three holds. */
   | {
@@ -17,11 +17,11 @@ export type Known =
       readonly equal: Formula;
       readonly greater: Formula;
     }
-  | { readonly tag: "data"; readonly ref: ConstructorRef; readonly args: readonly Known[] }
+  | { readonly tag: "data"; readonly ref: ConstructorRef; readonly args: readonly SymbolicValue[] }
   | { readonly tag: "place"; readonly key: string };
 
-/** The variables that stand for places, and what is always true of them. */
-export type Variables = {
+/** The variables that represent opaque values, and the axioms about them. */
+export type SymbolicVariables = {
   /** Bounds and definitions, by variable. They hold whatever the program does. */
   readonly laws: Map<string, Formula>;
   /** The names by which the program calls an Int variable. */
@@ -29,50 +29,50 @@ export type Variables = {
   readonly count: { places: number };
 };
 
-type SymbolicPlace = Extract<Known, { readonly tag: "place" }>;
+type OpaqueValue = Extract<SymbolicValue, { readonly tag: "place" }>;
 
-export function createVariables(): Variables {
+export function createVariables(): SymbolicVariables {
   return { laws: new Map(), names: new Map(), count: { places: 0 } };
 }
 
-export function place(key: string): SymbolicPlace {
+export function createOpaque(key: string): OpaqueValue {
   return { tag: "place", key };
 }
 
 /** Returns a new opaque value, unrelated to any other. */
-export function freshPlace({ count }: Variables): SymbolicPlace {
+export function createFreshOpaque({ count }: SymbolicVariables): OpaqueValue {
   count.places += 1;
-  return place(`some ${count.places}`);
+  return createOpaque(`some ${count.places}`);
 }
 
 /** Returns the value if it is opaque, and otherwise a fresh opaque one. */
-export function placeOf(variables: Variables, known: Known): SymbolicPlace {
-  return known.tag === "place" ? known : freshPlace(variables);
+export function toOpaque(variables: SymbolicVariables, known: SymbolicValue): OpaqueValue {
+  return known.tag === "place" ? known : createFreshOpaque(variables);
 }
 
 /** Returns a part of an opaque value, such as a field or an item. */
-export function placeWithin({ key }: SymbolicPlace, step: string): SymbolicPlace {
-  return place(`${key} ${step}`);
+export function getOpaquePart({ key }: OpaqueValue, step: string): OpaqueValue {
+  return createOpaque(`${key} ${step}`);
 }
 
-export function asInt(known: Known): Linear | undefined {
+export function asInt(known: SymbolicValue): LinearSum | undefined {
   if (known.tag === "int") return known.value;
-  return known.tag === "place" ? variableOf(known.key) : undefined;
+  return known.tag === "place" ? linearVariable(known.key) : undefined;
 }
 
 /** Returns the condition under which a value is True; `undefined` if it cannot be a Bool. */
-export function asBool(variables: Variables, known: Known): Formula | undefined {
+export function asBool(variables: SymbolicVariables, known: SymbolicValue): Formula | undefined {
   if (known.tag === "bool") return known.holds;
   if (known.tag === "data") return known.ref.name === "True" ? always : never;
   if (known.tag !== "place") return undefined;
   return isCase(variables, known, { index: 1, count: 2 });
 }
 
-type Order = Extract<Known, { readonly tag: "order" }>;
+type Order = Extract<SymbolicValue, { readonly tag: "order" }>;
 
 const orderNames = ["LT", "EQ", "GT"];
 
-export function asOrder(variables: Variables, known: Known): Order | undefined {
+export function asOrder(variables: SymbolicVariables, known: SymbolicValue): Order | undefined {
   if (known.tag === "order") return known;
   if (known.tag !== "data" && known.tag !== "place") return undefined;
   const [less = never, same = never, greater = never] = orderNames.map((name, index) => {
@@ -84,41 +84,41 @@ export function asOrder(variables: Variables, known: Known): Order | undefined {
 
 /** Returns the formula "this value was built by constructor `index` of `count`". */
 export function isCase(
-  { laws }: Variables,
-  { key }: SymbolicPlace,
+  { laws }: SymbolicVariables,
+  { key }: OpaqueValue,
   { index, count }: { readonly index: number; readonly count: number },
 ): Formula {
   if (count === 1) return always;
   const name = `${key} case`;
-  const variable = variableOf(name);
-  const last = constantOf(BigInt(count - 1));
-  laws.set(name, and(atLeast(variable, constantOf(0n)), atLeast(last, variable)));
-  return equal(variable, constantOf(BigInt(index)));
+  const variable = linearVariable(name);
+  const last = linearConstant(BigInt(count - 1));
+  laws.set(name, and(atLeast(variable, linearConstant(0n)), atLeast(last, variable)));
+  return equal(variable, linearConstant(BigInt(index)));
 }
 
 /** Returns a non-negative variable for the length of a list. */
-export function lengthOf({ laws }: Variables, { key }: SymbolicPlace): Linear {
+export function getLengthVariable({ laws }: SymbolicVariables, { key }: OpaqueValue): LinearSum {
   const name = `${key} length`;
-  laws.set(name, atLeast(variableOf(name), constantOf(0n)));
-  return variableOf(name);
+  laws.set(name, atLeast(linearVariable(name), linearConstant(0n)));
+  return linearVariable(name);
 }
 
 /** Returns an uninterpreted proposition. Equal names have the same truth value. */
-export function unknownFact({ laws }: Variables, name: string): Formula {
-  const variable = variableOf(name);
-  laws.set(name, and(atLeast(variable, constantOf(0n)), atLeast(constantOf(1n), variable)));
-  return equal(variable, constantOf(1n));
+export function createProposition({ laws }: SymbolicVariables, name: string): Formula {
+  const variable = linearVariable(name);
+  laws.set(name, and(atLeast(variable, linearConstant(0n)), atLeast(linearConstant(1n), variable)));
+  return equal(variable, linearConstant(1n));
 }
 
-export function bool(holds: Formula): Known {
+export function bool(holds: Formula): SymbolicValue {
   return { tag: "bool", holds };
 }
 
-export function int(value: Linear): Known {
+export function int(value: LinearSum): SymbolicValue {
   return { tag: "int", value };
 }
 
-export function compare(left: Linear, right: Linear): Known {
+export function compare(left: LinearSum, right: LinearSum): SymbolicValue {
   return {
     tag: "order",
     less: lessThan(left, right),
@@ -128,11 +128,16 @@ export function compare(left: Linear, right: Linear): Known {
 }
 
 /** Returns the formula "this value equals the literal". For types other than Int it is uninterpreted. */
-export function isLiteral(variables: Variables, known: Known, literal: Literal): Formula {
+export function isLiteral(
+  variables: SymbolicVariables,
+  known: SymbolicValue,
+  literal: Literal,
+): Formula {
   const value = literal.tag === "int" ? asInt(known) : undefined;
-  if (literal.tag === "int" && value !== undefined) return equal(value, constantOf(literal.value));
-  const { key } = placeOf(variables, known);
-  return unknownFact(variables, `${key} is ${literal.tag} ${literal.value}`);
+  if (literal.tag === "int" && value !== undefined)
+    return equal(value, linearConstant(literal.value));
+  const { key } = toOpaque(variables, known);
+  return createProposition(variables, `${key} is ${literal.tag} ${literal.value}`);
 }
 
 export function isPredef(ref: ConstructorRef, ...names: readonly string[]): boolean {

@@ -3,8 +3,8 @@ import type { ResolvedExport, ResolvedPackage } from "../../tree/core.ts";
 import type { Problem } from "../../tree/problem.ts";
 import type { Type } from "../../tree/type.ts";
 import { predef } from "../../tree/type.ts";
-import { constantsIn } from "../../tree/type-leaves.ts";
-import { qualified } from "../declared-types.ts";
+import { collectConstants } from "../../tree/type-leaves.ts";
+import { qualifyName } from "../declared-types.ts";
 
 /**
  * Checks a package's imports and exports: private types that escape, a wrong `exposes`, and unused
@@ -12,17 +12,20 @@ import { qualified } from "../declared-types.ts";
  */
 export function checkImportsAndExports(checked: CheckedPackage): readonly Problem[] {
   const { resolved } = checked;
-  const shown = resolved.exports.map((item) => ({ item, types: typesShown(checked, item) }));
-  const escaped = privateTypes(resolved, shown);
+  const exported = resolved.exports.map((item) => ({
+    item,
+    types: getVisibleTypes(checked, item),
+  }));
+  const escaped = checkPrivateTypes(resolved, exported);
   // The type and the uses of a broken value are unknown.
   if (resolved.values.some((value) => value.tag === "value" && value.broken)) return escaped;
-  return [...escaped, ...exposes(resolved, shown), ...unusedImports(checked)];
+  return [...escaped, ...checkExposes(resolved, exported), ...checkUnusedImports(checked)];
 }
 
-type Shown = { readonly item: ResolvedExport; readonly types: readonly Type[] };
+type ExportedTypes = { readonly item: ResolvedExport; readonly types: readonly Type[] };
 
 /** Returns the types that can be seen through an export. An opaque type shows nothing. */
-function typesShown(
+function getVisibleTypes(
   { resolved, valueTypes }: CheckedPackage,
   item: ResolvedExport,
 ): readonly Type[] {
@@ -40,39 +43,45 @@ function typesShown(
  * Reports exported values and aliases that mention a private type. A field of an exported constructor
  * may have one: importers can pass such a value on, but cannot take it apart.
  */
-function privateTypes(resolved: ResolvedPackage, shown: readonly Shown[]): readonly Problem[] {
+function checkPrivateTypes(
+  resolved: ResolvedPackage,
+  exported: readonly ExportedTypes[],
+): readonly Problem[] {
   const { path, name: own, exports } = resolved;
   const visible = new Set(exports.flatMap((it) => (it.tag === "type" ? [it.name] : [])));
   const declared = new Set(resolved.types.map(({ name }) => name));
   const constructors = new Set(
     resolved.types.flatMap(({ name, body }) => (body.tag === "data" ? [name] : [])),
   );
-  return shown.flatMap(({ item, types }) => {
+  return exported.flatMap(({ item, types }) => {
     if (item.tag === "type" && constructors.has(item.name)) return [];
     const local = types
-      .flatMap(constantsIn)
+      .flatMap(collectConstants)
       .filter((it) => it.package === own && declared.has(it.name));
     const hidden = new Set(local.map(({ name }) => name).filter((name) => !visible.has(name)));
     return [...hidden].map((type) => {
       const { region } = item;
-      return { code: "PrivateTypeEscape", export: exportText(item), type, path, region } as const;
+      return { code: "PrivateTypeEscape", export: formatExport(item), type, path, region } as const;
     });
   });
 }
 
-function exportText(item: ResolvedExport): string {
+function formatExport(item: ResolvedExport): string {
   return item.tag === "type" && item.constructors ? `${item.name}()` : item.name;
 }
 
 /** Checks that `exposes` lists exactly the packages whose types appear in exports. */
-function exposes(resolved: ResolvedPackage, shown: readonly Shown[]): readonly Problem[] {
+function checkExposes(
+  resolved: ResolvedPackage,
+  exported: readonly ExportedTypes[],
+): readonly Problem[] {
   const { path, name: own, headerRegion } = resolved;
   const causes = new Map<string, Set<string>>();
-  for (const { item, types } of shown) {
-    for (const constant of types.flatMap(constantsIn)) {
+  for (const { item, types } of exported) {
+    for (const constant of types.flatMap(collectConstants)) {
       if (constant.package === own || constant.package === predef) continue;
       const exports = causes.get(constant.package) ?? new Set();
-      causes.set(constant.package, exports.add(exportText(item)));
+      causes.set(constant.package, exports.add(formatExport(item)));
     }
   }
   const declared = sorted(resolved.exposes?.packages ?? []);
@@ -91,17 +100,21 @@ function sorted(names: Iterable<string>): readonly string[] {
 }
 
 /** Reports unused imports. An imported type also counts as used where it is only inferred. */
-function unusedImports(checked: CheckedPackage): readonly Problem[] {
+function checkUnusedImports(checked: CheckedPackage): readonly Problem[] {
   const { path, imports } = checked.resolved;
   const unmentioned = imports.filter((it) => !it.used && it.package !== predef);
-  const inferred = unmentioned.some(({ upper }) => upper) ? inferredTypes(checked) : new Set();
+  const inferred = unmentioned.some(({ upper }) => upper)
+    ? collectInferredTypes(checked)
+    : new Set();
   return unmentioned.flatMap(({ package: from, name, region }) => {
-    if (inferred.has(qualified(from, name))) return [];
+    if (inferred.has(qualifyName(from, name))) return [];
     return [{ code: "UnusedImport", package: from, name, path, region } as const];
   });
 }
 
-function inferredTypes({ valueTypes, exprTypes }: CheckedPackage): ReadonlySet<string> {
+function collectInferredTypes({ valueTypes, exprTypes }: CheckedPackage): ReadonlySet<string> {
   const types = new Set([...valueTypes.values(), ...exprTypes.values()]);
-  return new Set([...types].flatMap(constantsIn).map((it) => qualified(it.package, it.name)));
+  return new Set(
+    [...types].flatMap(collectConstants).map((it) => qualifyName(it.package, it.name)),
+  );
 }

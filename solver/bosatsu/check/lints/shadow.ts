@@ -1,7 +1,7 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
 import type { CoreBranch, CorePattern, Expr, ExprOf, Guard, Local } from "../../tree/core.ts";
-import { childrenOf } from "../../tree/expr-children.ts";
-import { localsOf } from "../../tree/pattern-children.ts";
+import { getChildren } from "../../tree/expr-children.ts";
+import { getPatternLocals } from "../../tree/pattern-children.ts";
 import type { Problem } from "../../tree/problem.ts";
 import type { Region } from "../../tree/source.ts";
 import type { Type } from "../../tree/type.ts";
@@ -9,10 +9,10 @@ import type { Walk } from "../deep-walk.ts";
 import { runWalk } from "../deep-walk.ts";
 import { sameType } from "../types/same-type.ts";
 
-type Known = { readonly type: Type; readonly region: Region };
+type TypedBinding = { readonly type: Type; readonly region: Region };
 
-/** What names mean inside one function. */
-type Scope = Map<string, Known>;
+/** The bindings in scope within one function. */
+type Scope = Map<string, TypedBinding>;
 
 type Context = {
   readonly checked: CheckedPackage;
@@ -41,7 +41,7 @@ function* visit(context: Context, expr: Expr, scope: Scope): Walk {
       for (const branch of expr.branches) yield visitBranch(context, branch, scope);
       return;
     default:
-      for (const child of childrenOf(expr)) yield visit(context, child, scope);
+      for (const child of getChildren(expr)) yield visit(context, child, scope);
   }
 }
 
@@ -53,7 +53,7 @@ function* visitFunction(context: Context, { params, body, region }: ExprOf<"lamb
 }
 
 function* visitBlock(context: Context, { bindings, body }: ExprOf<"block">, scope: Scope): Walk {
-  const before: Before = [];
+  const before: ShadowedBindings = [];
   for (const { local, value, region } of bindings) {
     yield visit(context, value, scope);
     before.push(bind(context, scope, local, region));
@@ -70,7 +70,11 @@ function* visitBranch(context: Context, branch: CoreBranch, scope: Scope): Walk 
   restore(scope, before);
 }
 
-type Guarded = { readonly scope: Scope; readonly before: Before; readonly region: Region };
+type Guarded = {
+  readonly scope: Scope;
+  readonly before: ShadowedBindings;
+  readonly region: Region;
+};
 
 function* visitGuard(context: Context, guard: Guard | undefined, within: Guarded): Walk {
   if (guard === undefined) return;
@@ -85,10 +89,15 @@ function* visitGuard(context: Context, guard: Guard | undefined, within: Guarded
 }
 
 /** Shadowed bindings, to be restored in reverse order. */
-type Before = (readonly [string, Known | undefined])[];
+type ShadowedBindings = (readonly [string, TypedBinding | undefined])[];
 
-function bindAll(context: Context, scope: Scope, pattern: CorePattern, region: Region): Before {
-  return localsOf(pattern).map((local) => bind(context, scope, local, region));
+function bindAll(
+  context: Context,
+  scope: Scope,
+  pattern: CorePattern,
+  region: Region,
+): ShadowedBindings {
+  return getPatternLocals(pattern).map((local) => bind(context, scope, local, region));
 }
 
 function bind(
@@ -96,7 +105,7 @@ function bind(
   scope: Scope,
   { id, name }: Local,
   region: Region,
-): readonly [string, Known | undefined] {
+): readonly [string, TypedBinding | undefined] {
   const previous = scope.get(name);
   const type = checked.localTypes.get(id);
   if (type === undefined || name.startsWith("_")) return [name, previous];
@@ -108,7 +117,7 @@ function bind(
   return [name, previous];
 }
 
-function restore(scope: Scope, before: Before): void {
+function restore(scope: Scope, before: ShadowedBindings): void {
   for (const [name, known] of before.toReversed()) {
     if (known === undefined) scope.delete(name);
     else scope.set(name, known);

@@ -1,5 +1,5 @@
 import type { ResolvedPackage } from "../../tree/core.ts";
-import { expressionsIn } from "../../tree/expr-children.ts";
+import { listExpressions } from "../../tree/expr-children.ts";
 import type { Problem } from "../../tree/problem.ts";
 import { predef } from "../../tree/type.ts";
 
@@ -7,7 +7,7 @@ import { predef } from "../../tree/type.ts";
 export function checkTodos({ path, values }: ResolvedPackage): readonly Problem[] {
   return values.flatMap((value) => {
     if (value.tag === "external") return [];
-    const mentions = expressionsIn(value.value).filter(
+    const mentions = listExpressions(value.value).filter(
       (expr) => expr.tag === "global" && expr.package === predef && expr.name === "todo",
     );
     return mentions.map(({ region }) => ({ code: "TodoUsage", path, region }) as const);

@@ -1,9 +1,9 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
 import type { ResolvedPackage, TopLevel } from "../../tree/core.ts";
-import { expressionsIn } from "../../tree/expr-children.ts";
+import { listExpressions } from "../../tree/expr-children.ts";
 import type { Problem } from "../../tree/problem.ts";
 import { predef } from "../../tree/type.ts";
-import { qualified, typeKey } from "../declared-types.ts";
+import { qualifyName, typeKey } from "../declared-types.ts";
 
 type Value = Extract<TopLevel, { readonly tag: "value" }>;
 
@@ -16,7 +16,7 @@ export function checkUnusedTopLevels(checked: CheckedPackage): readonly Problem[
   const { path } = resolved;
   const values = resolved.values.filter((value): value is Value => value.tag === "value");
   if (values.some(({ broken }) => broken)) return [];
-  const reached = reachedFrom(resolved, values, roots(checked, values));
+  const reached = findReachable(resolved, values, findRoots(checked, values));
   return values.flatMap(({ name, written, region }) => {
     if (written === undefined || reached.has(name)) return [];
     return [{ code: "UnusedLets", name: written, path, region } as const];
@@ -24,16 +24,16 @@ export function checkUnusedTopLevels(checked: CheckedPackage): readonly Problem[
 }
 
 /** Returns a value's name and the names of its transitive dependencies within the package. */
-export function neededInPackage(
+export function findNeededValues(
   { resolved }: CheckedPackage,
   name: string,
 ): ReadonlySet<string | undefined> {
   const values = resolved.values.filter((value): value is Value => value.tag === "value");
-  const reached = reachedFrom(resolved, values, [name]);
+  const reached = findReachable(resolved, values, [name]);
   return new Set(values.filter((it) => reached.has(it.name)).map(({ written }) => written));
 }
 
-function roots(checked: CheckedPackage, values: readonly Value[]): readonly string[] {
+function findRoots(checked: CheckedPackage, values: readonly Value[]): readonly string[] {
   const exported = checked.resolved.exports.flatMap((it) =>
     it.tag === "value" ? [it.global] : [],
   );
@@ -42,7 +42,7 @@ function roots(checked: CheckedPackage, values: readonly Value[]): readonly stri
   return [
     ...exported,
     ...(last === undefined ? [] : [last.name]),
-    ...lastTests(checked, values),
+    ...findLastTests(checked, values),
     ...forThemselves.map(({ name }) => name),
   ];
 }
@@ -53,12 +53,15 @@ function isSource({ name }: Value): boolean {
 }
 
 const testTypes: readonly string[] = [
-  qualified(predef, "Test"),
-  qualified("Bosatsu/Prog", "ProgTest"),
+  qualifyName(predef, "Test"),
+  qualifyName("Bosatsu/Prog", "ProgTest"),
 ];
 
 /** Returns the last value of each type that a test can have. */
-function lastTests({ valueTypes }: CheckedPackage, values: readonly Value[]): readonly string[] {
+function findLastTests(
+  { valueTypes }: CheckedPackage,
+  values: readonly Value[],
+): readonly string[] {
   return testTypes.flatMap((wanted) => {
     const last = values.findLast(({ name }) => {
       const type = valueTypes.get(name);
@@ -68,7 +71,7 @@ function lastTests({ valueTypes }: CheckedPackage, values: readonly Value[]): re
   });
 }
 
-function reachedFrom(
+function findReachable(
   { name: own }: ResolvedPackage,
   values: readonly Value[],
   from: readonly string[],
@@ -78,7 +81,7 @@ function reachedFrom(
   for (const name of reached) {
     const value = byName.get(name);
     if (value === undefined) continue;
-    for (const expr of expressionsIn(value.value)) {
+    for (const expr of listExpressions(value.value)) {
       if (expr.tag === "global" && expr.package === own) reached.add(expr.name);
     }
   }

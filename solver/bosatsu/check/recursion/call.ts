@@ -1,12 +1,24 @@
 import type { Expr } from "../../tree/core.ts";
-import type { InvalidRecursionReason, TargetJudgement } from "../../tree/problem-check.ts";
+import type { InvalidRecursionReason, TargetComparison } from "../../tree/problem-check.ts";
 import type { Region } from "../../tree/source.ts";
-import { stageOf } from "./continuation.ts";
-import type { IntJudgement } from "./int-recursion.ts";
-import { judgeInt } from "./int-recursion.ts";
-import type { Definition, Fault, Recursion, RecursionContext, Scope, Target } from "./scope.ts";
-import { innermost, mentioned, pathSteps, sizeQuestion } from "./scope.ts";
-import { sizeOf } from "./structural.ts";
+import { getStage } from "./continuation.ts";
+import type { IntComparison } from "./int-recursion.ts";
+import { proveIntDecrease } from "./int-recursion.ts";
+import type {
+  Definition,
+  Recursion,
+  RecursionContext,
+  RecursionError,
+  RecursionScope,
+  RecursionTarget,
+} from "./scope.ts";
+import {
+  createSizeContext,
+  findMentionedDefinition,
+  getInnermostDefinition,
+  pathSteps,
+} from "./scope.ts";
+import { getRelativeSize } from "./structural.ts";
 
 type Call = {
   readonly definition: Definition;
@@ -15,11 +27,15 @@ type Call = {
 };
 
 /** Checks whether a recursive call has smaller arguments, and records the result on its def. */
-export function judgeCall(context: RecursionContext, scope: Scope, call: Call): void {
+export function checkRecursiveCall(
+  context: RecursionContext,
+  scope: RecursionScope,
+  call: Call,
+): void {
   const { definition, groups, region } = call;
-  const recursion = recursionAround(scope, call.definition);
+  const recursion = findEnclosingRecursion(scope, call.definition);
   if (recursion === undefined) {
-    addFault(definition, region, invalid(scope, definition, region));
+    addError(definition, region, createInvalidRecursionError(scope, definition, region));
     return;
   }
   const tail = scope.tail && groups.length === definition.groups.length;
@@ -27,11 +43,13 @@ export function judgeCall(context: RecursionContext, scope: Scope, call: Call): 
   if (short !== undefined) {
     const needed = { actual: groups.length, needed: short.group + 1, target: short.name };
     const data = { code: "NotEnoughRecurArgs", def: definition.written, ...needed } as const;
-    addFault(definition, region, { region, data });
+    addError(definition, region, { region, data });
     return;
   }
-  const bySize = faultBySize(context, scope, { ...call, recursion });
-  const byStage = isSmallerByStage(recursion, groups) ? undefined : (bySize ?? stageFault(call));
+  const bySize = checkSizeDecrease(context, scope, { ...call, recursion });
+  const byStage = isSmallerByStage(recursion, groups)
+    ? undefined
+    : (bySize ?? createStageError(call));
   definition.references.push({ region, tail, bySize, byStage });
 }
 
@@ -39,81 +57,95 @@ export function judgeCall(context: RecursionContext, scope: Scope, call: Call): 
  * Checks a def that mentions itself without calling itself. If it is passed as a continuation,
  * `smaller` marks the parameters that will receive smaller values.
  */
-export function judgeMention(scope: Scope, expr: Expr, smaller: readonly boolean[] = []): void {
-  const definition = mentioned(scope, expr);
+export function checkSelfReference(
+  scope: RecursionScope,
+  expr: Expr,
+  smaller: readonly boolean[] = [],
+): void {
+  const definition = findMentionedDefinition(scope, expr);
   if (definition === undefined) return;
   const { region } = expr;
-  const recursion = recursionAround(scope, definition);
+  const recursion = findEnclosingRecursion(scope, definition);
   if (recursion === undefined) {
-    addFault(definition, region, invalid(scope, definition, region));
+    addError(definition, region, createInvalidRecursionError(scope, definition, region));
     return;
   }
-  const data = invalidData(definition, "as-value");
+  const data = describeInvalidRecursion(definition, "as-value");
   const [target] = recursion.targets;
   const handed =
     target !== undefined &&
     definition.groups.length === 1 &&
     definition.groups[0]?.length === smaller.length &&
     smaller[target.position] === true;
-  const fault = { region, data };
+  const error = { region, data };
   definition.references.push({
     region,
     tail: false,
-    bySize: fault,
-    byStage: handed ? undefined : fault,
+    bySize: error,
+    byStage: handed ? undefined : error,
   });
 }
 
-function addFault(definition: Definition, region: Region, fault: Fault): void {
-  definition.references.push({ region, tail: false, bySize: fault, byStage: fault });
+function addError(definition: Definition, region: Region, error: RecursionError): void {
+  definition.references.push({ region, tail: false, bySize: error, byStage: error });
 }
 
 /** Returns the def's `recur` or `loop`, if the scope is inside it and not in a nested def. */
-function recursionAround(scope: Scope, definition: Definition): Recursion | undefined {
-  if (definition !== innermost(scope) || scope.cases === undefined) return undefined;
+function findEnclosingRecursion(
+  scope: RecursionScope,
+  definition: Definition,
+): Recursion | undefined {
+  if (definition !== getInnermostDefinition(scope) || scope.cases === undefined) return undefined;
   return definition.recursion;
 }
 
-function invalid(scope: Scope, definition: Definition, region: Region): Fault {
-  const nested = definition !== innermost(scope);
-  return { region, data: invalidData(definition, nested ? "nested-def" : "outside-recur") };
-}
-
-function invalidData(
+function createInvalidRecursionError(
+  scope: RecursionScope,
   definition: Definition,
-  why: InvalidRecursionReason,
-): Extract<Fault["data"], { readonly code: "InvalidRecursion" }> {
-  return { code: "InvalidRecursion", def: definition.written, why };
+  region: Region,
+): RecursionError {
+  const nested = definition !== getInnermostDefinition(scope);
+  return {
+    region,
+    data: describeInvalidRecursion(definition, nested ? "nested-def" : "outside-recur"),
+  };
 }
 
-type JudgedCall = Call & { readonly recursion: Recursion };
+function describeInvalidRecursion(
+  definition: Definition,
+  reason: InvalidRecursionReason,
+): Extract<RecursionError["data"], { readonly code: "InvalidRecursion" }> {
+  return { code: "InvalidRecursion", def: definition.written, why: reason };
+}
+
+type RecursiveCall = Call & { readonly recursion: Recursion };
 
 /** Compares argument with target from left to right, up to the first that is not equal. */
-function faultBySize(
+function checkSizeDecrease(
   context: RecursionContext,
-  scope: Scope,
-  { definition, recursion, groups, region }: JudgedCall,
-): Fault | undefined {
-  const judged: TargetJudgement[] = [];
-  let last: IntJudgement | undefined;
+  scope: RecursionScope,
+  { definition, recursion, groups, region }: RecursiveCall,
+): RecursionError | undefined {
+  const comparisons: TargetComparison[] = [];
+  let last: IntComparison | undefined;
   for (const [at, target] of recursion.targets.entries()) {
-    const argument = argumentFor(target, groups);
-    last = target.isInt ? intJudgement(context, scope, target, argument) : undefined;
-    const question = sizeQuestion(context, scope, target, at);
-    const structural = argument === undefined ? undefined : sizeOf(question, argument);
+    const argument = getTargetArgument(target, groups);
+    last = target.isInt ? compareIntArgument(context, scope, target, argument) : undefined;
+    const question = createSizeContext(context, scope, target, at);
+    const structural = argument === undefined ? undefined : getRelativeSize(question, argument);
     const size = last?.tag ?? structural ?? "other";
     if (size === "smaller") return undefined;
-    judged.push({ target: target.name, argument: size });
+    comparisons.push({ target: target.name, argument: size });
     if (size === "other") break;
   }
   const def = definition.written;
-  const decided = recursion.targets[judged.length - 1];
+  const decided = recursion.targets[comparisons.length - 1];
   if (last !== undefined && decided !== undefined) {
     const refused = last.tag === "other" ? last.why : unchanged;
     const { name: target } = decided;
     return { region, data: { code: "IntRecursionObligationFailed", def, target, ...refused } };
   }
-  return { region, data: { code: "RecursionNotLexicographic", def, targets: judged } };
+  return { region, data: { code: "RecursionNotLexicographic", def, targets: comparisons } };
 }
 
 const unchanged = {
@@ -125,30 +157,37 @@ const unchanged = {
   fails: "not-smaller",
 } as const;
 
-function argumentFor({ group, position }: Target, groups: Call["groups"]): Expr | undefined {
+function getTargetArgument(
+  { group, position }: RecursionTarget,
+  groups: Call["groups"],
+): Expr | undefined {
   return groups[group]?.[position];
 }
 
-function intJudgement(
+function compareIntArgument(
   { lowering, frame }: RecursionContext,
-  scope: Scope,
-  target: Target,
+  scope: RecursionScope,
+  target: RecursionTarget,
   argument: Expr | undefined,
-): IntJudgement | undefined {
+): IntComparison | undefined {
   if (argument === undefined) return undefined;
-  return judgeInt(lowering, frame, { argument, target: target.expr, path: pathSteps(scope) });
+  return proveIntDecrease(lowering, frame, {
+    argument,
+    target: target.expr,
+    path: pathSteps(scope),
+  });
 }
 
 function isSmallerByStage({ targets }: Recursion, groups: Call["groups"]): boolean {
   const [target, another] = targets;
   if (target === undefined || another !== undefined || target.isInt) return false;
-  const argument = argumentFor(target, groups);
+  const argument = getTargetArgument(target, groups);
   if (argument === undefined) return false;
-  return stageOf(target.stages, target.type, argument) === "smaller";
+  return getStage(target.stages, target.type, argument) === "smaller";
 }
 
-/** Returns the fault under the stage order for a call that decreases only in size. */
-function stageFault({ definition, region }: Call): Fault {
+/** Returns the error under the stage order for a call that decreases only in size. */
+function createStageError({ definition, region }: Call): RecursionError {
   return {
     region,
     data: { code: "RecursionNotLexicographic", def: definition.written, targets: [] },

@@ -1,11 +1,11 @@
-import type { Definition, Fault, RecursionContext, SelfReference } from "./scope.ts";
+import type { Definition, RecursionContext, RecursionError, SelfReference } from "./scope.ts";
 
 /** Reports the recursion problems of a def, once all its self-references have been checked. */
 export function concludeDefinition(context: RecursionContext, definition: Definition): void {
   const { references, recursion, failed, written } = definition;
   if (failed) return;
-  const faults = faultsOf(references);
-  for (const { region, data } of faults) context.report(region, reason(data, definition));
+  const errors = selectErrors(references);
+  for (const { region, data } of errors) context.report(region, refineReason(data, definition));
   if (recursion === undefined) return;
   const { form, region } = recursion;
   if (references.length === 0) {
@@ -13,7 +13,7 @@ export function concludeDefinition(context: RecursionContext, definition: Defini
     return;
   }
   const inner = references.find(({ tail }) => !tail);
-  if (form === "recur" && inner === undefined && faults.length === 0) {
+  if (form === "recur" && inner === undefined && errors.length === 0) {
     context.report(region, { code: "TailRecursiveRecur", def: written });
   }
   if (form === "loop" && inner !== undefined && !isOutside(inner)) {
@@ -22,21 +22,24 @@ export function concludeDefinition(context: RecursionContext, definition: Defini
   }
 }
 
-/** Returns the faults by size, unless all references decrease by stage. Either order suffices. */
-function faultsOf(references: readonly SelfReference[]): readonly Fault[] {
+/** Returns the errors under the size order, unless all references decrease by stage. Either order suffices. */
+function selectErrors(references: readonly SelfReference[]): readonly RecursionError[] {
   const bySize = references.flatMap((it) => it.bySize ?? []);
   const byStage = references.flatMap((it) => it.byStage ?? []);
   return byStage.length === 0 ? [] : bySize;
 }
 
 /** Changes "outside its recur" to "has no recur" for a def without one. */
-function reason(data: Fault["data"], { recursion }: Definition): Fault["data"] {
+function refineReason(
+  data: RecursionError["data"],
+  { recursion }: Definition,
+): RecursionError["data"] {
   if (data.code !== "InvalidRecursion" || data.why !== "outside-recur") return data;
   return recursion === undefined ? { ...data, why: "no-recur" } : data;
 }
 
 /**
- * Tells whether a reference lies outside the `recur`. That is reported already, so its tail position is
+ * Returns whether a reference lies outside the `recur`. That is reported already, so its tail position is
  * not.
  */
 function isOutside({ bySize }: SelfReference): boolean {

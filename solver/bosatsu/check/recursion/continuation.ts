@@ -20,11 +20,11 @@ export type Stages = {
   readonly functions: Map<LocalId, Type>;
 };
 
-export function noStages(): Stages {
+export function createStages(): Stages {
   return { sizes: new Map(), functions: new Map() };
 }
 
-/** Tells whether a type has the same head as the recursion's target. */
+/** Returns whether a type has the same head as the recursion's target. */
 function isOwn(type: Type, target: Type | undefined): boolean {
   return target !== undefined && isSameConstant(unapply(type).head, unapply(target).head);
 }
@@ -69,7 +69,7 @@ function learnFields(
     const pattern = args[index];
     if (pattern === undefined) continue;
     if (isOwn(type, target)) learnStages(stages, declared, target, { pattern, whole: "smaller" });
-    if (functionOf(type) === undefined || pattern.tag !== "bind") continue;
+    if (unwrapFunctionType(type) === undefined || pattern.tag !== "bind") continue;
     stages.functions.set(pattern.local.id, type);
   }
 }
@@ -78,18 +78,18 @@ function learnFields(
  * Returns the function type under any `forall`. Type variables may stand for the target at any stage,
  * so only explicit mentions of the target are smaller.
  */
-function functionOf(type: Type): ReturnType<typeof asFunction> {
+function unwrapFunctionType(type: Type): ReturnType<typeof asFunction> {
   let inner = type;
   while (inner.tag === "forall") inner = inner.body;
   return asFunction(inner);
 }
 
 /** Returns the stage of an expression: of a name, or of a delayed value from a field. */
-export function stageOf(stages: Stages, target: Type | undefined, expr: Expr): Size | undefined {
+export function getStage(stages: Stages, target: Type | undefined, expr: Expr): Size | undefined {
   const value = withoutTypes(expr);
   if (value.tag === "local") return stages.sizes.get(value.id);
   if (value.tag !== "apply") return undefined;
-  const fn = fieldFunction(stages, value);
+  const fn = getFieldFunctionType(stages, value);
   const [argument] = value.args;
   if (fn === undefined || argument === undefined || !isUnit(argument)) return undefined;
   return isThunkOf(fn.params) && isOwn(fn.result, target) ? "smaller" : undefined;
@@ -98,24 +98,24 @@ export function stageOf(stages: Stages, target: Type | undefined, expr: Expr): S
 type Apply = ExprOf<"apply">;
 
 /** Returns the declared type of what is called, when that is a function found in a field. */
-function fieldFunction(stages: Stages, { fn }: Apply): ReturnType<typeof asFunction> {
+function getFieldFunctionType(stages: Stages, { fn }: Apply): ReturnType<typeof asFunction> {
   const called = withoutTypes(fn);
   const type = called.tag === "local" ? stages.functions.get(called.id) : undefined;
-  return type && functionOf(type);
+  return type && unwrapFunctionType(type);
 }
 
 /**
  * Returns, for each continuation passed to a function from a field, which of its parameters receive
  * smaller values. Returns `undefined` for any other call.
  */
-export function continuations(
+export function findContinuations(
   stages: Stages,
   target: Type | undefined,
   apply: Apply,
 ): readonly (readonly boolean[])[] | undefined {
-  const fn = fieldFunction(stages, apply);
+  const fn = getFieldFunctionType(stages, apply);
   return fn?.params.map((param) => {
-    const continuation = functionOf(param);
+    const continuation = unwrapFunctionType(param);
     return continuation === undefined ? [] : continuation.params.map((it) => isOwn(it, target));
   });
 }

@@ -3,9 +3,15 @@ import { withoutTypes } from "../../tree/expr-children.ts";
 import type { RecurForm } from "../../tree/problem-check.ts";
 import { predef } from "../../tree/type.ts";
 import { isIntType } from "../arithmetic/lower.ts";
-import { noStages } from "./continuation.ts";
-import type { Definition, Recursion, RecursionContext, Scope, Target } from "./scope.ts";
-import { innermost } from "./scope.ts";
+import { createStages } from "./continuation.ts";
+import type {
+  Definition,
+  Recursion,
+  RecursionContext,
+  RecursionScope,
+  RecursionTarget,
+} from "./scope.ts";
+import { getInnermostDefinition } from "./scope.ts";
 
 type Match = ExprOf<"match">;
 
@@ -15,23 +21,23 @@ type Match = ExprOf<"match">;
  */
 export function enterRecursion(
   context: RecursionContext,
-  scope: Scope,
+  scope: RecursionScope,
   match: Match,
   form: RecurForm,
 ): { readonly recursion: Recursion } | undefined {
   const { region } = match;
-  const definition = innermost(scope);
+  const definition = getInnermostDefinition(scope);
   if (definition === undefined) {
     context.report(region, { code: "UnexpectedRecur", form, why: "outside-def" });
     return undefined;
   }
   if (definition.recursion !== undefined) {
-    const why = scope.cases === undefined ? "second" : "inside-recur";
+    const reason = scope.cases === undefined ? "second" : "inside-recur";
     definition.failed = true;
-    context.report(region, { code: "UnexpectedRecur", form, why });
+    context.report(region, { code: "UnexpectedRecur", form, why: reason });
     return undefined;
   }
-  const targets = targetsOf(context, definition, match, form);
+  const targets = parseTargets(context, definition, match, form);
   const tuple = tupleItems(match.scrutinee) !== undefined;
   definition.recursion = { form, region, tuple, targets: targets ?? [] };
   if (targets === undefined) {
@@ -42,15 +48,15 @@ export function enterRecursion(
 }
 
 /** Returns the parameters that the header names, or reports why they are invalid. */
-function targetsOf(
+function parseTargets(
   context: RecursionContext,
   definition: Definition,
   { scrutinee, region }: Match,
   form: RecurForm,
-): readonly Target[] | undefined {
+): readonly RecursionTarget[] | undefined {
   const def = definition.written;
   const params = definition.groups.flat().flatMap(({ local }) => writtenName(local.name));
-  const targets: Target[] = [];
+  const targets: RecursionTarget[] = [];
   for (const expr of tupleItems(scrutinee) ?? [scrutinee]) {
     const name = withoutTypes(expr);
     if (name.tag !== "local" && name.tag !== "global") {
@@ -58,7 +64,8 @@ function targetsOf(
       return undefined;
     }
     const written = name.tag === "local" ? name.name : name.written;
-    const target = name.tag === "local" ? targetAt(context, definition, name.id, expr) : undefined;
+    const target =
+      name.tag === "local" ? createTarget(context, definition, name.id, expr) : undefined;
     if (target === undefined) {
       context.report(region, { code: "RecurNotOnArg", form, def, target: written, params });
       return undefined;
@@ -90,12 +97,12 @@ function isTuple(ref: { readonly package: string; readonly name: string }): bool
   return ref.package === predef && /^Tuple\d+$/.test(ref.name);
 }
 
-function targetAt(
+function createTarget(
   { checked }: RecursionContext,
   { groups }: Definition,
   id: LocalId,
   expr: Expr,
-): Target | undefined {
+): RecursionTarget | undefined {
   for (const [group, params] of groups.entries()) {
     const position = params.findIndex(({ local }) => local.id === id);
     const param = params[position];
@@ -109,7 +116,7 @@ function targetAt(
       type,
       isInt: isIntType(type),
       sizes: new Map([[id, "equal" as const]]),
-      stages: { ...noStages(), sizes: new Map([[id, "equal" as const]]) },
+      stages: { ...createStages(), sizes: new Map([[id, "equal" as const]]) },
     };
   }
   return undefined;
@@ -123,27 +130,27 @@ export function targetColumns(
   { tuple }: Recursion,
   pattern: CorePattern,
 ): readonly (readonly CorePattern[])[] {
-  return alternativesOf(pattern).map((it) => {
+  return splitUnion(pattern).map((it) => {
     if (!tuple) return [it];
-    const inner = unwrapped(it);
+    const inner = unwrapPattern(it);
     return inner.tag === "constructor" && isTuple(inner.ref) ? inner.args : [];
   });
 }
 
 /** Splits a top-level union, and copies any enclosing `as` onto each alternative. */
-function alternativesOf(pattern: CorePattern): readonly CorePattern[] {
+function splitUnion(pattern: CorePattern): readonly CorePattern[] {
   switch (pattern.tag) {
     case "union":
-      return pattern.alternatives.flatMap(alternativesOf);
+      return pattern.alternatives.flatMap(splitUnion);
     case "as":
     case "annotated":
-      return alternativesOf(pattern.pattern).map((inner) => ({ ...pattern, pattern: inner }));
+      return splitUnion(pattern.pattern).map((inner) => ({ ...pattern, pattern: inner }));
     default:
       return [pattern];
   }
 }
 
-function unwrapped(pattern: CorePattern): CorePattern {
+function unwrapPattern(pattern: CorePattern): CorePattern {
   let inner = pattern;
   while (inner.tag === "as" || inner.tag === "annotated") inner = inner.pattern;
   return inner;

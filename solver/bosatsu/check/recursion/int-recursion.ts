@@ -1,14 +1,14 @@
 import type { Expr, ExprOf } from "../../tree/core.ts";
-import { expressionsIn } from "../../tree/expr-children.ts";
+import { listExpressions } from "../../tree/expr-children.ts";
 import { predef } from "../../tree/type.ts";
 import type { Formula } from "../arithmetic/formula.ts";
-import { and, atLeast, contradict, equal, lessThan, prove } from "../arithmetic/formula.ts";
+import { and, areContradictory, atLeast, equal, lessThan, prove } from "../arithmetic/formula.ts";
 import { describeFact, describeSum } from "../arithmetic/formula-text.ts";
-import type { Linear, Solution } from "../arithmetic/linear.ts";
-import { asConstant, constantOf, minus, sumAt } from "../arithmetic/linear.ts";
-import { branchFacts, lower } from "../arithmetic/lower.ts";
+import type { LinearSum, Solution } from "../arithmetic/linear.ts";
+import { asConstant, evaluateSum, linearConstant, minus } from "../arithmetic/linear.ts";
+import { getBranchFacts, lower } from "../arithmetic/lower.ts";
 import type { Frame, Lowering } from "../arithmetic/lowering.ts";
-import { refill } from "../arithmetic/lowering.ts";
+import { resetBudget } from "../arithmetic/lowering.ts";
 import { asInt } from "../arithmetic/symbol.ts";
 
 /** A branch of a match, or its guard, on the path to a recursive call. */
@@ -19,11 +19,11 @@ export type PathStep = {
 };
 
 /** How an Int argument compares with the recursion's target. */
-export type IntJudgement =
+export type IntComparison =
   | { readonly tag: "smaller" | "equal" }
-  | { readonly tag: "other"; readonly why: IntRefusal };
+  | { readonly tag: "other"; readonly why: IntProofFailure };
 
-type IntRefusal = {
+type IntProofFailure = {
   readonly why: "not-expressible" | "not-proved";
   readonly unfollowed: string | undefined;
   readonly argument: string;
@@ -36,35 +36,35 @@ type IntRefusal = {
  * Tries to prove `0 <= argument < target`, or else `0 <= argument = target`, from the conditions on the
  * path to a recursive call. Assumes nothing about the target's sign.
  */
-export function judgeInt(
+export function proveIntDecrease(
   lowering: Lowering,
   frame: Frame,
   call: { readonly argument: Expr; readonly target: Expr; readonly path: readonly PathStep[] },
-): IntJudgement {
-  refill(lowering);
+): IntComparison {
+  resetBudget(lowering);
   const target = asInt(lower(lowering, frame, call.target));
   const argument = asInt(lower(lowering, frame, call.argument));
   const { laws, names } = lowering.variables;
   if (target === undefined || argument === undefined) {
     return { tag: "other", why: notExpressible(call.argument) };
   }
-  const facts = call.path.flatMap((step) => branchFacts(lowering, frame, step.match, step));
-  const zero = constantOf(0n);
+  const facts = call.path.flatMap((step) => getBranchFacts(lowering, frame, step.match, step));
+  const zero = linearConstant(0n);
   const smaller = prove(facts, and(atLeast(argument, zero), lessThan(argument, target)), laws);
-  if (smaller.tag === "proved" || contradict(facts, laws)) return { tag: "smaller" };
+  if (smaller.tag === "proved" || areContradictory(facts, laws)) return { tag: "smaller" };
   const same = prove(facts, and(atLeast(argument, zero), equal(argument, target)), laws);
   if (same.tag === "proved") return { tag: "equal" };
   if (!isNamed(argument, names, laws)) {
     return { tag: "other", why: notExpressible(call.argument) };
   }
-  const why = refusal({ argument, target, facts, names }, smaller.counterexample);
-  return { tag: "other", why };
+  const failure = describeFailure({ argument, target, facts, names }, smaller.counterexample);
+  return { tag: "other", why: failure };
 }
 
-function notExpressible(argument: Expr): IntRefusal {
+function notExpressible(argument: Expr): IntProofFailure {
   return {
     why: "not-expressible",
-    unfollowed: unfollowedIn(argument),
+    unfollowed: findNonlinearOperation(argument),
     argument: "",
     known: [],
     counterexample: [],
@@ -76,53 +76,53 @@ function notExpressible(argument: Expr): IntRefusal {
 const linearByConstant = new Set(["mul", "div", "mod_Int"]);
 
 /** Finds a multiplication or division in the argument, for the error message to name. */
-function unfollowedIn(argument: Expr): string | undefined {
-  for (const expr of expressionsIn(argument)) {
+function findNonlinearOperation(argument: Expr): string | undefined {
+  for (const expr of listExpressions(argument)) {
     if (expr.tag !== "apply" || expr.fn.tag !== "global" || expr.fn.package !== predef) continue;
     if (linearByConstant.has(expr.fn.name)) return expr.fn.name;
   }
   return undefined;
 }
 
-/** Tells whether every variable of a sum has a name in the program or a law. */
+/** Returns whether every variable of a sum has a name in the program or an axiom. */
 function isNamed(
-  { terms }: Linear,
+  { terms }: LinearSum,
   names: ReadonlyMap<string, string>,
   laws: ReadonlyMap<string, Formula>,
 ): boolean {
   return [...terms.keys()].every((name) => names.has(name) || laws.has(name));
 }
 
-type Refused = {
-  readonly argument: Linear;
-  readonly target: Linear;
+type FailedProof = {
+  readonly argument: LinearSum;
+  readonly target: LinearSum;
   readonly facts: readonly Formula[];
   readonly names: ReadonlyMap<string, string>;
 };
 
 /** The most facts that a message lists. */
-const factsShownMax = 4;
+const listedFactsMax = 4;
 
-function refusal(
-  { argument, target, facts, names }: Refused,
+function describeFailure(
+  { argument, target, facts, names }: FailedProof,
   solution: Solution | undefined,
-): IntRefusal {
+): IntProofFailure {
   const known = facts.flatMap((fact) => describeFact(fact, names) ?? []);
   return {
     why: "not-proved",
     unfollowed: undefined,
     argument: describeSum(argument, names) ?? "",
-    known: [...new Set(known)].slice(-factsShownMax),
+    known: [...new Set(known)].slice(-listedFactsMax),
     counterexample: solution === undefined ? [] : namedValues([target, argument], solution, names),
-    fails: solution === undefined ? undefined : broken(argument, target, solution),
+    fails: solution === undefined ? undefined : findViolatedCondition(argument, target, solution),
   };
 }
 
 function namedValues(
-  sums: readonly Linear[],
+  sums: readonly LinearSum[],
   solution: Solution,
   names: ReadonlyMap<string, string>,
-): IntRefusal["counterexample"] {
+): IntProofFailure["counterexample"] {
   const variables = new Set(sums.flatMap(({ terms }) => [...terms.keys()]));
   return [...variables].flatMap((variable) => {
     const name = names.get(variable);
@@ -131,7 +131,11 @@ function namedValues(
   });
 }
 
-function broken(argument: Linear, target: Linear, solution: Solution): IntRefusal["fails"] {
+function findViolatedCondition(
+  argument: LinearSum,
+  target: LinearSum,
+  solution: Solution,
+): IntProofFailure["fails"] {
   if (asConstant(minus(argument, target)) === 0n) return "not-smaller";
-  return sumAt(argument, solution) < 0n ? "negative" : "not-smaller";
+  return evaluateSum(argument, solution) < 0n ? "negative" : "not-smaller";
 }

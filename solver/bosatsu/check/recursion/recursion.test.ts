@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { foundBy } from "../checked.testing.ts";
+import { runCheck } from "../checked.testing.ts";
 import { checkRecursion } from "./recursion.ts";
 
 type Program = { readonly head: string; readonly text: string };
 
 /** The programs of a file, each with the line `# ...` above it. */
-function programsIn(file: string): readonly Program[] {
+function readPrograms(file: string): readonly Program[] {
   const path = join(import.meta.dirname, "../../cases/recursion", file);
   const parts = readFileSync(path, "utf8").split(/^# (.*)\n/m);
   const programs: Program[] = [];
@@ -17,22 +17,22 @@ function programsIn(file: string): readonly Program[] {
   return programs;
 }
 
-describe("accepted", () => {
-  for (const { head, text } of programsIn("accepted.programs")) {
-    test(head, () => expect(foundBy(checkRecursion, text)).toEqual([]));
+describe("accepted recursions", () => {
+  for (const { head, text } of readPrograms("accepted.programs")) {
+    test(head, () => expect(runCheck(checkRecursion, text)).toEqual([]));
   }
 });
 
-describe("refused", () => {
-  for (const [index, { head, text }] of programsIn("refused.programs").entries()) {
+describe("rejected recursions", () => {
+  for (const [index, { head, text }] of readPrograms("refused.programs").entries()) {
     test(`${index + 1}: ${head}`, () => {
-      expect(foundBy(checkRecursion, text).join(", ")).toBe(head);
+      expect(runCheck(checkRecursion, text).join(", ")).toBe(head);
     });
   }
 });
 
-test("each program is there once", () => {
-  const all = [...programsIn("accepted.programs"), ...programsIn("refused.programs")];
+test("the fixtures contain no duplicate programs", () => {
+  const all = [...readPrograms("accepted.programs"), ...readPrograms("refused.programs")];
   expect(new Set(all.map(({ text }) => text)).size).toBe(all.length);
   expect(all.length).toBe(109);
 });

@@ -3,11 +3,11 @@ import type { TopLevel } from "../../tree/core.ts";
 import type { Problem, ProblemData } from "../../tree/problem.ts";
 import type { Region } from "../../tree/source.ts";
 import { createFrame, createLowering } from "../arithmetic/lowering.ts";
-import { declaredTypes } from "../declared-types.ts";
+import { collectDeclaredTypes } from "../declared-types.ts";
 import { runWalk } from "../deep-walk.ts";
 import type { RecursionContext } from "./scope.ts";
 import { outerScope } from "./scope.ts";
-import { trustedFunctions } from "./trusted.ts";
+import { findTrustedFunctions } from "./trusted.ts";
 import { visit, visitDefinition } from "./walk.ts";
 
 /**
@@ -22,8 +22,8 @@ export function checkRecursion(
   const problems: Problem[] = [];
   const { path, name, values } = checked.resolved;
   const packages = new Map(imports).set(name, checked);
-  const trusted = trustedFunctions(packages);
-  const declared = declaredTypes([...packages.values()].map(({ resolved }) => resolved));
+  const trusted = findTrustedFunctions(packages);
+  const declared = collectDeclaredTypes([...packages.values()].map(({ resolved }) => resolved));
   const report = (region: Region, data: ProblemData): void => {
     problems.push({ ...data, path, region });
   };

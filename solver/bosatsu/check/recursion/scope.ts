@@ -9,8 +9,8 @@ import type { Frame, Lowering } from "../arithmetic/lowering.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
 import type { Stages } from "./continuation.ts";
 import type { PathStep } from "./int-recursion.ts";
-import type { Size, SizeQuestion } from "./structural.ts";
-import type { Trusted } from "./trusted.ts";
+import type { Size, SizeContext } from "./structural.ts";
+import type { TrustedFunctions } from "./trusted.ts";
 
 // The state that the termination check carries through a def's body.
 
@@ -19,7 +19,7 @@ export type RecursionContext = {
   readonly declared: DeclaredTypes;
   readonly lowering: Lowering;
   readonly frame: Frame;
-  readonly trusted: Trusted;
+  readonly trusted: TrustedFunctions;
   readonly report: (region: Region, data: ProblemData) => void;
 };
 
@@ -29,12 +29,12 @@ export type Self =
   | { readonly tag: "global"; readonly package: string; readonly name: string };
 
 /** A parameter that a `recur` or `loop` takes apart, with the sizes of other names relative to it. */
-export type Target = {
+export type RecursionTarget = {
   readonly name: string;
-  /** Where it stands among the arguments of a call. */
+  /** Its position among the arguments of a call. */
   readonly group: number;
   readonly position: number;
-  /** The target as it stands in the header. */
+  /** The target as written in the header. */
   readonly expr: Expr;
   readonly type: Type | undefined;
   readonly isInt: boolean;
@@ -47,18 +47,18 @@ export type Recursion = {
   readonly region: Region;
   /** Whether the header is a tuple, even of one name. */
   readonly tuple: boolean;
-  readonly targets: readonly Target[];
+  readonly targets: readonly RecursionTarget[];
 };
 
-/** A def's mention of itself, with its fault under each termination order, if any. */
+/** A def's reference to itself, with its error under each termination order, if any. */
 export type SelfReference = {
   readonly region: Region;
   readonly tail: boolean;
-  readonly bySize: Fault | undefined;
-  readonly byStage: Fault | undefined;
+  readonly bySize: RecursionError | undefined;
+  readonly byStage: RecursionError | undefined;
 };
 
-export type Fault = { readonly region: Region; readonly data: ProblemData };
+export type RecursionError = { readonly region: Region; readonly data: ProblemData };
 
 /** A def while its body is walked. */
 export type Definition = {
@@ -68,12 +68,12 @@ export type Definition = {
   readonly groups: readonly (readonly Parameter[])[];
   recursion: Recursion | undefined;
   readonly references: SelfReference[];
-  /** Set once a fault makes the judgement of its calls meaningless. */
+  /** Set once an error makes checking its calls meaningless. */
   failed: boolean;
 };
 
-/** Where an expression stands. */
-export type Scope = {
+/** The context of an expression. */
+export type RecursionScope = {
   /** The defs around it, innermost last. */
   readonly definitions: readonly Definition[];
   /** Whether its value is the value of the innermost def. */
@@ -86,19 +86,22 @@ export type Scope = {
 /** The branches on the way here, innermost first. */
 type Path = { readonly step: PathStep; readonly outer: Path | undefined };
 
-export const outerScope: Scope = {
+export const outerScope: RecursionScope = {
   definitions: [],
   tail: false,
   cases: undefined,
   path: undefined,
 };
 
-export function innermost({ definitions }: Scope): Definition | undefined {
+export function getInnermostDefinition({ definitions }: RecursionScope): Definition | undefined {
   return definitions.at(-1);
 }
 
 /** Returns the enclosing def that an expression names, if any. */
-export function mentioned({ definitions }: Scope, expr: Expr): Definition | undefined {
+export function findMentionedDefinition(
+  { definitions }: RecursionScope,
+  expr: Expr,
+): Definition | undefined {
   const value = withoutTypes(expr);
   if (value.tag !== "local" && value.tag !== "global") return undefined;
   return definitions.find(({ self }) => {
@@ -108,19 +111,19 @@ export function mentioned({ definitions }: Scope, expr: Expr): Definition | unde
 }
 
 /** Returns the context in which `sizeOf` compares expressions with the target at position `at`. */
-export function sizeQuestion(
+export function createSizeContext(
   { checked, declared, trusted }: RecursionContext,
-  scope: Scope,
-  target: Target,
+  scope: RecursionScope,
+  target: RecursionTarget,
   at: number,
-): SizeQuestion {
+): SizeContext {
   const { sizes, type } = target;
   const targetCase = scope.cases?.[at];
   const { isForce } = trusted;
   return { checked, declared, isForce, sizes, targetType: type, targetCase };
 }
 
-export function pathSteps(scope: Scope): readonly PathStep[] {
+export function pathSteps(scope: RecursionScope): readonly PathStep[] {
   const steps: PathStep[] = [];
   for (let path = scope.path; path !== undefined; path = path.outer) steps.push(path.step);
   return steps;

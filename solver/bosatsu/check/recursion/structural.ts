@@ -14,7 +14,7 @@ import { asDataType, fieldTypes, typeKey } from "../declared-types.ts";
  */
 export type Size = "equal" | "smaller";
 
-export type SizeQuestion = {
+export type SizeContext = {
   readonly checked: CheckedPackage;
   readonly declared: DeclaredTypes;
   readonly isForce: (fn: Expr) => boolean;
@@ -25,17 +25,17 @@ export type SizeQuestion = {
 };
 
 /** Returns the size of an expression relative to the target; `undefined` if unknown. */
-export function sizeOf(question: SizeQuestion, expr: Expr): Size | undefined {
+export function getRelativeSize(context: SizeContext, expr: Expr): Size | undefined {
   const value = withoutTypes(expr);
   switch (value.tag) {
     case "local":
-      return question.sizes.get(value.id);
+      return context.sizes.get(value.id);
     case "constructor":
-      return sizeOfMade(question, value.ref, []);
+      return sizeOfConstructed(context, value.ref, []);
     case "list":
-      return value.items.length === 0 ? sizeOfMade(question, emptyList, []) : undefined;
+      return value.items.length === 0 ? sizeOfConstructed(context, emptyList, []) : undefined;
     case "apply":
-      return sizeOfCall(question, value);
+      return sizeOfCall(context, value);
     default:
       return undefined;
   }
@@ -45,15 +45,15 @@ const emptyList: ConstructorRef = { package: predef, name: "EmptyList" };
 
 type Apply = ExprOf<"apply">;
 
-function sizeOfCall(question: SizeQuestion, { fn, args }: Apply): Size | undefined {
+function sizeOfCall(context: SizeContext, { fn, args }: Apply): Size | undefined {
   const called = withoutTypes(fn);
   const [argument] = args;
-  if (called.tag === "constructor") return sizeOfMade(question, called.ref, args);
+  if (called.tag === "constructor") return sizeOfConstructed(context, called.ref, args);
   if (argument === undefined || args.length !== 1) return undefined;
-  if (question.isForce(called)) return sizeOf(question, argument) && "smaller";
+  if (context.isForce(called)) return getRelativeSize(context, argument) && "smaller";
   if (called.tag !== "local" || !isUnit(argument)) return undefined;
-  const type = question.checked.exprTypes.get(fn);
-  return isThunk(type) ? question.sizes.get(called.id) && "smaller" : undefined;
+  const type = context.checked.exprTypes.get(fn);
+  return isThunk(type) ? context.sizes.get(called.id) && "smaller" : undefined;
 }
 
 export function isUnit(expr: Expr): boolean {
@@ -77,38 +77,42 @@ export function isThunkOf(params: readonly Type[]): boolean {
  * same constructor without fields; smaller when `K` stands before `C`, each field of the target's own
  * type gets something smaller, and no other field can hold anything of that type.
  */
-function sizeOfMade(
-  question: SizeQuestion,
+function sizeOfConstructed(
+  context: SizeContext,
   ref: ConstructorRef,
   args: readonly Expr[],
 ): Size | undefined {
-  const { declared, targetCase, targetType } = question;
+  const { declared, targetCase, targetType } = context;
   if (targetCase === undefined || targetType === undefined) return undefined;
-  const made = declared.constructor(ref);
+  const declaration = declared.constructor(ref);
   const target = declared.constructor(targetCase);
-  if (made === undefined || target === undefined || made.type !== target.type) return undefined;
-  if (made.variant === target.variant)
-    return made.variant.fields.length === 0 ? "equal" : undefined;
-  if (made.variant.index > target.variant.index) return undefined;
-  if (made.variant.fields.length !== args.length || made.variant.existentials.length > 0) {
+  if (declaration === undefined || target === undefined || declaration.type !== target.type)
+    return undefined;
+  if (declaration.variant === target.variant)
+    return declaration.variant.fields.length === 0 ? "equal" : undefined;
+  if (declaration.variant.index > target.variant.index) return undefined;
+  if (
+    declaration.variant.fields.length !== args.length ||
+    declaration.variant.existentials.length > 0
+  ) {
     return undefined;
   }
   const data = asDataType(declared, targetType);
-  if (data?.declaration !== made.type) return undefined;
+  if (data?.declaration !== declaration.type) return undefined;
   const key = typeKey(targetType);
-  const fields = fieldTypes(data, made.variant);
+  const fields = fieldTypes(data, declaration.variant);
   const fits = fields.every((field, at) => {
-    if (!mayHold(field, targetType)) return true;
+    if (!mayContain(field, targetType)) return true;
     const arg = args[at];
     if (arg === undefined || typeKey(field) !== key) return false;
     const value = withoutTypes(arg);
-    return value.tag === "local" && question.sizes.get(value.id) === "smaller";
+    return value.tag === "local" && context.sizes.get(value.id) === "smaller";
   });
   return fits ? "smaller" : undefined;
 }
 
-/** Tells whether a value of `type` may contain a value of `inside`. */
-function mayHold(type: Type, inside: Type): boolean {
+/** Returns whether a value of `type` may contain a value of `inside`. */
+function mayContain(type: Type, inside: Type): boolean {
   const { head } = unapply(inside);
   const search = (it: Type): boolean => {
     switch (it.tag) {
@@ -131,29 +135,29 @@ function mayHold(type: Type, inside: Type): boolean {
 }
 
 /** Returns the sizes of a pattern's names, for a value of this size. */
-export function sizesIn(pattern: CorePattern, whole: Size): ReadonlyMap<LocalId, Size> {
+export function getPatternSizes(pattern: CorePattern, size: Size): ReadonlyMap<LocalId, Size> {
   switch (pattern.tag) {
     case "wildcard":
     case "literal":
       return new Map();
     case "bind":
-      return new Map([[pattern.local.id, whole]]);
+      return new Map([[pattern.local.id, size]]);
     case "as":
-      return new Map(sizesIn(pattern.pattern, whole)).set(pattern.local.id, whole);
+      return new Map(getPatternSizes(pattern.pattern, size)).set(pattern.local.id, size);
     case "annotated":
-      return sizesIn(pattern.pattern, whole);
+      return getPatternSizes(pattern.pattern, size);
     case "constructor":
-      return joined(pattern.args.map((arg) => sizesIn(arg, "smaller")));
+      return mergeSizes(pattern.args.map((arg) => getPatternSizes(arg, "smaller")));
     case "union":
-      return commonSizes(pattern.alternatives.map((it) => sizesIn(it, whole)));
+      return commonSizes(pattern.alternatives.map((it) => getPatternSizes(it, size)));
     case "list":
-      return listSizes(pattern, whole);
+      return listSizes(pattern, size);
     case "string":
-      return stringSizes(pattern, whole);
+      return stringSizes(pattern, size);
   }
 }
 
-function joined(parts: readonly ReadonlyMap<LocalId, Size>[]): ReadonlyMap<LocalId, Size> {
+function mergeSizes(parts: readonly ReadonlyMap<LocalId, Size>[]): ReadonlyMap<LocalId, Size> {
   return new Map(parts.flatMap((part) => [...part]));
 }
 
@@ -174,20 +178,20 @@ export function commonSizes(
 type PatternOf<Tag extends CorePattern["tag"]> = Extract<CorePattern, { readonly tag: Tag }>;
 
 /** A lone glob is the whole list. */
-function listSizes({ items }: PatternOf<"list">, whole: Size): ReadonlyMap<LocalId, Size> {
-  const inside = items.length === 1 ? whole : "smaller";
-  return joined(
+function listSizes({ items }: PatternOf<"list">, size: Size): ReadonlyMap<LocalId, Size> {
+  const inside = items.length === 1 ? size : "smaller";
+  return mergeSizes(
     items.map((item) => {
-      if (item.tag === "item") return sizesIn(item.pattern, "smaller");
+      if (item.tag === "item") return getPatternSizes(item.pattern, "smaller");
       return item.local === undefined ? new Map() : new Map([[item.local.id, inside]]);
     }),
   );
 }
 
 /** A lone glob is the whole string; a character is no part of it of the same type. */
-function stringSizes({ parts }: PatternOf<"string">, whole: Size): ReadonlyMap<LocalId, Size> {
+function stringSizes({ parts }: PatternOf<"string">, size: Size): ReadonlyMap<LocalId, Size> {
   const fixed = parts.filter((part) => part.tag !== "text" || part.text !== "");
-  const inside = fixed.length === 1 ? whole : "smaller";
+  const inside = fixed.length === 1 ? size : "smaller";
   const sizes = new Map<LocalId, Size>();
   for (const part of parts) {
     if (part.tag === "glob" && part.local !== undefined) sizes.set(part.local.id, inside);

@@ -8,14 +8,16 @@ import { asFunction, unapply } from "../../tree/type.ts";
  * Library functions that the termination check trusts to return only what a delayed value holds. They
  * are recognized by name and by type: a `forall a. Lazy[a] -> a` has no other `a` to return.
  */
-export type Trusted = {
+export type TrustedFunctions = {
   /** `get_Lazy(l)` and `eval(e)`. */
   readonly isForce: (fn: Expr) => boolean;
   /** `flat_map(e, x -> ...)`, which gives its lambda what `e` holds. */
   readonly isBind: (fn: Expr) => boolean;
 };
 
-export function trustedFunctions(packages: ReadonlyMap<string, CheckedPackage>): Trusted {
+export function findTrustedFunctions(
+  packages: ReadonlyMap<string, CheckedPackage>,
+): TrustedFunctions {
   const is = (fn: Expr, owner: string, name: string): boolean => {
     const called = withoutTypes(fn);
     return called.tag === "global" && called.package === owner && called.name === name;
@@ -37,8 +39,8 @@ function isForceType(owner: string, type: Type | undefined): boolean {
   const fn = quantifiedFunction(type);
   const [delayed, another] = fn?.params ?? [];
   if (fn === undefined || delayed === undefined || another !== undefined) return false;
-  const held = heldBy(owner, delayed);
-  return held !== undefined && held === variableName(fn.result);
+  const typeArgument = getTypeArgument(owner, delayed);
+  return typeArgument !== undefined && typeArgument === variableName(fn.result);
 }
 
 /** Recognizes `forall a, b. (F[a], a -> F[b]) -> F[b]`. */
@@ -46,9 +48,9 @@ function isBindType(owner: string, type: Type | undefined): boolean {
   const fn = quantifiedFunction(type);
   const [delayed, next, another] = fn?.params ?? [];
   if (delayed === undefined || next === undefined || another !== undefined) return false;
-  const held = heldBy(owner, delayed);
+  const typeArgument = getTypeArgument(owner, delayed);
   const [param, second] = asFunction(next)?.params ?? [];
-  return held !== undefined && second === undefined && held === variableName(param);
+  return typeArgument !== undefined && second === undefined && typeArgument === variableName(param);
 }
 
 function quantifiedFunction(type: Type | undefined): ReturnType<typeof asFunction> {
@@ -56,7 +58,7 @@ function quantifiedFunction(type: Type | undefined): ReturnType<typeof asFunctio
 }
 
 /** Returns the `a` of `F[a]`. */
-function heldBy(owner: string, type: Type): string | undefined {
+function getTypeArgument(owner: string, type: Type): string | undefined {
   const { head, args } = unapply(type);
   if (head.tag !== "constant" || head.package !== owner || args.length !== 1) return undefined;
   return variableName(args[0]);

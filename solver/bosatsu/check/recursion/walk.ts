@@ -9,27 +9,37 @@ import type {
   Parameter,
 } from "../../tree/core.ts";
 import { withoutTypes } from "../../tree/expr-children.ts";
-import { localsOf } from "../../tree/pattern-children.ts";
+import { getPatternLocals } from "../../tree/pattern-children.ts";
 import { predef, sameName } from "../../tree/type.ts";
 import type { Walk } from "../deep-walk.ts";
-import { judgeCall, judgeMention } from "./call.ts";
+import { checkRecursiveCall, checkSelfReference } from "./call.ts";
 import { concludeDefinition } from "./conclusion.ts";
-import { continuations, learnStages, stageOf } from "./continuation.ts";
+import { findContinuations, getStage, learnStages } from "./continuation.ts";
 import { enterRecursion, targetColumns } from "./header.ts";
-import type { Definition, Recursion, RecursionContext, Scope, Self, Target } from "./scope.ts";
-import { innermost, mentioned, sizeQuestion } from "./scope.ts";
-import type { Size, SizeQuestion } from "./structural.ts";
-import { commonCase, commonSizes, matchedConstructor, sizeOf, sizesIn } from "./structural.ts";
+import type {
+  Definition,
+  Recursion,
+  RecursionContext,
+  RecursionScope,
+  RecursionTarget,
+  Self,
+} from "./scope.ts";
+import { createSizeContext, findMentionedDefinition, getInnermostDefinition } from "./scope.ts";
+import type { Size, SizeContext } from "./structural.ts";
+import {
+  commonCase,
+  commonSizes,
+  getPatternSizes,
+  getRelativeSize,
+  matchedConstructor,
+} from "./structural.ts";
 
-/**
- * Walks an expression for the termination check: judges recursive calls, and records the sizes of
- * names.
- */
-export function* visit(context: RecursionContext, expr: Expr, scope: Scope): Walk {
+/** Walks an expression for the termination check: checks recursive calls, and records the sizes of names. */
+export function* visit(context: RecursionContext, expr: Expr, scope: RecursionScope): Walk {
   switch (expr.tag) {
     case "local":
     case "global":
-      judgeMention(scope, expr);
+      checkSelfReference(scope, expr);
       return;
     case "constructor":
     case "literal":
@@ -67,9 +77,9 @@ export function* visit(context: RecursionContext, expr: Expr, scope: Scope): Wal
 export function* visitDefinition(
   context: RecursionContext,
   { written, self, value }: { readonly written: string; readonly self: Self; readonly value: Expr },
-  scope: Scope,
+  scope: RecursionScope,
 ): Walk {
-  const { groups, matches, body } = taken(value);
+  const { groups, matches, body } = splitDefinition(value);
   const definition: Definition = {
     written,
     self,
@@ -78,19 +88,19 @@ export function* visitDefinition(
     references: [],
     failed: false,
   };
-  const inner: Scope = {
+  const inner: RecursionScope = {
     definitions: [...scope.definitions, definition],
     tail: true,
     cases: undefined,
     path: scope.path,
   };
   const params = groups.flatMap((group) => group.map(({ local }) => local));
-  checkShadows(context, inner, [...params, ...matches.flatMap(localsOf)]);
+  checkShadows(context, inner, [...params, ...matches.flatMap(getPatternLocals)]);
   yield visit(context, body, inner);
   concludeDefinition(context, definition);
 }
 
-type Taken = {
+type DefinitionParts = {
   readonly groups: readonly (readonly Parameter[])[];
   /** The patterns that parameters are matched with. */
   readonly matches: readonly CorePattern[];
@@ -98,7 +108,7 @@ type Taken = {
 };
 
 /** Splits a def into its parameter groups and its body. */
-function taken(value: Expr): Taken {
+function splitDefinition(value: Expr): DefinitionParts {
   const groups: (readonly Parameter[])[] = [];
   const matches: CorePattern[] = [];
   let body = value.tag === "generic" ? value.body : value;
@@ -116,7 +126,11 @@ function taken(value: Expr): Taken {
   }
 }
 
-function* visitBlock(context: RecursionContext, block: ExprOf<"block">, scope: Scope): Walk {
+function* visitBlock(
+  context: RecursionContext,
+  block: ExprOf<"block">,
+  scope: RecursionScope,
+): Walk {
   for (const { local, value, def, region } of block.bindings) {
     checkShadows(context, scope, [{ ...local, region }]);
     if (def) {
@@ -131,7 +145,11 @@ function* visitBlock(context: RecursionContext, block: ExprOf<"block">, scope: S
 }
 
 /** Reports locals that shadow an enclosing def. */
-function checkShadows(context: RecursionContext, scope: Scope, locals: readonly Local[]): void {
+function checkShadows(
+  context: RecursionContext,
+  scope: RecursionScope,
+  locals: readonly Local[],
+): void {
   for (const { name, region } of locals) {
     for (const definition of scope.definitions) {
       if (definition.written !== name) continue;
@@ -143,22 +161,22 @@ function checkShadows(context: RecursionContext, scope: Scope, locals: readonly 
 
 // Calls
 
-function* visitApply(context: RecursionContext, apply: Apply, scope: Scope): Walk {
-  const inside: Scope = { ...scope, tail: false };
-  const { head, calls } = curried(apply);
-  const definition = mentioned(scope, head);
+function* visitApply(context: RecursionContext, apply: Apply, scope: RecursionScope): Walk {
+  const inside: RecursionScope = { ...scope, tail: false };
+  const { head, calls } = uncurry(apply);
+  const definition = findMentionedDefinition(scope, head);
   if (definition !== undefined) {
     const groups = calls.map(({ args }) => args);
-    judgeCall(context, scope, { definition, groups, region: apply.region });
+    checkRecursiveCall(context, scope, { definition, groups, region: apply.region });
     for (const arg of groups.flat()) yield visit(context, arg, inside);
     return;
   }
   yield visit(context, head, inside);
   for (const call of calls) {
     learnBinder(context, scope, call);
-    const continued = continuedArguments(scope, call);
+    const continued = markContinuationArguments(scope, call);
     for (const [index, arg] of call.args.entries()) {
-      if (continued.has(index)) judgeMention(scope, arg, continued.get(index));
+      if (continued.has(index)) checkSelfReference(scope, arg, continued.get(index));
       else yield visit(context, arg, inside);
     }
   }
@@ -167,7 +185,7 @@ function* visitApply(context: RecursionContext, apply: Apply, scope: Scope): Wal
 type Apply = ExprOf<"apply">;
 
 /** Splits `f(a)(b)` into `f` and the two calls, the inner one first. */
-function curried(apply: Apply): { readonly head: Expr; readonly calls: readonly Apply[] } {
+function uncurry(apply: Apply): { readonly head: Expr; readonly calls: readonly Apply[] } {
   const calls: Apply[] = [];
   let head: Expr = apply;
   while (head.tag === "apply") {
@@ -178,14 +196,14 @@ function curried(apply: Apply): { readonly head: Expr; readonly calls: readonly 
 }
 
 /** `flat_map(e, x -> ...)` gives its lambda what `e` holds. */
-function learnBinder(context: RecursionContext, scope: Scope, { fn, args }: Apply): void {
+function learnBinder(context: RecursionContext, scope: RecursionScope, { fn, args }: Apply): void {
   const [value, binder] = args;
   if (value === undefined || binder === undefined || !context.trusted.isBind(fn)) return;
   const lambda = withoutTypes(binder);
   const [param] = lambda.tag === "lambda" ? lambda.params : [];
   if (param === undefined) return;
-  for (const [target, question] of questions(context, scope)) {
-    if (sizeOf(question, value) !== undefined) target.sizes.set(param.local.id, "smaller");
+  for (const [target, question] of getSizeContexts(context, scope)) {
+    if (getRelativeSize(question, value) !== undefined) target.sizes.set(param.local.id, "smaller");
   }
 }
 
@@ -193,21 +211,29 @@ function learnBinder(context: RecursionContext, scope: Scope, { fn, args }: Appl
  * Handles a call of a function from a field. Marks the parameters of lambda arguments as smaller, and
  * returns the arguments that are the def itself, each with its parameters that get smaller.
  */
-function continuedArguments(scope: Scope, apply: Apply): ReadonlyMap<number, readonly boolean[]> {
-  const definition = innermost(scope);
+function markContinuationArguments(
+  scope: RecursionScope,
+  apply: Apply,
+): ReadonlyMap<number, readonly boolean[]> {
+  const definition = getInnermostDefinition(scope);
   const [target, another] = definition?.recursion?.targets ?? [];
   if (target === undefined || another !== undefined || scope.cases === undefined) return new Map();
   const mentions = new Map<number, readonly boolean[]>();
-  const smaller = continuations(target.stages, target.type, apply) ?? [];
+  const smaller = findContinuations(target.stages, target.type, apply) ?? [];
   for (const [index, arg] of apply.args.entries()) {
     const params = smaller[index] ?? [];
-    if (mentioned(scope, arg) === definition && params.includes(true)) mentions.set(index, params);
+    if (findMentionedDefinition(scope, arg) === definition && params.includes(true))
+      mentions.set(index, params);
     else learnContinuation(target, arg, params);
   }
   return mentions;
 }
 
-function learnContinuation({ stages }: Target, arg: Expr, smaller: readonly boolean[]): void {
+function learnContinuation(
+  { stages }: RecursionTarget,
+  arg: Expr,
+  smaller: readonly boolean[],
+): void {
   const lambda = withoutTypes(arg);
   if (lambda.tag !== "lambda" || lambda.params.length !== smaller.length) return;
   for (const [at, { local }] of lambda.params.entries()) {
@@ -217,7 +243,11 @@ function learnContinuation({ stages }: Target, arg: Expr, smaller: readonly bool
 
 // Matches
 
-function* visitMatch(context: RecursionContext, match: ExprOf<"match">, scope: Scope): Walk {
+function* visitMatch(
+  context: RecursionContext,
+  match: ExprOf<"match">,
+  scope: RecursionScope,
+): Walk {
   const { origin, scrutinee, branches } = match;
   const entered =
     origin === "recur" || origin === "loop"
@@ -225,13 +255,13 @@ function* visitMatch(context: RecursionContext, match: ExprOf<"match">, scope: S
       : undefined;
   if (entered === undefined) yield visit(context, scrutinee, { ...scope, tail: false });
   for (const [index, branch] of branches.entries()) {
-    checkShadows(context, scope, localsOf(branch.pattern));
-    const inside: Scope =
+    checkShadows(context, scope, getPatternLocals(branch.pattern));
+    const inside: RecursionScope =
       entered === undefined
         ? scope
         : { ...scope, cases: learnTargets(context, entered.recursion, branch) };
     if (entered === undefined) learn(context, scope, scrutinee, branch.pattern);
-    const at = (inGuard: boolean): Scope => ({
+    const at = (inGuard: boolean): RecursionScope => ({
       ...inside,
       path: { step: { match, branch: index, inGuard }, outer: scope.path },
     });
@@ -240,14 +270,18 @@ function* visitMatch(context: RecursionContext, match: ExprOf<"match">, scope: S
   }
 }
 
-function* visitGuard(context: RecursionContext, guard: Guard | undefined, scope: Scope): Walk {
+function* visitGuard(
+  context: RecursionContext,
+  guard: Guard | undefined,
+  scope: RecursionScope,
+): Walk {
   if (guard === undefined) return;
   if (guard.tag === "condition") {
     yield visit(context, guard.condition, scope);
     return;
   }
   yield visit(context, guard.value, scope);
-  checkShadows(context, scope, localsOf(guard.pattern));
+  checkShadows(context, scope, getPatternLocals(guard.pattern));
   learn(context, scope, guard.value, guard.pattern);
   yield visitGuard(context, guard.guard, scope);
 }
@@ -257,11 +291,11 @@ function learnTargets(
   { declared }: RecursionContext,
   recursion: Recursion,
   { pattern }: CoreBranch,
-): Scope["cases"] {
+): RecursionScope["cases"] {
   const alternatives = targetColumns(recursion, pattern);
   return recursion.targets.map((target, at) => {
     const column = alternatives.map((columns) => columns[at]);
-    const sizes = column.map((it) => (it === undefined ? noSizes : sizesIn(it, "equal")));
+    const sizes = column.map((it) => (it === undefined ? noSizes : getPatternSizes(it, "equal")));
     for (const [id, size] of commonSizes(sizes)) target.sizes.set(id, size);
     const [only] = column;
     if (only !== undefined && column.length === 1) {
@@ -274,16 +308,21 @@ function learnTargets(
 const noSizes: ReadonlyMap<LocalId, Size> = new Map();
 
 /** Records the sizes of a pattern's names, if the matched value has a known size. */
-function learn(context: RecursionContext, scope: Scope, value: Expr, pattern: CorePattern): void {
-  for (const [target, question] of questions(context, scope)) {
-    const whole = sizeOf(question, value);
-    const parts = whole === undefined ? tupleParts(value, pattern) : [{ value, pattern }];
+function learn(
+  context: RecursionContext,
+  scope: RecursionScope,
+  value: Expr,
+  pattern: CorePattern,
+): void {
+  for (const [target, question] of getSizeContexts(context, scope)) {
+    const valueSize = getRelativeSize(question, value);
+    const parts = valueSize === undefined ? tupleParts(value, pattern) : [{ value, pattern }];
     for (const part of parts) {
-      const size = sizeOf(question, part.value);
+      const size = getRelativeSize(question, part.value);
       if (size === undefined) continue;
-      for (const [id, found] of sizesIn(part.pattern, size)) target.sizes.set(id, found);
+      for (const [id, found] of getPatternSizes(part.pattern, size)) target.sizes.set(id, found);
     }
-    const stage = stageOf(target.stages, target.type, value);
+    const stage = getStage(target.stages, target.type, value);
     if (stage === undefined) continue;
     learnStages(target.stages, context.declared, target.type, { pattern, whole: stage });
   }
@@ -294,24 +333,26 @@ function tupleParts(
   value: Expr,
   pattern: CorePattern,
 ): readonly { readonly value: Expr; readonly pattern: CorePattern }[] {
-  const made = withoutTypes(value);
-  if (made.tag !== "apply" || pattern.tag !== "constructor") return [];
+  const bareValue = withoutTypes(value);
+  if (bareValue.tag !== "apply" || pattern.tag !== "constructor") return [];
   const { ref } = pattern;
-  const fn = withoutTypes(made.fn);
+  const fn = withoutTypes(bareValue.fn);
   if (fn.tag !== "constructor" || !sameName(fn.ref, ref)) return [];
   if (ref.package !== predef || !ref.name.startsWith("Tuple")) return [];
-  return made.args.flatMap((arg, at) => {
+  return bareValue.args.flatMap((arg, at) => {
     const part = pattern.args[at];
     return part === undefined ? [] : [{ value: arg, pattern: part }];
   });
 }
 
 /** Returns the targets of the enclosing `recur`, each with its context for `sizeOf`. */
-function questions(
+function getSizeContexts(
   context: RecursionContext,
-  scope: Scope,
-): readonly (readonly [Target, SizeQuestion])[] {
+  scope: RecursionScope,
+): readonly (readonly [RecursionTarget, SizeContext])[] {
   if (scope.cases === undefined) return [];
-  const targets = innermost(scope)?.recursion?.targets ?? [];
-  return targets.map((target, at) => [target, sizeQuestion(context, scope, target, at)] as const);
+  const targets = getInnermostDefinition(scope)?.recursion?.targets ?? [];
+  return targets.map(
+    (target, at) => [target, createSizeContext(context, scope, target, at)] as const,
+  );
 }

@@ -8,7 +8,7 @@ import type {
 import type { Type } from "../../tree/type.ts";
 import { applyType, constant, predef } from "../../tree/type.ts";
 
-/** Short ways to write declarations and patterns down in tests. */
+/** Shorthand builders for declarations and patterns in tests. */
 
 const region = { start: 0, end: 0 };
 
@@ -43,7 +43,7 @@ export function data(
   };
 }
 
-export function declaring(...types: readonly TypeDeclaration[]): ResolvedPackage {
+export function packageDeclaring(...types: readonly TypeDeclaration[]): ResolvedPackage {
   return {
     path: "test.bosatsu",
     name: predef,
@@ -60,16 +60,16 @@ export function variable(name: string): Type {
   return { tag: "variable", name };
 }
 
-export function typeOf(name: string, ...args: readonly Type[]): Type {
+export function namedType(name: string, ...args: readonly Type[]): Type {
   return applyType(constant(name), ...args);
 }
 
-export const usualTypes: readonly TypeDeclaration[] = [
+export const standardTypes: readonly TypeDeclaration[] = [
   data("Bool", [], { False: [], True: [] }),
   data("Option", ["a"], { None: [], Some: [variable("a")] }),
   data("List", ["a"], {
     EmptyList: [],
-    NonEmptyList: [variable("a"), typeOf("List", variable("a"))],
+    NonEmptyList: [variable("a"), namedType("List", variable("a"))],
   }),
   data("Tuple2", ["a", "b"], { Tuple2: [variable("a"), variable("b")] }),
   data("Tuple3", ["a", "b", "c"], { Tuple3: [variable("a"), variable("b"), variable("c")] }),
@@ -90,7 +90,7 @@ export function text(value: string): CorePattern {
   return { tag: "literal", literal: { tag: "string", value }, region };
 }
 
-export function made(name: string, ...args: readonly CorePattern[]): CorePattern {
+export function constructorPattern(name: string, ...args: readonly CorePattern[]): CorePattern {
   return { tag: "constructor", ref: { package: predef, name }, args, region };
 }
 

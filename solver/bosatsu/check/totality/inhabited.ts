@@ -2,12 +2,12 @@ import type { ConstructorDeclaration } from "../../tree/core.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import { asFunction, predef, unapply } from "../../tree/type.ts";
 import type { DataType, DeclaredTypes } from "../declared-types.ts";
-import { asDataType, constructorsOf, fieldTypes, typeKey } from "../declared-types.ts";
+import { asDataType, fieldTypes, getConstructors, typeKey } from "../declared-types.ts";
 
 /** Whether a type has values. Only `uninhabited` is ever acted upon. */
 export type Inhabitedness = "inhabited" | "uninhabited" | "unknown";
 
-/** Past this many steps, or types inside types, the answer is `unknown`: types can grow as they recur. */
+/** Beyond this many steps, or this nesting depth, the answer is `unknown`, because recursive types can grow. */
 const stepsMax = 2_000;
 const depthMax = 60;
 
@@ -18,9 +18,9 @@ const hostTypes: ReadonlySet<string> = new Set(["Int", "Float64", "String", "Cha
 
 type Search = {
   readonly declared: DeclaredTypes;
-  /** Types being looked at: a value of one of these would need a smaller value of it first. */
+  /** The types being visited. A value of one of these would need a smaller value of the same type first. */
   readonly open: Set<string>;
-  /** What a quantified variable is taken to be for now. */
+  /** The current assumption for each quantified variable. */
   readonly assumed: ReadonlyMap<string, Inhabitedness>;
   readonly steps: { left: number };
 };
@@ -29,7 +29,7 @@ type Search = {
  * Decides whether a type has values, by reading it as a two-valued proposition: a false one cannot be
  * built. A declared type is a least fixed point, `forall` a conjunction and `exists` a disjunction.
  */
-export function inhabitedness(declared: DeclaredTypes, type: Type): Inhabitedness {
+export function checkInhabited(declared: DeclaredTypes, type: Type): Inhabitedness {
   const steps = { left: stepsMax };
   return search({ declared, open: new Set(), assumed: new Map(), steps }, type);
 }
@@ -78,7 +78,7 @@ function constructedType(context: Search, type: Type): Inhabitedness {
     return "inhabited";
   }
   const data = asDataType(context.declared, type);
-  const constructors = constructorsOf(data?.declaration);
+  const constructors = getConstructors(data?.declaration);
   if (data === undefined || constructors === undefined) return "unknown";
   return dataType(context, data, constructors, type);
 }
@@ -116,11 +116,11 @@ function stateKey(context: Search, type: Type): string {
 }
 
 function functionType(context: Search, params: readonly Type[], result: Type): Inhabitedness {
-  const made = search(context, result);
-  if (made === "inhabited") return "inhabited";
-  const given = all(params.map((param) => search(context, param)));
-  if (given === "uninhabited") return "inhabited";
-  return made === "uninhabited" && given === "inhabited" ? "uninhabited" : "unknown";
+  const resultState = search(context, result);
+  if (resultState === "inhabited") return "inhabited";
+  const paramsState = all(params.map((param) => search(context, param)));
+  if (paramsState === "uninhabited") return "inhabited";
+  return resultState === "uninhabited" && paramsState === "inhabited" ? "uninhabited" : "unknown";
 }
 
 function all(parts: Iterable<Inhabitedness>): Inhabitedness {

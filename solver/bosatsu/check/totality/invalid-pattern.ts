@@ -2,14 +2,14 @@ import type { CoreListItem, CorePattern, CoreStringPart } from "../../tree/core.
 import { innerPatterns } from "../../tree/pattern-children.ts";
 import type { Region } from "../../tree/source.ts";
 
-/** Two globs with nothing between them: where one would end is arbitrary. */
-export type GlobsSideBySide = { readonly of: "list" | "string"; readonly at: Region };
+/** Two adjacent globs, which make it ambiguous where the first one ends. */
+export type AdjacentGlobs = { readonly of: "list" | "string"; readonly at: Region };
 
-export function globsSideBySide(pattern: CorePattern): readonly GlobsSideBySide[] {
+export function findAdjacentGlobs(pattern: CorePattern): readonly AdjacentGlobs[] {
   if (pattern.tag === "string")
     return stringGlobs(pattern.parts).map((at) => ({ of: "string", at }));
   const own = pattern.tag === "list" ? listGlobs(pattern.items) : [];
-  const inner = innerPatterns(pattern).flatMap(globsSideBySide);
+  const inner = innerPatterns(pattern).flatMap(findAdjacentGlobs);
   return [...own.map((at) => ({ of: "list" as const, at })), ...inner];
 }
 

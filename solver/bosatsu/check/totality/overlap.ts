@@ -1,22 +1,22 @@
-import type { Space } from "./space.ts";
+import type { PatternSpace } from "./space.ts";
 import { characterKey } from "./space.ts";
 
 /** An index of patterns by their outermost constructor or literal. */
-export type Overlaps = {
-  readonly add: (space: Space) => void;
+export type OverlapIndex = {
+  readonly add: (space: PatternSpace) => void;
   /** Returns a superset of the spaces that overlap this one. */
-  readonly near: (space: Space) => readonly Space[];
+  readonly near: (space: PatternSpace) => readonly PatternSpace[];
 };
 
 /** Creates the index, which keeps the check for unreachable branches from being quadratic. */
-export function createOverlaps(): Overlaps {
-  const all: Space[] = [];
-  const anywhere: Space[] = [];
-  const byRoot = new Map<string, Space[]>();
+export function createOverlapIndex(): OverlapIndex {
+  const all: PatternSpace[] = [];
+  const anywhere: PatternSpace[] = [];
+  const byRoot = new Map<string, PatternSpace[]>();
   return {
     add: (space) => {
       all.push(space);
-      const root = rootOf(space);
+      const root = getRootKey(space);
       if (root === undefined) {
         anywhere.push(space);
         return;
@@ -26,14 +26,14 @@ export function createOverlaps(): Overlaps {
       byRoot.set(root, alike);
     },
     near: (space) => {
-      const root = rootOf(space);
+      const root = getRootKey(space);
       return root === undefined ? all : [...anywhere, ...(byRoot.get(root) ?? [])];
     },
   };
 }
 
 /** Returns the outermost constructor or literal. Spaces with different roots are disjoint. */
-function rootOf(space: Space): string | undefined {
+function getRootKey(space: PatternSpace): string | undefined {
   if (space.tag === "text") return `text ${space.text}`;
   if (space.tag !== "case" || space.key.text === characterKey.text) return undefined;
   return space.key.text;

@@ -1,26 +1,33 @@
-import type { CaseKey, Row, Space, Spaces } from "./space.ts";
+import type { CaseKey, PatternRow, PatternSpace, SpaceFactory } from "./space.ts";
 import { characterKey, consKey, emptyListKey, emptyStringKey, literalKey } from "./space.ts";
 
 /**
- * A space by how its values are made: for each case the vectors of parts that it takes (none for a
- * case it does not mention), and whether it takes whatever is made in another way.
+ * A space split by constructor: for each case, the vectors of fields that it matches (none for a case that it does not
+ * mention), and whether it matches all other cases.
  *
- * A sequence with globs is taken apart as a regular expression is by its derivatives (Brzozowski,
- * "Derivatives of regular expressions", JACM 1964): after a glob, the next item is either swallowed
- * or begins what follows. Only suffixes of the pattern ever arise, so there are finitely many.
+ * A sequence with globs is split like a regular expression by its derivatives (Brzozowski, "Derivatives of regular
+ * expressions", JACM 1964): after a glob, the next item is either consumed by the glob or starts the rest. Only
+ * suffixes of the pattern arise, so there are finitely many.
  */
 export type Cases = {
-  readonly made: ReadonlyMap<string, MadeCase>;
+  readonly made: ReadonlyMap<string, ConstructorCase>;
   readonly rest: boolean;
 };
 
-type MadeCase = { readonly key: CaseKey; readonly parts: readonly (readonly Space[])[] };
+type ConstructorCase = {
+  readonly key: CaseKey;
+  readonly parts: readonly (readonly PatternSpace[])[];
+};
 
 /**
  * Splits a space by constructor. With `inside`, strings are split into characters; otherwise each
  * string is one case.
  */
-export function casesOf(spaces: Spaces, space: Space, inside: boolean): Cases {
+export function splitByConstructor(
+  spaces: SpaceFactory,
+  space: PatternSpace,
+  inside: boolean,
+): Cases {
   switch (space.tag) {
     case "any":
       return { made: new Map(), rest: true };
@@ -29,17 +36,17 @@ export function casesOf(spaces: Spaces, space: Space, inside: boolean): Cases {
     case "text":
       return textCases(spaces, space.text, inside);
     case "union":
-      return join(space.alternatives.map((it) => casesOf(spaces, it, inside)));
+      return join(space.alternatives.map((it) => splitByConstructor(spaces, it, inside)));
     case "glob":
       return globCases(spaces, space, inside);
   }
 }
 
-function single(key: CaseKey, parts: readonly Space[]): Cases {
+function single(key: CaseKey, parts: readonly PatternSpace[]): Cases {
   return { made: new Map([[key.text, { key, parts: [parts] }]]), rest: false };
 }
 
-function textCases(spaces: Spaces, text: string, inside: boolean): Cases {
+function textCases(spaces: SpaceFactory, text: string, inside: boolean): Cases {
   if (!inside) return single(literalKey({ tag: "string", value: text }), []);
   const [value] = text;
   if (value === undefined) return single(emptyStringKey, []);
@@ -48,38 +55,41 @@ function textCases(spaces: Spaces, text: string, inside: boolean): Cases {
 }
 
 function globCases(
-  spaces: Spaces,
-  glob: Extract<Space, { readonly tag: "glob" }>,
+  spaces: SpaceFactory,
+  glob: Extract<PatternSpace, { readonly tag: "glob" }>,
   inside: boolean,
 ): Cases {
-  const swallow = single(ofString(glob) ? characterKey : consKey, [spaces.any, glob]);
-  return join([casesOf(spaces, glob.tail, inside), swallow]);
+  const swallow = single(isStringGlob(glob) ? characterKey : consKey, [spaces.any, glob]);
+  return join([splitByConstructor(spaces, glob.tail, inside), swallow]);
 }
 
 function join(all: readonly Cases[]): Cases {
-  const made = new Map<string, { readonly key: CaseKey; readonly parts: (readonly Space[])[] }>();
+  const byCase = new Map<
+    string,
+    { readonly key: CaseKey; readonly parts: (readonly PatternSpace[])[] }
+  >();
   for (const cases of all) {
     for (const [text, { key, parts }] of cases.made) {
-      const known = made.get(text);
-      if (known === undefined) made.set(text, { key, parts: [...parts] });
+      const known = byCase.get(text);
+      if (known === undefined) byCase.set(text, { key, parts: [...parts] });
       else for (const part of parts) known.parts.push(part);
     }
   }
-  return { made, rest: all.some(({ rest }) => rest) };
+  return { made: byCase, rest: all.some(({ rest }) => rest) };
 }
 
-/** Tells whether a glob is in a string pattern. A fixed item or a text always follows a glob. */
-function ofString(glob: Extract<Space, { readonly tag: "glob" }>): boolean {
+/** Returns whether a glob is in a string pattern. A fixed item or a text always follows a glob. */
+function isStringGlob(glob: Extract<PatternSpace, { readonly tag: "glob" }>): boolean {
   const { tail } = glob;
   if (tail.tag === "text") return true;
   return tail.tag === "case" && tail.key.text === characterKey.text;
 }
 
 /**
- * Tells whether a column's patterns take strings apart. The empty string counts, since its complement
+ * Returns whether a column's patterns take strings apart. The empty string counts, since its complement
  * is best shown as a string with a first character.
  */
-export function looksInsideStrings(column: Iterable<Space>): boolean {
+export function looksInsideStrings(column: Iterable<PatternSpace>): boolean {
   for (const space of column) {
     const found = space.tag === "union" ? looksInsideStrings(space.alternatives) : isPartial(space);
     if (found) return true;
@@ -87,10 +97,10 @@ export function looksInsideStrings(column: Iterable<Space>): boolean {
   return false;
 }
 
-function isPartial(space: Space): boolean {
+function isPartial(space: PatternSpace): boolean {
   if (space.tag === "text") return space.text === "";
   if (space.tag === "case") return space.key.text === characterKey.text;
-  return space.tag === "glob" && ofString(space);
+  return space.tag === "glob" && isStringGlob(space);
 }
 
 /** Returns the empty and the non-empty case of a list or string, if `key` is one of them. */
@@ -102,12 +112,16 @@ export function sequenceCases(key: CaseKey): readonly CaseKey[] | undefined {
   return undefined;
 }
 
-/** Tells whether a case makes a list or a string. */
+/** Returns whether a case makes a list or a string. */
 export function isSequenceCase(key: CaseKey): boolean {
   return sequenceCases(key) !== undefined;
 }
 
 /** Prepends columns to a row. */
-export function withParts(spaces: Spaces, parts: readonly Space[], rest: Row): Row {
+export function prependColumns(
+  spaces: SpaceFactory,
+  parts: readonly PatternSpace[],
+  rest: PatternRow,
+): PatternRow {
   return parts.reduceRight((row, part) => spaces.make.row(part, row), rest);
 }

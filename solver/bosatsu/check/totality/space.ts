@@ -1,28 +1,27 @@
 import type { ConstructorRef, CoreListItem, CorePattern, CoreStringPart } from "../../tree/core.ts";
 import type { Literal } from "../../tree/syntax.ts";
 import { predef } from "../../tree/type.ts";
-import { qualified } from "../declared-types.ts";
+import { qualifyName } from "../declared-types.ts";
 
 /**
- * A pattern as a set of values: names and annotations are gone, and lists and strings are built from
- * an empty and a non-empty case. Made by a `Spaces` only, so that equal sets written alike are one
- * object with one `id`.
+ * A pattern as a set of values, without names or annotations. Lists and strings are built from an empty and a
+ * non-empty case. Only a `SpaceFactory` creates them, so that identically written sets are one object with one `id`.
  */
-export type Space =
+export type PatternSpace =
   | { readonly tag: "any"; readonly id: number }
   | {
       readonly tag: "case";
       readonly id: number;
       readonly key: CaseKey;
-      readonly args: readonly Space[];
+      readonly args: readonly PatternSpace[];
     }
-  | { readonly tag: "union"; readonly id: number; readonly alternatives: readonly Space[] }
+  | { readonly tag: "union"; readonly id: number; readonly alternatives: readonly PatternSpace[] }
   /** Any prefix, then a sequence in `tail`. */
-  | { readonly tag: "glob"; readonly id: number; readonly tail: Space }
+  | { readonly tag: "glob"; readonly id: number; readonly tail: PatternSpace }
   /** A whole string. Taken apart only beside patterns that look inside strings. */
   | { readonly tag: "text"; readonly id: number; readonly text: string };
 
-/** One way a value can be made. `text` is unique among the cases of all types. */
+/** One way to construct a value. `text` is unique among the cases of all types. */
 export type CaseKey = {
   readonly text: string;
   readonly made:
@@ -32,23 +31,23 @@ export type CaseKey = {
     | { readonly tag: "empty-string" | "character" };
 };
 
-/** A vector of spaces, one a column; `open` when it holds every vector. */
-export type Row = {
+/** A vector of spaces, one per column. It is `open` if it contains every vector. */
+export type PatternRow = {
   readonly id: number;
   readonly open: boolean;
-  readonly first: { readonly space: Space; readonly rest: Row } | undefined;
+  readonly first: { readonly space: PatternSpace; readonly rest: PatternRow } | undefined;
 };
 
 /** A factory that interns spaces and rows. */
-export type Spaces = {
-  readonly any: Space;
-  readonly noColumns: Row;
+export type SpaceFactory = {
+  readonly any: PatternSpace;
+  readonly noColumns: PatternRow;
   readonly make: {
-    readonly case: (key: CaseKey, args: readonly Space[]) => Space;
-    readonly union: (alternatives: readonly Space[]) => Space;
-    readonly glob: (tail: Space) => Space;
-    readonly text: (text: string) => Space;
-    readonly row: (space: Space, rest: Row) => Row;
+    readonly case: (key: CaseKey, args: readonly PatternSpace[]) => PatternSpace;
+    readonly union: (alternatives: readonly PatternSpace[]) => PatternSpace;
+    readonly glob: (tail: PatternSpace) => PatternSpace;
+    readonly text: (text: string) => PatternSpace;
+    readonly row: (space: PatternSpace, rest: PatternRow) => PatternRow;
   };
 };
 
@@ -58,7 +57,7 @@ export const emptyStringKey: CaseKey = { text: "empty string", made: { tag: "emp
 export const characterKey: CaseKey = { text: "character", made: { tag: "character" } };
 
 export function constructorKey(ref: ConstructorRef): CaseKey {
-  return { text: qualified(ref.package, ref.name), made: { tag: "constructor", ref } };
+  return { text: qualifyName(ref.package, ref.name), made: { tag: "constructor", ref } };
 }
 
 /** In patterns `-0.0` is `0.0`, and NaN is NaN. */
@@ -67,21 +66,21 @@ export function literalKey(literal: Literal): CaseKey {
   return { text: `${literal.tag} ${value}`, made: { tag: "literal", literal } };
 }
 
-export function createSpaces(): Spaces {
-  const known = new Map<string, Space>();
-  const knownRows = new Map<string, Row>();
+export function createSpaceFactory(): SpaceFactory {
+  const known = new Map<string, PatternSpace>();
+  const knownRows = new Map<string, PatternRow>();
   let count = 0;
-  const intern = (key: string, make: (id: number) => Space): Space => {
+  const intern = (key: string, make: (id: number) => PatternSpace): PatternSpace => {
     const found = known.get(key);
     if (found !== undefined) return found;
     count += 1;
-    const made = make(count);
-    known.set(key, made);
-    return made;
+    const created = make(count);
+    known.set(key, created);
+    return created;
   };
-  const ids = (spaces: readonly Space[]): string => spaces.map(({ id }) => id).join(" ");
+  const ids = (spaces: readonly PatternSpace[]): string => spaces.map(({ id }) => id).join(" ");
   const any = intern("any", (id) => ({ tag: "any", id }));
-  const noColumns: Row = { id: 0, open: true, first: undefined };
+  const noColumns: PatternRow = { id: 0, open: true, first: undefined };
   return {
     any,
     noColumns,
@@ -102,31 +101,31 @@ export function createSpaces(): Spaces {
         const found = knownRows.get(key);
         if (found !== undefined) return found;
         const open = rest.open && space.tag === "any";
-        const made: Row = { id: knownRows.size + 1, open, first: { space, rest } };
-        knownRows.set(key, made);
-        return made;
+        const created: PatternRow = { id: knownRows.size + 1, open, first: { space, rest } };
+        knownRows.set(key, created);
+        return created;
       },
     },
   };
 }
 
 /** Returns the set of values that a pattern matches. */
-export function spaceOf(spaces: Spaces, pattern: CorePattern): Space {
+export function patternToSpace(spaces: SpaceFactory, pattern: CorePattern): PatternSpace {
   switch (pattern.tag) {
     case "wildcard":
     case "bind":
       return spaces.any;
     case "as":
     case "annotated":
-      return spaceOf(spaces, pattern.pattern);
+      return patternToSpace(spaces, pattern.pattern);
     case "literal":
       return literalSpace(spaces, pattern.literal);
     case "constructor": {
-      const args = pattern.args.map((arg) => spaceOf(spaces, arg));
+      const args = pattern.args.map((arg) => patternToSpace(spaces, arg));
       return spaces.make.case(constructorKey(pattern.ref), args);
     }
     case "union":
-      return spaces.make.union(pattern.alternatives.map((it) => spaceOf(spaces, it)));
+      return spaces.make.union(pattern.alternatives.map((it) => patternToSpace(spaces, it)));
     case "list":
       return listSpace(spaces, pattern.items);
     case "string":
@@ -134,17 +133,17 @@ export function spaceOf(spaces: Spaces, pattern: CorePattern): Space {
   }
 }
 
-function literalSpace(spaces: Spaces, literal: Literal): Space {
+function literalSpace(spaces: SpaceFactory, literal: Literal): PatternSpace {
   if (literal.tag === "string") return spaces.make.text(literal.value);
   return spaces.make.case(literalKey(literal), []);
 }
 
-function listSpace(spaces: Spaces, items: readonly CoreListItem[]): Space {
+function listSpace(spaces: SpaceFactory, items: readonly CoreListItem[]): PatternSpace {
   const end = spaces.make.case(emptyListKey, []);
   let space = end;
   for (const item of items.toReversed()) {
     if (item.tag === "item") {
-      space = spaces.make.case(consKey, [spaceOf(spaces, item.pattern), space]);
+      space = spaces.make.case(consKey, [patternToSpace(spaces, item.pattern), space]);
     } else {
       space = space === end ? spaces.any : spaces.make.glob(space);
     }
@@ -152,12 +151,12 @@ function listSpace(spaces: Spaces, items: readonly CoreListItem[]): Space {
   return space;
 }
 
-function stringSpace(spaces: Spaces, parts: readonly CoreStringPart[]): Space {
+function stringSpace(spaces: SpaceFactory, parts: readonly CoreStringPart[]): PatternSpace {
   const end = spaces.make.text("");
   let space = end;
   for (const part of parts.toReversed()) {
     if (part.tag === "text") {
-      space = withText(spaces, part.text, space);
+      space = prependText(spaces, part.text, space);
     } else if (part.tag === "char") {
       space = spaces.make.case(characterKey, [spaces.any, space]);
     } else {
@@ -167,9 +166,9 @@ function stringSpace(spaces: Spaces, parts: readonly CoreStringPart[]): Space {
   return space;
 }
 
-function withText(spaces: Spaces, text: string, tail: Space): Space {
+function prependText(spaces: SpaceFactory, text: string, tail: PatternSpace): PatternSpace {
   if (tail.tag === "text") return spaces.make.text(text + tail.text);
-  let space: Space = tail;
+  let space: PatternSpace = tail;
   for (const value of [...text].reverse()) {
     const character = spaces.make.case(literalKey({ tag: "char", value }), []);
     space = spaces.make.case(characterKey, [character, space]);

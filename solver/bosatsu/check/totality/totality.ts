@@ -1,21 +1,21 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
 import type { CoreBranch, CorePattern, ExprOf, Guard } from "../../tree/core.ts";
-import { expressionsIn } from "../../tree/expr-children.ts";
-import { patternsOf } from "../../tree/pattern-children.ts";
+import { listExpressions } from "../../tree/expr-children.ts";
+import { getBranchPatterns } from "../../tree/pattern-children.ts";
 import type { Problem, ProblemData } from "../../tree/problem.ts";
 import type { Region } from "../../tree/source.ts";
 import { predef } from "../../tree/type.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
-import { declaredTypes } from "../declared-types.ts";
-import { globsSideBySide } from "./invalid-pattern.ts";
-import { nameHere } from "./name-here.ts";
-import { createOverlaps } from "./overlap.ts";
-import { patternText } from "./pattern-text.ts";
+import { collectDeclaredTypes } from "../declared-types.ts";
+import { createConstructorNamer } from "./constructor-name.ts";
+import { findAdjacentGlobs } from "./invalid-pattern.ts";
+import { createOverlapIndex } from "./overlap.ts";
+import { formatPattern } from "./pattern-text.ts";
 import { isSequenceCase } from "./sequences.ts";
-import type { Space, Spaces } from "./space.ts";
-import { createSpaces, spaceOf } from "./space.ts";
-import type { Answer, Question } from "./usefulness.ts";
-import { findLeft } from "./usefulness.ts";
+import type { PatternSpace, SpaceFactory } from "./space.ts";
+import { createSpaceFactory, patternToSpace } from "./space.ts";
+import type { UsefulnessQuery, UsefulnessResult } from "./usefulness.ts";
+import { findUncovered } from "./usefulness.ts";
 
 type Match = ExprOf<"match">;
 
@@ -38,12 +38,12 @@ export function checkTotality(
   const { path } = checked.resolved;
   const context: Context = {
     checked,
-    declared: declaredTypes(packages),
+    declared: collectDeclaredTypes(packages),
     report: (region, data) => problems.push({ ...data, path, region }),
   };
   for (const value of checked.resolved.values) {
     if (value.tag === "external" || value.broken) continue;
-    for (const expr of expressionsIn(value.value)) {
+    for (const expr of listExpressions(value.value)) {
       if (expr.tag === "match" && expr.origin !== "if") checkMatch(context, expr);
     }
   }
@@ -51,7 +51,7 @@ export function checkTotality(
 }
 
 function checkMatch(context: Context, match: Match): void {
-  const [first] = match.branches.flatMap(patternsOf).flatMap(globsSideBySide);
+  const [first] = match.branches.flatMap(getBranchPatterns).flatMap(findAdjacentGlobs);
   if (first !== undefined) {
     context.report(match.region, { code: "InvalidPattern", of: first.of, at: first.at });
     return;
@@ -62,38 +62,47 @@ function checkMatch(context: Context, match: Match): void {
   else checkReachable(context, coverage);
 }
 
-type Covered = { readonly branch: CoreBranch; readonly space: Space; readonly sure: boolean };
+type Covered = {
+  readonly branch: CoreBranch;
+  readonly space: PatternSpace;
+  readonly sure: boolean;
+};
 
-/** A match with its patterns as spaces; `sure` branches take whatever their pattern takes. */
+/** A match with its patterns as spaces. A `sure` branch is taken whenever its pattern matches. */
 type Coverage = {
   readonly match: Match;
-  readonly spaces: Spaces;
+  readonly spaces: SpaceFactory;
   readonly branches: readonly Covered[];
-  readonly ask: (question: Pick<Question, "taken" | "within" | "inhabitedOnly">) => Answer;
+  readonly ask: (
+    question: Pick<UsefulnessQuery, "taken" | "within" | "inhabitedOnly">,
+  ) => UsefulnessResult;
 };
 
 function createCoverage({ checked, declared }: Context, match: Match): Coverage {
-  const spaces = createSpaces();
+  const spaces = createSpaceFactory();
   const known = match.branches.map(({ pattern }) => checked.patternTypes.get(pattern));
   const type = known.find((it) => it !== undefined) ?? checked.exprTypes.get(match.scrutinee);
-  const ask: Coverage["ask"] = (it) => findLeft({ ...it, spaces, declared, type });
+  const ask: Coverage["ask"] = (it) => findUncovered({ ...it, spaces, declared, type });
   const always = (pattern: CorePattern): boolean => {
-    const taken = [spaceOf(spaces, pattern)];
-    const question = { taken, within: spaces.any, inhabitedOnly: false };
-    return findLeft({ ...question, spaces, declared, type: undefined }).tag === "covered";
+    const covered = [patternToSpace(spaces, pattern)];
+    const question = { taken: covered, within: spaces.any, inhabitedOnly: false };
+    return findUncovered({ ...question, spaces, declared, type: undefined }).tag === "covered";
   };
   const branches = match.branches.map((branch) => ({
     branch,
-    space: spaceOf(spaces, branch.pattern),
-    sure: isSure(branch.guard, always),
+    space: patternToSpace(spaces, branch.pattern),
+    sure: isInfallible(branch.guard, always),
   }));
   return { match, spaces, branches, ask };
 }
 
-/** Tells whether a guard is absent or cannot fail. */
-function isSure(guard: Guard | undefined, always: (pattern: CorePattern) => boolean): boolean {
+/** Returns whether a guard is absent or cannot fail. */
+function isInfallible(
+  guard: Guard | undefined,
+  always: (pattern: CorePattern) => boolean,
+): boolean {
   if (guard === undefined) return true;
-  if (guard.tag === "matches") return always(guard.pattern) && isSure(guard.guard, always);
+  if (guard.tag === "matches") return always(guard.pattern) && isInfallible(guard.guard, always);
   const { condition } = guard;
   if (condition.tag !== "constructor") return false;
   return condition.ref.package === predef && condition.ref.name === "True";
@@ -101,34 +110,37 @@ function isSure(guard: Guard | undefined, always: (pattern: CorePattern) => bool
 
 function checkMissing({ checked, report }: Context, coverage: Coverage): void {
   const { match, spaces, branches } = coverage;
-  const taken = branches.filter(({ sure }) => sure).map(({ space }) => space);
-  const { missing, rest } = missingSpaces(coverage, taken);
+  const covered = branches.filter(({ sure }) => sure).map(({ space }) => space);
+  const { missing, rest } = findMissingSpaces(coverage, covered);
   if (missing.length === 0 && rest === "covered") return;
   const undecided = missing.length === 0;
-  const name = nameHere(checked.resolved);
+  const name = createConstructorNamer(checked.resolved);
   report(match.region, {
     code: "NonTotalMatch",
     origin: match.origin,
-    missing: (undecided ? [spaces.any] : missing).map((it) => patternText(it, name)),
+    missing: (undecided ? [spaces.any] : missing).map((it) => formatPattern(it, name)),
     more: !undecided && rest !== "covered",
     guarded: branches.some(({ sure }) => !sure),
     undecided,
   });
 }
 
-type Missing = { readonly missing: readonly Space[]; readonly rest: Answer["tag"] };
+type Missing = {
+  readonly missing: readonly PatternSpace[];
+  readonly rest: UsefulnessResult["tag"];
+};
 
 /**
  * Returns the few shortest missing patterns. For lists or strings of growing length, only the shortest.
  */
-function missingSpaces({ spaces, ask }: Coverage, taken: readonly Space[]): Missing {
-  const missing: Space[] = [];
+function findMissingSpaces({ spaces, ask }: Coverage, covered: readonly PatternSpace[]): Missing {
+  const missing: PatternSpace[] = [];
   for (;;) {
-    const known = [...taken, ...missing];
+    const known = [...covered, ...missing];
     const answer = ask({ taken: known, within: spaces.any, inhabitedOnly: true });
     if (answer.tag !== "left") return { missing, rest: answer.tag };
     const [first = answer.space] = missing;
-    if (missing.length === missingMax || sizeOf(answer.space) > 2 * sizeOf(first) + 2) {
+    if (missing.length === missingMax || getSpaceSize(answer.space) > 2 * getSpaceSize(first) + 2) {
       const shortest = missing.filter((it) => closedLength(it) <= closedLength(first));
       return { missing: shortest, rest: "left" };
     }
@@ -137,9 +149,9 @@ function missingSpaces({ spaces, ask }: Coverage, taken: readonly Space[]): Miss
 }
 
 /** Returns the length of a fixed-length list or string, and 0 for anything else. */
-function closedLength(space: Space): number {
+function closedLength(space: PatternSpace): number {
   let length = 0;
-  for (let rest: Space | undefined = space; rest !== undefined; ) {
+  for (let rest: PatternSpace | undefined = space; rest !== undefined; ) {
     if (rest.tag === "text") return length + [...rest.text].length;
     if (rest.tag !== "case") return 0;
     if (rest.args.length === 0) return length;
@@ -150,7 +162,7 @@ function closedLength(space: Space): number {
   return length;
 }
 
-function sizeOf(space: Space): number {
+function getSpaceSize(space: PatternSpace): number {
   let size = 0;
   const open = [space];
   for (let it = open.pop(); it !== undefined; it = open.pop()) {
@@ -160,7 +172,7 @@ function sizeOf(space: Space): number {
   return size;
 }
 
-/** Tells whether this is an `e matches p` that is always true. */
+/** Returns whether this is an `e matches p` that is always true. */
 function isAlwaysTrue({ match, spaces, branches, ask }: Coverage): boolean {
   if (match.origin !== "matches" && match.origin !== "if-matches") return false;
   const [asked] = branches;
@@ -170,13 +182,13 @@ function isAlwaysTrue({ match, spaces, branches, ask }: Coverage): boolean {
 }
 
 function checkReachable({ checked, report }: Context, coverage: Coverage): void {
-  const overlaps = createOverlaps();
+  const overlaps = createOverlapIndex();
   const unreachable: { readonly index: number; readonly pattern: string }[] = [];
-  const name = nameHere(checked.resolved);
+  const name = createConstructorNamer(checked.resolved);
   for (const [index, { space, sure }] of coverage.branches.entries()) {
-    const taken = overlaps.near(space);
-    const answer = coverage.ask({ taken, within: space, inhabitedOnly: false });
-    if (answer.tag === "covered") unreachable.push({ index, pattern: patternText(space, name) });
+    const covered = overlaps.near(space);
+    const answer = coverage.ask({ taken: covered, within: space, inhabitedOnly: false });
+    if (answer.tag === "covered") unreachable.push({ index, pattern: formatPattern(space, name) });
     if (sure) overlaps.add(space);
   }
   if (unreachable.length === 0) return;

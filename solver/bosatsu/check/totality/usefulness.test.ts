@@ -2,27 +2,27 @@ import { expect, test } from "vitest";
 import type { CorePattern, TypeDeclaration } from "../../tree/core.ts";
 import type { Type } from "../../tree/type.ts";
 import { charType, constant, functionType, intType, stringType } from "../../tree/type.ts";
-import { declaredTypes } from "../declared-types.ts";
+import { collectDeclaredTypes } from "../declared-types.ts";
 import {
   char,
+  constructorPattern,
   data,
-  declaring,
   either,
   glob,
   int,
   list,
-  made,
+  namedType,
+  packageDeclaring,
+  standardTypes,
   string,
   text,
-  typeOf,
-  usualTypes,
   variable,
   wild,
 } from "./declare.testing.ts";
-import { patternText } from "./pattern-text.ts";
-import type { Space } from "./space.ts";
-import { createSpaces, spaceOf } from "./space.ts";
-import { findLeft } from "./usefulness.ts";
+import { formatPattern } from "./pattern-text.ts";
+import type { PatternSpace } from "./space.ts";
+import { createSpaceFactory, patternToSpace } from "./space.ts";
+import { findUncovered } from "./usefulness.ts";
 
 const anyType: Type = {
   tag: "forall",
@@ -31,11 +31,11 @@ const anyType: Type = {
 };
 
 const types: readonly TypeDeclaration[] = [
-  ...usualTypes,
+  ...standardTypes,
   data("Comparison", [], { LT: [], EQ: [], GT: [] }),
   data("Shape", [], { Point: [], Circle: [intType], Rect: [intType, intType, intType, intType] }),
   data("Nothing", [], { Nothing: [anyType] }),
-  data("Never", [], { Again: [typeOf("Never")] }),
+  data("Never", [], { Again: [namedType("Never")] }),
   data("Result", ["e", "r"], { Err: [variable("e")], Ok: [variable("r")] }),
   data("Box", ["a"], { Box: [functionType([variable("a")], variable("a"))] }),
   data("Many", [], Object.fromEntries(manyNames().map((name) => [name, []]))),
@@ -45,15 +45,15 @@ function manyNames(): readonly string[] {
   return Array.from({ length: 30 }, (_, index) => `M${index}`);
 }
 
-const declared = declaredTypes([declaring(...types)]);
+const declared = collectDeclaredTypes([packageDeclaring(...types)]);
 
-/** The missing patterns, few and short, or `total`. */
-function missing(type: Type, ...patterns: readonly CorePattern[]): string {
-  const spaces = createSpaces();
-  const taken = patterns.map((it) => spaceOf(spaces, it));
-  const found: Space[] = [];
+/** Returns a few of the shortest missing patterns, or `total`. */
+function findMissing(type: Type, ...patterns: readonly CorePattern[]): string {
+  const spaces = createSpaceFactory();
+  const taken = patterns.map((it) => patternToSpace(spaces, it));
+  const found: PatternSpace[] = [];
   for (;;) {
-    const answer = findLeft({
+    const answer = findUncovered({
       spaces,
       declared,
       type,
@@ -66,108 +66,164 @@ function missing(type: Type, ...patterns: readonly CorePattern[]): string {
     found.push(answer.space);
   }
   if (found.length === 0) return "total";
-  return found.map((it) => patternText(it, ({ name }) => name)).join("; ");
+  return found.map((it) => formatPattern(it, ({ name }) => name)).join("; ");
 }
 
-const bool = typeOf("Bool");
-const comparison = typeOf("Comparison");
-const shape = typeOf("Shape");
-const bools = typeOf("List", bool);
-const ints = typeOf("List", intType);
-const pair = (left: Type, right: Type): Type => typeOf("Tuple2", left, right);
-const two = (left: CorePattern, right: CorePattern): CorePattern => made("Tuple2", left, right);
-const yes = made("True");
+const bool = namedType("Bool");
+const comparison = namedType("Comparison");
+const shape = namedType("Shape");
+const bools = namedType("List", bool);
+const ints = namedType("List", intType);
+const pair = (left: Type, right: Type): Type => namedType("Tuple2", left, right);
+const two = (left: CorePattern, right: CorePattern): CorePattern =>
+  constructorPattern("Tuple2", left, right);
+const yes = constructorPattern("True");
 /** Any text, as a string pattern has it. */
 const anyText = ["$", "{_}"].join("");
-const no = made("False");
+const no = constructorPattern("False");
 
 const rows: readonly (readonly [string, string])[] = [
-  ["_", missing(comparison)],
-  ["total", missing(comparison, wild)],
-  ["total", missing(comparison, made("LT"), either(made("EQ"), made("GT")))],
-  ["EQ; GT", missing(comparison, made("LT"))],
-  ["Rect(...)", missing(shape, made("Point"), made("Circle", wild))],
+  ["_", findMissing(comparison)],
+  ["total", findMissing(comparison, wild)],
+  [
+    "total",
+    findMissing(
+      comparison,
+      constructorPattern("LT"),
+      either(constructorPattern("EQ"), constructorPattern("GT")),
+    ),
+  ],
+  ["EQ; GT", findMissing(comparison, constructorPattern("LT"))],
+  [
+    "Rect(...)",
+    findMissing(shape, constructorPattern("Point"), constructorPattern("Circle", wild)),
+  ],
   [
     "Circle(_)",
-    missing(shape, made("Point"), made("Circle", int(3)), made("Rect", wild, wild, wild, wild)),
+    findMissing(
+      shape,
+      constructorPattern("Point"),
+      constructorPattern("Circle", int(3)),
+      constructorPattern("Rect", wild, wild, wild, wild),
+    ),
   ],
-  ["_", missing(intType, int(1), int(2))],
-  ["_", missing(charType, char("a"))],
-  ["_", missing(stringType, text("a"), text("b"))],
+  ["_", findMissing(intType, int(1), int(2))],
+  ["_", findMissing(charType, char("a"))],
+  ["_", findMissing(stringType, text("a"), text("b"))],
   // Neither element may be left out, and only what is left out is named.
-  ["(True, False)", missing(pair(bool, bool), two(no, wild), two(wild, yes))],
-  ["(LT, _); (GT, _)", missing(pair(comparison, bool), two(made("EQ"), wild))],
-  ["total", missing(pair(bool, bool), two(no, wild), two(yes, no), two(yes, yes))],
-  ["None", missing(typeOf("Option", bool), made("Some", yes), made("Some", no))],
-  ["Some(True)", missing(typeOf("Option", bool), made("None"), made("Some", no))],
+  ["(True, False)", findMissing(pair(bool, bool), two(no, wild), two(wild, yes))],
+  ["(LT, _); (GT, _)", findMissing(pair(comparison, bool), two(constructorPattern("EQ"), wild))],
+  ["total", findMissing(pair(bool, bool), two(no, wild), two(yes, no), two(yes, yes))],
+  [
+    "None",
+    findMissing(
+      namedType("Option", bool),
+      constructorPattern("Some", yes),
+      constructorPattern("Some", no),
+    ),
+  ],
+  [
+    "Some(True)",
+    findMissing(
+      namedType("Option", bool),
+      constructorPattern("None"),
+      constructorPattern("Some", no),
+    ),
+  ],
 
-  ["[]", missing(ints, list(wild, glob))],
-  ["[_, *_]", missing(ints, list())],
-  ["[]; [_, _, *_]", missing(ints, list(wild))],
-  ["total", missing(ints, list(), list(wild, glob))],
-  ["total", missing(ints, list(), list(glob, wild, glob))],
-  ["total", missing(ints, list(), list(glob, wild))],
-  ["total", missing(ints, list(glob))],
-  ["[]; [False]; [False, False]; [False, False, False]", missing(bools, list(glob, yes, glob))],
+  ["[]", findMissing(ints, list(wild, glob))],
+  ["[_, *_]", findMissing(ints, list())],
+  ["[]; [_, _, *_]", findMissing(ints, list(wild))],
+  ["total", findMissing(ints, list(), list(wild, glob))],
+  ["total", findMissing(ints, list(), list(glob, wild, glob))],
+  ["total", findMissing(ints, list(), list(glob, wild))],
+  ["total", findMissing(ints, list(glob))],
+  ["[]; [False]; [False, False]; [False, False, False]", findMissing(bools, list(glob, yes, glob))],
   // A list of Bool has a True somewhere, ends in False, or is empty: nothing is missing.
-  ["total", missing(bools, list(glob, yes, glob), list(glob, no), list())],
-  ["total", missing(bools, list(), list(yes, glob), list(no, glob))],
-  ["[False, *_]", missing(bools, list(), list(yes, glob))],
-  ["total", missing(ints, made("EmptyList"), made("NonEmptyList", wild, wild))],
+  ["total", findMissing(bools, list(glob, yes, glob), list(glob, no), list())],
+  ["total", findMissing(bools, list(), list(yes, glob), list(no, glob))],
+  ["[False, *_]", findMissing(bools, list(), list(yes, glob))],
+  [
+    "total",
+    findMissing(
+      ints,
+      constructorPattern("EmptyList"),
+      constructorPattern("NonEmptyList", wild, wild),
+    ),
+  ],
 
-  ["total", missing(stringType, text(""), string("?*"))],
-  ['""', missing(stringType, string("?*"))],
-  [`"$.{_}${anyText}"`, missing(stringType, text(""))],
-  [`"$.{_}$.{_}${anyText}"`, missing(stringType, text(""), string("?"))],
-  ["total", missing(stringType, string("*"))],
-  [`""; "$.{_}${anyText}"`, missing(stringType, string("a*"))],
+  ["total", findMissing(stringType, text(""), string("?*"))],
+  ['""', findMissing(stringType, string("?*"))],
+  [`"$.{_}${anyText}"`, findMissing(stringType, text(""))],
+  [`"$.{_}$.{_}${anyText}"`, findMissing(stringType, text(""), string("?"))],
+  ["total", findMissing(stringType, string("*"))],
+  [`""; "$.{_}${anyText}"`, findMissing(stringType, string("a*"))],
 
-  // What has no value need not be taken.
-  ["total", missing(typeOf("Nothing"))],
-  ["total", missing(typeOf("Never"))],
-  ["total", missing(typeOf("Result", typeOf("Never"), bool), made("Ok", wild))],
-  ["Err(_)", missing(typeOf("Result", bool, bool), made("Ok", wild))],
-  ["total", missing(typeOf("List", typeOf("Never")), list())],
-  ["total", missing(typeOf("Option", functionType([intType], typeOf("Nothing"))), made("None"))],
+  // Cases without values need not be covered.
+  ["total", findMissing(namedType("Nothing"))],
+  ["total", findMissing(namedType("Never"))],
+  [
+    "total",
+    findMissing(namedType("Result", namedType("Never"), bool), constructorPattern("Ok", wild)),
+  ],
+  ["Err(_)", findMissing(namedType("Result", bool, bool), constructorPattern("Ok", wild))],
+  ["total", findMissing(namedType("List", namedType("Never")), list())],
+  [
+    "total",
+    findMissing(
+      namedType("Option", functionType([intType], namedType("Nothing"))),
+      constructorPattern("None"),
+    ),
+  ],
   [
     "Some(_)",
-    missing(typeOf("Option", functionType([typeOf("Never")], typeOf("Never"))), made("None")),
+    findMissing(
+      namedType("Option", functionType([namedType("Never")], namedType("Never"))),
+      constructorPattern("None"),
+    ),
   ],
   // Nothing is known of a variable, nor of a type that its host declares.
-  ["Err(_)", missing(typeOf("Result", variable("e"), bool), made("Ok", wild))],
-  ["Err(_)", missing(typeOf("Result", constant("Handle"), bool), made("Ok", wild))],
+  ["Err(_)", findMissing(namedType("Result", variable("e"), bool), constructorPattern("Ok", wild))],
+  [
+    "Err(_)",
+    findMissing(namedType("Result", constant("Handle"), bool), constructorPattern("Ok", wild)),
+  ],
 ];
 
 for (const [index, [expected, actual]] of rows.entries()) {
-  test(`row ${index}: ${expected}`, () => expect(actual).toBe(expected));
+  test(`the missing patterns of row ${index} are: ${expected}`, () =>
+    expect(actual).toBe(expected));
 }
 
-test("a quantified scrutinee hands its variable on to the fields that mention it", () => {
+test("a quantified scrutinee passes its variable to the fields that mention it", () => {
   const polymorphic = (body: Type): Type => ({
     tag: "forall",
     vars: [{ name: "e", kind: { tag: "star" } }],
     body,
   });
-  const mentions = polymorphic(typeOf("Result", variable("e"), bool));
-  expect(missing(mentions, made("Ok", wild))).toBe("total");
-  const phantom = polymorphic(typeOf("Result", bool, bool));
-  expect(missing(phantom, made("Ok", wild))).toBe("Err(_)");
+  const mentions = polymorphic(namedType("Result", variable("e"), bool));
+  expect(findMissing(mentions, constructorPattern("Ok", wild))).toBe("total");
+  const phantom = polymorphic(namedType("Result", bool, bool));
+  expect(findMissing(phantom, constructorPattern("Ok", wild))).toBe("Err(_)");
 });
 
-test("three columns of thirty constructors are decided", () => {
-  const many = typeOf("Many");
-  const triple = typeOf("Tuple3", many, many, many);
-  const three = (...args: readonly CorePattern[]): CorePattern => made("Tuple3", ...args);
-  const diagonal = manyNames().map((name) => three(made(name), made(name), made(name)));
-  const planes = manyNames().flatMap((name) => [three(made(name), wild, wild)]);
-  expect(missing(triple, ...diagonal, ...planes)).toBe("total");
-  expect(missing(triple, ...diagonal, ...planes.slice(1))).toMatch(/^\(M0, M1, _\);/);
-  expect(missing(triple, ...diagonal, three(wild, wild, wild))).toBe("total");
+test("decides a match on three columns of thirty constructors", () => {
+  const many = namedType("Many");
+  const triple = namedType("Tuple3", many, many, many);
+  const three = (...args: readonly CorePattern[]): CorePattern =>
+    constructorPattern("Tuple3", ...args);
+  const diagonal = manyNames().map((name) =>
+    three(constructorPattern(name), constructorPattern(name), constructorPattern(name)),
+  );
+  const planes = manyNames().flatMap((name) => [three(constructorPattern(name), wild, wild)]);
+  expect(findMissing(triple, ...diagonal, ...planes)).toBe("total");
+  expect(findMissing(triple, ...diagonal, ...planes.slice(1))).toMatch(/^\(M0, M1, _\);/);
+  expect(findMissing(triple, ...diagonal, three(wild, wild, wild))).toBe("total");
 });
 
 test("a pattern of ten thousand items does not overflow the stack", () => {
   const items = Array.from({ length: 10_000 }, () => int(7));
-  expect(missing(ints, list(...items), list(glob))).toBe("total");
-  expect(missing(ints, list(...items), list(), list(int(7), glob))).toBe("[_, *_]");
-  expect(missing(stringType, string(`${"x".repeat(10_000)}*`), text(""))).toContain("$.{_}");
+  expect(findMissing(ints, list(...items), list(glob))).toBe("total");
+  expect(findMissing(ints, list(...items), list(), list(int(7), glob))).toBe("[_, *_]");
+  expect(findMissing(stringType, string(`${"x".repeat(10_000)}*`), text(""))).toContain("$.{_}");
 });

@@ -2,51 +2,50 @@ import type { ConstructorDeclaration } from "../../tree/core.ts";
 import type { Type } from "../../tree/type.ts";
 import { charType, stringType } from "../../tree/type.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
-import { asDataType, constructorsOf, fieldTypes, typeKey } from "../declared-types.ts";
-import { inhabitedness } from "./inhabited.ts";
+import { asDataType, fieldTypes, getConstructors, typeKey } from "../declared-types.ts";
+import { checkInhabited } from "./inhabited.ts";
 import type { Cases } from "./sequences.ts";
 import {
-  casesOf,
   isSequenceCase,
   looksInsideStrings,
+  prependColumns,
   sequenceCases,
-  withParts,
+  splitByConstructor,
 } from "./sequences.ts";
-import type { CaseKey, Row, Space, Spaces } from "./space.ts";
+import type { CaseKey, PatternRow, PatternSpace, SpaceFactory } from "./space.ts";
 import { constructorKey } from "./space.ts";
 
-export type Question = {
-  readonly spaces: Spaces;
+export type UsefulnessQuery = {
+  readonly spaces: SpaceFactory;
   readonly declared: DeclaredTypes;
   /** The type of the values, if it is known. */
   readonly type: Type | undefined;
   /** The patterns of earlier branches. */
-  readonly taken: readonly Space[];
+  readonly taken: readonly PatternSpace[];
   /** The values among which to search. */
-  readonly within: Space;
+  readonly within: PatternSpace;
   /** Whether to ignore cases whose types have no values. */
   readonly inhabitedOnly: boolean;
 };
 
-export type Answer =
+export type UsefulnessResult =
   | { readonly tag: "covered" }
-  /** A part of `within` that is not taken; smallest in the number of choices that lead to it. */
-  | { readonly tag: "left"; readonly space: Space }
+  /** An uncovered part of `within`, reached by the fewest choices. */
+  | { readonly tag: "left"; readonly space: PatternSpace }
   /** The search gave up after `statesMax` states. */
   | { readonly tag: "undecided" };
 
 const statesMax = 50_000;
 
 /**
- * Looks for a value in `within` that `taken` leaves out. This is Maranget's usefulness ("Warnings for
- * pattern matching", JFP 2007) read as a search through a graph: a state is a matrix of rows, a step
- * decides how the value in the first column is made and keeps the rows that agree, and a state
- * without rows is a find. A state seen before is never entered again, which bounds the search also
- * where globs make a matrix return to itself, and breadth first finds short answers first.
+ * Looks for a value in `within` that `taken` does not cover. This is Maranget's usefulness ("Warnings for pattern
+ * matching", JFP 2007) as a graph search: a state is a matrix of rows, a step picks the constructor of the first
+ * column and keeps the rows that agree, and a state without rows is a result. No state is visited twice, which bounds
+ * the search even where globs lead a matrix back to itself. Breadth-first order finds short results first.
  */
-export function findLeft(question: Question): Answer {
-  const search = createSearch(question);
-  if (!search.habitable(question.type)) return { tag: "covered" };
+export function findUncovered(query: UsefulnessQuery): UsefulnessResult {
+  const search = createSearch(query);
+  if (!search.habitable(query.type)) return { tag: "covered" };
   const queue: State[] = [];
   const seen = new Set<string>();
   let found = enter(search, { queue, seen }, search.root);
@@ -72,25 +71,25 @@ type Columns = {
 
 type State = {
   readonly columns: Columns;
-  readonly rows: readonly Row[];
-  readonly query: Row;
-  /** How it was reached: what the first column was decided to be. */
+  readonly rows: readonly PatternRow[];
+  readonly query: PatternRow;
+  /** How the state was reached: the choice made for the first column. */
   readonly from: { readonly state: State; readonly choice: Choice } | undefined;
 };
 
 /** A case whose parts are columns of the next state, or a space that is settled. */
 type Choice =
   | { readonly tag: "case"; readonly key: CaseKey; readonly arity: number }
-  | { readonly tag: "settled"; readonly space: Space };
+  | { readonly tag: "settled"; readonly space: PatternSpace };
 
-type Search = Question & {
+type Search = UsefulnessQuery & {
   readonly root: State;
   readonly push: (types: readonly (Type | undefined)[], rest: Columns) => Columns;
   readonly habitable: (type: Type | undefined) => boolean;
 };
 
-function createSearch(question: Question): Search {
-  const { spaces, declared, inhabitedOnly } = question;
+function createSearch(query: UsefulnessQuery): Search {
+  const { spaces, declared, inhabitedOnly } = query;
   const known = new Map<string, Columns>();
   const columnsByType = new Map<string, Column>();
   const none: Columns = { id: 0, first: undefined };
@@ -111,20 +110,20 @@ function createSearch(question: Question): Search {
   const habitable = (type: Type | undefined): boolean => {
     if (!inhabitedOnly || type === undefined) return true;
     const key = column(type);
-    const found = habitableByColumn.get(key) ?? inhabitedness(declared, type) !== "uninhabited";
+    const found = habitableByColumn.get(key) ?? checkInhabited(declared, type) !== "uninhabited";
     habitableByColumn.set(key, found);
     return found;
   };
   const { make, noColumns } = spaces;
   const root: State = {
-    columns: pushOne(question.type, none),
-    rows: distinct(question.taken.map((space) => make.row(space, noColumns))),
-    query: make.row(question.within, noColumns),
+    columns: pushOne(query.type, none),
+    rows: distinct(query.taken.map((space) => make.row(space, noColumns))),
+    query: make.row(query.within, noColumns),
     from: undefined,
   };
   const push: Search["push"] = (types, rest) =>
     types.reduceRight((columns: Columns, type) => pushOne(type, columns), rest);
-  return { ...question, root, push, habitable };
+  return { ...query, root, push, habitable };
 }
 
 /** Queues a state unless it is covered or seen. Returns the missing values when no row is left. */
@@ -132,9 +131,9 @@ function enter(
   { spaces }: Search,
   { queue, seen }: { readonly queue: State[]; readonly seen: Set<string> },
   state: State,
-): Space | undefined {
+): PatternSpace | undefined {
   if (state.rows.some(({ open }) => open)) return undefined;
-  if (state.rows.length === 0) return spaceAt(spaces, state);
+  if (state.rows.length === 0) return reconstructSpace(spaces, state);
   const rows = state.rows.map(({ id }) => id).join(" ");
   const key = `${state.columns.id} ${state.query.id} ${rows}`;
   if (!seen.has(key)) {
@@ -144,7 +143,7 @@ function enter(
   return undefined;
 }
 
-function distinct(rows: readonly Row[]): readonly Row[] {
+function distinct(rows: readonly PatternRow[]): readonly PatternRow[] {
   return [...new Set(rows)].sort((left, right) => left.id - right.id);
 }
 
@@ -156,21 +155,23 @@ function* successors(search: Search, state: State): Iterable<State> {
   const firsts = state.rows.map((row) => row.first?.space ?? spaces.any);
   const inside = looksInsideStrings([...firsts, query.space]);
   const split = splitRows(search, state, inside);
-  const wanted = casesOf(spaces, query.space, inside);
+  const queryCases = splitByConstructor(spaces, query.space, inside);
   const rest = column.rest;
-  for (const plan of plans(search, column.column.type, { split, wanted })) {
+  for (const plan of plans(search, column.column.type, { split, wanted: queryCases })) {
     if (plan.types.some((type) => !search.habitable(type))) continue;
     const rows = split.rowsFor(plan.key, plan.types.length);
     for (const parts of plan.queries) {
       yield {
         columns: search.push(plan.types, rest),
         rows,
-        query: withParts(spaces, parts, query.rest),
+        query: prependColumns(spaces, parts, query.rest),
         from: { state, choice: { tag: "case", key: plan.key, arity: plan.types.length } },
       };
     }
   }
-  const other = wanted.rest ? otherwise(search, column.column.type, split) : undefined;
+  const other = queryCases.rest
+    ? findUnmentionedCase(search, column.column.type, split)
+    : undefined;
   if (other === undefined) return;
   const choice: Choice = { tag: "settled", space: other };
   yield { columns: rest, rows: split.others, query: query.rest, from: { state, choice } };
@@ -178,29 +179,29 @@ function* successors(search: Search, state: State): Iterable<State> {
 
 type Split = {
   readonly mentioned: ReadonlyMap<string, CaseKey>;
-  /** Rows that say nothing of how the first column is made, without it. */
-  readonly others: readonly Row[];
-  readonly rowsFor: (key: CaseKey, arity: number) => readonly Row[];
+  /** The rows that do not constrain the first column, with that column removed. */
+  readonly others: readonly PatternRow[];
+  readonly rowsFor: (key: CaseKey, arity: number) => readonly PatternRow[];
 };
 
 function splitRows({ spaces }: Search, state: State, inside: boolean): Split {
   const mentioned = new Map<string, CaseKey>();
-  const byCase = new Map<string, Row[]>();
-  const others: Row[] = [];
+  const byCase = new Map<string, PatternRow[]>();
+  const others: PatternRow[] = [];
   for (const { first } of state.rows) {
     if (first === undefined) continue;
-    const cases = casesOf(spaces, first.space, inside);
+    const cases = splitByConstructor(spaces, first.space, inside);
     if (cases.rest) others.push(first.rest);
     for (const [text, { key, parts }] of cases.made) {
       mentioned.set(text, key);
       const rows = byCase.get(text) ?? [];
-      for (const part of parts) rows.push(withParts(spaces, part, first.rest));
+      for (const part of parts) rows.push(prependColumns(spaces, part, first.rest));
       byCase.set(text, rows);
     }
   }
-  const rowsFor = (key: CaseKey, arity: number): readonly Row[] => {
+  const rowsFor = (key: CaseKey, arity: number): readonly PatternRow[] => {
     const anything = Array.from({ length: arity }, () => spaces.any);
-    const open = others.map((rest) => withParts(spaces, anything, rest));
+    const open = others.map((rest) => prependColumns(spaces, anything, rest));
     return distinct([...(byCase.get(key.text) ?? []), ...open]);
   };
   return { mentioned, others: distinct(others), rowsFor };
@@ -210,21 +211,21 @@ type Plan = {
   readonly key: CaseKey;
   readonly types: readonly (Type | undefined)[];
   /** The ways in which the query can be made in this case. */
-  readonly queries: readonly (readonly Space[])[];
+  readonly queries: readonly (readonly PatternSpace[])[];
 };
 
 /** Yields the cases that must be looked at one by one: those that the query or a row mentions. */
 function* plans(
   search: Search,
   type: Type | undefined,
-  { split, wanted }: { readonly split: Split; readonly wanted: Cases },
+  { split, wanted: queryCases }: { readonly split: Split; readonly wanted: Cases },
 ): Iterable<Plan> {
-  for (const { key, parts } of wanted.made.values()) {
+  for (const { key, parts } of queryCases.made.values()) {
     const [some] = parts;
     if (some === undefined) continue;
     yield { key, types: partTypes(search, type, key) ?? some.map(() => undefined), queries: parts };
   }
-  if (!wanted.rest) return;
+  if (!queryCases.rest) return;
   const keys = [...split.mentioned.values()].flatMap((key) => sequenceCases(key) ?? [key]);
   for (const key of new Map(keys.map((it) => [it.text, it])).values()) {
     const types = partTypes(search, type, key);
@@ -258,14 +259,18 @@ function partTypes(
  * Returns a case that no row mentions, if there is one: it stands for all of them. Both cases of a
  * sequence are planned as soon as one is mentioned.
  */
-function otherwise(search: Search, type: Type | undefined, split: Split): Space | undefined {
+function findUnmentionedCase(
+  search: Search,
+  type: Type | undefined,
+  split: Split,
+): PatternSpace | undefined {
   const { any, make } = search.spaces;
   const [first] = split.mentioned.values();
   if (first === undefined) return any;
   if (first.made.tag === "literal") return any;
   if (first.made.tag !== "constructor") return undefined;
   const declaration = search.declared.constructor(first.made.ref)?.type;
-  const constructors = constructorsOf(declaration);
+  const constructors = getConstructors(declaration);
   if (declaration === undefined || constructors === undefined) return any;
   for (const variant of constructors) {
     const key = constructorKey({ package: declaration.package, name: variant.name });
@@ -277,21 +282,21 @@ function otherwise(search: Search, type: Type | undefined, split: Split): Space 
   return undefined;
 }
 
-function anyFields(spaces: Spaces, variant: ConstructorDeclaration): readonly Space[] {
+function anyFields(spaces: SpaceFactory, variant: ConstructorDeclaration): readonly PatternSpace[] {
   return variant.fields.map(() => spaces.any);
 }
 
 /** Returns the space that the choices up to this state describe. */
-function spaceAt(spaces: Spaces, state: State): Space {
-  const built: Space[] = [];
-  for (let row: Row = state.query; row.first !== undefined; row = row.first.rest) {
+function reconstructSpace(spaces: SpaceFactory, state: State): PatternSpace {
+  const built: PatternSpace[] = [];
+  for (let row: PatternRow = state.query; row.first !== undefined; row = row.first.rest) {
     built.push(row.first.space);
   }
   built.reverse();
   for (let from = state.from; from !== undefined; from = from.state.from) {
     const { choice } = from;
     if (choice.tag === "settled") built.push(choice.space);
-    else built.push(spaces.make.case(choice.key, popped(built, choice.arity)));
+    else built.push(spaces.make.case(choice.key, popSpaces(built, choice.arity)));
   }
   const [whole] = built;
   if (whole === undefined || built.length !== 1) {
@@ -301,6 +306,6 @@ function spaceAt(spaces: Spaces, state: State): Space {
 }
 
 /** Pops `count` spaces, last first. */
-function popped(stack: Space[], count: number): readonly Space[] {
+function popSpaces(stack: PatternSpace[], count: number): readonly PatternSpace[] {
   return stack.splice(stack.length - count, count).reverse();
 }

@@ -1,7 +1,7 @@
 import type { ExprOf } from "../../tree/core.ts";
-import type { Because, FormPart } from "../../tree/problem-type.ts";
+import type { ExpectationReason, FormPart } from "../../tree/problem-type.ts";
 import type { Region } from "../../tree/source.ts";
-import { nameIn } from "./infer-name.ts";
+import { getSourceName } from "./infer-name.ts";
 
 type Call = ExprOf<"apply">;
 
@@ -9,12 +9,12 @@ type Call = ExprOf<"apply">;
  * Returns why an argument must have its type, for messages. A desugared call is described by its source
  * form.
  */
-export function becauseOfArgument(call: Call, index: number): Because {
-  const part = isShown(call) ? undefined : partOf(call, index);
+export function getArgumentReason(call: Call, index: number): ExpectationReason {
+  const part = isInSource(call) ? undefined : getArgumentRole(call, index);
   if (part !== undefined) return { from: "form", part };
   return {
     from: "argument",
-    of: nameIn(call.fn),
+    of: getSourceName(call.fn),
     index,
     count: call.args.length,
     call: call.region,
@@ -22,9 +22,9 @@ export function becauseOfArgument(call: Call, index: number): Because {
 }
 
 /**
- * Tells whether a call is in the source. In a generated call, the function has the whole call's region.
+ * Returns whether a call is in the source. In a generated call, the function has the whole call's region.
  */
-function isShown({ fn, region }: Call): boolean {
+function isInSource({ fn, region }: Call): boolean {
   return !isSameRegion(fn.region, region);
 }
 
@@ -42,6 +42,6 @@ const parts: ReadonlyMap<string, readonly (FormPart | undefined)[]> = new Map([
   ["foldl_List", ["source"]],
 ]);
 
-function partOf({ fn }: Call, index: number): FormPart | undefined {
+function getArgumentRole({ fn }: Call, index: number): FormPart | undefined {
   return fn.tag === "global" ? parts.get(fn.name)?.[index] : undefined;
 }

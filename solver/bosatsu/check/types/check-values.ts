@@ -2,24 +2,24 @@ import type { CheckedPackage, KindedType } from "../../tree/checked.ts";
 import type { CorePattern, Expr, LocalId, ResolvedPackage, TopLevel } from "../../tree/core.ts";
 import { tidyType } from "../../tree/tidy-type.ts";
 import { predef, prune, type Type } from "../../tree/type.ts";
-import { constructorSignatures } from "./constructors.ts";
-import { judge } from "./infer.ts";
+import { createSignatureLookup } from "./constructors.ts";
+import { typeChecker } from "./infer.ts";
 import { inferDefinition } from "./infer-block.ts";
-import { evidentType } from "./infer-sigma.ts";
-import type { FoundProblem, Inference, Names } from "./inference.ts";
+import { getDeclaredType } from "./infer-sigma.ts";
+import type { Inference, LocatedTypeProblem, Names } from "./inference.ts";
 import { kindOfParameters } from "./kind.ts";
-import { placeUnknown, zonkProblem } from "./report.ts";
-import type { Solver } from "./solver.ts";
-import { freshName, newSolver, setSolution } from "./solver.ts";
+import { locateUnknownTypes, zonkProblem } from "./report.ts";
+import type { TypeSolver } from "./solver.ts";
+import { createSolver, freshName, setSolution } from "./solver.ts";
+import { findKindError } from "./type-annotation.ts";
 import { mapParts, zonk } from "./type-walk.ts";
-import { kindFault } from "./written-type.ts";
 
-/** What inference finds out about the values of a package. */
+/** The results of type inference for the values of a package. */
 export type TypedValues = Pick<
   CheckedPackage,
   "valueTypes" | "exprTypes" | "patternTypes" | "localTypes"
 > & {
-  readonly problems: readonly FoundProblem[];
+  readonly problems: readonly LocatedTypeProblem[];
 };
 
 type Imports = ReadonlyMap<string, CheckedPackage>;
@@ -34,7 +34,7 @@ export function inferValues(
   types: Types,
   imports: Imports,
 ): TypedValues {
-  const problems: FoundProblem[] = [];
+  const problems: LocatedTypeProblem[] = [];
   const found = {
     valueTypes: new Map<string, Type>(),
     exprTypes: new Map<Expr, Type>(),
@@ -42,21 +42,21 @@ export function inferValues(
     localTypes: new Map<LocalId, Type>(),
     problems,
   };
-  const typesOf = (packageName: string): Types | undefined =>
+  const getTypes = (packageName: string): Types | undefined =>
     packageName === resolved.name ? types : imports.get(packageName)?.types;
   const kindOfConstant = (packageName: string, name: string) => {
-    const kinded = typesOf(packageName)?.get(name);
+    const kinded = getTypes(packageName)?.get(name);
     if (kinded === undefined) throw new Error(`no kind for ${packageName}::${name}`);
     return kindOfParameters(kinded.params);
   };
   const known = new Set([resolved.name, predef, ...resolved.imports.map((it) => it.package)]);
-  const solver = newSolver(kindOfConstant, (packageName) => known.has(packageName));
+  const solver = createSolver(kindOfConstant, (packageName) => known.has(packageName));
   const names: Names = {
     global: (ref) =>
       ref.package === resolved.name
         ? found.valueTypes.get(ref.name)
         : imports.get(ref.package)?.valueTypes.get(ref.name),
-    constructor: constructorSignatures(typesOf),
+    constructor: createSignatureLookup(getTypes),
   };
   const reported = new Set<string>();
   for (const value of resolved.values) {
@@ -67,11 +67,11 @@ export function inferValues(
     if (type === undefined) found.valueTypes.delete(value.name);
     else found.valueTypes.set(value.name, tidyType(zonk(type)));
     if (!inference.tainted && !inference.broken) {
-      found.problems.push(...problemsOf(inference, value, reported).map(zonkProblem));
+      found.problems.push(...collectProblems(inference, value, reported).map(zonkProblem));
     }
-    keepTypes(solver, inference.exprTypes, found.exprTypes);
-    keepTypes(solver, inference.patternTypes, found.patternTypes);
-    keepTypes(solver, inference.locals, found.localTypes);
+    copyRecordedTypes(solver, inference.exprTypes, found.exprTypes);
+    copyRecordedTypes(solver, inference.patternTypes, found.patternTypes);
+    copyRecordedTypes(solver, inference.locals, found.localTypes);
   }
   return found;
 }
@@ -80,12 +80,12 @@ export function inferValues(
  * Returns a value's type errors or, if it has none, the types it uses without an import. Each such type
  * is reported once per package.
  */
-function problemsOf(
+function collectProblems(
   inference: Inference,
   value: TopLevel,
   reported: Set<string>,
-): readonly FoundProblem[] {
-  placeUnknown(inference, value.region);
+): readonly LocatedTypeProblem[] {
+  locateUnknownTypes(inference, value.region);
   const { problems, unknownTypes } = inference;
   if (problems.length > 0) return problems;
   const fresh = [...unknownTypes].filter(([type]) => !reported.has(type));
@@ -93,11 +93,11 @@ function problemsOf(
   return fresh.map(([, found]) => found);
 }
 
-function newInference(solver: Solver, names: Names, broken: boolean): Inference {
+function newInference(solver: TypeSolver, names: Names, broken: boolean): Inference {
   return {
     solver,
     names,
-    judge,
+    checker: typeChecker,
     locals: new Map(),
     typeVariables: new Map(),
     exprTypes: new Map(),
@@ -123,7 +123,7 @@ function typeOfTopLevel(
   assume: (type: Type) => void,
 ): Type | undefined {
   if (value.tag === "external") {
-    const problem = kindFault(inference.solver, value.type);
+    const problem = findKindError(inference.solver, value.type);
     if (problem === undefined) return value.type;
     inference.problems.push({ problem, region: value.region });
     return undefined;
@@ -131,14 +131,14 @@ function typeOfTopLevel(
   const type = inferDefinition(inference, value, assume);
   if (inference.broken) return undefined;
   if (inference.problems.length === 0 && !inference.tainted) return type;
-  const evident = evidentType(inference, value.value);
-  const usable = evident !== undefined && kindFault(inference.solver, evident) === undefined;
+  const evident = getDeclaredType(inference, value.value);
+  const usable = evident !== undefined && findKindError(inference.solver, evident) === undefined;
   return usable ? evident : undefined;
 }
 
 /** Copies recorded types into the result, and turns unsolved metas into type variables. */
-function keepTypes<Node>(
-  solver: Solver,
+function copyRecordedTypes<Node>(
+  solver: TypeSolver,
   from: ReadonlyMap<Node, Type>,
   into: Map<Node, Type>,
 ): void {

@@ -1,27 +1,27 @@
 import type { KindedType } from "../../tree/checked.ts";
 import type { ConstructorDeclaration, ConstructorRef } from "../../tree/core.ts";
-import { onceFor } from "../../tree/once-for.ts";
+import { memoizeByObject } from "../../tree/memoize.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import { applyType, constant, functionType, quantify, star, unitType } from "../../tree/type.ts";
 import type { ConstructorSignature } from "./inference.ts";
 
-type TypesOf = (packageName: string) => ReadonlyMap<string, KindedType> | undefined;
+type TypeLookup = (packageName: string) => ReadonlyMap<string, KindedType> | undefined;
 
 /**
  * Returns a cached lookup of constructor signatures. Only a broken value names an unknown constructor.
  */
-export function constructorSignatures(
-  typesOf: TypesOf,
+export function createSignatureLookup(
+  getTypes: TypeLookup,
 ): (ref: ConstructorRef) => ConstructorSignature {
   return (ref) => {
-    const types = typesOf(ref.package);
-    return (types && keptSignatures(types).get(ref.name)) ?? anything;
+    const types = getTypes(ref.package);
+    return (types && getCachedSignatures(types).get(ref.name)) ?? unknownSignature;
   };
 }
 
-const keptSignatures = onceFor(signaturesOf);
+const getCachedSignatures = memoizeByObject(buildSignatures);
 
-const anything: ConstructorSignature = {
+const unknownSignature: ConstructorSignature = {
   type: { tag: "forall", vars: [{ name: "a", kind: star }], body: { tag: "variable", name: "a" } },
   owner: unitType,
   params: [],
@@ -29,7 +29,7 @@ const anything: ConstructorSignature = {
   fields: [],
 };
 
-function signaturesOf(
+function buildSignatures(
   types: ReadonlyMap<string, KindedType>,
 ): ReadonlyMap<string, ConstructorSignature> {
   const signatures = new Map<string, ConstructorSignature>();
@@ -37,13 +37,13 @@ function signaturesOf(
     const { body } = kinded.declaration;
     if (body.tag !== "data") continue;
     for (const declared of body.constructors) {
-      signatures.set(declared.name, signatureOf(kinded, declared));
+      signatures.set(declared.name, buildSignature(kinded, declared));
     }
   }
   return signatures;
 }
 
-export function signatureOf(
+export function buildSignature(
   kinded: KindedType,
   declared: ConstructorDeclaration,
 ): ConstructorSignature {

@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
-import { kindText } from "../../report/kind-text.ts";
+import { formatKind } from "../../report/kind-text.ts";
 import { kindOfParameters } from "./kind.ts";
-import { problemsIn, typedText } from "./typed.testing.ts";
+import { findProblems, inferStatements } from "./typed.testing.ts";
 
 /** The kind of the last declared type, or the problems. */
 function kindOfLast(declarations: string): string {
-  const problems = problemsIn(declarations);
+  const problems = findProblems(declarations);
   if (problems.length > 0) return problems.map(({ at }) => at).join(", ");
-  const last = [...typedText(declarations).kinded.types.values()].at(-1);
-  return last === undefined ? "no type" : kindText(kindOfParameters(last.params));
+  const last = [...inferStatements(declarations).kinded.types.values()].at(-1);
+  return last === undefined ? "no type" : formatKind(kindOfParameters(last.params));
 }
 
 describe("kinds and variances of declared types", () => {
@@ -52,7 +52,7 @@ describe("kinds and variances of declared types", () => {
   });
 });
 
-describe("declarations that cannot be", () => {
+describe("invalid type declarations", () => {
   const rows: readonly (readonly [string, string, string])[] = [
     [
       "struct W(f: W -> Int)",
@@ -82,7 +82,7 @@ describe("declarations that cannot be", () => {
       "KindInferenceError 2:1",
       "`Order` has kind `-* -> *`",
     ],
-    // What depends on a type at fault is not blamed.
+    // A type that depends on an invalid type gets no error of its own.
     ["struct W(f: W -> Int)\nstruct V(w: W, v: List[List])", "KindInferenceError 1:1", "`W`"],
     [
       "struct W(f: W -> Int)\nx = w -> match w:\n  case W(f): f(w)",
@@ -91,7 +91,7 @@ describe("declarations that cannot be", () => {
     ],
   ];
   test.each(rows)("%s : %s", (source, at, piece) => {
-    const problems = problemsIn(source);
+    const problems = findProblems(source);
     expect(problems.map((it) => it.at)).toEqual([at]);
     expect(problems[0]?.message).toContain(piece);
   });

@@ -1,14 +1,14 @@
 import type { KindedType } from "../../tree/checked.ts";
 import type { DeclaredParameter, ResolvedPackage, TypeDeclaration } from "../../tree/core.ts";
-import type { DeclarationFault, KindProblem } from "../../tree/problem-type.ts";
+import type { DeclarationError, KindProblem } from "../../tree/problem-type.ts";
 import type { Region } from "../../tree/source.ts";
 import type { BoundVariable, Kind, Type, Variance } from "../../tree/type.ts";
 import { functionArity, star } from "../../tree/type.ts";
-import { constantsIn } from "../../tree/type-leaves.ts";
+import { collectConstants } from "../../tree/type-leaves.ts";
 import { kindOfFunction, kindOfParameters } from "./kind.ts";
 import type { Shape, ShapeScope } from "./shape.ts";
-import { kindOfShape, shapeOf, unknownShape, useAsValue } from "./shape.ts";
-import type { OpenKind, OpenParameter, Subject } from "./variance.ts";
+import { inferShape, kindOfShape, unknownShape, useAsValue } from "./shape.ts";
+import type { OpenKind, OpenParameter, VarianceSubject } from "./variance.ts";
 import { closedKind, openKind, solveVariances } from "./variance.ts";
 
 export type KindLookup = (packageName: string, name: string) => Kind | undefined;
@@ -19,10 +19,10 @@ export type KindedDeclarations = {
 };
 
 /**
- * Finds kinds and variances of the types that a package declares, in their order. A type whose
- * declaration is at fault gets the kind that comes nearest, and types that mention it are not blamed.
+ * Infers the kinds and variances of the types that a package declares, in order. An invalid declaration gets the
+ * closest kind, and types that mention it get no error of their own.
  */
-export function kindDeclarations(
+export function inferDeclarationKinds(
   { name, types }: Pick<ResolvedPackage, "name" | "types">,
   imported: KindLookup,
 ): KindedDeclarations {
@@ -37,49 +37,49 @@ export function kindDeclarations(
     return kinded === undefined ? star : kindOfParameters(kinded.params);
   };
   for (const declaration of types) {
-    const { kinded, fault } = kindDeclaration(declaration, kindOfConstant);
+    const { kinded, fault: error } = inferDeclarationKind(declaration, kindOfConstant);
     known.set(declaration.name, kinded);
-    if (fault === undefined) continue;
-    const blameless = groupsOf(declaration)
-      .flatMap(({ fields }) => fields.flatMap(constantsIn))
+    if (error === undefined) continue;
+    const blameless = getFieldGroups(declaration)
+      .flatMap(({ fields }) => fields.flatMap(collectConstants))
       .some((it) => it.package === name && failed.has(it.name));
     failed.add(declaration.name);
     if (blameless) continue;
     const problem: KindProblem = {
       code: "KindInferenceError",
       typeName: declaration.name,
-      fault,
+      fault: error,
     };
     problems.push({ problem, region: declaration.region });
   }
   return { types: known, problems };
 }
 
-type Outcome = { readonly kinded: KindedType; readonly fault: DeclarationFault | undefined };
+type Outcome = { readonly kinded: KindedType; readonly fault: DeclarationError | undefined };
 
-function kindDeclaration(
+function inferDeclarationKind(
   declaration: TypeDeclaration,
   kindOfConstant: (packageName: string, name: string) => Kind,
 ): Outcome {
   if (declaration.body.tag === "external") return externalType(declaration);
-  const groups = groupsOf(declaration);
+  const groups = getFieldGroups(declaration);
   const shapes = new Map(declaration.params.map((param) => [param.name, declaredShape(param)]));
   const hidden = groups.map(
     ({ existentials }) => new Map(existentials.map((it) => [it.name, declaredShape(it)])),
   );
-  const faults: DeclarationFault[] = [];
+  const errors: DeclarationError[] = [];
   for (const [index, { fields }] of groups.entries()) {
     const scope: ShapeScope = {
       constants: (packageName, name) =>
         packageName === declaration.package && name === declaration.name
           ? selfShape(declaration, shapes)
           : kindOfConstant(packageName, name),
-      variables: withHidden(shapes, hidden[index]),
-      faults,
+      variables: withExistentials(shapes, hidden[index]),
+      faults: errors,
     };
     for (const field of fields) useField(scope, declaration, field);
   }
-  const subject: Subject = {
+  const subject: VarianceSubject = {
     self: declaration,
     params: declaration.params.map((param) => openParameter(param, shapes.get(param.name))),
     groups: groups.map(({ existentials, fields }, index) => ({
@@ -90,13 +90,13 @@ function kindDeclaration(
     })),
     kindOfConstant,
   };
-  const [shapeFault] = faults;
-  const varianceFault = solveVariances(subject);
-  return { kinded: kindedType(declaration, subject), fault: shapeFault ?? varianceFault };
+  const [shapeError] = errors;
+  const varianceError = solveVariances(subject);
+  return { kinded: kindedType(declaration, subject), fault: shapeError ?? varianceError };
 }
 
 /** Adds a constructor's existentials to the scope, without copying in the usual case of none. */
-function withHidden<Shape>(
+function withExistentials<Shape>(
   shapes: ReadonlyMap<string, Shape>,
   hidden: ReadonlyMap<string, Shape> = new Map(),
 ): ReadonlyMap<string, Shape> {
@@ -109,7 +109,7 @@ type Group = {
   readonly fields: readonly Type[];
 };
 
-function groupsOf({ name, body }: TypeDeclaration): readonly Group[] {
+function getFieldGroups({ name, body }: TypeDeclaration): readonly Group[] {
   switch (body.tag) {
     case "external":
       return [];
@@ -126,7 +126,7 @@ function groupsOf({ name, body }: TypeDeclaration): readonly Group[] {
 
 /** An alias may stand for a type that still takes arguments. */
 function useField(scope: ShapeScope, { body }: TypeDeclaration, field: Type): void {
-  if (body.tag === "alias") shapeOf(scope, field);
+  if (body.tag === "alias") inferShape(scope, field);
   else useAsValue(scope, field);
 }
 
@@ -170,8 +170,8 @@ function externalType(declaration: TypeDeclaration): Outcome {
   return { kinded: { declaration, params, existentials: new Map() }, fault: undefined };
 }
 
-function kindedType(declaration: TypeDeclaration, { params, groups }: Subject): KindedType {
-  const existentials = groupsOf(declaration).map(
+function kindedType(declaration: TypeDeclaration, { params, groups }: VarianceSubject): KindedType {
+  const existentials = getFieldGroups(declaration).map(
     ({ name }, index): readonly [string, readonly BoundVariable[]] => [
       name,
       [...(groups[index]?.hidden ?? [])].map(([hidden, kind]) => ({

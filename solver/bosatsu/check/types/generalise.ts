@@ -1,6 +1,6 @@
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import { type Kind, quantify, unapply } from "../../tree/type.ts";
-import type { Solver } from "./solver.ts";
+import type { TypeSolver } from "./solver.ts";
 import { freshName, levelOfSkolem, lowerLevel, setSolution } from "./solver.ts";
 import { abstractOver, freeParts } from "./type-walk.ts";
 
@@ -8,7 +8,7 @@ import { abstractOver, freeParts } from "./type-walk.ts";
  * Returns the most general type of an expression that was inferred in a scope just closed. Its unsolved
  * metas and the variables of its own signature become `forall`, hidden types become `exists`.
  */
-export function generalise(solver: Solver, type: Type): Type {
+export function generalise(solver: TypeSolver, type: Type): Type {
   const free = freeParts(type);
   const open: BoundVariable[] = [];
   for (const meta of free.metas) {
@@ -38,7 +38,7 @@ export function generalise(solver: Solver, type: Type): Type {
  * Returns the type of a part of an expression as seen from outside of a scope just closed. What the
  * scope hid becomes `exists`; nothing is generalised.
  */
-export function closeScope(solver: Solver, type: Type): Type {
+export function closeScope(solver: TypeSolver, type: Type): Type {
   const free = freeParts(type);
   for (const meta of free.metas) lowerLevel(solver, meta, solver.level);
   const local = free.skolems.filter((it) => levelOfSkolem(solver, it) > solver.level);
@@ -47,7 +47,7 @@ export function closeScope(solver: Solver, type: Type): Type {
 }
 
 /** Generalises over every meta and skolem, for a value such as `[]` that holds nothing of those types. */
-export function generaliseEmpty(solver: Solver, type: Type): Type {
+export function generaliseEmpty(solver: TypeSolver, type: Type): Type {
   if (unapply(type).head.tag !== "constant") return type;
   const { metas, skolems } = freeParts(type);
   const variables = variablesFor(solver, [...skolems, ...metas]);
@@ -56,7 +56,7 @@ export function generaliseEmpty(solver: Solver, type: Type): Type {
 
 /** Returns a fresh variable for each skolem or meta, by its id. */
 function variablesFor(
-  solver: Solver,
+  solver: TypeSolver,
   parts: readonly { readonly id: number; readonly kind: Kind; readonly name?: string }[],
 ): ReadonlyMap<number, BoundVariable> {
   return new Map(

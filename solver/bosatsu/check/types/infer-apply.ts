@@ -10,20 +10,20 @@ import {
   prune,
   type Quantified,
 } from "../../tree/type.ts";
-import { becauseOfArgument } from "./argument-reason.ts";
+import { getArgumentReason } from "./argument-reason.ts";
 import { generalise } from "./generalise.ts";
-import { isName, nameIn, typeOfName } from "./infer-name.ts";
-import { askSigma } from "./infer-sigma.ts";
+import { getSourceName, isName, typeOfName } from "./infer-name.ts";
+import { checkSigmaStep } from "./infer-sigma.ts";
 import type { Expected, Inference } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
-import type { Match } from "./match-type.ts";
+import type { TypeMatch } from "./match-type.ts";
 import { matchTypes } from "./match-type.ts";
-import { chooseWitness, instantiate, openHidden, skolemiseRoot } from "./quantifiers.ts";
-import { addProblem, makeEqual, placeUnknown, useAs } from "./report.ts";
-import type { Solver } from "./solver.ts";
+import { chooseWitness, instantiate, openExistential, skolemiseRoot } from "./quantifiers.ts";
+import { addProblem, checkAssignable, locateUnknownTypes, makeEqual } from "./report.ts";
+import type { TypeSolver } from "./solver.ts";
 import { freshName, inScope, newMeta } from "./solver.ts";
-import type { Step, Then } from "./step.ts";
-import { askType, done } from "./step.ts";
+import type { InferenceStep, TypeContinuation } from "./step.ts";
+import { done, inferThen } from "./step.ts";
 import { substitute } from "./type-walk.ts";
 
 /**
@@ -33,26 +33,26 @@ import { substitute } from "./type-walk.ts";
 
 export type Call = ExprOf<"apply">;
 
-export function inferApply(inference: Inference, call: Call): Step {
+export function inferApply(inference: Inference, call: Call): InferenceStep {
   const found = (type: Type) =>
     done(recordExpr(inference, call, instantiate(inference.solver, type)));
-  const matched = byArguments(inference, call);
-  return matched === undefined ? general(inference, call, found) : found(matched);
+  const matched = inferFromArguments(inference, call);
+  return matched === undefined ? inferGeneralCall(inference, call, found) : found(matched);
 }
 
-export function checkApply(inference: Inference, call: Call, expected: Expected): Step {
+export function checkApply(inference: Inference, call: Call, expected: Expected): InferenceStep {
   recordExpr(inference, call, expected.type);
   const found = (actual: Type) => {
-    useAs(inference, { actual, expected, region: call.region });
+    checkAssignable(inference, { actual, expected, region: call.region });
     return done(expected.type);
   };
-  const matched = byArguments(inference, call);
+  const matched = inferFromArguments(inference, call);
   if (matched !== undefined) return found(matched);
   const witness = chooseWitness(inference.solver, expected.type);
-  return byResult(inference, call, witness) ?? general(inference, call, found);
+  return inferFromResult(inference, call, witness) ?? inferGeneralCall(inference, call, found);
 }
 
-/** A polymorphic function, its variables and what it takes and gives. */
+/** A polymorphic function type: its variables, parameters and result. */
 type Scheme = {
   readonly vars: readonly BoundVariable[];
   readonly params: readonly Type[];
@@ -63,7 +63,7 @@ type Scheme = {
  * Returns the callee's scheme, if it is known without inference to be polymorphic and of the right
  * arity.
  */
-function schemeOf(inference: Inference, { fn, args }: Call): Scheme | undefined {
+function getCalleeScheme(inference: Inference, { fn, args }: Call): Scheme | undefined {
   const type = knownType(inference, fn);
   if (type?.tag !== "forall") return undefined;
   const parts = asFunction(type.body);
@@ -75,7 +75,7 @@ function schemeOf(inference: Inference, { fn, args }: Call): Scheme | undefined 
 }
 
 /** Gives the variables of a quantifier new names, for when it joins another one. */
-function renameVariables(solver: Solver, { vars, body }: Quantified): Quantified {
+function renameVariables(solver: TypeSolver, { vars, body }: Quantified): Quantified {
   const renamed = vars.map((bound) => ({ ...bound, name: freshName(solver, bound.name) }));
   const variables = renamed.map(({ name }): Type => ({ tag: "variable", name }));
   return { tag: "forall", vars: renamed, body: substitute(body, argumentsByName(vars, variables)) };
@@ -92,8 +92,8 @@ function knownType(inference: Inference, expr: Expr): Type | undefined {
  * First way: the function and all arguments have types that are known as they stand, and those of the
  * arguments are the function's parameter types for some choice of its variables.
  */
-function byArguments(inference: Inference, call: Call): Type | undefined {
-  const scheme = schemeOf(inference, call);
+function inferFromArguments(inference: Inference, call: Call): Type | undefined {
+  const scheme = getCalleeScheme(inference, call);
   if (scheme === undefined) return undefined;
   const types: Type[] = [];
   for (const arg of call.args) {
@@ -117,32 +117,32 @@ function matchArguments(
   const { solver } = inference;
   const result = inScope(solver, () => {
     const shapes = types.map((type) => openOuter(solver, type));
-    const match = decideBy(solver, scheme, scheme.params, shapes);
+    const match = solveVariables(solver, scheme, scheme.params, shapes);
     return match && { shapes, type: substitute(scheme.result, match) };
   });
   if (result === undefined) return undefined;
-  placeUnknown(inference, call.region);
+  locateUnknownTypes(inference, call.region);
   recordExpr(inference, call.fn, functionType(result.shapes, result.type));
-  if (call.fn.tag === "annotate") inference.judge.infer(inference, call.fn);
+  if (call.fn.tag === "annotate") inference.checker.infer(inference, call.fn);
   for (const [index, arg] of call.args.entries()) {
-    if (arg.tag === "annotate") inference.judge.infer(inference, arg);
+    if (arg.tag === "annotate") inference.checker.infer(inference, arg);
     else recordExpr(inference, arg, result.shapes[index] ?? result.type);
   }
   return generalise(solver, result.type);
 }
 
 /** The outer `forall`s of an argument are lifted around the call: skolems that `generalise` binds. */
-function openOuter(solver: Solver, type: Type): Type {
+function openOuter(solver: TypeSolver, type: Type): Type {
   return prune(type).tag === "forall" ? skolemiseRoot(solver, type, { from: "signature" }) : type;
 }
 
 /** Returns the choice of all variables that makes the patterns these types. */
-function decideBy(
-  solver: Solver,
+function solveVariables(
+  solver: TypeSolver,
   { vars }: Scheme,
   patterns: readonly Type[],
   targets: readonly Type[],
-): Match | undefined {
+): TypeMatch | undefined {
   const pairs = patterns.flatMap((pattern, index) => {
     const target = targets[index];
     return target === undefined ? [] : [{ pattern, target }];
@@ -155,30 +155,34 @@ function decideBy(
  * Second way: the result is what is expected for some choice of the function's variables. That choice
  * tells each argument what it has to be.
  */
-function byResult(inference: Inference, call: Call, expected: Type): Step | undefined {
+function inferFromResult(
+  inference: Inference,
+  call: Call,
+  expected: Type,
+): InferenceStep | undefined {
   const { solver } = inference;
-  const scheme = schemeOf(inference, call);
-  const match = scheme && decideBy(solver, scheme, [scheme.result], [expected]);
+  const scheme = getCalleeScheme(inference, call);
+  const match = scheme && solveVariables(solver, scheme, [scheme.result], [expected]);
   if (scheme === undefined || match === undefined) return undefined;
-  placeUnknown(inference, call.region);
-  if (call.fn.tag === "annotate") inference.judge.infer(inference, call.fn);
+  locateUnknownTypes(inference, call.region);
+  if (call.fn.tag === "annotate") inference.checker.infer(inference, call.fn);
   const params = scheme.params.map((param) => substitute(param, match));
   recordExpr(inference, call.fn, functionType(params, expected));
-  return askArguments(inference, { call, params, index: 0 }, () => done(expected));
+  return checkArguments(inference, { call, params, index: 0 }, () => done(expected));
 }
 
 /** Third way: infer the function, check each argument against its parameter. */
-function general(inference: Inference, call: Call, then: Then): Step {
+function inferGeneralCall(inference: Inference, call: Call, then: TypeContinuation): InferenceStep {
   const { solver } = inference;
-  return askType(call.fn, (type) => {
-    const fn = openHidden(solver, type);
-    const parts = asFunction(fn) ?? functionOf(inference, call, fn);
+  return inferThen(call.fn, (type) => {
+    const fn = openExistential(solver, type);
+    const parts = asFunction(fn) ?? unifyAsFunction(inference, call, fn);
     if (parts !== undefined && parts.params.length === call.args.length) {
       const { params, result } = parts;
-      return askArguments(inference, { call, params, index: 0 }, () => then(result));
+      return checkArguments(inference, { call, params, index: 0 }, () => then(result));
     }
     if (parts !== undefined) reportArity(inference, call, parts.params.length);
-    for (const arg of call.args) inference.judge.infer(inference, arg);
+    for (const arg of call.args) inference.checker.infer(inference, arg);
     return then(newMeta(solver));
   });
 }
@@ -190,20 +194,24 @@ type Arguments = {
   readonly index: number;
 };
 
-function askArguments(inference: Inference, args: Arguments, then: () => Step): Step {
+function checkArguments(
+  inference: Inference,
+  args: Arguments,
+  then: () => InferenceStep,
+): InferenceStep {
   const { call, params, index } = args;
   const arg = call.args[index];
   if (arg === undefined) return then();
   const type = params[index];
   if (type === undefined) throw new Error(`argument ${index} has no parameter`);
-  const expected = { type, because: becauseOfArgument(call, index) };
-  return askSigma(inference, arg, expected, () =>
-    askArguments(inference, { ...args, index: index + 1 }, then),
+  const expected = { type, because: getArgumentReason(call, index) };
+  return checkSigmaStep(inference, arg, expected, () =>
+    checkArguments(inference, { ...args, index: index + 1 }, then),
   );
 }
 
 /** Unifies the callee's type with a function type of the call's arity. */
-function functionOf(inference: Inference, call: Call, fn: Type): FunctionParts | undefined {
+function unifyAsFunction(inference: Inference, call: Call, fn: Type): FunctionParts | undefined {
   const { solver } = inference;
   const count = call.args.length;
   if (count > arityMax) {
@@ -235,6 +243,6 @@ function reportArity(inference: Inference, call: Call, expected: number): void {
     addProblem(inference, problem, call.region);
     return;
   }
-  const of = nameIn(fn);
+  const of = getSourceName(fn);
   addProblem(inference, { code: "ArityMismatch", role: "call", of, expected, actual }, fn.region);
 }

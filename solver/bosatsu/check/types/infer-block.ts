@@ -1,14 +1,14 @@
 import type { Binding, Expr, ExprOf } from "../../tree/core.ts";
-import type { Because } from "../../tree/problem-type.ts";
+import type { ExpectationReason } from "../../tree/problem-type.ts";
 import type { Type } from "../../tree/type.ts";
 import { functionType } from "../../tree/type.ts";
-import { evidentType, inferSigma } from "./infer-sigma.ts";
+import { getDeclaredType, inferSigma } from "./infer-sigma.ts";
 import type { Inference } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
 import { makeEqual } from "./report.ts";
 import { newMeta } from "./solver.ts";
+import { findKindError } from "./type-annotation.ts";
 import { substitute } from "./type-walk.ts";
-import { kindFault } from "./written-type.ts";
 
 type Block = ExprOf<"block">;
 
@@ -29,7 +29,7 @@ export function inferDefinition(
   { value, recursive, name }: Definition,
   assume: (type: Type) => void,
 ): Type {
-  const evident = evidentType(inference, value);
+  const evident = getDeclaredType(inference, value);
   if (evident !== undefined) {
     if (recursive) assume(evident);
     inferSigma(inference, value);
@@ -37,10 +37,10 @@ export function inferDefinition(
   }
   if (!recursive) return inferSigma(inference, value);
   return inferSigma(inference, value, (body, infer) => {
-    const self = outline(inference, body);
+    const self = getPartialSignature(inference, body);
     assume(self);
     const type = infer();
-    const because: Because = { from: "recursion", name };
+    const because: ExpectationReason = { from: "recursion", name };
     makeEqual(inference, { actual: type, expected: { type: self, because }, region: value.region });
     return type;
   });
@@ -50,11 +50,11 @@ export function inferDefinition(
  * Returns a def's type as far as its parameters show it, so that errors point at a wrong recursive
  * call.
  */
-function outline({ solver, typeVariables }: Inference, value: Expr): Type {
+function getPartialSignature({ solver, typeVariables }: Inference, value: Expr): Type {
   if (value.tag !== "lambda") return newMeta(solver);
   const params = value.params.map(({ type }) => {
     const written = type && substitute(type, typeVariables);
-    const usable = written !== undefined && kindFault(solver, written) === undefined;
+    const usable = written !== undefined && findKindError(solver, written) === undefined;
     return usable ? written : newMeta(solver);
   });
   return functionType(params, newMeta(solver));

@@ -1,14 +1,14 @@
 import type { ExprOf } from "../../tree/core.ts";
-import type { Because } from "../../tree/problem-type.ts";
+import type { ExpectationReason } from "../../tree/problem-type.ts";
 import type { Type } from "../../tree/type.ts";
 import { applyType, constant, prune, unapply } from "../../tree/type.ts";
-import { constantsIn } from "../../tree/type-leaves.ts";
+import { collectConstants } from "../../tree/type-leaves.ts";
 import { isName, typeOfName } from "./infer-name.ts";
 import { checkSigma } from "./infer-sigma.ts";
 import type { Expected, Inference } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
 import { chooseWitness } from "./quantifiers.ts";
-import { placeUnknown, useAs } from "./report.ts";
+import { checkAssignable, locateUnknownTypes } from "./report.ts";
 import { sameType } from "./same-type.ts";
 import { newMeta, noteConstant } from "./solver.ts";
 import { hasQuantifier } from "./type-walk.ts";
@@ -26,30 +26,35 @@ export function inferList(inference: Inference, list: List): Type {
 
 export function checkList(inference: Inference, list: List, expected: Expected): void {
   const type = chooseWitness(inference.solver, expected.type);
-  const item = itemOf(type);
+  const item = getItemType(type);
   if (item === undefined) {
     const actual = inferList(inference, list);
-    useAs(inference, { actual, expected: { ...expected, type }, region: list.region });
+    checkAssignable(inference, { actual, expected: { ...expected, type }, region: list.region });
     return;
   }
   recordExpr(inference, list, type);
-  // A list is made by polymorphic constructors: the variable in their types stands for the item's.
-  for (const constant of constantsIn(item)) noteConstant(inference.solver, constant);
-  placeUnknown(inference, list.region);
+  // Lists are built by polymorphic constructors, whose type variable is the item type.
+  for (const constant of collectConstants(item)) noteConstant(inference.solver, constant);
+  locateUnknownTypes(inference, list.region);
   const { because } = expected;
   checkItems(inference, list, item, because.from === "form" ? because : undefined);
 }
 
-function itemOf(type: Type): Type | undefined {
+function getItemType(type: Type): Type | undefined {
   const { head, args } = unapply(type);
   return sameType(head, listConstant) ? args[0] : undefined;
 }
 
 /** `because` is given when the list itself is not in the source. */
-function checkItems(inference: Inference, { items }: List, item: Type, because?: Because): void {
-  const whole = applyType(listConstant, item);
+function checkItems(
+  inference: Inference,
+  { items }: List,
+  item: Type,
+  because?: ExpectationReason,
+): void {
+  const listType = applyType(listConstant, item);
   for (const [index, { tag, value }] of items.entries()) {
-    checkSigma(inference, value, tag === "item" ? item : whole, because ?? { from: tag, index });
+    checkSigma(inference, value, tag === "item" ? item : listType, because ?? { from: tag, index });
   }
 }
 

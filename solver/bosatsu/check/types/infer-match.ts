@@ -1,5 +1,5 @@
 import type { CoreBranch, ExprOf, Guard, MatchOrigin } from "../../tree/core.ts";
-import type { Because } from "../../tree/problem-type.ts";
+import type { ExpectationReason } from "../../tree/problem-type.ts";
 import type { Type } from "../../tree/type.ts";
 import { boolType, prune } from "../../tree/type.ts";
 import { closeScope } from "./generalise.ts";
@@ -7,17 +7,21 @@ import { checkPattern } from "./infer-pattern.ts";
 import { inferSigma } from "./infer-sigma.ts";
 import type { Expected, Inference } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
-import { openHidden } from "./quantifiers.ts";
-import { useAs } from "./report.ts";
+import { openExistential } from "./quantifiers.ts";
+import { checkAssignable } from "./report.ts";
 import { attempt, enterScope, leaveScope, newMeta } from "./solver.ts";
-import type { Step, Then } from "./step.ts";
-import { askCheck, askType, done } from "./step.ts";
+import type { InferenceStep, TypeContinuation } from "./step.ts";
+import { checkThen, done, inferThen } from "./step.ts";
 import { subsume } from "./subsume.ts";
 
 type Match = ExprOf<"match">;
 
 /** Infers the type of a match: the branch type that all other branches can be used as. */
-export function inferMatch(inference: Inference, match: Match, then: Then): Step {
+export function inferMatch(
+  inference: Inference,
+  match: Match,
+  then: TypeContinuation,
+): InferenceStep {
   const { solver } = inference;
   enterScope(solver);
   const scrutinee = inferScrutinee(inference, match);
@@ -35,22 +39,26 @@ type Branches = {
   readonly widest: Type | undefined;
 };
 
-function inferBranches(inference: Inference, branches: Branches, then: Then): Step {
+function inferBranches(
+  inference: Inference,
+  branches: Branches,
+  then: TypeContinuation,
+): InferenceStep {
   const { solver } = inference;
   const { match, scrutinee, index, widest } = branches;
   const branch = match.branches[index];
   if (branch === undefined) return then(widest ?? newMeta(solver));
   enterScope(solver);
   enterBranch(inference, branch, scrutinee);
-  return askType(branch.body, (of) => {
+  return inferThen(branch.body, (of) => {
     leaveScope(solver);
-    const because: Because = { from: "other-branch", origin: match.origin, index };
+    const because: ExpectationReason = { from: "other-branch", origin: match.origin, index };
     const wider = widen(inference, branch, closeScope(solver, of), { type: widest, because });
     return inferBranches(inference, { ...branches, index: index + 1, widest: wider }, then);
   });
 }
 
-type Widest = { readonly type: Type | undefined; readonly because: Because };
+type Widest = { readonly type: Type | undefined; readonly because: ExpectationReason };
 
 function widen(inference: Inference, branch: CoreBranch, type: Type, widest: Widest): Type {
   const { solver } = inference;
@@ -59,7 +67,7 @@ function widen(inference: Inference, branch: CoreBranch, type: Type, widest: Wid
   if (attempt(solver, () => subsume(solver, type, known)) === undefined) return known;
   if (attempt(solver, () => subsume(solver, known, type)) === undefined) return type;
   const expected: Expected = { type: known, because: widest.because };
-  useAs(inference, { actual: type, expected, region: branch.body.region });
+  checkAssignable(inference, { actual: type, expected, region: branch.body.region });
   return known;
 }
 
@@ -67,11 +75,11 @@ function widen(inference: Inference, branch: CoreBranch, type: Type, widest: Wid
  * Checks a match against a type. Each branch picks its own witness for an `exists`. If the type is
  * still a meta, the match is inferred instead, so that existentials opened by patterns do not escape.
  */
-export function checkMatch(inference: Inference, match: Match, expected: Expected): Step {
+export function checkMatch(inference: Inference, match: Match, expected: Expected): InferenceStep {
   const { solver } = inference;
   if (prune(expected.type).tag === "meta") {
     return inferMatch(inference, match, (actual) => {
-      useAs(inference, { actual, expected, region: match.region });
+      checkAssignable(inference, { actual, expected, region: match.region });
       return done(expected.type);
     });
   }
@@ -83,7 +91,7 @@ export function checkMatch(inference: Inference, match: Match, expected: Expecte
 
 type Checked = Pick<Branches, "match" | "scrutinee" | "index"> & { readonly expected: Expected };
 
-function checkBranches(inference: Inference, branches: Checked): Step {
+function checkBranches(inference: Inference, branches: Checked): InferenceStep {
   const { solver } = inference;
   const { match, scrutinee, index, expected } = branches;
   const branch = match.branches[index];
@@ -93,8 +101,8 @@ function checkBranches(inference: Inference, branches: Checked): Step {
   }
   enterScope(solver);
   enterBranch(inference, branch, scrutinee);
-  const because = becauseOfBranch(match.origin, index, expected.because);
-  return askCheck(branch.body, { type: expected.type, because }, () => {
+  const because = getBranchReason(match.origin, index, expected.because);
+  return checkThen(branch.body, { type: expected.type, because }, () => {
     leaveScope(solver);
     return checkBranches(inference, { ...branches, index: index + 1 });
   });
@@ -110,19 +118,23 @@ const withBranches: ReadonlySet<MatchOrigin> = new Set([
 ]);
 
 /** Returns why a branch must have its type. Branches of a generated match are not mentioned. */
-function becauseOfBranch(origin: MatchOrigin, index: number, why: Because): Because {
-  if (!withBranches.has(origin)) return why;
-  return { from: "branch", origin, index, why: why.from === "branch" ? why.why : why };
+function getBranchReason(
+  origin: MatchOrigin,
+  index: number,
+  reason: ExpectationReason,
+): ExpectationReason {
+  if (!withBranches.has(origin)) return reason;
+  return { from: "branch", origin, index, why: reason.from === "branch" ? reason.why : reason };
 }
 
 /** Infers the scrutinee's type, and opens its existentials once for all branches. */
 function inferScrutinee(inference: Inference, match: Match): Type {
-  const { solver, judge } = inference;
+  const { solver, checker } = inference;
   if (match.origin === "if") {
-    judge.check(inference, match.scrutinee, { type: boolType, because: { from: "condition" } });
+    checker.check(inference, match.scrutinee, { type: boolType, because: { from: "condition" } });
     return boolType;
   }
-  return openHidden(solver, inferSigma(inference, match.scrutinee));
+  return openExistential(solver, inferSigma(inference, match.scrutinee));
 }
 
 function enterBranch(inference: Inference, branch: CoreBranch, scrutinee: Type): void {
@@ -132,12 +144,12 @@ function enterBranch(inference: Inference, branch: CoreBranch, scrutinee: Type):
 
 /** The names that a `matches` guard binds stay in scope for the body. */
 function checkGuard(inference: Inference, guard: Guard): void {
-  const { solver, judge } = inference;
+  const { solver, checker } = inference;
   if (guard.tag === "condition") {
-    judge.check(inference, guard.condition, { type: boolType, because: { from: "guard" } });
+    checker.check(inference, guard.condition, { type: boolType, because: { from: "guard" } });
     return;
   }
-  const type = openHidden(solver, inferSigma(inference, guard.value));
+  const type = openExistential(solver, inferSigma(inference, guard.value));
   checkPattern(inference, guard.pattern, type);
   if (guard.guard !== undefined) checkGuard(inference, guard.guard);
 }

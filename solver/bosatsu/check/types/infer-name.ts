@@ -37,7 +37,7 @@ export function typeOfName(inference: Inference, name: Name): Type {
 }
 
 /** Returns the name as it stands in the source, for messages. */
-export function nameIn(expr: Expr): string | undefined {
+export function getSourceName(expr: Expr): string | undefined {
   switch (expr.tag) {
     case "local":
       return expr.name;
@@ -47,7 +47,7 @@ export function nameIn(expr: Expr): string | undefined {
       return expr.ref.name;
     case "annotate":
     case "generic":
-      return nameIn(withoutTypes(expr));
+      return getSourceName(withoutTypes(expr));
     default:
       return undefined;
   }

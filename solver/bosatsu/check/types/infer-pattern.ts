@@ -1,6 +1,6 @@
 import type { CoreListItem, CorePattern, Local, LocalId } from "../../tree/core.ts";
 import { literalType } from "../../tree/literal-type.ts";
-import type { Because, TypeProblem } from "../../tree/problem-type.ts";
+import type { ExpectationReason, TypeProblem } from "../../tree/problem-type.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import {
   applyType,
@@ -13,11 +13,11 @@ import {
 } from "../../tree/type.ts";
 import { generaliseEmpty } from "./generalise.ts";
 import type { ConstructorSignature, Expected, Inference } from "./inference.ts";
-import { instantiate, openHidden, pushForall } from "./quantifiers.ts";
-import { addProblem, makeEqual, useAs } from "./report.ts";
+import { instantiate, openExistential, pushForall } from "./quantifiers.ts";
+import { addProblem, checkAssignable, makeEqual } from "./report.ts";
 import { newMeta, newSkolem } from "./solver.ts";
+import { readType } from "./type-annotation.ts";
 import { substitute } from "./type-walk.ts";
-import { readType } from "./written-type.ts";
 
 /** Checks a pattern against values of `type`, which may be polymorphic, and binds its names. */
 export function checkPattern(inference: Inference, pattern: CorePattern, type: Type): void {
@@ -30,7 +30,7 @@ type Bindings = ReadonlyMap<LocalId, { readonly name: string; readonly type: Typ
 type PatternOf<Tag extends CorePattern["tag"]> = Extract<CorePattern, { readonly tag: Tag }>;
 
 const none: Bindings = new Map();
-const because: Because = { from: "pattern" };
+const because: ExpectationReason = { from: "pattern" };
 
 function patternBindings(inference: Inference, pattern: CorePattern, type: Type): Bindings {
   inference.patternTypes.set(pattern, type);
@@ -38,9 +38,9 @@ function patternBindings(inference: Inference, pattern: CorePattern, type: Type)
     case "wildcard":
       return none;
     case "bind":
-      return bindingOf(pattern.local, type);
+      return createBinding(pattern.local, type);
     case "literal":
-      fitsInto(inference, pattern, literalType(pattern.literal), type);
+      checkPatternType(inference, pattern, literalType(pattern.literal), type);
       return none;
     case "string":
       return stringBindings(inference, pattern, type);
@@ -57,7 +57,7 @@ function patternBindings(inference: Inference, pattern: CorePattern, type: Type)
   }
 }
 
-function bindingOf({ id, name }: Local, type: Type): Bindings {
+function createBinding({ id, name }: Local, type: Type): Bindings {
   return new Map([[id, { name, type }]]);
 }
 
@@ -66,17 +66,17 @@ function merge(all: readonly Bindings[]): Bindings {
 }
 
 /** Checks that a pattern of type `own` can match a value of `type`. */
-function fitsInto(inference: Inference, pattern: CorePattern, own: Type, type: Type): void {
+function checkPatternType(inference: Inference, pattern: CorePattern, own: Type, type: Type): void {
   inference.patternTypes.set(pattern, own);
-  useAs(inference, { actual: own, expected: { type, because }, region: pattern.region });
+  checkAssignable(inference, { actual: own, expected: { type, because }, region: pattern.region });
 }
 
 function stringBindings(inference: Inference, pattern: PatternOf<"string">, type: Type): Bindings {
-  fitsInto(inference, pattern, stringType, type);
+  checkPatternType(inference, pattern, stringType, type);
   return merge(
     pattern.parts.map((part) => {
       if (part.tag === "text" || part.local === undefined) return none;
-      return bindingOf(part.local, part.tag === "char" ? charType : stringType);
+      return createBinding(part.local, part.tag === "char" ? charType : stringType);
     }),
   );
 }
@@ -92,11 +92,11 @@ type ListTypes = { readonly item: Type; readonly list: Type };
 
 function itemBindings(inference: Inference, it: CoreListItem, { item, list }: ListTypes): Bindings {
   if (it.tag === "item") return patternBindings(inference, it.pattern, item);
-  return it.local === undefined ? none : bindingOf(it.local, list);
+  return it.local === undefined ? none : createBinding(it.local, list);
 }
 
 function itemType(inference: Inference, pattern: CorePattern, type: Type): Type {
-  return argumentsOf(inference, pattern, type, listOwner)[0] ?? newMeta(inference.solver);
+  return getTypeArguments(inference, pattern, type, listOwner)[0] ?? newMeta(inference.solver);
 }
 
 /** A type constructor and its parameters. */
@@ -111,14 +111,14 @@ const listOwner: Owner = {
  * Returns the arguments of `type` as an instance of `owner`, or fresh metas if unknown. Pushes an outer
  * `forall` into them where that is equivalent.
  */
-function argumentsOf(
+function getTypeArguments(
   inference: Inference,
   pattern: CorePattern,
   type: Type,
   { owner, params }: Owner,
 ): readonly Type[] {
   const { solver } = inference;
-  const opened = openHidden(solver, instantiate(solver, pushForall(solver, type)));
+  const opened = openExistential(solver, instantiate(solver, pushForall(solver, type)));
   const known = unapply(opened);
   if (isSameConstant(known.head, owner) && known.args.length === params.length) return known.args;
   const args = params.map(({ kind }) => newMeta(solver, kind));
@@ -137,7 +137,7 @@ function constructorBindings(
   type: Type,
 ): Bindings {
   const signature = inference.names.constructor(pattern.ref);
-  const args = argumentsOf(inference, pattern, type, signature);
+  const args = getTypeArguments(inference, pattern, type, signature);
   inference.patternTypes.set(pattern, applyType(signature.owner, ...args));
   const fields = fieldTypes(inference, signature, args);
   return merge(
@@ -154,19 +154,19 @@ function fieldTypes(
   args: readonly Type[],
 ): readonly Type[] {
   const { solver } = inference;
-  const given = argumentsByName(params, args);
+  const typeArguments = argumentsByName(params, args);
   const hidden = existentials.map((bound): readonly [string, Type] => [
     bound.name,
     newSkolem(solver, bound, { from: "hidden" }),
   ]);
-  const replacements = new Map([...given, ...hidden]);
+  const replacements = new Map([...typeArguments, ...hidden]);
   return fields.map((field) => substitute(field, replacements));
 }
 
 function namedBindings(inference: Inference, pattern: PatternOf<"as">, type: Type): Bindings {
   const inner = patternBindings(inference, pattern.pattern, type);
   const own = isBare(pattern.pattern) ? generaliseEmpty(inference.solver, type) : type;
-  return merge([inner, bindingOf(pattern.local, own)]);
+  return merge([inner, createBinding(pattern.local, own)]);
 }
 
 /** Recognizes `[]` and constructors without fields, which hold no value of the type's parameters. */
@@ -201,12 +201,16 @@ function unionBindings(inference: Inference, pattern: PatternOf<"union">, type: 
   const shared = [...ids].filter((id) => [first, ...rest].every((it) => it.bindings.has(id)));
   if (shared.length < ids.size) reportUnshared(inference, pattern, [first, ...rest]);
   for (const id of shared) {
-    const wanted = first.bindings.get(id);
-    if (wanted === undefined) continue;
+    const firstBinding = first.bindings.get(id);
+    if (firstBinding === undefined) continue;
     for (const { bindings, region } of rest) {
-      const actual = bindings.get(id)?.type ?? wanted.type;
-      const why: Because = { from: "alternative", name: wanted.name };
-      makeEqual(inference, { actual, expected: { type: wanted.type, because: why }, region });
+      const actual = bindings.get(id)?.type ?? firstBinding.type;
+      const reason: ExpectationReason = { from: "alternative", name: firstBinding.name };
+      makeEqual(inference, {
+        actual,
+        expected: { type: firstBinding.type, because: reason },
+        region,
+      });
     }
   }
   return merge([...rest.map(({ bindings }) => bindings).reverse(), first.bindings]);
@@ -241,6 +245,6 @@ function annotatedBindings(
   const written = readType(inference, pattern.type, region);
   inference.patternTypes.set(pattern, written);
   const expected: Expected = { type: written, because: { from: "pattern-annotation" } };
-  useAs(inference, { actual: type, expected, region });
+  checkAssignable(inference, { actual: type, expected, region });
   return patternBindings(inference, pattern.pattern, written);
 }

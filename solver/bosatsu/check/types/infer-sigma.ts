@@ -1,6 +1,6 @@
 import type { Expr, ExprOf } from "../../tree/core.ts";
 import { literalType } from "../../tree/literal-type.ts";
-import type { Because } from "../../tree/problem-type.ts";
+import type { ExpectationReason } from "../../tree/problem-type.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import { functionType, quantify } from "../../tree/type.ts";
 import { freeVariables } from "../../tree/type-leaves.ts";
@@ -10,8 +10,8 @@ import { recordExpr } from "./inference.ts";
 import { needsSkolems, skolemise } from "./quantifiers.ts";
 import { sameType } from "./same-type.ts";
 import { enterScope, inScope, leaveScope, newSkolem } from "./solver.ts";
-import type { Step } from "./step.ts";
-import { askCheck } from "./step.ts";
+import type { InferenceStep } from "./step.ts";
+import { checkThen } from "./step.ts";
 import { substitute } from "./type-walk.ts";
 
 // Infers and checks polymorphic types, which the literature calls sigma types.
@@ -30,7 +30,7 @@ export function inferSigma(inference: Inference, expr: Expr, around: Around = no
 
 /** The variables of a signature become skolems of the scope around, for it to generalise. */
 function inferOpen(inference: Inference, expr: Expr, around: Around): Type {
-  if (expr.tag !== "generic") return around(expr, () => inference.judge.infer(inference, expr));
+  if (expr.tag !== "generic") return around(expr, () => inference.checker.infer(inference, expr));
   const outer = inference.typeVariables;
   const own = expr.vars.map((bound): readonly [string, Type] => [
     bound.name,
@@ -43,33 +43,38 @@ function inferOpen(inference: Inference, expr: Expr, around: Around): Type {
 }
 
 /** Checks against a type that may be polymorphic: the expression has to work for every instance. */
-export function checkSigma(inference: Inference, expr: Expr, type: Type, because: Because): void {
-  const { solver, judge } = inference;
+export function checkSigma(
+  inference: Inference,
+  expr: Expr,
+  type: Type,
+  because: ExpectationReason,
+): void {
+  const { solver, checker } = inference;
   if (!needsSkolems(solver, type)) {
-    judge.check(inference, expr, { type, because });
+    checker.check(inference, expr, { type, because });
     return;
   }
   inScope(solver, () => {
     const { region } = expr;
     const open = skolemise(solver, type, { from: "expression", region, type });
-    judge.check(inference, expr, { type: open, because });
+    checker.check(inference, expr, { type: open, because });
   });
   recordExpr(inference, expr, type);
 }
 
-/** Does what `checkSigma` does as a `Step`, so that long chains need no stack. */
-export function askSigma(
+/** Does what `checkSigma` does as a `InferenceStep`, so that long chains need no stack. */
+export function checkSigmaStep(
   inference: Inference,
   expr: Expr,
   { type, because }: Expected,
-  then: () => Step,
-): Step {
+  then: () => InferenceStep,
+): InferenceStep {
   const { solver } = inference;
-  if (!needsSkolems(solver, type)) return askCheck(expr, { type, because }, then);
+  if (!needsSkolems(solver, type)) return checkThen(expr, { type, because }, then);
   enterScope(solver);
   const { region } = expr;
   const open = skolemise(solver, type, { from: "expression", region, type });
-  return askCheck(expr, { type: open, because }, () => {
+  return checkThen(expr, { type: open, because }, () => {
     leaveScope(solver);
     recordExpr(inference, expr, type);
     return then();
@@ -77,8 +82,8 @@ export function askSigma(
 }
 
 /** Returns a definition's type if its annotations state it completely. */
-export function evidentType({ typeVariables }: Inference, expr: Expr): Type | undefined {
-  const written = writtenType(expr);
+export function getDeclaredType({ typeVariables }: Inference, expr: Expr): Type | undefined {
+  const written = getAnnotatedType(expr);
   return written && substitute(written, typeVariables);
 }
 
@@ -86,8 +91,8 @@ export function evidentType({ typeVariables }: Inference, expr: Expr): Type | un
  * Returns the annotated type, on which all branches must agree. Loops over last branches, where chains
  * get deep.
  */
-function writtenType(expr: Expr): Type | undefined {
-  const said: Type[] = [];
+function getAnnotatedType(expr: Expr): Type | undefined {
+  const annotatedTypes: Type[] = [];
   let last = expr;
   while (last.tag === "block" || last.tag === "match") {
     if (last.tag === "block") {
@@ -97,30 +102,30 @@ function writtenType(expr: Expr): Type | undefined {
     const end = last.branches.at(-1);
     if (end === undefined) return undefined;
     for (const { body } of last.branches.slice(0, -1)) {
-      const type = writtenType(body);
-      if (type === undefined || !agrees(type, said)) return undefined;
-      said.push(type);
+      const type = getAnnotatedType(body);
+      if (type === undefined || !agrees(type, annotatedTypes)) return undefined;
+      annotatedTypes.push(type);
     }
     last = end.body;
   }
-  const type = writtenPlainType(last);
-  return type !== undefined && agrees(type, said) ? type : undefined;
+  const type = getPlainAnnotatedType(last);
+  return type !== undefined && agrees(type, annotatedTypes) ? type : undefined;
 }
 
 function agrees(type: Type, [first]: readonly Type[]): boolean {
   return first === undefined || sameType(type, first);
 }
 
-function writtenPlainType(expr: Expr): Type | undefined {
+function getPlainAnnotatedType(expr: Expr): Type | undefined {
   switch (expr.tag) {
     case "annotate":
       return expr.type;
     case "literal":
       return literalType(expr.literal);
     case "lambda":
-      return writtenLambdaType(expr);
+      return getAnnotatedLambdaType(expr);
     case "generic": {
-      const body = writtenType(expr.body);
+      const body = getAnnotatedType(expr.body);
       return body && quantify("forall", usedVariables(expr.vars, body), body);
     }
     default:
@@ -133,8 +138,8 @@ function usedVariables(vars: readonly BoundVariable[], type: Type): readonly Bou
   return vars.filter(({ name }) => free.has(name));
 }
 
-function writtenLambdaType({ params, body }: ExprOf<"lambda">): Type | undefined {
-  const result = writtenType(body);
+function getAnnotatedLambdaType({ params, body }: ExprOf<"lambda">): Type | undefined {
+  const result = getAnnotatedType(body);
   const types = params.flatMap(({ type }) => (type === undefined ? [] : [type]));
   if (result === undefined || types.length < params.length) return undefined;
   return functionType(types, result);

@@ -1,17 +1,17 @@
 import { describe, expect, test } from "vitest";
-import { problemsIn, typeOfLast } from "./typed.testing.ts";
+import { findProblems, typeOfLast } from "./typed.testing.ts";
 
 /** Statements, then the type of the last one. */
 type Row = readonly [source: string, type: string];
 
-function rowsHold(rows: readonly Row[]): void {
+function testRows(rows: readonly Row[]): void {
   test.each(rows)("%s : %s", (source, type) => {
     expect(typeOfLast(source)).toBe(type);
   });
 }
 
 describe("names, literals, functions", () => {
-  rowsHold([
+  testRows([
     ["x = 1", "Int"],
     ["x = 1.5", "Float64"],
     ["x = .'a'", "Char"],
@@ -35,7 +35,7 @@ describe("names, literals, functions", () => {
 });
 
 describe("generalisation", () => {
-  rowsHold([
+  testRows([
     // A let is polymorphic, a parameter is not.
     ['x = (\n  id = y -> y\n  (id(1), id("a"))\n)', "(Int, String)"],
     ["f = y -> (\n  same = z -> [y, z]\n  same\n)", "forall a. a -> a -> List[a]"],
@@ -54,7 +54,7 @@ describe("generalisation", () => {
 });
 
 describe("recursion", () => {
-  rowsHold([
+  testRows([
     [
       "def len(xs):\n  recur xs:\n    case []: 0\n    case [_, *t]: len(t).add(1)",
       "forall a. List[a] -> Int",
@@ -67,7 +67,7 @@ describe("recursion", () => {
       'x = (\n  def len(xs):\n    recur xs:\n      case []: 0\n      case [_, *t]: len(t).add(1)\n  (len([1]), len(["a"]))\n)',
       "(Int, Int)",
     ],
-    // Calls itself at another type: only when the text says the whole type.
+    // Polymorphic recursion requires a full annotation.
     [
       "enum Nest[a]: End, More(head: a, rest: Nest[(a, a)])\ndef size(n: Nest[a]) -> Int:\n  recur n:\n    case End: 0\n    case More(_, r): size(r).mul(2).add(1)",
       "forall a. Nest[a] -> Int",
@@ -80,7 +80,7 @@ describe("recursion", () => {
 });
 
 describe("signatures", () => {
-  rowsHold([
+  testRows([
     ["empty: List[a] = []", "forall a. List[a]"],
     ["external f: a -> a", "forall a. a -> a"],
     ["external def f[k, v](x: k, y: v) -> k", "forall k, v. (k, v) -> k"],
@@ -97,7 +97,7 @@ describe("signatures", () => {
 });
 
 describe("higher rank", () => {
-  rowsHold([
+  testRows([
     ['f = (g: forall a. a -> a) -> (g(1), g("a"))', "(forall a. a -> a) -> (Int, String)"],
     ['f = g -> (g(1), g("a"))', "ContextualTypeError 1:19"],
     [
@@ -132,7 +132,7 @@ describe("higher rank", () => {
 
 describe("polymorphic types as arguments of types", () => {
   const id = "id: forall a. a -> a = x -> x\n";
-  rowsHold([
+  testRows([
     [`${id}x = Some(id)`, "forall a. Option[a -> a]"],
     [`${id}x: Option[forall a. a -> a] = Some(id)`, "Option[forall a. a -> a]"],
     [
@@ -140,7 +140,7 @@ describe("polymorphic types as arguments of types", () => {
       "Option[Option[forall a. a -> a]]",
     ],
     [`${id}x: Option[forall a. a -> a] = Some(id)\ny = [x, x]`, "List[Option[forall a. a -> a]]"],
-    // The result that is wanted tells the argument what it has to be.
+    // The expected result type determines the argument's type.
     ["struct I[a: *](get: a)\nx: I[forall a. a -> a] = I(y -> y)", "I[forall a. a -> a]"],
     ["struct I[a: *](get: a)\nx: I[forall a. a -> a] = I(y -> 1)", "NotPolymorphicEnough 2:28"],
     [`${id}x: List[forall a. a -> a] = [id, y -> y]`, "List[forall a. a -> a]"],
@@ -162,7 +162,7 @@ describe("polymorphic types as arguments of types", () => {
 });
 
 describe("match and patterns", () => {
-  rowsHold([
+  testRows([
     ["f = o -> o matches Some(1)", "Option[Int] -> Bool"],
     [
       "def f(xs):\n  match xs:\n    case [a, *b, c]: Some((a, b, c))\n    case _: None",
@@ -212,7 +212,7 @@ describe("match and patterns", () => {
 });
 
 describe("the type of branches", () => {
-  rowsHold([
+  testRows([
     ['x = 1 if True else "a"', "NotUnifiable 1:20"],
     ['x: Int = 1 if True else "a"', "ContextualTypeError 1:25"],
     ["x = if 1: 2\nelse: 3", "NotUnifiable 1:8"],
@@ -228,35 +228,47 @@ describe("the type of branches", () => {
   ]);
 });
 
-describe("hidden types", () => {
-  const shown = "enum Shown[r]:\n  Pack[b](value: b, show: b -> r)\n";
-  rowsHold([
-    [`${shown}x = Pack`, "forall a, b. (a, a -> b) -> Shown[b]"],
-    [`${shown}x = Pack(1, int_to_String)`, "Shown[String]"],
-    [`${shown}x = [Pack(1, int_to_String), Pack("a", s -> s)]`, "List[Shown[String]]"],
-    [`${shown}f = s -> match s:\n  case Pack(v, show): show(v)`, "forall a. Shown[a] -> a"],
-    // The result may still be hidden, though it cannot be used for anything then.
-    [`${shown}f = s -> match s:\n  case Pack(v, _): v`, "forall a. Shown[a] -> exists b. b"],
+describe("existential types", () => {
+  const existentialDeclaration = "enum Shown[r]:\n  Pack[b](value: b, show: b -> r)\n";
+  testRows([
+    [`${existentialDeclaration}x = Pack`, "forall a, b. (a, a -> b) -> Shown[b]"],
+    [`${existentialDeclaration}x = Pack(1, int_to_String)`, "Shown[String]"],
     [
-      `${shown}f = s -> match s:\n  case Pack(v, show): (v, show)`,
+      `${existentialDeclaration}x = [Pack(1, int_to_String), Pack("a", s -> s)]`,
+      "List[Shown[String]]",
+    ],
+    [
+      `${existentialDeclaration}f = s -> match s:\n  case Pack(v, show): show(v)`,
+      "forall a. Shown[a] -> a",
+    ],
+    // The result may still be hidden, though it cannot be used for anything then.
+    [
+      `${existentialDeclaration}f = s -> match s:\n  case Pack(v, _): v`,
+      "forall a. Shown[a] -> exists b. b",
+    ],
+    [
+      `${existentialDeclaration}f = s -> match s:\n  case Pack(v, show): (v, show)`,
       "forall a. Shown[a] -> exists b. (b, b -> a)",
     ],
     // Two values do not hide the same type, and not even one value does so twice.
     [
-      `${shown}f = (s, t) -> match (s, t):\n  case (Pack(v, _), Pack(_, show)): show(v)`,
+      `${existentialDeclaration}f = (s, t) -> match (s, t):\n  case (Pack(v, _), Pack(_, show)): show(v)`,
       "ContextualTypeError 4:42",
     ],
     [
-      `${shown}def open(s):\n  match s:\n    case Pack(v, show): (v, show)\ndef f(s, t):\n  (v, _) = open(s)\n  (_, show) = open(t)\n  show(v)`,
+      `${existentialDeclaration}def open(s):\n  match s:\n    case Pack(v, show): (v, show)\ndef f(s, t):\n  (v, _) = open(s)\n  (_, show) = open(t)\n  show(v)`,
       "ContextualTypeError 9:8",
     ],
     // The type of the items was open when the branch was left, so it is older than what `s` hides.
     [
-      `${shown}f = (b, s) -> (match b:\n  case _: xs -> [*xs])(match s:\n  case Pack(v, _): [v])`,
+      `${existentialDeclaration}f = (b, s) -> (match b:\n  case _: xs -> [*xs])(match s:\n  case Pack(v, _): [v])`,
       "HiddenTypeEscapes 5:21",
     ],
     // What a function hides may depend on its argument, so the `exists` stays behind the arrow.
-    [`${shown}f = g -> s -> match s:\n  case Pack(v, _): g(v)`, "HiddenTypeEscapes 4:22"],
+    [
+      `${existentialDeclaration}f = g -> s -> match s:\n  case Pack(v, _): g(v)`,
+      "HiddenTypeEscapes 4:22",
+    ],
     ["struct Box[a](get: a)\nx: exists a. Box[a] = Box(1)", "exists a. Box[a]"],
     ["struct Box[a](get: a)\nx: exists a. Box[a] = Box(1)\ny: Box[Int] = x", "NotUnifiable 3:15"],
     [
@@ -277,7 +289,7 @@ describe("hidden types", () => {
 });
 
 describe("lists", () => {
-  rowsHold([
+  testRows([
     ["x = []", "forall a. List[a]"],
     ["x = [1, *[2]]", "List[Int]"],
     ["x = [1, *2]", "ContextualTypeError 1:10"],
@@ -288,8 +300,8 @@ describe("lists", () => {
   ]);
 });
 
-describe("kinds in use", () => {
-  rowsHold([
+describe("kinds in expressions", () => {
+  testRows([
     ["external x: List", "KindExpectedType 1:1"],
     ["x: List = []", "KindExpectedType 1:4"],
     ["x: Int[String] = 1", "KindCannotTyApply 1:4"],
@@ -310,8 +322,8 @@ describe("kinds in use", () => {
   ]);
 });
 
-describe("problems", () => {
-  rowsHold([
+describe("type errors", () => {
+  testRows([
     ["x = add(1)", "ArityMismatch 1:5"],
     ["x = 1.add()", "ArityMismatch 1:7"],
     ["x = Some(1, 2)", "ConstructorArityMismatch 1:5"],
@@ -323,13 +335,13 @@ describe("problems", () => {
     ['x = add("a", "b")', "ContextualTypeError 1:9, ContextualTypeError 1:14"],
     ['x: Int = "a"\ny: String = 1', "NotUnifiable 1:10, NotUnifiable 2:13"],
     ['x = (\n  a: Int = "a"\n  b: String = 1\n  (a, b)\n)', "NotUnifiable 2:12, NotUnifiable 3:15"],
-    // What depends on a value at fault is not blamed, unless it says its type itself.
+    // A value that depends on an invalid value gets no error, unless the invalid value has a type annotation.
     ['x = add(1, "a")\ny = concat_String(x)', "ContextualTypeError 1:12"],
     ['x: Int = "a"\ny = concat_String(x)', "NotUnifiable 1:10, ContextualTypeError 2:19"],
   ]);
 });
 
-test("a message says what it is, what it had to be and why", () => {
+test("a type error message states the actual type, the expected type and the reason", () => {
   const rows: readonly (readonly [string, string])[] = [
     ['x: Int = "a"', "Expected `Int` because of the type annotation, but found `String`."],
     ['x = add(1, "a")', "Argument 2 of `add` must have type `Int`, but found `String`."],
@@ -370,7 +382,7 @@ test("a message says what it is, what it had to be and why", () => {
     ["external x: List", "`List` is not a value type: it needs 1 type argument."],
   ];
   for (const [source, piece] of rows) {
-    const [problem] = problemsIn(source);
+    const [problem] = findProblems(source);
     expect(problem?.message, source).toContain(piece);
   }
 });

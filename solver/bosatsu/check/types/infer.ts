@@ -7,28 +7,28 @@ import { checkList, inferList } from "./infer-list.ts";
 import { checkMatch, inferMatch } from "./infer-match.ts";
 import { typeOfName } from "./infer-name.ts";
 import { checkSigma, inferSigma } from "./infer-sigma.ts";
-import type { Expected, Inference, Judge } from "./inference.ts";
+import type { Expected, Inference, TypeChecker } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
 import { instantiate } from "./quantifiers.ts";
-import { useAs } from "./report.ts";
-import type { Step, Then } from "./step.ts";
-import { askCheck, askType, done } from "./step.ts";
-import { readType } from "./written-type.ts";
+import { checkAssignable } from "./report.ts";
+import type { InferenceStep, TypeContinuation } from "./step.ts";
+import { checkThen, done, inferThen } from "./step.ts";
+import { readType } from "./type-annotation.ts";
 
 /**
  * Bidirectional inference for types of any rank (Peyton Jones, Vytiniotis, Weirich and Shields,
  * "Practical type inference for arbitrary-rank types", 2007), with variances, existential types and,
  * for calls whose parts have known types, impredicative instantiation.
  */
-export const judge: Judge = {
+export const typeChecker: TypeChecker = {
   infer: (inference, expr) => run(inference, inferStep(inference, expr)),
   check: (inference, expr, expected) => {
     run(inference, checkStep(inference, expr, expected));
   },
 };
 
-function run(inference: Inference, first: Step): Type {
-  const open: Then[] = [];
+function run(inference: Inference, first: InferenceStep): Type {
+  const open: TypeContinuation[] = [];
   let step = first;
   while (true) {
     if (step.tag === "ask") {
@@ -45,7 +45,7 @@ function run(inference: Inference, first: Step): Type {
 }
 
 /** Infers the type of an expression, without outer `forall`. Problems are reported on the way. */
-function inferStep(inference: Inference, expr: Expr): Step {
+function inferStep(inference: Inference, expr: Expr): InferenceStep {
   const { solver } = inference;
   switch (expr.tag) {
     case "local":
@@ -59,7 +59,7 @@ function inferStep(inference: Inference, expr: Expr): Step {
       return inferApply(inference, expr);
     case "block":
       bindAll(inference, expr);
-      return askType(expr.body, (type) => done(recordExpr(inference, expr, type)));
+      return inferThen(expr.body, (type) => done(recordExpr(inference, expr, type)));
     case "list":
       return done(inferList(inference, expr));
     case "match":
@@ -74,14 +74,14 @@ function inferStep(inference: Inference, expr: Expr): Step {
 }
 
 /** Checks an expression against the expected type, and reports a mismatch. */
-function checkStep(inference: Inference, expr: Expr, expected: Expected): Step {
+function checkStep(inference: Inference, expr: Expr, expected: Expected): InferenceStep {
   const { region } = expr;
   switch (expr.tag) {
     case "local":
     case "global":
     case "constructor":
     case "literal":
-      useAs(inference, { actual: typeOfName(inference, expr), expected, region });
+      checkAssignable(inference, { actual: typeOfName(inference, expr), expected, region });
       break;
     case "lambda":
       return checkLambda(inference, expr, expected);
@@ -89,7 +89,7 @@ function checkStep(inference: Inference, expr: Expr, expected: Expected): Step {
       return checkApply(inference, expr, expected);
     case "block":
       bindAll(inference, expr);
-      return askCheck(expr.body, expected, () => {
+      return checkThen(expr.body, expected, () => {
         return done(recordExpr(inference, expr, expected.type));
       });
     case "list":
@@ -98,10 +98,10 @@ function checkStep(inference: Inference, expr: Expr, expected: Expected): Step {
     case "match":
       return checkMatch(inference, expr, expected);
     case "annotate":
-      useAs(inference, { actual: checkAnnotated(inference, expr), expected, region });
+      checkAssignable(inference, { actual: checkAnnotated(inference, expr), expected, region });
       break;
     case "generic":
-      useAs(inference, { actual: inferSigma(inference, expr), expected, region });
+      checkAssignable(inference, { actual: inferSigma(inference, expr), expected, region });
       break;
   }
   return done(recordExpr(inference, expr, expected.type));

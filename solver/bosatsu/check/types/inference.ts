@@ -1,30 +1,30 @@
 import type { ConstructorRef, CorePattern, Expr, GlobalRef, LocalId } from "../../tree/core.ts";
-import type { Because, TypeProblem } from "../../tree/problem-type.ts";
+import type { ExpectationReason, TypeProblem } from "../../tree/problem-type.ts";
 import type { Region } from "../../tree/source.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
-import { newMeta, type Solver } from "./solver.ts";
+import { newMeta, type TypeSolver } from "./solver.ts";
 
 /** The state of type inference for one top-level value. */
 export type Inference = {
-  readonly solver: Solver;
+  readonly solver: TypeSolver;
   readonly names: Names;
-  readonly judge: Judge;
-  /** Types of local names; ids are unique, so nothing is ever taken out. */
+  readonly checker: TypeChecker;
+  /** The types of local names. Ids are unique, so entries are never removed. */
   readonly locals: Map<LocalId, Type>;
   /** What the type variables in scope stand for. */
   typeVariables: ReadonlyMap<string, Type>;
   readonly exprTypes: Map<Expr, Type>;
   readonly patternTypes: Map<CorePattern, Type>;
-  readonly problems: FoundProblem[];
+  readonly problems: LocatedTypeProblem[];
   /** The first use of each inferred type from a package that is not imported. */
-  readonly unknownTypes: Map<string, FoundProblem>;
+  readonly unknownTypes: Map<string, LocatedTypeProblem>;
   /** Set when name resolution failed in this value, so that a name may be unbound. */
   readonly broken: boolean;
   /** Set when the value uses one whose type could not be found. */
   tainted: boolean;
 };
 
-export type FoundProblem = { readonly problem: TypeProblem; readonly region: Region };
+export type LocatedTypeProblem = { readonly problem: TypeProblem; readonly region: Region };
 
 /** What names outside the value mean. */
 export type Names = {
@@ -44,11 +44,11 @@ export type ConstructorSignature = {
   readonly fields: readonly Type[];
 };
 
-/** What an expression has to be, and why. The type has no outer `forall`. */
-export type Expected = { readonly type: Type; readonly because: Because };
+/** The type that an expression must have, and why. The type has no outer `forall`. */
+export type Expected = { readonly type: Type; readonly because: ExpectationReason };
 
 /** The entry points of `infer.ts`, passed as a record to avoid an import cycle. */
-export type Judge = {
+export type TypeChecker = {
   /** A type without outer `forall`. */
   readonly infer: (inference: Inference, expr: Expr) => Type;
   readonly check: (inference: Inference, expr: Expr, expected: Expected) => void;

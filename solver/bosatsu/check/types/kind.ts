@@ -14,13 +14,13 @@ export function joinVariance(one: Variance, other: Variance): Variance {
   return other === "phantom" ? one : "invariant";
 }
 
-/** Tells whether a parameter declared as `wide` may be used as `narrow` says. */
+/** Returns whether a parameter declared as `wide` may be used as `narrow` says. */
 export function varianceAllows(wide: Variance, narrow: Variance): boolean {
   return joinVariance(wide, narrow) === wide;
 }
 
 /**
- * Tells whether a type of kind `given` may stand where one of kind `wanted` is needed: the same arrows,
+ * Returns whether a type of kind `given` may stand where one of kind `wanted` is needed: the same arrows,
  * with variances at least as specific, the other way round in arguments of arguments.
  */
 export function kindAllows(wanted: Kind, given: Kind): boolean {

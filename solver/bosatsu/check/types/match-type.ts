@@ -1,14 +1,14 @@
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import { argumentsByName, prune, type Quantified } from "../../tree/type.ts";
-import { constantsIn } from "../../tree/type-leaves.ts";
+import { collectConstants } from "../../tree/type-leaves.ts";
 import { kindAllows } from "./kind.ts";
 import { sameType } from "./same-type.ts";
-import type { Solver } from "./solver.ts";
-import { kindOf, newSkolem, noteConstant } from "./solver.ts";
+import type { TypeSolver } from "./solver.ts";
+import { getKind, newSkolem, noteConstant } from "./solver.ts";
 import { freeParts, substitute } from "./type-walk.ts";
 
-/** What a one-sided match found for each variable; a variable that occurs nowhere is not in it. */
-export type Match = ReadonlyMap<string, Type>;
+/** The type that a one-sided match found for each variable. Variables that occur nowhere are absent. */
+export type TypeMatch = ReadonlyMap<string, Type>;
 
 export type MatchPair = { readonly pattern: Type; readonly target: Type };
 
@@ -18,10 +18,10 @@ export type MatchPair = { readonly pattern: Type; readonly target: Type };
  * only.
  */
 export function matchTypes(
-  solver: Solver,
+  solver: TypeSolver,
   vars: readonly BoundVariable[],
   pairs: readonly MatchPair[],
-): Match | undefined {
+): TypeMatch | undefined {
   const matching: Matching = {
     solver,
     vars: new Map(vars.map((bound) => [bound.name, bound])),
@@ -30,13 +30,13 @@ export function matchTypes(
   };
   if (!pairs.every(({ pattern, target }) => matches(matching, pattern, target))) return undefined;
   for (const type of matching.found.values()) {
-    for (const constant of constantsIn(type)) noteConstant(solver, constant);
+    for (const constant of collectConstants(type)) noteConstant(solver, constant);
   }
   return matching.found;
 }
 
 type Matching = {
-  readonly solver: Solver;
+  readonly solver: TypeSolver;
   readonly vars: ReadonlyMap<string, BoundVariable>;
   readonly found: Map<string, Type>;
   /** Ids that stand for variables of quantifiers inside; no solution may mention them. */
@@ -48,7 +48,7 @@ function matches(matching: Matching, pattern: Type, target: Type): boolean {
   const right = prune(target);
   if (left.tag === "variable") {
     const bound = matching.vars.get(left.name);
-    return bound === undefined ? sameType(left, right) : found(matching, bound, right);
+    return bound === undefined ? sameType(left, right) : bindVariable(matching, bound, right);
   }
   if (left.tag === "apply") {
     return (
@@ -63,11 +63,11 @@ function matches(matching: Matching, pattern: Type, target: Type): boolean {
   return sameType(left, right);
 }
 
-function found(matching: Matching, bound: BoundVariable, type: Type): boolean {
+function bindVariable(matching: Matching, bound: BoundVariable, type: Type): boolean {
   const known = matching.found.get(bound.name);
   if (known !== undefined) return sameType(known, type);
   if (freeParts(type).skolems.some(({ id }) => matching.inner.has(id))) return false;
-  if (!kindAllows(bound.kind, kindOf(matching.solver, type))) return false;
+  if (!kindAllows(bound.kind, getKind(matching.solver, type))) return false;
   matching.found.set(bound.name, type);
   return true;
 }

@@ -1,14 +1,14 @@
 import type { Type } from "../../tree/type.ts";
 import { applyType, prune, quantify, unapply, type Variance } from "../../tree/type.ts";
 import { freeVariables } from "../../tree/type-leaves.ts";
-import type { SkolemOrigin, Solver } from "./solver.ts";
-import { kindOf, newMeta, newSkolem } from "./solver.ts";
+import type { SkolemOrigin, TypeSolver } from "./solver.ts";
+import { getKind, newMeta, newSkolem } from "./solver.ts";
 import { hasQuantifier, openWith } from "./type-walk.ts";
 
-/** Opening of quantifiers: with metas where we may choose, with skolems where we may not. */
+/** Opens quantifiers: with metas where the checker may choose the type, and with skolems where it may not. */
 
 /** Replaces the outer `forall`s by fresh metas: what is left has no outer `forall`. */
-export function instantiate(solver: Solver, type: Type): Type {
+export function instantiate(solver: TypeSolver, type: Type): Type {
   const pruned = prune(type);
   if (pruned.tag !== "forall") return pruned;
   return instantiate(
@@ -17,8 +17,8 @@ export function instantiate(solver: Solver, type: Type): Type {
   );
 }
 
-/** Replaces an outer `exists` by fresh metas: someone else will say what is hidden. */
-export function chooseWitness(solver: Solver, type: Type): Type {
+/** Replaces an outer `exists` with fresh metas, so that unification determines the witness. */
+export function chooseWitness(solver: TypeSolver, type: Type): Type {
   const pruned = prune(type);
   if (pruned.tag !== "exists") return pruned;
   return chooseWitness(
@@ -31,14 +31,14 @@ export function chooseWitness(solver: Solver, type: Type): Type {
  * Replaces an outer `exists` by skolems of the current scope. What is hidden under a `forall` may
  * differ from instance to instance, so there one instance is taken first.
  */
-export function openHidden(solver: Solver, type: Type): Type {
+export function openExistential(solver: TypeSolver, type: Type): Type {
   const pruned = prune(type);
   if (pruned.tag === "forall" && prune(pruned.body).tag === "exists") {
-    return openHidden(solver, instantiate(solver, pruned));
+    return openExistential(solver, instantiate(solver, pruned));
   }
   if (pruned.tag !== "exists") return pruned;
   const opened = prune(openWith(pruned, (bound) => newSkolem(solver, bound, { from: "hidden" })));
-  return opened.tag === "exists" ? openHidden(solver, opened) : opened;
+  return opened.tag === "exists" ? openExistential(solver, opened) : opened;
 }
 
 /**
@@ -46,10 +46,10 @@ export function openHidden(solver: Solver, type: Type): Type {
  * skolems of the current scope. (Peyton Jones et al., "Practical type inference for arbitrary-rank
  * types", 2007, where functions are the only constructor.)
  */
-export function skolemise(solver: Solver, type: Type, origin: SkolemOrigin): Type {
+export function skolemise(solver: TypeSolver, type: Type, origin: SkolemOrigin): Type {
   if (!needsSkolems(solver, type)) return type;
   const { head, args } = unapply(skolemiseRoot(solver, type, origin));
-  const variances = variancesOf(solver, head);
+  const variances = getVariances(solver, head);
   const opened = args.map((argument, at) =>
     variances[at] === "co" ? skolemise(solver, argument, origin) : argument,
   );
@@ -57,7 +57,7 @@ export function skolemise(solver: Solver, type: Type, origin: SkolemOrigin): Typ
 }
 
 /** Opens the `forall`s at the root only. */
-export function skolemiseRoot(solver: Solver, type: Type, origin: SkolemOrigin): Type {
+export function skolemiseRoot(solver: TypeSolver, type: Type, origin: SkolemOrigin): Type {
   const pruned = prune(type);
   if (pruned.tag !== "forall") return pruned;
   const opened = openWith(pruned, (bound) => newSkolem(solver, bound, origin));
@@ -65,12 +65,12 @@ export function skolemiseRoot(solver: Solver, type: Type, origin: SkolemOrigin):
 }
 
 /** Whether `skolemise` would open anything. */
-export function needsSkolems(solver: Solver, type: Type): boolean {
+export function needsSkolems(solver: TypeSolver, type: Type): boolean {
   if (!hasQuantifier(type, "forall")) return false;
   const pruned = prune(type);
   if (pruned.tag !== "apply") return pruned.tag === "forall";
   const { head, args } = unapply(pruned);
-  const variances = variancesOf(solver, head);
+  const variances = getVariances(solver, head);
   return args.some((argument, at) => variances[at] === "co" && needsSkolems(solver, argument));
 }
 
@@ -78,13 +78,13 @@ export function needsSkolems(solver: Solver, type: Type): boolean {
  * Moves variables of an outer `forall` into the one covariant argument that mentions them:
  * `forall a. List[a -> a]` is `List[forall a. a -> a]`. The others stay outside.
  */
-export function pushForall(solver: Solver, type: Type): Type {
+export function pushForall(solver: TypeSolver, type: Type): Type {
   const pruned = prune(type);
   if (pruned.tag !== "forall") return pruned;
   const { head, args } = unapply(pruned.body);
   if (head.tag !== "constant") return pruned;
   const mentioned = args.map((argument) => freeVariables(argument));
-  const variances = variancesOf(solver, head);
+  const variances = getVariances(solver, head);
   const moved = new Set<string>();
   const pushed = args.map((argument, index) => {
     if (variances[index] !== "co") return argument;
@@ -98,9 +98,9 @@ export function pushForall(solver: Solver, type: Type): Type {
   return quantify("forall", left, applyType(head, ...pushed));
 }
 
-function variancesOf(solver: Solver, head: Type): readonly Variance[] {
+function getVariances(solver: TypeSolver, head: Type): readonly Variance[] {
   const variances: Variance[] = [];
-  for (let kind = kindOf(solver, head); kind.tag === "arrow"; kind = kind.result) {
+  for (let kind = getKind(solver, head); kind.tag === "arrow"; kind = kind.result) {
     variances.push(kind.variance);
   }
   return variances;

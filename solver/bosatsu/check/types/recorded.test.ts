@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
 import type { CorePattern, Expr, LocalId } from "../../tree/core.ts";
-import { expressionsIn } from "../../tree/expr-children.ts";
-import { innerPatterns, patternsOf } from "../../tree/pattern-children.ts";
+import { listExpressions } from "../../tree/expr-children.ts";
+import { getBranchPatterns, innerPatterns } from "../../tree/pattern-children.ts";
 import type { Type } from "../../tree/type.ts";
 import { freeParts } from "./type-walk.ts";
-import { checkedPredef, typedText } from "./typed.testing.ts";
+import { checkedPredef, inferStatements } from "./typed.testing.ts";
 
 type Recorded = Pick<
   typeof checkedPredef,
   "resolved" | "exprTypes" | "patternTypes" | "localTypes"
 >;
 
-/** What has no type, or one with a meta in it. */
-function unrecorded({
+/** Lists the nodes that have no recorded type, or whose type contains a meta. */
+function findUnrecorded({
   resolved,
   exprTypes,
   patternTypes,
@@ -25,26 +25,26 @@ function unrecorded({
   const lookAtLocal = (id: LocalId): void => look(`local ${id}`, localTypes.get(id));
   const lookAtPattern = (pattern: CorePattern): void => {
     look(`pattern ${pattern.tag} ${pattern.region.start}`, patternTypes.get(pattern));
-    for (const id of localsOf(pattern)) lookAtLocal(id);
+    for (const id of getPatternLocals(pattern)) lookAtLocal(id);
     for (const part of innerPatterns(pattern)) lookAtPattern(part);
   };
   for (const value of resolved.values) {
     if (value.tag === "external") continue;
-    for (const expr of expressionsIn(value.value)) {
+    for (const expr of listExpressions(value.value)) {
       look(`${expr.tag} ${expr.region.start}`, exprTypes.get(expr));
-      for (const id of boundBy(expr)) lookAtLocal(id);
-      if (expr.tag === "match") expr.branches.flatMap(patternsOf).forEach(lookAtPattern);
+      for (const id of getBoundLocals(expr)) lookAtLocal(id);
+      if (expr.tag === "match") expr.branches.flatMap(getBranchPatterns).forEach(lookAtPattern);
     }
   }
   return missing;
 }
 
-function boundBy(expr: Expr): readonly LocalId[] {
+function getBoundLocals(expr: Expr): readonly LocalId[] {
   if (expr.tag === "lambda") return expr.params.map(({ local }) => local.id);
   return expr.tag === "block" ? expr.bindings.map(({ local }) => local.id) : [];
 }
 
-function localsOf(pattern: CorePattern): readonly LocalId[] {
+function getPatternLocals(pattern: CorePattern): readonly LocalId[] {
   switch (pattern.tag) {
     case "bind":
     case "as":
@@ -60,11 +60,11 @@ function localsOf(pattern: CorePattern): readonly LocalId[] {
 
 test("every expression, pattern and local name of Predef has a type without metas", () => {
   expect(checkedPredef.exprTypes.size).toBeGreaterThan(500);
-  expect(unrecorded(checkedPredef)).toEqual([]);
+  expect(findUnrecorded(checkedPredef)).toEqual([]);
 });
 
-test("so it is in programs of every form", () => {
-  const { resolved, typed } = typedText(`
+test("every expression, pattern and local name has a type without metas in programs of every form", () => {
+  const { resolved, typed } = inferStatements(`
 struct Poly(run: forall a. a -> a)
 enum Shown[r]: Pack[b](value: b, show: b -> r)
 c1 = [1]
@@ -85,5 +85,5 @@ def poly[f: * -> *](x: f[a], g: forall b. f[b] -> Int) -> (Int, f[a]):
 last = Some(None)
 `);
   expect(typed.problems).toEqual([]);
-  expect(unrecorded({ resolved, ...typed })).toEqual([]);
+  expect(findUnrecorded({ resolved, ...typed })).toEqual([]);
 });

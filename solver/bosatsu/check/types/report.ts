@@ -2,13 +2,13 @@ import type { TypeDetail, TypeProblem } from "../../tree/problem-type.ts";
 import type { Region } from "../../tree/source.ts";
 import type { Type } from "../../tree/type.ts";
 import { prune } from "../../tree/type.ts";
-import type { Fault } from "./fault.ts";
-import type { Expected, FoundProblem, Inference } from "./inference.ts";
+import type { Expected, Inference, LocatedTypeProblem } from "./inference.ts";
 import { sameType } from "./same-type.ts";
-import type { Solver } from "./solver.ts";
+import type { TypeSolver } from "./solver.ts";
 import { attempt } from "./solver.ts";
 import { subsume, unify } from "./subsume.ts";
 import { zonk } from "./type-walk.ts";
+import type { UnifyError } from "./unify-error.ts";
 
 // Turns failures of unification and subsumption into type errors with a source position.
 
@@ -20,25 +20,25 @@ type TypeCheckSite = {
 };
 
 /** Checks that `actual` can be used as the expected type, and reports it if not. */
-export function useAs(inference: Inference, place: TypeCheckSite): boolean {
-  return settle(inference, place, subsume);
+export function checkAssignable(inference: Inference, site: TypeCheckSite): boolean {
+  return relateOrReport(inference, site, subsume);
 }
 
 /** Makes two types equal, or reports that they cannot be. */
-export function makeEqual(inference: Inference, place: TypeCheckSite): boolean {
-  return settle(inference, place, unify);
+export function makeEqual(inference: Inference, site: TypeCheckSite): boolean {
+  return relateOrReport(inference, site, unify);
 }
 
-function settle(inference: Inference, place: TypeCheckSite, relate: typeof unify): boolean {
+function relateOrReport(inference: Inference, site: TypeCheckSite, relate: typeof unify): boolean {
   const { solver } = inference;
-  const fault = attempt(solver, () => relate(solver, place.actual, place.expected.type));
-  if (fault !== undefined) addFound(inference, problemFor(solver, place, fault));
-  else placeUnknown(inference, place.region);
-  return fault === undefined;
+  const error = attempt(solver, () => relate(solver, site.actual, site.expected.type));
+  if (error !== undefined) addUniqueProblem(inference, toProblem(solver, site, error));
+  else locateUnknownTypes(inference, site.region);
+  return error === undefined;
 }
 
 /** Attributes to `region` the unimported types that the solver has met since the last call. */
-export function placeUnknown({ solver, unknownTypes }: Inference, region: Region): void {
+export function locateUnknownTypes({ solver, unknownTypes }: Inference, region: Region): void {
   for (const { package: owner, name } of solver.unknown.splice(0)) {
     const key = `${owner}::${name}`;
     const problem: TypeProblem = { code: "UnknownDefined", package: owner, name };
@@ -47,30 +47,30 @@ export function placeUnknown({ solver, unknownTypes }: Inference, region: Region
 }
 
 export function addProblem(inference: Inference, problem: TypeProblem, region: Region): void {
-  addFound(inference, { problem, region });
+  addUniqueProblem(inference, { problem, region });
 }
 
 /** One polymorphic expression is reported once, however many of its parts are not general enough. */
-function addFound(inference: Inference, found: FoundProblem): void {
-  const { problem, region } = found;
+function addUniqueProblem(inference: Inference, located: LocatedTypeProblem): void {
+  const { problem, region } = located;
   const known =
     problem.code === "NotPolymorphicEnough" &&
     inference.problems.some(
       (it) => it.problem.code === problem.code && it.region.start === region.start,
     );
-  if (!known) inference.problems.push(found);
+  if (!known) inference.problems.push(located);
 }
 
-function problemFor(solver: Solver, place: TypeCheckSite, fault: Fault): FoundProblem {
-  const { region, expected } = place;
-  switch (fault.reason) {
+function toProblem(solver: TypeSolver, site: TypeCheckSite, error: UnifyError): LocatedTypeProblem {
+  const { region, expected } = site;
+  switch (error.reason) {
     case "mismatch":
-      return mismatchProblem(solver, place, fault);
+      return mismatchProblem(solver, site, error);
     case "escape":
-      return rigidProblem(solver, place, { skolem: fault.skolem, known: undefined });
+      return rigidProblem(solver, site, { skolem: error.skolem, known: undefined });
     case "infinite": {
       const at = expected.because.from === "argument" ? expected.because.call : region;
-      const problem: TypeProblem = { code: "UnexpectedMeta", part: fault.part, whole: fault.whole };
+      const problem: TypeProblem = { code: "UnexpectedMeta", part: error.part, whole: error.whole };
       return { problem, region: at };
     }
     case "arity":
@@ -79,8 +79,8 @@ function problemFor(solver: Solver, place: TypeCheckSite, fault: Fault): FoundPr
           code: "ArityMismatch",
           role: "value",
           of: undefined,
-          expected: fault.wanted,
-          actual: fault.actual,
+          expected: error.wanted,
+          actual: error.actual,
         },
         region,
       };
@@ -88,31 +88,35 @@ function problemFor(solver: Solver, place: TypeCheckSite, fault: Fault): FoundPr
       return {
         problem: {
           code: "KindMismatch",
-          type: fault.type,
-          actual: fault.actual,
-          expected: fault.wanted,
+          type: error.type,
+          actual: error.actual,
+          expected: error.wanted,
         },
         region,
       };
   }
 }
 
-type Mismatch = Extract<Fault, { readonly reason: "mismatch" }>;
+type Mismatch = Extract<UnifyError, { readonly reason: "mismatch" }>;
 
-function mismatchProblem(solver: Solver, place: TypeCheckSite, fault: Mismatch): FoundProblem {
+function mismatchProblem(
+  solver: TypeSolver,
+  site: TypeCheckSite,
+  error: Mismatch,
+): LocatedTypeProblem {
   const polymorphic =
-    mustStayOpen(solver, fault.wanted, fault.actual) ??
-    mustStayOpen(solver, fault.actual, fault.wanted);
-  if (polymorphic !== undefined) return rigidProblem(solver, place, polymorphic);
-  return { problem: plainMismatch(place, fault), region: place.region };
+    findRigidMismatch(solver, error.wanted, error.actual) ??
+    findRigidMismatch(solver, error.actual, error.wanted);
+  if (polymorphic !== undefined) return rigidProblem(solver, site, polymorphic);
+  return { problem: plainMismatch(site, error), region: site.region };
 }
 
-function plainMismatch({ actual, expected }: TypeCheckSite, fault: Mismatch): TypeProblem {
+function plainMismatch({ actual, expected }: TypeCheckSite, error: Mismatch): TypeProblem {
   const mismatch = {
     actual,
     expected: expected.type,
     because: expected.because,
-    detail: detailOf(actual, expected.type, fault),
+    detail: getMismatchDetail(actual, expected.type, error),
   };
   switch (expected.because.from) {
     case "argument":
@@ -130,15 +134,15 @@ function plainMismatch({ actual, expected }: TypeCheckSite, fault: Mismatch): Ty
   }
 }
 
-function detailOf(actual: Type, expected: Type, fault: Mismatch): TypeDetail | undefined {
-  if (sameType(fault.actual, actual) && sameType(fault.wanted, expected)) return undefined;
-  return { actual: fault.actual, expected: fault.wanted };
+function getMismatchDetail(actual: Type, expected: Type, error: Mismatch): TypeDetail | undefined {
+  if (sameType(error.actual, actual) && sameType(error.wanted, expected)) return undefined;
+  return { actual: error.actual, expected: error.wanted };
 }
 
 type Rigidity = { readonly skolem: Type; readonly known: Type | undefined };
 
 /** Recognizes a mismatch with a type variable that must stay polymorphic. */
-function mustStayOpen(solver: Solver, skolem: Type, known: Type): Rigidity | undefined {
+function findRigidMismatch(solver: TypeSolver, skolem: Type, known: Type): Rigidity | undefined {
   if (skolem.tag !== "skolem") return undefined;
   const from = solver.rigid.get(skolem.id)?.origin.from;
   if (from !== "expression" && from !== "use") return undefined;
@@ -146,11 +150,11 @@ function mustStayOpen(solver: Solver, skolem: Type, known: Type): Rigidity | und
 }
 
 function rigidProblem(
-  solver: Solver,
-  place: TypeCheckSite,
+  solver: TypeSolver,
+  site: TypeCheckSite,
   { skolem, known }: Rigidity,
-): FoundProblem {
-  const { actual, expected, region } = place;
+): LocatedTypeProblem {
+  const { actual, expected, region } = site;
   const { name, origin } = rigidOrigin(solver, skolem);
   if (origin?.from === "expression") {
     const problem: TypeProblem = {
@@ -181,15 +185,15 @@ function rigidProblem(
   return { problem, region };
 }
 
-function rigidOrigin(solver: Solver, type: Type) {
+function rigidOrigin(solver: TypeSolver, type: Type) {
   const skolem = prune(type);
   if (skolem.tag !== "skolem") return { name: "a", origin: undefined };
   return { name: skolem.name, origin: solver.rigid.get(skolem.id)?.origin };
 }
 
 /** Substitutes solved metas in the types of a problem. */
-export function zonkProblem(found: FoundProblem): FoundProblem {
-  return { region: found.region, problem: zonkTypes(found.problem) };
+export function zonkProblem(located: LocatedTypeProblem): LocatedTypeProblem {
+  return { region: located.region, problem: zonkTypes(located.problem) };
 }
 
 function zonkTypes(problem: TypeProblem): TypeProblem {

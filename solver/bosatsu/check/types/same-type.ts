@@ -3,7 +3,7 @@ import { prune, type Quantified } from "../../tree/type.ts";
 import { freeVariables } from "../../tree/type-leaves.ts";
 import { kindsEqual } from "./type-walk.ts";
 
-/** Tells whether two types are equal up to names and order of bound variables. */
+/** Returns whether two types are equal up to names and order of bound variables. */
 export function sameType(one: Type, other: Type): boolean {
   return same(one, other, undefined);
 }

@@ -1,4 +1,4 @@
-import type { DeclarationFault } from "../../tree/problem-type.ts";
+import type { DeclarationError } from "../../tree/problem-type.ts";
 import type { Kind, Type } from "../../tree/type.ts";
 import { star } from "../../tree/type.ts";
 
@@ -25,23 +25,23 @@ export function kindOfShape(shape: Shape): Kind {
 export type ShapeScope = {
   readonly constants: (packageName: string, name: string) => Shape;
   readonly variables: ReadonlyMap<string, Shape>;
-  /** Faults go here; the walk goes on. */
-  readonly faults: DeclarationFault[];
+  /** Collects errors, so that the walk can continue. */
+  readonly faults: DeclarationError[];
 };
 
 /** Constrains a field's type to have kind `*`. */
 export function useAsValue(scope: ShapeScope, type: Type): void {
-  expectShape(scope, { type, actual: shapeOf(scope, type), expected: star });
+  expectShape(scope, { type, actual: inferShape(scope, type), expected: star });
 }
 
-export function shapeOf(scope: ShapeScope, type: Type): Shape {
+export function inferShape(scope: ShapeScope, type: Type): Shape {
   switch (type.tag) {
     case "constant":
       return scope.constants(type.package, type.name);
     case "variable":
       return scope.variables.get(type.name) ?? star;
     case "apply":
-      return shapeOfApplied(scope, type);
+      return inferAppliedShape(scope, type);
     case "forall":
     case "exists": {
       const own = type.vars.map(({ name, kind }) => [name, kind] as const);
@@ -55,12 +55,12 @@ export function shapeOf(scope: ShapeScope, type: Type): Shape {
   }
 }
 
-function shapeOfApplied(
+function inferAppliedShape(
   scope: ShapeScope,
   { fn, argument }: Extract<Type, { readonly tag: "apply" }>,
 ): Shape {
-  const shape = pruneShape(shapeOf(scope, fn));
-  const actual = shapeOf(scope, argument);
+  const shape = pruneShape(inferShape(scope, fn));
+  const actual = inferShape(scope, argument);
   if (shape.tag === "star") {
     scope.faults.push({ reason: "argument", type: fn });
     return star;

@@ -1,20 +1,20 @@
 import type { Region } from "../../tree/source.ts";
-import { plainName } from "../../tree/tidy-type.ts";
+import { stripRenameSuffix } from "../../tree/tidy-type.ts";
 import type { BoundVariable, Kind, Meta, Type } from "../../tree/type.ts";
 import { functionArity, prune, star } from "../../tree/type.ts";
-import type { Fault } from "./fault.ts";
 import { kindAllows, kindOfFunction } from "./kind.ts";
 import type { Skolem } from "./type-walk.ts";
+import type { UnifyError } from "./unify-error.ts";
 
 /**
  * The state of the unifier. `level` counts the open generalising scopes. A meta or skolem of a deeper
  * level belongs to a closed scope, so the meta may be generalised and the skolem must not escape.
  * (Rémy's levels, in place of a walk over the environment.)
  */
-export type Solver = {
+export type TypeSolver = {
   level: number;
   nextId: number;
-  /** How many attempts are under way; only then is there something to undo. */
+  /** The number of attempts in progress. Changes are recorded for undo only during an attempt. */
   attempts: number;
   /** Undone from the end when an attempt fails. */
   readonly trail: Change[];
@@ -43,10 +43,10 @@ export type SkolemOrigin =
   /** Hidden by an `exists` or by a constructor. */
   | { readonly from: "hidden" };
 
-export function newSolver(
-  kindOfConstant: Solver["kindOfConstant"],
-  isKnown: Solver["isKnown"] = () => true,
-): Solver {
+export function createSolver(
+  kindOfConstant: TypeSolver["kindOfConstant"],
+  isKnown: TypeSolver["isKnown"] = () => true,
+): TypeSolver {
   return {
     level: 0,
     nextId: 0,
@@ -59,7 +59,7 @@ export function newSolver(
   };
 }
 
-export function newMeta(solver: Solver, kind: Kind = star): Type {
+export function newMeta(solver: TypeSolver, kind: Kind = star): Type {
   const { level } = solver;
   return {
     tag: "meta",
@@ -67,39 +67,39 @@ export function newMeta(solver: Solver, kind: Kind = star): Type {
   };
 }
 
-export function newSkolem(solver: Solver, bound: BoundVariable, origin: SkolemOrigin): Skolem {
+export function newSkolem(solver: TypeSolver, bound: BoundVariable, origin: SkolemOrigin): Skolem {
   const id = freshId(solver);
   solver.rigid.set(id, { level: solver.level, origin });
   return {
     tag: "skolem",
-    name: plainName(bound.name),
+    name: stripRenameSuffix(bound.name),
     kind: bound.kind,
     existential: origin.from === "hidden",
     id,
   };
 }
 
-function freshId(solver: Solver): number {
+function freshId(solver: TypeSolver): number {
   solver.nextId += 1;
   return solver.nextId;
 }
 
 /** Returns a unique name that no source can contain. `base` may be empty. */
-export function freshName(solver: Solver, base: string): string {
-  return `${plainName(base)}$${freshId(solver)}`;
+export function freshName(solver: TypeSolver, base: string): string {
+  return `${stripRenameSuffix(base)}$${freshId(solver)}`;
 }
 
 /** Opens a scope that outlasts the caller. `leaveScope` must follow. */
-export function enterScope(solver: Solver): void {
+export function enterScope(solver: TypeSolver): void {
   solver.level += 1;
 }
 
-export function leaveScope(solver: Solver): void {
+export function leaveScope(solver: TypeSolver): void {
   solver.level -= 1;
 }
 
 /** Opens a scope for the length of `inside`. */
-export function inScope<Result>(solver: Solver, inside: () => Result): Result {
+export function inScope<Result>(solver: TypeSolver, inside: () => Result): Result {
   solver.level += 1;
   try {
     return inside();
@@ -109,21 +109,24 @@ export function inScope<Result>(solver: Solver, inside: () => Result): Result {
 }
 
 /** Runs a unification or subsumption, and undoes its solutions if it fails. */
-export function attempt(solver: Solver, relate: () => Fault | undefined): Fault | undefined {
+export function attempt(
+  solver: TypeSolver,
+  relate: () => UnifyError | undefined,
+): UnifyError | undefined {
   const mark = solver.trail.length;
   const known = solver.unknown.length;
   solver.attempts += 1;
-  const fault = relate();
+  const error = relate();
   solver.attempts -= 1;
-  if (fault !== undefined) {
+  if (error !== undefined) {
     undo(solver, mark);
     solver.unknown.length = known;
   }
   if (solver.attempts === 0) solver.trail.length = 0;
-  return fault;
+  return error;
 }
 
-function undo(solver: Solver, mark: number): void {
+function undo(solver: TypeSolver, mark: number): void {
   while (solver.trail.length > mark) {
     const change = solver.trail.pop();
     if (change === undefined) return;
@@ -133,25 +136,25 @@ function undo(solver: Solver, mark: number): void {
 }
 
 /** Gives an unsolved meta its type. The caller has made sure that the type fits. */
-export function setSolution(solver: Solver, meta: Meta, solution: Type): void {
+export function setSolution(solver: TypeSolver, meta: Meta, solution: Type): void {
   if (meta.solution !== undefined) throw new Error(`meta ${meta.id} is solved already`);
-  remember(solver, meta);
+  recordForUndo(solver, meta);
   meta.solution = solution;
 }
 
-function remember(solver: Solver, meta: Meta): void {
+function recordForUndo(solver: TypeSolver, meta: Meta): void {
   if (solver.attempts === 0) return;
   solver.trail.push({ meta, level: meta.level, solution: undefined });
 }
 
-export function lowerLevel(solver: Solver, meta: Meta, level: number): void {
+export function lowerLevel(solver: TypeSolver, meta: Meta, level: number): void {
   if (meta.level <= level) return;
-  remember(solver, meta);
+  recordForUndo(solver, meta);
   meta.level = level;
 }
 
 /** Returns the kind of a type in which no variable is free. */
-export function kindOf(solver: Solver, type: Type): Kind {
+export function getKind(solver: TypeSolver, type: Type): Kind {
   const pruned = prune(type);
   switch (pruned.tag) {
     case "constant":
@@ -161,7 +164,7 @@ export function kindOf(solver: Solver, type: Type): Kind {
     case "meta":
       return pruned.meta.kind;
     case "apply": {
-      const kind = kindOf(solver, pruned.fn);
+      const kind = getKind(solver, pruned.fn);
       return kind.tag === "arrow" ? kind.result : star;
     }
     case "forall":
@@ -171,7 +174,7 @@ export function kindOf(solver: Solver, type: Type): Kind {
   }
 }
 
-function kindOfConstant(solver: Solver, constant: TypeConstant): Kind {
+function kindOfConstant(solver: TypeSolver, constant: TypeConstant): Kind {
   const arity = functionArity(constant);
   if (arity !== undefined) return kindOfFunction(arity);
   return solver.kindOfConstant(constant.package, constant.name);
@@ -181,10 +184,10 @@ function kindOfConstant(solver: Solver, constant: TypeConstant): Kind {
  * Solves `meta := type`, unless the type contains the meta, a `forall`, a skolem that the meta may
  * not see, or is of another kind. Metas inside come to live as long as this one.
  */
-export function solve(solver: Solver, meta: Meta, type: Type): Fault | undefined {
-  const fault = admit(solver, meta, type);
-  if (fault !== undefined) return fault.reason === "infinite" ? { ...fault, whole: type } : fault;
-  const actual = kindOf(solver, type);
+export function solve(solver: TypeSolver, meta: Meta, type: Type): UnifyError | undefined {
+  const error = checkSolution(solver, meta, type);
+  if (error !== undefined) return error.reason === "infinite" ? { ...error, whole: type } : error;
+  const actual = getKind(solver, type);
   if (!kindAllows(meta.kind, actual)) {
     return { reason: "kind", type, actual, wanted: meta.kind };
   }
@@ -192,13 +195,13 @@ export function solve(solver: Solver, meta: Meta, type: Type): Fault | undefined
   return undefined;
 }
 
-function admit(solver: Solver, meta: Meta, type: Type): Fault | undefined {
+function checkSolution(solver: TypeSolver, meta: Meta, type: Type): UnifyError | undefined {
   const pruned = prune(type);
   switch (pruned.tag) {
     case "apply":
-      return admit(solver, meta, pruned.fn) ?? admit(solver, meta, pruned.argument);
+      return checkSolution(solver, meta, pruned.fn) ?? checkSolution(solver, meta, pruned.argument);
     case "exists":
-      return admit(solver, meta, pruned.body);
+      return checkSolution(solver, meta, pruned.body);
     case "forall":
       return { reason: "mismatch", actual: pruned, wanted: { tag: "meta", meta } };
     case "skolem":
@@ -218,11 +221,11 @@ function admit(solver: Solver, meta: Meta, type: Type): Fault | undefined {
 }
 
 /** Records an inferred type if its package is not imported. */
-export function noteConstant(solver: Solver, constant: TypeConstant): void {
+export function noteConstant(solver: TypeSolver, constant: TypeConstant): void {
   if (!solver.isKnown(constant.package)) solver.unknown.push(constant);
 }
 
-export function levelOfSkolem(solver: Solver, { id }: Skolem): number {
+export function levelOfSkolem(solver: TypeSolver, { id }: Skolem): number {
   const rigid = solver.rigid.get(id);
   if (rigid === undefined) throw new Error(`skolem ${id} is unknown`);
   return rigid.level;

@@ -6,7 +6,7 @@ import type { Expected } from "./inference.ts";
  * A step of the type checker's trampoline: a result, or a subexpression to check and a continuation.
  * Expressions can nest deeper than JavaScript's stack, so `infer.ts` keeps the continuations in a list.
  */
-export type Step =
+export type InferenceStep =
   | { readonly tag: "done"; readonly type: Type }
   | {
       readonly tag: "ask";
@@ -14,19 +14,19 @@ export type Step =
       /** Without it the type is inferred. */
       readonly expected: Expected | undefined;
       /** Gets the type that was inferred, or the expected one. */
-      readonly then: Then;
+      readonly then: TypeContinuation;
     };
 
-export type Then = (type: Type) => Step;
+export type TypeContinuation = (type: Type) => InferenceStep;
 
-export function done(type: Type): Step {
+export function done(type: Type): InferenceStep {
   return { tag: "done", type };
 }
 
-export function askType(expr: Expr, then: Then): Step {
+export function inferThen(expr: Expr, then: TypeContinuation): InferenceStep {
   return { tag: "ask", expr, expected: undefined, then };
 }
 
-export function askCheck(expr: Expr, expected: Expected, then: Then): Step {
+export function checkThen(expr: Expr, expected: Expected, then: TypeContinuation): InferenceStep {
   return { tag: "ask", expr, expected, then };
 }

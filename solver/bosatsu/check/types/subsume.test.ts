@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { intType, prune, stringType, tupleType } from "../../tree/type.ts";
-import { attempt, inScope, newMeta, newSolver } from "./solver.ts";
+import { attempt, createSolver, inScope, newMeta } from "./solver.ts";
 import { subsume, unify } from "./subsume.ts";
-import { kindsOf, writtenTypes } from "./typed.testing.ts";
+import { createKindLookup, parseTypes } from "./typed.testing.ts";
 
 const declarations = `
 struct Inv[a: *](get: a)
@@ -13,9 +13,9 @@ struct Ghost[a: 👻*](n: Int)
 type Relation = "same" | "below" | "above" | "apart";
 
 function relation(one: string, other: string): Relation {
-  const [left, right] = writtenTypes(declarations, [one, other]);
+  const [left, right] = parseTypes(declarations, [one, other]);
   if (left === undefined || right === undefined) throw new Error("two types are needed");
-  const solver = newSolver(kindsOf(declarations));
+  const solver = createSolver(createKindLookup(declarations));
   const fits = (actual: typeof left, wanted: typeof left): boolean =>
     inScope(solver, () => attempt(solver, () => subsume(solver, actual, wanted))) === undefined;
   const below = fits(left, right);
@@ -30,7 +30,7 @@ describe("subsumption", () => {
     ["Int", "same", "Int"],
     ["Int", "apart", "String"],
     ["Int -> Int", "apart", "(Int, Int) -> Int"],
-    // A polymorphic type is below its instances, an instance below what hides a part of it.
+    // A polymorphic type is a subtype of its instances, and an instance of an `exists` that hides part of it.
     ["forall a. a", "below", "Int"],
     ["Int", "below", "exists a. a"],
     ["forall a. a", "below", "exists a. a"],
@@ -44,7 +44,7 @@ describe("subsumption", () => {
     ["exists a. List[a]", "same", "List[exists a. a]"],
     ["List[forall a. a -> a]", "below", "List[Int -> Int]"],
     ["forall a. Option[List[a]]", "below", "Option[List[Int]]"],
-    // Functions turn the question round in what they take.
+    // Functions are contravariant in their parameters.
     ["Int -> Int", "below", "(forall a. a) -> Int"],
     ["(Int -> Int) -> Int", "below", "(forall a. a -> a) -> Int"],
     ["((forall a. a -> a) -> Int) -> Int", "below", "((Int -> Int) -> Int) -> Int"],
@@ -76,12 +76,12 @@ describe("subsumption", () => {
   });
 });
 
-test("an attempt that fails leaves nothing behind", () => {
-  const solver = newSolver(kindsOf(""));
+test("a failed attempt undoes all of its solutions", () => {
+  const solver = createSolver(createKindLookup(""));
   const open = newMeta(solver);
   const left = tupleType([open, open]);
-  const fault = attempt(solver, () => unify(solver, left, tupleType([intType, stringType])));
-  expect(fault).toMatchObject({ reason: "mismatch", actual: intType, wanted: stringType });
+  const error = attempt(solver, () => unify(solver, left, tupleType([intType, stringType])));
+  expect(error).toMatchObject({ reason: "mismatch", actual: intType, wanted: stringType });
   expect(prune(open)).toBe(open);
   expect(attempt(solver, () => unify(solver, left, tupleType([intType, intType])))).toBeUndefined();
   expect(prune(open)).toBe(intType);

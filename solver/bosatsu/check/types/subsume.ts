@@ -1,21 +1,27 @@
 import type { Kind, Meta, Type } from "../../tree/type.ts";
 import { applyType, functionArity, prune, unapply } from "../../tree/type.ts";
-import type { Fault } from "./fault.ts";
-import { flip } from "./fault.ts";
 import { kindAllows } from "./kind.ts";
 import { matchTypes } from "./match-type.ts";
-import { chooseWitness, instantiate, needsSkolems, openHidden, skolemise } from "./quantifiers.ts";
+import {
+  chooseWitness,
+  instantiate,
+  needsSkolems,
+  openExistential,
+  skolemise,
+} from "./quantifiers.ts";
 import { sameType } from "./same-type.ts";
-import type { Solver } from "./solver.ts";
-import { inScope, kindOf, newMeta, solve } from "./solver.ts";
+import type { TypeSolver } from "./solver.ts";
+import { getKind, inScope, newMeta, solve } from "./solver.ts";
 import { hasQuantifier } from "./type-walk.ts";
+import type { UnifyError } from "./unify-error.ts";
+import { flipError } from "./unify-error.ts";
 
 /**
- * Checks whether a value of type `actual` can be used as a `wanted`: a polymorphic type as each of its
- * instances, a type as an `exists` that hides part of it, and so on inside by the variance of each
- * parameter. Solves metas on the way, also when there is a fault: see `attempt`.
+ * Checks whether a value of type `actual` can be used as a `wanted`: a polymorphic type as any of its instances, a
+ * type as an `exists` that hides part of it, and recursively by the variance of each parameter. Solves metas along the
+ * way, even on failure: see `attempt`.
  */
-export function subsume(solver: Solver, actual: Type, wanted: Type): Fault | undefined {
+export function subsume(solver: TypeSolver, actual: Type, wanted: Type): UnifyError | undefined {
   if (hidesPolymorphic(wanted)) return subsumeHiding(solver, prune(actual), wanted);
   if (!needsSkolems(solver, wanted)) return subsumeRho(solver, actual, wanted);
   if (isInstance(solver, actual, wanted)) return undefined;
@@ -30,18 +36,18 @@ function hidesPolymorphic(wanted: Type): boolean {
   return pruned.tag === "exists" && prune(pruned.body).tag === "forall";
 }
 
-function subsumeHiding(solver: Solver, actual: Type, wanted: Type): Fault | undefined {
-  if (actual.tag === "exists") return subsume(solver, openHidden(solver, actual), wanted);
+function subsumeHiding(solver: TypeSolver, actual: Type, wanted: Type): UnifyError | undefined {
+  if (actual.tag === "exists") return subsume(solver, openExistential(solver, actual), wanted);
   return subsume(solver, actual, chooseWitness(solver, wanted));
 }
 
 /** Makes both types equal. */
-export function unify(solver: Solver, actual: Type, wanted: Type): Fault | undefined {
+export function unify(solver: TypeSolver, actual: Type, wanted: Type): UnifyError | undefined {
   const left = prune(actual);
   const right = prune(wanted);
   if (left === right) return undefined;
   if (left.tag === "meta" && right.tag === "meta") return joinMetas(solver, left.meta, right.meta);
-  if (left.tag === "meta") return flip(solve(solver, left.meta, right));
+  if (left.tag === "meta") return flipError(solve(solver, left.meta, right));
   if (right.tag === "meta") return solve(solver, right.meta, left);
   if (left.tag === "apply" && right.tag === "apply") return unifyApplied(solver, left, right);
   if (sameType(left, right)) return undefined;
@@ -54,25 +60,25 @@ export function unify(solver: Solver, actual: Type, wanted: Type): Fault | undef
 
 type Applied = Extract<Type, { readonly tag: "apply" }>;
 
-function unifyApplied(solver: Solver, left: Applied, right: Applied): Fault | undefined {
-  const whole = differentHeads(left, right);
-  if (whole !== undefined) return whole;
+function unifyApplied(solver: TypeSolver, left: Applied, right: Applied): UnifyError | undefined {
+  const headError = checkHeads(left, right);
+  if (headError !== undefined) return headError;
   return unify(solver, left.fn, right.fn) ?? unify(solver, left.argument, right.argument);
 }
 
 /** The older meta stays, unless its kind is the wider one. */
-function joinMetas(solver: Solver, left: Meta, right: Meta): Fault | undefined {
+function joinMetas(solver: TypeSolver, left: Meta, right: Meta): UnifyError | undefined {
   if (left === right) return undefined;
   const leftStays = kindAllows(right.kind, left.kind);
   const rightStays = kindAllows(left.kind, right.kind);
   if (leftStays && (left.id < right.id || !rightStays)) {
     return solve(solver, right, { tag: "meta", meta: left });
   }
-  return flip(solve(solver, left, { tag: "meta", meta: right }));
+  return flipError(solve(solver, left, { tag: "meta", meta: right }));
 }
 
 /** `wanted` is in weak prenex form. */
-function subsumeRho(solver: Solver, actual: Type, wanted: Type): Fault | undefined {
+function subsumeRho(solver: TypeSolver, actual: Type, wanted: Type): UnifyError | undefined {
   const left = prune(actual);
   if (left.tag !== "forall") return subsumeMono(solver, left, wanted);
   if (isInstance(solver, left, wanted)) return undefined;
@@ -80,14 +86,14 @@ function subsumeRho(solver: Solver, actual: Type, wanted: Type): Fault | undefin
 }
 
 /** `actual` has no outer `forall`. */
-function subsumeMono(solver: Solver, actual: Type, wanted: Type): Fault | undefined {
+function subsumeMono(solver: TypeSolver, actual: Type, wanted: Type): UnifyError | undefined {
   const left = prune(actual);
   const right = prune(wanted);
   if (left === right) return undefined;
   if (left.tag === "exists") {
     const keeps = right.tag === "meta" && !hasQuantifier(left, "forall");
     if (keeps || sameType(left, right)) return unify(solver, left, right);
-    return subsumeRho(solver, openHidden(solver, left), right);
+    return subsumeRho(solver, openExistential(solver, left), right);
   }
   if (right.tag === "exists") {
     if (matchTypes(solver, right.vars, [{ pattern: right.body, target: left }])) return undefined;
@@ -98,22 +104,22 @@ function subsumeMono(solver: Solver, actual: Type, wanted: Type): Fault | undefi
 }
 
 /**
- * Tells whether `wanted` is an exact instance of `actual`, allowing polymorphic choices for its
+ * Returns whether `wanted` is an exact instance of `actual`, allowing polymorphic choices for its
  * variables.
  */
-function isInstance(solver: Solver, actual: Type, wanted: Type): boolean {
+function isInstance(solver: TypeSolver, actual: Type, wanted: Type): boolean {
   const left = prune(actual);
   if (left.tag !== "forall") return false;
   return matchTypes(solver, left.vars, [{ pattern: left.body, target: wanted }]) !== undefined;
 }
 
-function subsumeApplied(solver: Solver, left: Type, right: Type): Fault | undefined {
+function subsumeApplied(solver: TypeSolver, left: Type, right: Type): UnifyError | undefined {
   if (left.tag === "meta") {
-    const shape = shapeFor(solver, right);
-    return flip(solve(solver, left.meta, shape)) ?? subsumeParts(solver, shape, right);
+    const shape = createSkeleton(solver, right);
+    return flipError(solve(solver, left.meta, shape)) ?? subsumeParts(solver, shape, right);
   }
   if (right.tag === "meta") {
-    const shape = shapeFor(solver, left);
+    const shape = createSkeleton(solver, left);
     return solve(solver, right.meta, shape) ?? subsumeParts(solver, left, shape);
   }
   return subsumeParts(solver, left, right);
@@ -123,24 +129,29 @@ function subsumeApplied(solver: Solver, left: Type, right: Type): Fault | undefi
  * A meta cannot be a type with a `forall` in it, but it can have the same outline, with a meta for
  * each argument that may be an instance.
  */
-function shapeFor(solver: Solver, type: Type): Type {
+function createSkeleton(solver: TypeSolver, type: Type): Type {
   if (!hasQuantifier(type, "forall")) return type;
   const { head, args } = unapply(type);
-  return applyType(head, ...args.map((argument) => newMeta(solver, kindOf(solver, argument))));
+  return applyType(head, ...args.map((argument) => newMeta(solver, getKind(solver, argument))));
 }
 
-function subsumeParts(solver: Solver, left: Type, right: Type): Fault | undefined {
+function subsumeParts(solver: TypeSolver, left: Type, right: Type): UnifyError | undefined {
   if (left === right) return undefined;
   if (left.tag !== "apply" || right.tag !== "apply") return mismatch(left, right);
-  const whole = differentHeads(left, right);
-  if (whole !== undefined) return whole;
+  const headError = checkHeads(left, right);
+  if (headError !== undefined) return headError;
   return (
     subsumeMono(solver, left.fn, right.fn) ??
-    subsumeArgument(solver, left.argument, right.argument, kindOf(solver, right.fn))
+    subsumeArgument(solver, left.argument, right.argument, getKind(solver, right.fn))
   );
 }
 
-function subsumeArgument(solver: Solver, left: Type, right: Type, kind: Kind): Fault | undefined {
+function subsumeArgument(
+  solver: TypeSolver,
+  left: Type,
+  right: Type,
+  kind: Kind,
+): UnifyError | undefined {
   const variance = kind.tag === "arrow" ? kind.variance : "invariant";
   switch (variance) {
     case "phantom":
@@ -150,18 +161,18 @@ function subsumeArgument(solver: Solver, left: Type, right: Type, kind: Kind): F
     case "co":
       return subsumeInside(solver, left, right);
     case "contra":
-      return flip(subsumeInside(solver, right, left));
+      return flipError(subsumeInside(solver, right, left));
   }
 }
 
 /** What an inner `exists` hides may differ from one part of the value to the next: it must stay inside. */
-function subsumeInside(solver: Solver, left: Type, right: Type): Fault | undefined {
+function subsumeInside(solver: TypeSolver, left: Type, right: Type): UnifyError | undefined {
   if (!hasQuantifier(left, "exists")) return subsume(solver, left, right);
   return inScope(solver, () => subsume(solver, left, right));
 }
 
-/** Returns a fault for the whole types if their heads are different constants. */
-function differentHeads(left: Type, right: Type): Fault | undefined {
+/** Returns an error for the two types if their heads are different constants. */
+function checkHeads(left: Type, right: Type): UnifyError | undefined {
   const { head: one, args: ones } = unapply(left);
   const { head: other, args: others } = unapply(right);
   if (one.tag !== "constant" || other.tag !== "constant") return undefined;
@@ -178,6 +189,6 @@ function isQuantified(type: Type): boolean {
   return type.tag === "forall" || type.tag === "exists";
 }
 
-function mismatch(actual: Type, wanted: Type): Fault {
+function mismatch(actual: Type, wanted: Type): UnifyError {
   return { reason: "mismatch", actual, wanted };
 }

@@ -1,6 +1,6 @@
 import type { BoundVariable, Kind, Meta, Type } from "../../tree/type.ts";
 import { prune, type Quantified } from "../../tree/type.ts";
-import { leavesOf } from "../../tree/type-leaves.ts";
+import { collectLeaves } from "../../tree/type-leaves.ts";
 
 /** Plain operations on types. All of them look through solved metas. */
 
@@ -58,7 +58,7 @@ export type FreeParts = { readonly metas: readonly Meta[]; readonly skolems: rea
 export function freeParts(type: Type): FreeParts {
   const metas = new Set<Meta>();
   const skolems = new Map<number, Skolem>();
-  for (const leaf of leavesOf(type)) {
+  for (const leaf of collectLeaves(type)) {
     if (leaf.tag === "meta") metas.add(leaf.meta);
     if (leaf.tag === "skolem") skolems.set(leaf.id, leaf);
   }
@@ -84,7 +84,7 @@ export function openWith({ vars, body }: Quantified, fresh: (bound: BoundVariabl
   return substitute(body, new Map(vars.map((bound) => [bound.name, fresh(bound)])));
 }
 
-/** Tells whether the type has a `forall` or `exists` somewhere, `forall` alone when `tag` says so. */
+/** Returns whether the type has a `forall` or `exists` somewhere, `forall` alone when `tag` says so. */
 export function hasQuantifier(type: Type, tag?: Quantified["tag"]): boolean {
   const pruned = prune(type);
   switch (pruned.tag) {

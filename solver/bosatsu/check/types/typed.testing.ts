@@ -1,40 +1,45 @@
 import { parse } from "../../parse/parse.ts";
-import { render, wordsOf } from "../../report/render.ts";
-import { typeText } from "../../report/type-text.ts";
+import { getProblemMessage, renderProblem } from "../../report/render.ts";
+import { formatType } from "../../report/type-text.ts";
 import { resolve } from "../../resolve/resolve.ts";
-import { shippedPackage } from "../../shipped-library.ts";
+import { loadLibraryPackage } from "../../shipped-library.ts";
 import type { CheckedPackage } from "../../tree/checked.ts";
 import type { ResolvedPackage } from "../../tree/core.ts";
 import type { Source } from "../../tree/source.ts";
-import { positionAt } from "../../tree/source.ts";
+import { getLineAndColumn } from "../../tree/source.ts";
 import type { Kind, Type } from "../../tree/type.ts";
 import { predef } from "../../tree/type.ts";
 import type { TypedValues } from "./check-values.ts";
 import { inferValues } from "./check-values.ts";
 import type { KindedDeclarations } from "./declarations.ts";
-import { kindDeclarations } from "./declarations.ts";
+import { inferDeclarationKinds } from "./declarations.ts";
 import { kindOfParameters } from "./kind.ts";
 
-/** Source text through kinds and inference alone; the other checks have their own tests. */
+/** Runs source text through kind and type inference only. The other checks have their own tests. */
 
 type Typed = { readonly resolved: ResolvedPackage } & {
   readonly kinded: KindedDeclarations;
   readonly typed: TypedValues;
 };
 
-function resolved(source: Source, imports: ReadonlyMap<string, ResolvedPackage>): ResolvedPackage {
+function resolveSource(
+  source: Source,
+  imports: ReadonlyMap<string, ResolvedPackage>,
+): ResolvedPackage {
   const parsed = parse(source);
-  if (!parsed.ok) throw new Error(parsed.problems.map((it) => render(it, source.text)).join("\n"));
+  if (!parsed.ok)
+    throw new Error(parsed.problems.map((it) => renderProblem(it, source.text)).join("\n"));
   const phase = resolve(parsed.product, imports);
-  if (!phase.ok) throw new Error(phase.problems.map((it) => render(it, source.text)).join("\n"));
+  if (!phase.ok)
+    throw new Error(phase.problems.map((it) => renderProblem(it, source.text)).join("\n"));
   return phase.product;
 }
 
-function typedPackage(
+function inferPackage(
   resolvedPackage: ResolvedPackage,
   imports: ReadonlyMap<string, CheckedPackage>,
 ): Typed {
-  const kinded = kindDeclarations(resolvedPackage, (packageName, name) => {
+  const kinded = inferDeclarationKinds(resolvedPackage, (packageName, name) => {
     const params = imports.get(packageName)?.types.get(name)?.params;
     return params && kindOfParameters(params);
   });
@@ -42,35 +47,35 @@ function typedPackage(
   return { resolved: resolvedPackage, kinded, typed };
 }
 
-export const checkedPredef: CheckedPackage = shippedPackage(predef);
+export const checkedPredef: CheckedPackage = loadLibraryPackage(predef);
 
 /** A package with these statements. `package T` stands on line 0, so that lines count as written. */
-export function typedText(statements: string): Typed & { readonly text: string } {
+export function inferStatements(statements: string): Typed & { readonly text: string } {
   const text = `package T\n${statements}\n`;
   const imports = new Map([[predef, checkedPredef.resolved]]);
-  const product = resolved({ path: "t.bosatsu", text }, imports);
-  return { ...typedPackage(product, new Map([[predef, checkedPredef]])), text };
+  const product = resolveSource({ path: "t.bosatsu", text }, imports);
+  return { ...inferPackage(product, new Map([[predef, checkedPredef]])), text };
 }
 
 /** The printed type of the last value, or `Code line:column` of each problem. */
 export function typeOfLast(statements: string): string {
-  const result = typedText(statements);
+  const result = inferStatements(statements);
   const { typed, resolved: product } = result;
-  const found = problemsOf(result);
+  const found = describeProblems(result);
   if (found.length > 0) return found.map(({ at }) => at).join(", ");
   const type = typed.valueTypes.get(product.values.at(-1)?.name ?? "");
-  return type === undefined ? "no type" : typeText(type);
+  return type === undefined ? "no type" : formatType(type);
 }
 
 /** `Code line:column` and the message of each problem, in the order found. */
-export function problemsIn(statements: string): readonly { at: string; message: string }[] {
-  return problemsOf(typedText(statements));
+export function findProblems(statements: string): readonly { at: string; message: string }[] {
+  return describeProblems(inferStatements(statements));
 }
 
-export function problemsOf({ kinded, typed, text }: ReturnType<typeof typedText>) {
+export function describeProblems({ kinded, typed, text }: ReturnType<typeof inferStatements>) {
   return [...kinded.problems, ...typed.problems].map(({ problem, region }) => {
-    const { line, column } = positionAt(text, region.start);
-    const { message, hint } = wordsOf(problem, text);
+    const { line, column } = getLineAndColumn(text, region.start);
+    const { message, hint } = getProblemMessage(problem, text);
     return {
       at: `${problem.code} ${line - 1}:${column}`,
       message: hint === undefined ? message : `${message} ${hint}`,
@@ -79,15 +84,17 @@ export function problemsOf({ kinded, typed, text }: ReturnType<typeof typedText>
 }
 
 /** Types as written, in which the declarations may be used. */
-export function writtenTypes(declarations: string, types: readonly string[]): readonly Type[] {
+export function parseTypes(declarations: string, types: readonly string[]): readonly Type[] {
   const externals = types.map((type, index) => `external written_${index}: ${type}`);
-  const { resolved: product } = typedText([declarations, ...externals].join("\n"));
+  const { resolved: product } = inferStatements([declarations, ...externals].join("\n"));
   return product.values.flatMap((value) => (value.tag === "external" ? [value.type] : []));
 }
 
 /** The kinds of Predef's types and of the declared ones. */
-export function kindsOf(declarations: string): (packageName: string, name: string) => Kind {
-  const { kinded } = typedText(declarations);
+export function createKindLookup(
+  declarations: string,
+): (packageName: string, name: string) => Kind {
+  const { kinded } = inferStatements(declarations);
   return (packageName, name) => {
     const types = packageName === predef ? checkedPredef.types : kinded.types;
     return kindOfParameters(types.get(name)?.params ?? []);

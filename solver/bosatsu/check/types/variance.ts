@@ -1,4 +1,4 @@
-import type { DeclarationFault } from "../../tree/problem-type.ts";
+import type { DeclarationError } from "../../tree/problem-type.ts";
 import type { Kind, Type, Variance } from "../../tree/type.ts";
 import { star, unapply } from "../../tree/type.ts";
 import { composeVariance, joinVariance, kindAllows, varianceAllows } from "./kind.ts";
@@ -51,7 +51,7 @@ export function closedKind(kind: OpenKind): Kind {
 }
 
 /** The declaration as the search sees it. */
-export type Subject = {
+export type VarianceSubject = {
   readonly self: { readonly package: string; readonly name: string };
   readonly params: readonly OpenParameter[];
   /** One per constructor, with the variables that it hides. */
@@ -62,10 +62,10 @@ export type Subject = {
   readonly kindOfConstant: (packageName: string, name: string) => Kind;
 };
 
-type Violation = { readonly fault: DeclarationFault; readonly slots: readonly Slot[] };
+type Violation = { readonly fault: DeclarationError; readonly slots: readonly Slot[] };
 
-/** Sets the variances. Returns a fault if no choice obeys all rules. */
-export function solveVariances(subject: Subject): DeclarationFault | undefined {
+/** Sets the variances. Returns an error if no choice obeys all rules. */
+export function solveVariances(subject: VarianceSubject): DeclarationError | undefined {
   const violation = analyse(subject);
   if (violation === undefined) return undefined;
   for (const slot of violation.slots) {
@@ -80,11 +80,11 @@ export function solveVariances(subject: Subject): DeclarationFault | undefined {
 }
 
 /** Finds the parameters' variances for the present slots, then the first rule that is broken. */
-function analyse(subject: Subject): Violation | undefined {
+function analyse(subject: VarianceSubject): Violation | undefined {
   for (const param of subject.params) param.variance = param.declared ?? "phantom";
   let walk = walkFields(subject);
   while (widen(subject.params, walk)) walk = walkFields(subject);
-  return walk.violations[0] ?? declaredTooNarrow(subject.params, walk);
+  return walk.violations[0] ?? findTooNarrowDeclaration(subject.params, walk);
 }
 
 function widen(params: readonly OpenParameter[], { needed }: Walk): boolean {
@@ -98,7 +98,7 @@ function widen(params: readonly OpenParameter[], { needed }: Walk): boolean {
   return changed;
 }
 
-function declaredTooNarrow(
+function findTooNarrowDeclaration(
   params: readonly OpenParameter[],
   { needed, slots }: Walk,
 ): Violation | undefined {
@@ -114,7 +114,7 @@ function declaredTooNarrow(
 }
 
 type Walk = {
-  readonly subject: Subject;
+  readonly subject: VarianceSubject;
   readonly needed: Map<string, Variance>;
   /** The slots on the way to uses of a parameter. */
   readonly slots: Map<string, Set<Slot>>;
@@ -128,7 +128,7 @@ type Position = {
   readonly bound: ReadonlyMap<string, OpenKind>;
 };
 
-function walkFields(subject: Subject): Walk {
+function walkFields(subject: VarianceSubject): Walk {
   const walk: Walk = { subject, needed: new Map(), slots: new Map(), violations: [] };
   for (const { hidden, fields } of subject.groups) {
     for (const field of fields) walkType(walk, field, { variance: "co", path: [], bound: hidden });
@@ -166,27 +166,24 @@ function useVariable({ needed, slots }: Walk, name: string, position: Position):
   slots.set(name, known);
 }
 
-/**
- * Refuses a type that mentions itself in a negative position, which would allow recursion without a
- * `def`.
- */
+/** Rejects a type that mentions itself in a negative position, which would allow recursion without a `def`. */
 function useSelf({ violations }: Walk, { variance, path }: Position): void {
   if (variance === "co" || variance === "phantom") return;
   violations.push({ fault: { reason: "self", variance }, slots: path });
 }
 
 function checkKind(walk: Walk, argument: Type, wanted: OpenKind, position: Position): void {
-  const given = kindOfPart(walk.subject, argument, position);
-  const actual = closedKind(given);
+  const actualKind = kindOfPart(walk.subject, argument, position);
+  const actual = closedKind(actualKind);
   const expected = closedKind(wanted);
   if (kindAllows(expected, actual)) return;
   walk.violations.push({
     fault: { reason: "kind", type: argument, actual, expected },
-    slots: [...slotsOf(given), ...slotsOf(wanted)],
+    slots: [...collectSlots(actualKind), ...collectSlots(wanted)],
   });
 }
 
-function kindOfPart(subject: Subject, type: Type, position: Position): OpenKind {
+function kindOfPart(subject: VarianceSubject, type: Type, position: Position): OpenKind {
   if (type.tag === "forall" || type.tag === "exists") return openStar;
   const { head, args } = unapply(type);
   let kind = kindOfHead(subject, head, position);
@@ -196,7 +193,7 @@ function kindOfPart(subject: Subject, type: Type, position: Position): OpenKind 
   return kind;
 }
 
-function kindOfHead(subject: Subject, head: Type, { bound }: Position): OpenKind {
+function kindOfHead(subject: VarianceSubject, head: Type, { bound }: Position): OpenKind {
   if (head.tag === "variable") {
     const param = subject.params.find(({ name }) => name === head.name);
     return bound.get(head.name) ?? param?.kind ?? openStar;
@@ -216,11 +213,11 @@ function kindOfHead(subject: Subject, head: Type, { bound }: Position): OpenKind
   );
 }
 
-function isSelf({ self }: Subject, type: Type): boolean {
+function isSelf({ self }: VarianceSubject, type: Type): boolean {
   return type.tag === "constant" && type.name === self.name && type.package === self.package;
 }
 
-function slotsOf(kind: OpenKind): readonly Slot[] {
+function collectSlots(kind: OpenKind): readonly Slot[] {
   if (kind.tag === "star") return [];
-  return [kind.slot, ...slotsOf(kind.argument), ...slotsOf(kind.result)];
+  return [kind.slot, ...collectSlots(kind.argument), ...collectSlots(kind.result)];
 }

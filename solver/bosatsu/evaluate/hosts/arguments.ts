@@ -3,32 +3,32 @@ import type { External, Fn, Opaque, Resumable, Value } from "../../tree/value.ts
 // Narrows the arguments of native functions. Programs are type-checked, so these throw only when an
 // external is declared with another type than its implementation has.
 
-export function given(value: Value | undefined): Value {
+export function requireArgument(value: Value | undefined): Value {
   if (value === undefined) throw new TypeError("an argument is missing");
   return value;
 }
 
-export function textOf(value: Value | undefined): string {
+export function asString(value: Value | undefined): string {
   if (typeof value === "string") return value;
   throw new TypeError(`not a String: ${String(value)}`);
 }
 
-export function floatOf(value: Value | undefined): number {
+export function asFloat(value: Value | undefined): number {
   if (typeof value === "number") return value;
   throw new TypeError(`not a Float64: ${String(value)}`);
 }
 
-export function intOf(value: Value | undefined): number | bigint {
+export function asIntArgument(value: Value | undefined): number | bigint {
   if (typeof value === "number" || typeof value === "bigint") return value;
   throw new TypeError(`not an Int: ${String(value)}`);
 }
 
-export function fnOf(value: Value | undefined): Fn {
+export function asFnArgument(value: Value | undefined): Fn {
   if (typeof value === "function") return value;
   throw new TypeError(`not a function: ${String(value)}`);
 }
 
-export function opaqueOf<Kind extends Opaque>(
+export function asOpaque<Kind extends Opaque>(
   value: Value | undefined,
   name: Kind["opaque"],
 ): Kind {
@@ -43,13 +43,13 @@ export function clamp(value: number | bigint, least: number, greatest: number): 
 }
 
 /** Returns an Int as an index, or `undefined` outside `0 .. size - 1`. */
-export function indexIn(value: Value | undefined, size: number): number | undefined {
-  const index = intOf(value);
+export function toIndex(value: Value | undefined, size: number): number | undefined {
+  const index = asIntArgument(value);
   return index >= 0 && index < size ? Number(index) : undefined;
 }
 
 /** Builds the externals of one package: plain values, and functions that call back. */
-export function externalsOf(
+export function defineExternals(
   plain: Readonly<Record<string, Value>>,
   resumable: Readonly<Record<string, Resumable>> = {},
 ): ReadonlyMap<string, External> {

@@ -1,16 +1,16 @@
 import type { External, Opaque, Resumable, Resumption, Value } from "../../tree/value.ts";
-import { dataOf, itemsOf, listOf } from "../data.ts";
+import { asData, listToArray, toList } from "../data.ts";
 import { greater } from "../int.ts";
 import {
+  asFloat,
+  asFnArgument,
+  asIntArgument,
+  asOpaque,
+  asString,
   clamp,
-  externalsOf,
-  floatOf,
-  fnOf,
-  given,
-  indexIn,
-  intOf,
-  opaqueOf,
-  textOf,
+  defineExternals,
+  requireArgument,
+  toIndex,
 } from "./arguments.ts";
 
 /** The items `from .. to - 1` of `data`, which never changes: slices share it. */
@@ -24,28 +24,28 @@ export type ArrayValue = Opaque & {
 /** The largest array, as in implementations with 32-bit indices. */
 const sizeMax = 2 ** 31 - 1;
 
-export function arrayOf(data: readonly Value[]): ArrayValue {
+export function createArray(data: readonly Value[]): ArrayValue {
   return { opaque: "Array", data, from: 0, to: data.length };
 }
 
 export function asArray(value: Value | undefined): ArrayValue {
-  return opaqueOf<ArrayValue>(value, "Array");
+  return asOpaque<ArrayValue>(value, "Array");
 }
 
 export function arrayItems({ data, from, to }: ArrayValue): readonly Value[] {
   return data.slice(from, to);
 }
 
-function itemsIn(value: Value | undefined): readonly Value[] {
+function getItems(value: Value | undefined): readonly Value[] {
   return arrayItems(asArray(value));
 }
 
 /** Zips two arrays, up to the length of the shorter. */
-function pairsIn(left: Value | undefined, right: Value | undefined): readonly [Value, Value][] {
-  const others = itemsIn(right);
-  return itemsIn(left)
+function zipItems(left: Value | undefined, right: Value | undefined): readonly [Value, Value][] {
+  const others = getItems(right);
+  return getItems(left)
     .slice(0, others.length)
-    .map((item, at) => [item, given(others[at])]);
+    .map((item, at) => [item, requireArgument(others[at])]);
 }
 
 /** Adds without an initial zero, so that the sum of a lone `-0.0` is `-0.0`. */
@@ -54,128 +54,133 @@ function sum(values: readonly number[]): number {
 }
 
 const plain = {
-  empty_Array: arrayOf([]),
-  from_List_Array: (list: Value) => arrayOf(itemsOf(list)),
-  to_List_Array: (array: Value) => listOf(itemsIn(array)),
-  size_Array: (array: Value) => sizeOf(asArray(array)),
-  sumf_Array: (array: Value) => sum(itemsIn(array).map(floatOf)),
-  sumsqf_Array: (array: Value) => sum(itemsIn(array).map((item) => floatOf(item) ** 2)),
+  empty_Array: createArray([]),
+  from_List_Array: (list: Value) => createArray(listToArray(list)),
+  to_List_Array: (array: Value) => toList(getItems(array)),
+  size_Array: (array: Value) => getSize(asArray(array)),
+  sumf_Array: (array: Value) => sum(getItems(array).map(asFloat)),
+  sumsqf_Array: (array: Value) => sum(getItems(array).map((item) => asFloat(item) ** 2)),
   dotf_Array: (left: Value, right: Value) =>
-    sum(pairsIn(left, right).map(([a, b]) => floatOf(a) * floatOf(b))),
+    sum(zipItems(left, right).map(([a, b]) => asFloat(a) * asFloat(b))),
   set_or_self_Array: (array: Value, index: Value, item: Value) => {
-    const whole = asArray(array);
-    const at = indexIn(index, sizeOf(whole));
-    return at === undefined ? whole : arrayOf(arrayItems(whole).with(at, item));
+    const source = asArray(array);
+    const at = toIndex(index, getSize(source));
+    return at === undefined ? source : createArray(arrayItems(source).with(at, item));
   },
-  concat_all_Array: (arrays: Value) => arrayOf(itemsOf(arrays).flatMap(itemsIn)),
+  concat_all_Array: (arrays: Value) => createArray(listToArray(arrays).flatMap(getItems)),
   slice_Array: (array: Value, start: Value, end: Value) => {
-    const whole = asArray(array);
-    const size = sizeOf(whole);
-    const from = clamp(intOf(start), 0, size);
-    const to = clamp(intOf(end), 0, size);
-    return from < to ? { ...whole, from: whole.from + from, to: whole.from + to } : arrayOf([]);
+    const source = asArray(array);
+    const size = getSize(source);
+    const from = clamp(asIntArgument(start), 0, size);
+    const to = clamp(asIntArgument(end), 0, size);
+    return from < to
+      ? { ...source, from: source.from + from, to: source.from + to }
+      : createArray([]);
   },
-  char_Array_to_String: (chars: Value) => itemsIn(chars).map(textOf).join(""),
+  char_Array_to_String: (chars: Value) => getItems(chars).map(asString).join(""),
 };
 
-function sizeOf({ from, to }: ArrayValue): number {
+function getSize({ from, to }: ArrayValue): number {
   return to - from;
 }
 
 const resumable: Readonly<Record<string, Resumable>> = {
   *tabulate_Array(size, fn) {
-    const count = intOf(size) > sizeMax ? 0 : Number(intOf(size));
-    const made: Value[] = [];
-    for (let at = 0; at < count; at += 1) made.push(yield { fn: fnOf(fn), args: [at] });
-    return arrayOf(made);
+    const count = asIntArgument(size) > sizeMax ? 0 : Number(asIntArgument(size));
+    const output: Value[] = [];
+    for (let at = 0; at < count; at += 1) output.push(yield { fn: asFnArgument(fn), args: [at] });
+    return createArray(output);
   },
   *get_map_Array(array, index, missing, fn) {
     const { data, from, to } = asArray(array);
-    const at = indexIn(index, to - from);
+    const at = toIndex(index, to - from);
     return at === undefined
-      ? yield { fn: fnOf(missing), args: [given(index)] }
-      : yield { fn: fnOf(fn), args: [given(data[from + at])] };
+      ? yield { fn: asFnArgument(missing), args: [requireArgument(index)] }
+      : yield { fn: asFnArgument(fn), args: [requireArgument(data[from + at])] };
   },
   *get_or_Array(array, index, missing) {
     const { data, from, to } = asArray(array);
-    const at = indexIn(index, to - from);
+    const at = toIndex(index, to - from);
     return at === undefined
-      ? yield { fn: fnOf(missing), args: [given(index)] }
-      : given(data[from + at]);
+      ? yield { fn: asFnArgument(missing), args: [requireArgument(index)] }
+      : requireArgument(data[from + at]);
   },
   *foldl_Array(array, start, fn) {
-    let folded = given(start);
-    for (const item of itemsIn(array)) folded = yield { fn: fnOf(fn), args: [folded, item] };
+    let folded = requireArgument(start);
+    for (const item of getItems(array))
+      folded = yield { fn: asFnArgument(fn), args: [folded, item] };
     return folded;
   },
   *foldl_with_index_Array(array, start, fn) {
-    let folded = given(start);
-    for (const [at, item] of itemsIn(array).entries()) {
-      folded = yield { fn: fnOf(fn), args: [folded, item, at] };
+    let folded = requireArgument(start);
+    for (const [at, item] of getItems(array).entries()) {
+      folded = yield { fn: asFnArgument(fn), args: [folded, item, at] };
     }
     return folded;
   },
   *foldr_Array(array, start, fn) {
-    let folded = given(start);
-    for (const item of itemsIn(array).toReversed()) {
-      folded = yield { fn: fnOf(fn), args: [item, folded] };
+    let folded = requireArgument(start);
+    for (const item of getItems(array).toReversed()) {
+      folded = yield { fn: asFnArgument(fn), args: [item, folded] };
     }
     return folded;
   },
   *map_Array(array, fn) {
-    const made: Value[] = [];
-    for (const item of itemsIn(array)) made.push(yield { fn: fnOf(fn), args: [item] });
-    return arrayOf(made);
+    const output: Value[] = [];
+    for (const item of getItems(array)) output.push(yield { fn: asFnArgument(fn), args: [item] });
+    return createArray(output);
   },
   *map_with_index_Array(array, fn) {
-    const made: Value[] = [];
-    for (const [at, item] of itemsIn(array).entries()) {
-      made.push(yield { fn: fnOf(fn), args: [item, at] });
+    const output: Value[] = [];
+    for (const [at, item] of getItems(array).entries()) {
+      output.push(yield { fn: asFnArgument(fn), args: [item, at] });
     }
-    return arrayOf(made);
+    return createArray(output);
   },
   *filter_Array(array, fn) {
-    const kept: Value[] = [];
-    for (const item of itemsIn(array)) {
-      if ((yield { fn: fnOf(fn), args: [item] }) === true) kept.push(item);
+    const matching: Value[] = [];
+    for (const item of getItems(array)) {
+      if ((yield { fn: asFnArgument(fn), args: [item] }) === true) matching.push(item);
     }
-    return arrayOf(kept);
+    return createArray(matching);
   },
   *flat_map_Array(array, fn) {
-    const made: (readonly Value[])[] = [];
-    for (const item of itemsIn(array)) made.push(itemsIn(yield { fn: fnOf(fn), args: [item] }));
-    return arrayOf(made.flat());
+    const output: (readonly Value[])[] = [];
+    for (const item of getItems(array))
+      output.push(getItems(yield { fn: asFnArgument(fn), args: [item] }));
+    return createArray(output.flat());
   },
   *zip_map_Array(left, right, fn) {
-    const made: Value[] = [];
-    for (const pair of pairsIn(left, right)) made.push(yield { fn: fnOf(fn), args: pair });
-    return arrayOf(made);
+    const output: Value[] = [];
+    for (const pair of zipItems(left, right))
+      output.push(yield { fn: asFnArgument(fn), args: pair });
+    return createArray(output);
   },
   *zip_foldl_Array(left, right, start, fn) {
-    let folded = given(start);
-    for (const pair of pairsIn(left, right)) {
-      folded = yield { fn: fnOf(fn), args: [folded, ...pair] };
+    let folded = requireArgument(start);
+    for (const pair of zipItems(left, right)) {
+      folded = yield { fn: asFnArgument(fn), args: [folded, ...pair] };
     }
     return folded;
   },
   *zip_sumf_Array(left, right, fn) {
     const terms: number[] = [];
-    for (const pair of pairsIn(left, right)) {
-      terms.push(floatOf(yield { fn: fnOf(fn), args: pair }));
+    for (const pair of zipItems(left, right)) {
+      terms.push(asFloat(yield { fn: asFnArgument(fn), args: pair }));
     }
     return sum(terms);
   },
   *sort_Array(array, order) {
-    let runs = itemsIn(array).map((item): readonly Value[] => [item]);
+    let runs = getItems(array).map((item): readonly Value[] => [item]);
     while (runs.length > 1) {
       const merged: (readonly Value[])[] = [];
       for (let at = 0; at < runs.length; at += 2) {
         const [left = [], right = []] = runs.slice(at, at + 2);
-        merged.push(yield* merge(left, right, given(order)));
+        merged.push(yield* merge(left, right, requireArgument(order)));
       }
       runs = merged;
     }
-    return arrayOf(runs.flat());
+    return createArray(runs.flat());
   },
 };
 
@@ -188,9 +193,9 @@ function* merge(
   const merged: Value[] = [];
   let [l, r] = [0, 0];
   while (l < left.length && r < right.length) {
-    const args = [given(left[l]), given(right[r])];
-    const isAfter = dataOf(yield { fn: fnOf(order), args })[0] === greater[0];
-    merged.push(given(isAfter ? right[r] : left[l]));
+    const args = [requireArgument(left[l]), requireArgument(right[r])];
+    const isAfter = asData(yield { fn: asFnArgument(order), args })[0] === greater[0];
+    merged.push(requireArgument(isAfter ? right[r] : left[l]));
     if (isAfter) r += 1;
     else l += 1;
   }
@@ -198,4 +203,4 @@ function* merge(
 }
 
 /** The native functions of Bosatsu/Collection/Array. Indices are represented as in `int64.ts`. */
-export const arrayExternals: ReadonlyMap<string, External> = externalsOf(plain, resumable);
+export const arrayExternals: ReadonlyMap<string, External> = defineExternals(plain, resumable);

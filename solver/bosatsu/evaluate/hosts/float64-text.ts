@@ -6,9 +6,12 @@ export function floatToText(value: number): string {
   if (Number.isNaN(value)) return "NaN:0x7ff8000000000000";
   if (!Number.isFinite(value)) return value > 0 ? "∞" : "-∞";
   const sign = value < 0 || Object.is(value, -0) ? "-" : "";
-  const { digits, exponent } = shortest(Math.abs(value));
+  const { digits, exponent } = findShortestDigits(Math.abs(value));
   return (
-    sign + (exponent >= -3 && exponent < 7 ? plain(digits, exponent) : scientific(digits, exponent))
+    sign +
+    (exponent >= -3 && exponent < 7
+      ? formatPlain(digits, exponent)
+      : formatScientific(digits, exponent))
   );
 }
 
@@ -19,30 +22,30 @@ type Decimal = { readonly digits: string; readonly exponent: number };
  * Returns the fewest digits that identify the number. Prefers two digits to one where they are closer,
  * which happens only for the smallest subnormals.
  */
-function shortest(value: number): Decimal {
-  const fewest = decimalOf(value.toExponential());
+function findShortestDigits(value: number): Decimal {
+  const fewest = parseDecimal(value.toExponential());
   if (fewest.digits.length > 1) return fewest;
   const two = value.toExponential(1);
-  return Number(two) === value ? decimalOf(two) : fewest;
+  return Number(two) === value ? parseDecimal(two) : fewest;
 }
 
-function decimalOf(written: string): Decimal {
+function parseDecimal(written: string): Decimal {
   const [mantissa = "", exponent = ""] = written.split("e");
   return { digits: mantissa.replace(".", ""), exponent: Number(exponent) };
 }
 
-function plain(digits: string, exponent: number): string {
-  if (exponent < 0) return `0.${"0".repeat(-exponent - 1)}${withoutZeros(digits)}`;
+function formatPlain(digits: string, exponent: number): string {
+  if (exponent < 0) return `0.${"0".repeat(-exponent - 1)}${stripTrailingZeros(digits)}`;
   const padded = digits.padEnd(exponent + 2, "0");
-  return `${padded.slice(0, exponent + 1)}.${withoutZeros(padded.slice(exponent + 1))}`;
+  return `${padded.slice(0, exponent + 1)}.${stripTrailingZeros(padded.slice(exponent + 1))}`;
 }
 
-function scientific(digits: string, exponent: number): string {
-  return `${digits.charAt(0)}.${withoutZeros(digits.slice(1))}E${exponent}`;
+function formatScientific(digits: string, exponent: number): string {
+  return `${digits.charAt(0)}.${stripTrailingZeros(digits.slice(1))}E${exponent}`;
 }
 
 /** Strips trailing zeros, but keeps at least one digit. */
-function withoutZeros(digits: string): string {
+function stripTrailingZeros(digits: string): string {
   return digits.replace(/(?<=.)0+$/, "") || "0";
 }
 

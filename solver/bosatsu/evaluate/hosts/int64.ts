@@ -1,33 +1,33 @@
 import type { External, Fn, Value } from "../../tree/value.ts";
 import { none, some } from "../../tree/value.ts";
 import * as int from "../int.ts";
-import { externalsOf, floatOf, intOf } from "./arguments.ts";
+import { asFloat, asIntArgument, defineExternals } from "./arguments.ts";
 
 /**
  * The native functions of Bosatsu/Num/Int64. An Int64 is represented like the Int of the same value, so
  * conversion is free and small values stay JavaScript numbers.
  */
-export const int64Externals: ReadonlyMap<string, External> = externalsOf({
+export const int64Externals: ReadonlyMap<string, External> = defineExternals({
   min_i64: -(2n ** 63n),
   max_i64: 2n ** 63n - 1n,
   int_to_Int64: (value) => (wrap(value) === value ? some(value) : none),
   int_low_bits_to_Int64: (value) => wrap(value),
   int64_to_Int: (value) => value,
   int64_to_Float64: (value) => Number(value),
-  float64_to_Int64: (value) => nearest(floatOf(value)),
-  add_Int64: wrapped(int.add),
-  sub_Int64: wrapped(int.subtract),
-  mul_Int64: wrapped(int.multiply),
-  div_Int64: wrapped(int.divide),
+  float64_to_Int64: (value) => roundToInt64(asFloat(value)),
+  add_Int64: withWrapping(int.add),
+  sub_Int64: withWrapping(int.subtract),
+  mul_Int64: withWrapping(int.multiply),
+  div_Int64: withWrapping(int.divide),
   mod_Int64: int.modulo,
   and_Int64: int.bitAnd,
   or_Int64: int.bitOr,
   xor_Int64: int.bitXor,
   not_Int64: int.bitNot,
-  shift_left_Int64: (value, places) => shift(value, intOf(places), int.shiftRight),
-  shift_right_Int64: (value, places) => shift(value, -intOf(places), int.shiftRight),
+  shift_left_Int64: (value, places) => shift(value, asIntArgument(places), int.shiftRight),
+  shift_right_Int64: (value, places) => shift(value, -asIntArgument(places), int.shiftRight),
   shift_right_unsigned_Int64: (value, places) =>
-    shift(value, -intOf(places), (bits, by) => int.shiftRight(unsigned(bits), by)),
+    shift(value, -asIntArgument(places), (bits, by) => int.shiftRight(unsigned(bits), by)),
   popcount_Int64: (value) => int.populationCount(unsigned(value)),
   cmp_Int64: int.compare,
   eq_Int64: int.equalInt,
@@ -38,7 +38,7 @@ function wrap(value: Value): Value {
   return typeof value === "bigint" ? int.fromBigInt(BigInt.asIntN(64, value)) : value;
 }
 
-function wrapped(fn: (left: Value, right: Value) => Value): Fn {
+function withWrapping(fn: (left: Value, right: Value) => Value): Fn {
   return (left: Value, right: Value) => wrap(fn(left, right));
 }
 
@@ -62,9 +62,9 @@ function shift(
 }
 
 /** Rounds half to even, and returns `None` if the result needs more than 64 bits. */
-function nearest(value: number): Value {
+function roundToInt64(value: number): Value {
   const rounded = roundToEven(value);
-  return rounded >= -(2 ** 63) && rounded < 2 ** 63 ? some(wholeNumber(rounded)) : none;
+  return rounded >= -(2 ** 63) && rounded < 2 ** 63 ? some(integralFloatToInt(rounded)) : none;
 }
 
 /** Halves go to the even neighbour, as IEEE 754 rounds. */
@@ -75,7 +75,7 @@ export function roundToEven(value: number): number {
   return rest > 0.5 || below % 2 !== 0 ? below + 1 : below;
 }
 
-/** Returns the Int of a Float64 that is whole. */
-export function wholeNumber(value: number): Value {
+/** Converts an integral Float64 to an Int. */
+export function integralFloatToInt(value: number): Value {
   return Number.isSafeInteger(value) ? value + 0 : int.fromBigInt(BigInt(value));
 }

@@ -1,10 +1,17 @@
 import type { External, Opaque, Value } from "../../tree/value.ts";
 import { none, some, unit } from "../../tree/value.ts";
-import { dataOf } from "../data.ts";
+import { asData } from "../data.ts";
 import { add } from "../int.ts";
-import { clamp, externalsOf, given, intOf, opaqueOf, textOf } from "./arguments.ts";
-import { bytesOf, joined, octetsOf, textFromUtf8, utf8Of } from "./bytes.ts";
-import { done, effect, type Outcome, type Prog, type ProgHost } from "./prog.ts";
+import {
+  asIntArgument,
+  asOpaque,
+  asString,
+  clamp,
+  defineExternals,
+  requireArgument,
+} from "./arguments.ts";
+import { asBytes, concatBytes, createBytes, decodeUtf8, encodeUtf8 } from "./bytes.ts";
+import { done, effect, type Prog, type ProgHost, type ProgOutcome } from "./prog.ts";
 
 /** One of the three streams that every program has. */
 type Handle = Opaque & {
@@ -12,11 +19,11 @@ type Handle = Opaque & {
   readonly stream: "stdin" | "stdout" | "stderr";
 };
 
-function streamOf(value: Value | undefined): Handle["stream"] {
-  return opaqueOf<Handle>(value, "Handle").stream;
+function getStream(value: Value | undefined): Handle["stream"] {
+  return asOpaque<Handle>(value, "Handle").stream;
 }
 
-/** Constructors of `IOError` in Bosatsu/IO/Error, by their place: each has a context. */
+/** The constructor indices of `IOError` in Bosatsu/IO/Error. Each constructor has a context field. */
 const ioError = {
   InvalidArgument: 12,
   InvalidUtf8: 13,
@@ -24,72 +31,77 @@ const ioError = {
   Unsupported: 19,
 } as const;
 
-function failed(error: keyof typeof ioError, context: string): Outcome {
+function failWith(error: keyof typeof ioError, context: string): ProgOutcome {
   return { ok: false, error: [ioError[error], context] };
 }
 
-/** The most octets read at once, since a host may allocate a buffer of that size. */
+/** The maximum number of bytes read at once, since a host may allocate a buffer of that size. */
 const chunkMax = 2 ** 16;
 
-/** Returns a `Prog` that reads standard input. `what` names the function in errors. */
-function reading(
+/** Returns a `Prog` that reads standard input. `functionName` appears in errors. */
+function createReadProg(
   handle: Value | undefined,
   size: Value | undefined,
-  what: string,
-  then: (host: ProgHost, max: number) => Outcome,
+  functionName: string,
+  then: (host: ProgHost, max: number) => ProgOutcome,
 ): Prog {
   return effect((host) => {
-    if (streamOf(handle) !== "stdin") {
-      return failed("BadFileDescriptor", `${what}: this stream is for writing`);
+    if (getStream(handle) !== "stdin") {
+      return failWith("BadFileDescriptor", `${functionName}: this stream is for writing`);
     }
-    if (intOf(size) <= 0) return failed("InvalidArgument", `${what}: the size must be above 0`);
-    return then(host, clamp(intOf(size), 1, chunkMax));
+    if (asIntArgument(size) <= 0)
+      return failWith("InvalidArgument", `${functionName}: the size must be above 0`);
+    return then(host, clamp(asIntArgument(size), 1, chunkMax));
   });
 }
 
 /** Reads at most `max` characters. The last one is read to its end. */
-function readText(host: ProgHost, max: number): Outcome {
-  let octets = host.read(max);
-  if (octets.length === 0) return done(none);
-  let text = textFromUtf8(octets);
+function readText(host: ProgHost, max: number): ProgOutcome {
+  let bytes = host.read(max);
+  if (bytes.length === 0) return done(none);
+  let text = decodeUtf8(bytes);
   for (let missing = 3; text === undefined && missing > 0; missing -= 1) {
-    octets = joined([octets, host.read(1)]);
-    text = textFromUtf8(octets);
+    bytes = concatBytes([bytes, host.read(1)]);
+    text = decodeUtf8(bytes);
   }
-  return text === undefined ? failed("InvalidUtf8", "read_utf8") : done(some(text));
+  return text === undefined ? failWith("InvalidUtf8", "read_utf8") : done(some(text));
 }
 
-function readAll(host: ProgHost, max: number): Outcome {
+function readAll(host: ProgHost, max: number): ProgOutcome {
   const chunks: Uint8Array[] = [];
   for (let chunk = host.read(max); chunk.length > 0; chunk = host.read(max)) chunks.push(chunk);
-  return done(bytesOf(joined(chunks)));
+  return done(createBytes(concatBytes(chunks)));
 }
 
-function writing(handle: Value | undefined, what: string, octets: () => Uint8Array): Prog {
-  return effect((host) => write(host, handle, what, octets()));
+function createWriteProg(
+  handle: Value | undefined,
+  functionName: string,
+  bytes: () => Uint8Array,
+): Prog {
+  return effect((host) => write(host, handle, functionName, bytes()));
 }
 
 function write(
   host: ProgHost,
   handle: Value | undefined,
-  what: string,
-  octets: Uint8Array,
-): Outcome {
-  const stream = streamOf(handle);
+  functionName: string,
+  bytes: Uint8Array,
+): ProgOutcome {
+  const stream = getStream(handle);
   if (stream === "stdin") {
-    return failed("BadFileDescriptor", `${what}: this stream is for reading`);
+    return failWith("BadFileDescriptor", `${functionName}: this stream is for reading`);
   }
-  host.write(stream, octets);
+  host.write(stream, bytes);
   return done(unit);
 }
 
-/** Copies standard input until it ends or `limit` octets have been copied. */
+/** Copies standard input until it ends or `limit` bytes have been copied. */
 function copy(
   host: ProgHost,
   target: Value | undefined,
   max: number,
   limit: number | bigint | undefined,
-): Outcome {
+): ProgOutcome {
   let total: Value = 0;
   for (;;) {
     const left = limit === undefined ? max : clamp(BigInt(limit) - BigInt(total), 0, max);
@@ -97,16 +109,16 @@ function copy(
     if (chunk.length === 0) return done(total);
     const written = write(host, target, "copy_bytes", chunk);
     if (!written.ok) return written;
-    total = intOf(add(total, chunk.length));
+    total = asIntArgument(add(total, chunk.length));
   }
 }
 
 /** Returns a `Prog` that raises `Unsupported`, from which the program may recover. */
 function unsupported(name: string): Prog {
-  return effect(() => failed("Unsupported", name));
+  return effect(() => failWith("Unsupported", name));
 }
 
-const withFiles = [
+const fileFunctionNames = [
   "open_file",
   "create_temp_file",
   "create_temp_dir",
@@ -125,7 +137,7 @@ const withFiles = [
   "sleep",
 ];
 
-function handleOf(stream: Handle["stream"]): Handle {
+function createHandle(stream: Handle["stream"]): Handle {
   return { opaque: "Handle", stream };
 }
 
@@ -133,29 +145,29 @@ function handleOf(stream: Handle["stream"]): Handle {
  * The native functions of Bosatsu/IO/Core. Only the standard streams work: there are no files,
  * processes or clocks, and the environment is empty.
  */
-export const ioCoreExternals: ReadonlyMap<string, External> = externalsOf({
+export const ioCoreExternals: ReadonlyMap<string, External> = defineExternals({
   path_sep: "/",
-  stdin: handleOf("stdin"),
-  stdout: handleOf("stdout"),
-  stderr: handleOf("stderr"),
-  read_utf8: (handle: Value, max: Value) => reading(handle, max, "read_utf8", readText),
+  stdin: createHandle("stdin"),
+  stdout: createHandle("stdout"),
+  stderr: createHandle("stderr"),
+  read_utf8: (handle: Value, max: Value) => createReadProg(handle, max, "read_utf8", readText),
   read_bytes: (handle: Value, max: Value) =>
-    reading(handle, max, "read_bytes", (host, most) => {
-      const octets = host.read(most);
-      return done(octets.length === 0 ? none : some(bytesOf(octets)));
+    createReadProg(handle, max, "read_bytes", (host, most) => {
+      const bytes = host.read(most);
+      return done(bytes.length === 0 ? none : some(createBytes(bytes)));
     }),
   read_all_bytes: (handle: Value, chunk: Value) =>
-    reading(handle, chunk, "read_all_bytes", readAll),
+    createReadProg(handle, chunk, "read_all_bytes", readAll),
   write_utf8: (handle: Value, text: Value) =>
-    writing(handle, "write_utf8", () => utf8Of(textOf(text))),
+    createWriteProg(handle, "write_utf8", () => encodeUtf8(asString(text))),
   write_bytes: (handle: Value, bytes: Value) =>
-    writing(handle, "write_bytes", () => octetsOf(bytes)),
+    createWriteProg(handle, "write_bytes", () => asBytes(bytes)),
   copy_bytes: (source: Value, target: Value, chunk: Value, limit: Value) =>
-    reading(source, chunk, "copy_bytes", (host, most) => {
-      const [tag, max] = dataOf(limit);
-      const total = tag === 0 ? undefined : intOf(given(max));
+    createReadProg(source, chunk, "copy_bytes", (host, most) => {
+      const [tag, max] = asData(limit);
+      const total = tag === 0 ? undefined : asIntArgument(requireArgument(max));
       if (total !== undefined && total < 0) {
-        return failed("InvalidArgument", "copy_bytes: the total must not be below 0");
+        return failWith("InvalidArgument", "copy_bytes: the total must not be below 0");
       }
       return copy(host, target, most, total);
     }),
@@ -165,5 +177,5 @@ export const ioCoreExternals: ReadonlyMap<string, External> = externalsOf({
   get_env: () => effect(() => done(none)),
   now_wall: unsupported("now_wall"),
   now_mono: unsupported("now_mono"),
-  ...Object.fromEntries(withFiles.map((name) => [name, () => unsupported(name)])),
+  ...Object.fromEntries(fileFunctionNames.map((name) => [name, () => unsupported(name)])),
 });

@@ -1,26 +1,26 @@
 import type { External, Fn, Opaque, Resumption, Value } from "../../tree/value.ts";
 import { unit } from "../../tree/value.ts";
-import { dataOf, fieldOf } from "../data.ts";
-import { externalsOf, fnOf, given, opaqueOf } from "./arguments.ts";
+import { asData, getField } from "../data.ts";
+import { asFnArgument, asOpaque, defineExternals, requireArgument } from "./arguments.ts";
 
 /** A delayed value. `held` is a function until it is forced, and then its result. */
 type LazyValue = Opaque & { readonly opaque: "Lazy"; held: Value; forced: boolean };
 
 function asLazy(value: Value | undefined): LazyValue {
-  return opaqueOf<LazyValue>(value, "Lazy");
+  return asOpaque<LazyValue>(value, "Lazy");
 }
 
 function* force(delayed: Value | undefined): Resumption {
   const lazy = asLazy(delayed);
   if (!lazy.forced) {
-    lazy.held = yield { fn: fnOf(lazy.held), args: [unit] };
+    lazy.held = yield { fn: asFnArgument(lazy.held), args: [unit] };
     lazy.forced = true;
   }
   return lazy.held;
 }
 
 /** The native functions of Bosatsu/Lazy. */
-export const lazyExternals: ReadonlyMap<string, External> = externalsOf(
+export const lazyExternals: ReadonlyMap<string, External> = defineExternals(
   {
     lazy: (fn: Value): LazyValue => ({ opaque: "Lazy", held: fn, forced: false }),
   },
@@ -37,13 +37,13 @@ const last = 0;
  * The native interpreter of Bosatsu/Eval. `eval_loop` takes `RunStack(a, stack)` or `RunEval(eval,
  * stack)`, and runs until no continuation is left.
  */
-export const evalExternals: ReadonlyMap<string, External> = externalsOf(
+export const evalExternals: ReadonlyMap<string, External> = defineExternals(
   {},
   {
     *eval_loop(start) {
-      const [tag, value, stack] = dataOf(given(start));
-      const pending = functionsOf(given(stack));
-      let current = given(value);
+      const [tag, value, stack] = asData(requireArgument(start));
+      const pending = getContinuations(requireArgument(stack));
+      let current = requireArgument(value);
       if (tag === runEval) current = yield* unwind(current, pending);
       for (let fn = pending.pop(); fn !== undefined; fn = pending.pop()) {
         current = yield* unwind(yield { fn, args: [current] }, pending);
@@ -58,28 +58,28 @@ export const evalExternals: ReadonlyMap<string, External> = externalsOf(
  * `pending`.
  */
 function* unwind(start: Value, pending: Fn[]): Resumption {
-  let current = dataOf(start);
+  let current = asData(start);
   while (current[0] !== pure) {
-    pending.push(fnOf(fieldOf(current, 2)));
-    current = dataOf(fieldOf(current, 1));
+    pending.push(asFnArgument(getField(current, 2)));
+    current = asData(getField(current, 1));
   }
-  return yield* leafValue(fieldOf(current, 1));
+  return yield* leafValue(getField(current, 1));
 }
 
 function* leafValue(value: Value): Resumption {
-  const [tag, held] = dataOf(value);
-  if (tag === leaf.done) return given(held);
+  const [tag, held] = asData(value);
+  if (tag === leaf.done) return requireArgument(held);
   if (tag === leaf.lazy) return yield* force(held);
-  return yield { fn: fnOf(held), args: [unit] };
+  return yield { fn: asFnArgument(held), args: [unit] };
 }
 
 /** Returns the functions of a `Last(fn)` or `More(fn, rest)`, the first one at the end. */
-function functionsOf(stack: Value): Fn[] {
+function getContinuations(stack: Value): Fn[] {
   const functions: Fn[] = [];
-  let rest = dataOf(stack);
+  let rest = asData(stack);
   for (;;) {
-    functions.push(fnOf(fieldOf(rest, 1)));
+    functions.push(asFnArgument(getField(rest, 1)));
     if (rest[0] === last) return functions.reverse();
-    rest = dataOf(fieldOf(rest, 2));
+    rest = asData(getField(rest, 2));
   }
 }

@@ -1,7 +1,7 @@
 import type { External, Fn, Opaque, Value } from "../../tree/value.ts";
 import { unit } from "../../tree/value.ts";
-import { dataOf, fieldOf } from "../data.ts";
-import { externalsOf, fnOf, given, opaqueOf } from "./arguments.ts";
+import { asData, getField } from "../data.ts";
+import { asFnArgument, asOpaque, defineExternals, requireArgument } from "./arguments.ts";
 
 /** A description of effects. Nothing happens until `runProg` runs it. */
 export type Prog = Opaque & { readonly opaque: "Prog" } & (
@@ -12,18 +12,18 @@ export type Prog = Opaque & { readonly opaque: "Prog" } & (
   );
 
 /** One step that only the host can take. */
-export type Effect = (host: ProgHost, call: Call) => Outcome;
+export type Effect = (host: ProgHost, call: Call) => ProgOutcome;
 
 export type Call = (fn: Fn, ...args: readonly Value[]) => Value;
 
-export type Outcome =
+export type ProgOutcome =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly error: Value };
 
 /** The standard streams, which are a program's only input and output. */
 export type ProgHost = {
   readonly write: (stream: "stdout" | "stderr", octets: Uint8Array) => void;
-  /** Reads between 1 and `max` octets, or none at the end of input. */
+  /** Reads between 1 and `max` bytes, or none at the end of input. */
   readonly read: (max: number) => Uint8Array;
 };
 
@@ -32,17 +32,17 @@ export function effect(run: Effect): Prog {
 }
 
 function asProg(value: Value | undefined): Prog {
-  return opaqueOf<Prog>(value, "Prog");
+  return asOpaque<Prog>(value, "Prog");
 }
 
 /** What `new_var` makes. It belongs to the run that made it. */
 type Var = Opaque & { readonly opaque: "Var"; value: Value };
 
 function asVar(value: Value | undefined): Var {
-  return opaqueOf<Var>(value, "Var");
+  return asOpaque<Var>(value, "Var");
 }
 
-export function done(value: Value): Outcome {
+export function done(value: Value): ProgOutcome {
   return { ok: true, value };
 }
 
@@ -51,35 +51,39 @@ function applyFix(argument: Value, fn: Fn): Prog {
 }
 
 /** The native functions of Bosatsu/Prog. */
-export const progExternals: ReadonlyMap<string, External> = externalsOf({
-  pure: (value: Value): Prog => ({ opaque: "Prog", tag: "pure", value: given(value) }),
-  raise_error: (value: Value): Prog => ({ opaque: "Prog", tag: "raise", value: given(value) }),
+export const progExternals: ReadonlyMap<string, External> = defineExternals({
+  pure: (value: Value): Prog => ({ opaque: "Prog", tag: "pure", value: requireArgument(value) }),
+  raise_error: (value: Value): Prog => ({
+    opaque: "Prog",
+    tag: "raise",
+    value: requireArgument(value),
+  }),
   flat_map: (prog: Value, fn: Value): Prog => {
-    return { opaque: "Prog", tag: "flat_map", first: asProg(prog), fn: fnOf(fn) };
+    return { opaque: "Prog", tag: "flat_map", first: asProg(prog), fn: asFnArgument(fn) };
   },
   recover: (prog: Value, fn: Value): Prog => {
-    return { opaque: "Prog", tag: "recover", first: asProg(prog), fn: fnOf(fn) };
+    return { opaque: "Prog", tag: "recover", first: asProg(prog), fn: asFnArgument(fn) };
   },
-  apply_fix: (argument: Value, fn: Value) => applyFix(given(argument), fnOf(fn)),
+  apply_fix: (argument: Value, fn: Value) => applyFix(requireArgument(argument), asFnArgument(fn)),
   observe: () => effect(() => done(unit)),
-  new_var: (value: Value) => effect(() => done(newVar(given(value)))),
+  new_var: (value: Value) => effect(() => done(newVar(requireArgument(value)))),
   get: (cell: Value) => effect(() => done(asVar(cell).value)),
   set: (cell: Value, value: Value) =>
     effect(() => {
-      asVar(cell).value = given(value);
+      asVar(cell).value = requireArgument(value);
       return done(unit);
     }),
   swap: (cell: Value, value: Value) =>
     effect(() => {
       const before = asVar(cell).value;
-      asVar(cell).value = given(value);
+      asVar(cell).value = requireArgument(value);
       return done(before);
     }),
   update: (cell: Value, fn: Value) =>
     effect((_, call) => {
-      const pair = dataOf(call(fnOf(fn), asVar(cell).value));
-      asVar(cell).value = fieldOf(pair, 1);
-      return done(fieldOf(pair, 2));
+      const pair = asData(call(asFnArgument(fn), asVar(cell).value));
+      asVar(cell).value = getField(pair, 1);
+      return done(getField(pair, 2));
     }),
 });
 
@@ -88,19 +92,19 @@ function newVar(value: Value): Var {
 }
 
 /** A pending continuation or error handler. */
-type Waiting = { readonly for: "result" | "error"; readonly fn: Fn };
+type PendingHandler = { readonly for: "result" | "error"; readonly fn: Fn };
 
 /** Runs a `Prog` on an explicit stack, so that it may nest to any depth. `call` is `Evaluation.call`. */
-export function runProg(program: Value, host: ProgHost, call: Call): Outcome {
-  const waiting: Waiting[] = [];
+export function runProg(program: Value, host: ProgHost, call: Call): ProgOutcome {
+  const pending: PendingHandler[] = [];
   let current = asProg(program);
   for (;;) {
-    const outcome = step(current, waiting, { host, call });
+    const outcome = step(current, pending, { host, call });
     if ("opaque" in outcome) {
       current = outcome;
       continue;
     }
-    const next = nextFor(outcome.ok ? "result" : "error", waiting);
+    const next = popHandler(outcome.ok ? "result" : "error", pending);
     if (next === undefined) return outcome;
     current = asProg(call(next, outcome.ok ? outcome.value : outcome.error));
   }
@@ -109,32 +113,32 @@ export function runProg(program: Value, host: ProgHost, call: Call): Outcome {
 /** Takes one step, and returns the next program or the outcome. */
 function step(
   current: Prog,
-  waiting: Waiting[],
+  pending: PendingHandler[],
   { host, call }: { readonly host: ProgHost; readonly call: Call },
-): Prog | Outcome {
+): Prog | ProgOutcome {
   switch (current.tag) {
     case "pure":
       return done(current.value);
     case "raise":
       return { ok: false, error: current.value };
     case "flat_map":
-      waiting.push({ for: "result", fn: current.fn });
+      pending.push({ for: "result", fn: current.fn });
       return current.first;
     case "recover":
-      waiting.push({ for: "error", fn: current.fn });
+      pending.push({ for: "error", fn: current.fn });
       return current.first;
     case "apply_fix": {
       const { fn, argument } = current;
       const again: Fn = (value: Value) => applyFix(value, fn);
-      return asProg(call(fnOf(call(fn, again)), argument));
+      return asProg(call(asFnArgument(call(fn, again)), argument));
     }
     case "effect":
       return current.run(host, call);
   }
 }
 
-function nextFor(wanted: Waiting["for"], waiting: Waiting[]): Fn | undefined {
-  for (let each = waiting.pop(); each !== undefined; each = waiting.pop()) {
+function popHandler(wanted: PendingHandler["for"], pending: PendingHandler[]): Fn | undefined {
+  for (let each = pending.pop(); each !== undefined; each = pending.pop()) {
     if (each.for === wanted) return each.fn;
   }
   return undefined;

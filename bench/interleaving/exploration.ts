@@ -1,0 +1,130 @@
+import { compile } from "../../solver/bosatsu/compile.ts";
+import { buildModel } from "../../solver/interleaving/check.ts";
+import { exploreGroups } from "../../solver/interleaving/explore.ts";
+import { decideProperties } from "../../solver/interleaving/verdicts.ts";
+import {
+  type BenchmarkDefinition,
+  type Measurements,
+  pairSamples,
+  type Sample,
+} from "../harness/definition.ts";
+import { timeAlternatingWallClock } from "../harness/timing.ts";
+import { createCounterCase, createOutboxCase, type ModelCase } from "./cases.ts";
+import { withSpin } from "./spin.ts";
+
+const spin = {
+  en: "SPIN's compiled verifier, without reduction",
+  ja: "SPIN のコンパイル済み検証器（半順序簡約なし）",
+};
+
+const spinComparison = { unit: "ms", better: "less", reference: spin } as const;
+
+/**
+ * Measures exploring in a warm process, with verdicts, exact counts and schedules, beside a run of SPIN's
+ * verifier on the same model in Promela. Neither time includes compiling the model.
+ */
+export const explorationBenchmark: BenchmarkDefinition = {
+  name: "exploring",
+  slow: true,
+  roundsMax: 3,
+  figures: [
+    {
+      id: "interleaving/outbox-five",
+      title: {
+        en: "`yichus interleave`: an outbox with 5 writers and a relay",
+        ja: "書き手 5 件とリレーのアウトボックス",
+      },
+      ...spinComparison,
+      target: { of: "ratio", limit: 10 },
+    },
+    {
+      id: "interleaving/outbox-six",
+      title: {
+        en: "`yichus interleave`: an outbox with 6 writers and a relay",
+        ja: "書き手 6 件とリレーのアウトボックス",
+      },
+      ...spinComparison,
+      target: { of: "value", limit: 5000 },
+    },
+    {
+      id: "interleaving/seven-different",
+      title: {
+        en: "`yichus interleave`: 7 distinct operations of 3 steps",
+        ja: "3 ステップの操作 7 件（すべて違う）",
+      },
+      ...spinComparison,
+      target: { of: "ratio", limit: 1 },
+    },
+  ],
+  curves: [
+    {
+      id: "interleaving/operations",
+      title: { en: "Exploring interleavings", ja: "インターリービングの探索" },
+      along: {
+        en: "distinct operations of 3 steps",
+        ja: "3 ステップの操作の数（すべて違う）",
+      },
+      unit: "ms",
+      series: [
+        { en: "yichus", ja: "yichus" },
+        { en: "SPIN", ja: "SPIN" },
+      ],
+    },
+  ],
+  async measure(rounds): Promise<Measurements> {
+    // The first two rounds warm the process up.
+    const five = (await measureCase(createOutboxCase(5), rounds + 2)).slice(2);
+    const six = await measureCase(createOutboxCase(6), rounds);
+    const samplesBySize = new Map<number, readonly Sample[]>();
+    for (const size of [4, 5, 6, 7])
+      samplesBySize.set(size, await measureCase(createCounterCase(size), rounds));
+    return {
+      figures: {
+        "interleaving/outbox-five": five,
+        "interleaving/outbox-six": six,
+        "interleaving/seven-different": samplesBySize.get(7) ?? [],
+      },
+      curves: {
+        "interleaving/operations": (["value", "reference"] as const).map((field) =>
+          [...samplesBySize].map(([at, times]) => ({
+            at,
+            values: times.map((time) => time[field]),
+          })),
+        ),
+      },
+    };
+  },
+};
+
+/** Measures one case. Throws when a verdict, the count of interleavings or the number of states is wrong. */
+async function measureCase(modelCase: ModelCase, rounds: number): Promise<readonly Sample[]> {
+  const compilation = compile(modelCase.sources);
+  if (compilation.failed) throw new Error("the benchmark's program does not compile");
+  const states = { ours: 0, spin: 0 };
+  const explore = (): void => {
+    // A model keeps its positions and values, so each round loads a new one.
+    const model = buildModel(compilation, modelCase.sources, modelCase.scenario);
+    const exploration = exploreGroups(model, Number.MAX_SAFE_INTEGER);
+    const { verdicts: judgements, interleavings } = decideProperties(model, exploration);
+    const verdicts = judgements.map(({ verdict }) => verdict);
+    if (
+      interleavings !== modelCase.interleavings ||
+      verdicts.some((verdict) => verdict !== "holds")
+    ) {
+      throw new Error(
+        `${modelCase.promela}: ${interleavings} interleavings, ${verdicts.join(", ")}`,
+      );
+    }
+    states.ours = exploration.groups.reduce((sum, { graph }) => sum + graph.nodes, 0);
+  };
+  const [values, references] = await withSpin(modelCase, (verify) => {
+    const reference = (): void => {
+      states.spin = verify();
+    };
+    return timeAlternatingWallClock([explore, reference], rounds);
+  });
+  if (modelCase.isReduced ? states.ours >= states.spin : states.ours !== states.spin) {
+    throw new Error(`${modelCase.promela}: ${states.ours} states, ${states.spin} in SPIN`);
+  }
+  return pairSamples(values, references);
+}

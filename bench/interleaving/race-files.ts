@@ -1,0 +1,101 @@
+import { readFileSync } from "node:fs";
+import { findInstallations } from "@receipts/postgres/installations.ts";
+import { parseRaceFile } from "../../solver/race/file/parse-file.ts";
+import { raceFile } from "../../solver/race/race-transactions.ts";
+import { startServer } from "../../solver/race/server/start-server.ts";
+import {
+  type BenchmarkDefinition,
+  type Measurements,
+  MissingRequirementError,
+  pairSamples,
+} from "../harness/definition.ts";
+import { timeAlternatingWallClock } from "../harness/timing.ts";
+
+const demos = new URL("../../content/demos/race/", import.meta.url);
+const readDemo = (name: string) => readFileSync(new URL(`${name}.sql`, demos), "utf8");
+
+const exhaustiveTitle = { en: "running every interleaving", ja: "すべての順序を実行" };
+
+/** Returns a race of these buyers for the last ticket. */
+const createTicketRace = (names: readonly string[]) => `
+-- setup
+create table products (id int primary key, stock int not null);
+create table orders (buyer text not null);
+insert into products values (1, 1);
+${names
+  .map(
+    (name) => `-- transaction ${name}
+begin;
+select stock from products where id = 1;
+update products set stock = /*stock*/1 - 1 where id = 1 and /*stock*/1 > 0;
+insert into orders select '${name}' where /*stock*/1 > 0;
+commit;`,
+  )
+  .join("\n")}
+-- rule: one ticket is sold once
+select count(*) <= 1 from orders;`;
+
+/** Measures checking every interleaving of transactions on a running server, at READ COMMITTED. */
+export const raceFileBenchmark: BenchmarkDefinition = {
+  name: "racing",
+  slow: true,
+  roundsMax: 5,
+  figures: [
+    {
+      id: "interleaving/race-outbox",
+      title: {
+        en: "`yichus race`: three transactions, 420 interleavings",
+        ja: "トランザクション三つ、420 通りの順序",
+      },
+      unit: "ms",
+      better: "less",
+      reference: exhaustiveTitle,
+      target: { of: "value", limit: 2000 },
+    },
+    {
+      id: "interleaving/race-three",
+      title: {
+        en: "`yichus race`: three transactions of 5 statements",
+        ja: "5 文のトランザクション三つ",
+      },
+      unit: "ms",
+      better: "less",
+      reference: { en: "two such transactions", ja: "同じトランザクション二つ" },
+      target: { of: "value", limit: 4000 },
+    },
+  ],
+  async measure(rounds): Promise<Measurements> {
+    if (findInstallations().length === 0) throw new MissingRequirementError("no-server");
+    const server = await startServer();
+    const race = (text: string, isEach: boolean) => async () => {
+      const parsed = parseRaceFile(text);
+      if (!parsed.ok) throw new Error("the benchmark's race can't be read");
+      await raceFile(server.directory, parsed.file, {
+        source: { path: "race.sql", sha256: "0".repeat(64) },
+        levels: ["read committed"],
+        runsMax: 2000,
+        isEach,
+      });
+    };
+    const [ticket, outbox] = [readDemo("last-ticket"), readDemo("outbox")];
+    try {
+      const times = await timeAlternatingWallClock(
+        [
+          race(ticket, false),
+          race(outbox, false),
+          race(outbox, true),
+          race(createTicketRace(["ana", "ben", "clara"]), false),
+        ],
+        rounds,
+      );
+      return {
+        figures: {
+          "interleaving/race-outbox": pairSamples(times[1], times[2]),
+          "interleaving/race-three": pairSamples(times[3], times[0]),
+        },
+      };
+    } finally {
+      await server.stop();
+    }
+  },
+};

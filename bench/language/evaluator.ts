@@ -1,0 +1,90 @@
+import { readFileSync } from "node:fs";
+import { compile } from "../../solver/bosatsu/compile.ts";
+import { type Evaluation, evaluate } from "../../solver/bosatsu/evaluate/evaluate.ts";
+import { predefExternals } from "../../solver/bosatsu/evaluate/predef.ts";
+import { collectTransitiveImports } from "../../solver/bosatsu/evaluate/transitive-imports.ts";
+import { type BenchmarkDefinition, type Measurements, pairSamples } from "../harness/definition.ts";
+import { geometricMean } from "../harness/statistics.ts";
+import { timeAlternating } from "../harness/timing.ts";
+import * as byHand from "./baselines.ts";
+
+const packageName = "Bench/Programs";
+
+type Program = {
+  /** The function's name in `programs.bosatsu`. */
+  readonly name: string;
+  readonly size: number;
+  readonly byHand: (size: number) => number;
+};
+
+const programs: readonly Program[] = [
+  { name: "fib", size: 22, byHand: byHand.fib },
+  { name: "sorted", size: 5000, byHand: byHand.sorted },
+  { name: "counted", size: 5000, byHand: byHand.counted },
+  { name: "filled", size: 3000, byHand: byHand.filled },
+  { name: "pairs", size: 3000, byHand: byHand.pairs },
+  { name: "characters", size: 10_000, byHand: byHand.characters },
+];
+
+/** Measures Bosatsu programs, evaluated as closures, against the same algorithms in hand-written TypeScript. */
+export const evaluatorBenchmark: BenchmarkDefinition = {
+  name: "running",
+  figures: [
+    {
+      id: "language/programs",
+      title: {
+        en: "six Bosatsu programs (recursion, sorting, maps, strings), geometric mean",
+        ja: "六つのプログラム（再帰、整列、表、文字列）の幾何平均",
+      },
+      unit: "ms",
+      better: "less",
+      reference: {
+        en: "the same programs in TypeScript",
+        ja: "同じものを TypeScript で手書き",
+      },
+      target: { of: "ratio", limit: 6 },
+    },
+  ],
+  measure(rounds): Measurements {
+    const evaluation = loadPrograms();
+    const times = programs.map((program) =>
+      timeAlternating(
+        [createCallTask(program, evaluation), () => program.byHand(program.size)],
+        rounds,
+      ),
+    );
+    const [bosatsu, handWritten] = [0, 1].map((taskIndex) =>
+      Array.from({ length: rounds }, (_, round) =>
+        geometricMean(times.map((timings) => timings[taskIndex]?.[round] ?? Number.NaN)),
+      ),
+    );
+    return { figures: { "language/programs": pairSamples(bosatsu, handWritten) } };
+  },
+};
+
+/** Compiles the programs and makes them callable. */
+function loadPrograms(): Evaluation {
+  const text = readFileSync(new URL("programs.bosatsu", import.meta.url), "utf8");
+  const { packages, failed, problems } = compile([{ path: "programs.bosatsu", text }]);
+  if (failed) throw new Error(`the programs: ${problems.map(({ code }) => code).join()}`);
+  const needed = collectTransitiveImports(packages, packageName);
+  return evaluate(
+    needed,
+    predefExternals(() => {}),
+  );
+}
+
+/** Creates a task that calls the program. The task throws if the result differs from the hand-written version's. */
+function createCallTask(
+  { name, size, byHand: handWritten }: Program,
+  evaluation: Evaluation,
+): () => unknown {
+  const expected = handWritten(size);
+  return () => {
+    const fn = evaluation.value(packageName, name);
+    if (typeof fn !== "function") throw new Error(`${name} is no function`);
+    const actual = evaluation.call(fn, size);
+    if (actual !== expected)
+      throw new Error(`${name}(${size}) gave ${String(actual)}, not ${expected}`);
+  };
+}

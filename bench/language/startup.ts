@@ -1,0 +1,72 @@
+import { inRoot } from "../../scripts/paths.ts";
+import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
+import type { BenchmarkDefinition, Measurements, Sample } from "../harness/definition.ts";
+import { measureCommandCpuTime } from "../harness/timing.ts";
+
+const nodeComparison = {
+  unit: "ms",
+  better: "less",
+  reference: { en: "`node -e 0`", ja: "`node -e 0`" },
+} as const;
+
+/** Measures the bundled command, as its package ships it, on the sample. */
+export const startupBenchmark: BenchmarkDefinition = {
+  name: "starting",
+  figures: [
+    {
+      id: "language/cold-start",
+      title: {
+        en: "`yichus admit` on the sample batch, CPU time",
+        ja: "サンプルの `yichus admit`（CPU 時間）",
+      },
+      ...nodeComparison,
+      target: { of: "ratio", limit: 3 },
+    },
+  ],
+  async measure(rounds): Promise<Measurements> {
+    const bundle = (await bundlePrograms(["yichus"])).get("yichus");
+    if (bundle === undefined) throw new Error("there is no bundle of yichus");
+    const files = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"];
+    const command = [process.execPath, bundle, "admit", ...files, "--batch", "batch-sample.json"];
+    const demo = inRoot("content", "demos", "admission");
+    return { figures: { "language/cold-start": measureStartup(command, demo, rounds * 4) } };
+  },
+};
+
+/** Measures a command as it is typed in a checkout, including the time that npm takes to find it. */
+export const checkoutBenchmark: BenchmarkDefinition = {
+  name: "checkout",
+  figures: [
+    {
+      id: "language/checkout-start",
+      title: {
+        en: "`yichus --help` through npx in a checkout, CPU time including npm",
+        ja: "チェックアウトでの npx 経由の `yichus --help`（npm を含む CPU 時間）",
+      },
+      ...nodeComparison,
+      target: { of: "ratio", limit: 8 },
+    },
+  ],
+  measure: (rounds) => ({
+    figures: {
+      "language/checkout-start": measureStartup(
+        ["npx", "--no", "--", "yichus", "--help"],
+        inRoot(),
+        rounds,
+      ),
+    },
+  }),
+};
+
+/** Times a command alternately with an empty Node process, after one run that fills the compile cache. */
+function measureStartup(
+  command: readonly string[],
+  cwd: string,
+  rounds: number,
+): readonly Sample[] {
+  measureCommandCpuTime(command, cwd);
+  return Array.from({ length: rounds }, () => ({
+    value: measureCommandCpuTime(command, cwd),
+    reference: measureCommandCpuTime([process.execPath, "-e", "0"], cwd),
+  }));
+}

@@ -1,0 +1,62 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { inRoot } from "../../scripts/paths.ts";
+import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
+import type { BenchmarkDefinition, Measurements } from "../harness/definition.ts";
+import { measureCommandCpuTime } from "../harness/timing.ts";
+
+/** The baseline has evenly's V8 flags, without which it would spend most of its time optimizing WebAssembly. */
+const openAndQuery = `
+  import { enableCompileCache } from "node:module";
+  import { setFlagsFromString } from "node:v8";
+  enableCompileCache();
+  for (const flag of ["no-wasm-tier-up", "no-wasm-dynamic-tiering", "no-wasm-inlining", "wasm-lazy-validation"]) {
+    setFlagsFromString("--" + flag);
+  }
+  const { PGlite } = await import("@electric-sql/pglite");
+  const engine = await PGlite.create(process.argv[1]);
+  const { rows } = await engine.query("select from journals limit 1");
+  if (rows.length !== 1) throw new Error("evenly recorded no journal");
+  await engine.close();`;
+
+/** Measures one `evenly add` of the bundled command on a local ledger, from process start to exit. */
+export const addCommandBenchmark: BenchmarkDefinition = {
+  name: "adding",
+  figures: [
+    {
+      id: "ledger/local-add",
+      title: {
+        en: "One `evenly add` on a local ledger, CPU time",
+        ja: "ローカル台帳への `evenly add` 1 回（CPU 時間）",
+      },
+      unit: "ms",
+      better: "less",
+      reference: {
+        en: "A script that opens the same directory with PGlite's default settings and runs one query",
+        ja: "同じディレクトリを PGlite の既定の設定で開き、クエリを 1 つ実行するスクリプト",
+      },
+      target: { of: "ratio", limit: 1.3 },
+    },
+  ],
+  async measure(rounds): Promise<Measurements> {
+    const bundle = (await bundlePrograms(["evenly"])).get("evenly");
+    if (bundle === undefined) throw new Error("there is no bundle of evenly");
+    const directory = mkdtempSync(join(tmpdir(), "evenly-adding-"));
+    const node = (...args: readonly string[]) =>
+      measureCommandCpuTime([process.execPath, ...args], inRoot());
+    const evenly = (line: string) => node(bundle, ...line.split(" "), "--yes", "--data", directory);
+    const round = () => ({
+      value: evenly("add Dinner 90 EUR --paid Ann"),
+      reference: node("--input-type=module", "--eval", openAndQuery, directory),
+    });
+    try {
+      evenly("group add Flat Ann Bea Carl");
+      // The first round fills the compile cache.
+      round();
+      return { figures: { "ledger/local-add": Array.from({ length: rounds }, round) } };
+    } finally {
+      rmSync(directory, { recursive: true, force: true });
+    }
+  },
+};

@@ -1,0 +1,143 @@
+import { appendJournal } from "../../ledger/journal/append.ts";
+import { appendAll } from "../../ledger/journal/append-all.ts";
+import { tryTransaction } from "../../ledger/store/try-transaction.ts";
+import type {
+  BenchmarkDefinition,
+  FigurePlan,
+  Measurements,
+  Sample,
+} from "../harness/definition.ts";
+import { measureWallTime } from "../harness/timing.ts";
+import { assertOk, createOpeningDrafts, createRandomDraft, idsAndClock } from "./drafts.ts";
+import { openPgledger } from "./pgledger.ts";
+import { type BenchServer, withLedgerServer } from "./server.ts";
+
+const clientCounts = [1, 8, 16] as const;
+const batchSize = 100;
+/** How long each workload runs in a round. */
+const trialSeconds = 1.5;
+
+const common = { unit: "per second", better: "more" } as const;
+
+/**
+ * Measures our append beside pgledger's transfer, one function call and one durable commit each, and batches
+ * beside single appends. The environment variable PGLEDGER names a checkout of pgledger.
+ */
+export const appendBenchmark: BenchmarkDefinition = {
+  name: "appending",
+  slow: true,
+  figures: [
+    ...clientCounts.map(
+      (clients): FigurePlan => ({
+        id: `ledger/append-transfer-${clients}`,
+        title: createTitle(clients),
+        ...common,
+        reference: {
+          en: "pgledger's transfer function, over 50 accounts",
+          ja: "pgledger の振替関数の呼び出し 1 回（50 口座）",
+        },
+        target: { of: "ratio", limit: 1.3 },
+      }),
+    ),
+    {
+      id: "ledger/append-batch",
+      title: {
+        en: "appending journals in batches of 100, 1 client",
+        ja: "仕訳 100 件ずつの追記（クライアント 1）",
+      },
+      ...common,
+      reference: { en: "appending one journal at a time", ja: "一件ずつ" },
+      target: { of: "ratio", limit: 8 },
+    },
+  ],
+  measure: (rounds) => withLedgerServer((server) => measureAppend(server, rounds)),
+};
+
+function createTitle(clients: number): FigurePlan["title"] {
+  return {
+    en: `evenly: appending journals, ${clients} client${clients === 1 ? "" : "s"}`,
+    ja: `仕訳の追記（クライアント ${clients}）`,
+  };
+}
+
+/** One call, and the number of journals or transfers that it writes. */
+type Workload = { readonly work: () => Promise<unknown>; readonly itemsPerCall: number };
+
+async function measureAppend({ ledger, url }: BenchServer, rounds: number): Promise<Measurements> {
+  // Commands and the library append inside a transaction, so BEGIN and COMMIT count.
+  const single = {
+    work: () =>
+      assertOk(
+        tryTransaction(ledger, "append", (session) =>
+          appendJournal(session, createRandomDraft(), idsAndClock),
+        ),
+      ),
+    itemsPerCall: 1,
+  };
+  const batch = {
+    work: () =>
+      assertOk(
+        tryTransaction(ledger, "append", (session) =>
+          appendAll(session, Array.from({ length: batchSize }, createRandomDraft), idsAndClock),
+        ),
+      ),
+    itemsPerCall: batchSize,
+  };
+  // Our balances exist before anything is measured, as pgledger's accounts do.
+  await assertOk(
+    tryTransaction(ledger, "append", (session) =>
+      appendAll(session, createOpeningDrafts(), idsAndClock),
+    ),
+  );
+  const checkout = process.env["PGLEDGER"];
+  const pgledger = checkout ? await openPgledger(checkout, url) : undefined;
+  const transfer = pgledger && { work: pgledger.transfer, itemsPerCall: 1 };
+  try {
+    for (const workload of [transfer, single, batch])
+      if (workload !== undefined) await measureRate(workload, 8);
+    await ledger.transaction("owner", (owner) => owner.script("analyze"));
+    const figures: Record<string, Measurements["figures"][string]> = {};
+    for (const clients of clientCounts) {
+      figures[`ledger/append-transfer-${clients}`] =
+        transfer === undefined
+          ? { why: "no-pgledger", detail: null }
+          : await compare(single, transfer, { clients, rounds });
+    }
+    figures["ledger/append-batch"] = await compare(batch, single, { clients: 1, rounds });
+    return { figures };
+  } finally {
+    await pgledger?.close();
+  }
+}
+
+/** Runs two workloads alternately, after one unmeasured round that opens their connections. */
+async function compare(
+  ours: Workload,
+  reference: Workload,
+  { clients, rounds }: { readonly clients: number; readonly rounds: number },
+): Promise<readonly Sample[]> {
+  const samples: Sample[] = [];
+  for (let round = 0; round <= rounds; round += 1) {
+    samples.push({
+      reference: await measureRate(reference, clients),
+      value: await measureRate(ours, clients),
+    });
+  }
+  return samples.slice(1);
+}
+
+/** Returns the throughput in journals or transfers per second. */
+async function measureRate({ work, itemsPerCall }: Workload, clients: number): Promise<number> {
+  let done = 0;
+  const ms = await measureWallTime(async () => {
+    const end = performance.now() + trialSeconds * 1000;
+    const client = async () => {
+      while (performance.now() < end) {
+        await work();
+        done += itemsPerCall;
+      }
+    };
+    await Promise.all(Array.from({ length: clients }, client));
+  });
+  return (done / ms) * 1000;
+}

@@ -1,0 +1,235 @@
+import { rebuildBalances } from "../../ledger/audit/rebuild.ts";
+import { verifyLedger, verifySums } from "../../ledger/audit/verify.ts";
+import type { Database } from "../../ledger/store/database.ts";
+import { countFindings } from "../../lib/formats/ledger/verification.ts";
+import {
+  type BenchmarkDefinition,
+  type FigurePlan,
+  type Measurements,
+  pairSamples,
+} from "../harness/definition.ts";
+import { measureWallTime } from "../harness/timing.ts";
+import { type BenchServer, withLedgerServer } from "./server.ts";
+
+/** Groups of three members; every group has the same number of journals of three lines. */
+const GROUPS = 20_000;
+const LINES = 3;
+
+const id = (block: string, number: string) =>
+  `('01990000-0000-7000-${block}-' || lpad(to_hex(${number}), 12, '0'))::uuid`;
+
+/**
+ * Returns SQL that inserts every group's journal with this sequence number as append would write it, with its digests,
+ * and with each journal's lines adjacent. It writes to the tables directly, because the triggers take most of the time
+ * and would check nothing new here.
+ */
+const insertJournalsSql = (sequence: number): string => `
+  insert into journals
+  select
+    journal, of_group, ${sequence}, 'EXPENSE', key, journal, '2026-10-03', at, null, ${LINES}, payload,
+    journal_chain(before.chain_digest, payload, journal, ${sequence}, key, journal, at)
+  from (
+    select
+      ${id("8000", `${(sequence - 1) * GROUPS} + g`)} as journal,
+      ${id("9000", "g")} as of_group,
+      'expense:' || ${id("8000", `${(sequence - 1) * GROUPS} + g`)} || ':v1' as key,
+      timestamptz '2026-10-03 09:12:00+00' as at,
+      sha256(convert_to(
+        'EXPENSE|' || ${id("9000", "g")} || '|2026-10-03|-'
+        || E'\\n' || ${id("a000", "g")} || ' EXPENSE_PAID EUR 600'
+        || E'\\n' || ${id("b000", "g")} || ' EXPENSE_SHARE EUR -300'
+        || E'\\n' || ${id("c000", "g")} || ' EXPENSE_SHARE EUR -300',
+        'UTF8'
+      )) as payload
+    from generate_series(1, ${GROUPS}) as g
+  ) as made
+  left join journals as before
+    on before.group_id = made.of_group and before.sequence = ${sequence - 1};
+  insert into postings
+  select
+    ${id("8000", `${(sequence - 1) * GROUPS} + g`)}, line, ${LINES}, ${id("9000", "g")},
+    case line when 1 then ${id("a000", "g")} when 2 then ${id("b000", "g")} else ${id("c000", "g")} end,
+    'EUR',
+    case line when 1 then 'EXPENSE_PAID' else 'EXPENSE_SHARE' end,
+    case line when 1 then 600 else -300 end
+  from generate_series(1, ${GROUPS}) as g, generate_series(1, ${LINES}) as line
+  order by g, line;
+  insert into outbox (event_id, group_id, event_type, payload)
+  select ${id("8000", `${(sequence - 1) * GROUPS} + g`)}, ${id("9000", "g")}, 'expense.created', '{}'
+  from generate_series(1, ${GROUPS}) as g`;
+
+const withoutTriggers = (sql: string): string => `
+  alter table journals disable trigger journals_sealed;
+  alter table postings disable trigger postings_of_a_journal;
+  ${sql};
+  alter table journals enable always trigger journals_sealed;
+  alter table postings enable always trigger postings_of_a_journal`;
+
+const rebuildBalancesSql = (sequence: number): string => `
+  truncate balances;
+  insert into balances
+  select group_id, member_id, currency, sum(amount_minor),
+    ('01990000-0000-7000-8000-' || lpad(
+      to_hex(${(sequence - 1) * GROUPS} + ('x' || right(group_id::text, 12))::bit(48)::bigint), 12, '0'
+    ))::uuid
+  from postings
+  group by group_id, member_id, currency`;
+
+/** The numbers of journals per group at which to measure, as the ledger grows to a million journals. */
+const levels = [5, 15, 50];
+
+/** The timed tasks. `scan` is the baseline, the least that any audit must do: sum one column. */
+const tasks = {
+  scan: (ledger) => runAsReader(ledger, "select sum(amount_minor) from postings"),
+  sums: (ledger) => ledger.transaction("snapshot", (session) => verifySums(session)),
+  whole: (ledger) => assertLedgerVerifies(ledger),
+  rebuild: (ledger) => rebuildBalances(ledger),
+} as const satisfies Record<string, (ledger: Database) => Promise<unknown>>;
+
+type TaskName = keyof typeof tasks;
+/** The seconds that each task took in each round. */
+type Times = Readonly<Record<TaskName, readonly number[]>>;
+
+const auditFigures: readonly (FigurePlan["title"] & {
+  name: Exclude<TaskName, "scan">;
+  maxRatio?: number;
+})[] = [
+  {
+    name: "sums",
+    maxRatio: 8,
+    en: "the four main verification checks, 3 million postings",
+    ja: "四項目の検証（明細 300 万件）",
+  },
+  {
+    name: "whole",
+    en: "full verification, including the structural checks",
+    ja: "その裏の不変条件も含む検証",
+  },
+  {
+    name: "rebuild",
+    maxRatio: 8,
+    en: "rebuilding all balances, with no drift",
+    ja: "すべての残高の再構築（誤りなし）",
+  },
+];
+
+const scanTitle = { en: "summing one column of the postings table", ja: "明細の一列の合計" };
+
+/** Measures verification and rebuilding as the ledger grows. */
+export const auditBenchmark: BenchmarkDefinition = {
+  name: "auditing",
+  slow: true,
+  roundsMax: 3,
+  figures: [
+    ...auditFigures.map(
+      ({ name, maxRatio, en, ja }): FigurePlan => ({
+        id: `ledger/audit-${name}`,
+        title: { en, ja },
+        unit: "s",
+        better: "less",
+        reference: scanTitle,
+        target: maxRatio === undefined ? null : { of: "ratio", limit: maxRatio },
+      }),
+    ),
+    {
+      id: "ledger/memory-client",
+      title: {
+        en: "peak client memory during verification",
+        ja: "検証の最大メモリ（クライアント）",
+      },
+      unit: "MB",
+      better: "less",
+      reference: { en: "with a tenth of the postings", ja: "明細が十分の一のとき" },
+      target: { of: "ratio", limit: 1.5 },
+    },
+  ],
+  curves: [
+    {
+      id: "ledger/postings",
+      title: { en: "Verifying a ledger", ja: "台帳の検証" },
+      along: { en: "postings", ja: "明細の件数" },
+      unit: "s",
+      series: [{ en: "verify", ja: "検証" }, { en: "rebuild", ja: "再構築" }, scanTitle],
+    },
+  ],
+  measure: (rounds) => withLedgerServer((server) => measureAudit(server, rounds)),
+};
+
+async function measureAudit({ ledger }: BenchServer, rounds: number): Promise<Measurements> {
+  const peakMemory: number[] = [];
+  const timings: Times[] = [];
+  let built = 0;
+  for (const level of levels) {
+    await growLedger(ledger, built, level);
+    built = level;
+    peakMemory.push(await measurePeakMemory(ledger));
+    timings.push(await timeTasks(ledger, rounds));
+  }
+  const last = timings.at(-1);
+  const [small, large] = [peakMemory[0], peakMemory.at(-1)];
+  if (small === undefined || large === undefined) throw new Error("there is no level");
+  const toSeries = (task: TaskName) =>
+    timings.map((times, index) => ({
+      at: (levels[index] ?? 0) * GROUPS * LINES,
+      values: times[task],
+    }));
+  return {
+    figures: {
+      ...Object.fromEntries(
+        auditFigures.map(({ name }) => [
+          `ledger/audit-${name}`,
+          pairSamples(last?.[name], last?.scan),
+        ]),
+      ),
+      "ledger/memory-client": [{ value: large / 1e6, reference: small / 1e6 }],
+    },
+    curves: { "ledger/postings": [toSeries("sums"), toSeries("rebuild"), toSeries("scan")] },
+  };
+}
+
+/** Grows every group from `from` to `to` journals, and recomputes the balances. */
+async function growLedger(ledger: Database, from: number, to: number): Promise<void> {
+  for (let built = from; built < to; built += 1) {
+    await runAsOwner(ledger, withoutTriggers(insertJournalsSql(built + 1)));
+  }
+  await runAsOwner(ledger, `${rebuildBalancesSql(to)}; analyze`);
+}
+
+async function timeTasks(ledger: Database, rounds: number): Promise<Times> {
+  const times: Record<TaskName, number[]> = {
+    scan: [],
+    sums: [],
+    whole: [],
+    rebuild: [],
+  };
+  for (let round = 0; round < rounds; round += 1) {
+    for (const task of ["scan", "sums", "whole", "rebuild"] as const) {
+      times[task].push((await measureWallTime(() => tasks[task](ledger))) / 1000);
+    }
+  }
+  return times;
+}
+
+/** Returns this process's peak memory while it verifies the ledger, in bytes. */
+async function measurePeakMemory(ledger: Database): Promise<number> {
+  let peak = 0;
+  const sampler = setInterval(() => {
+    peak = Math.max(peak, process.memoryUsage().rss);
+  }, 20);
+  await assertLedgerVerifies(ledger);
+  clearInterval(sampler);
+  return peak;
+}
+
+async function assertLedgerVerifies(ledger: Database): Promise<void> {
+  const findings = countFindings(await verifyLedger(ledger));
+  if (findings > 0) throw new Error(`verify found ${findings} where nothing is wrong`);
+}
+
+function runAsOwner(ledger: Database, sql: string): Promise<void> {
+  return ledger.transaction("owner", (session) => session.script(sql));
+}
+
+async function runAsReader(ledger: Database, sql: string): Promise<void> {
+  await ledger.transaction("snapshot", (session) => session.query(sql));
+}

@@ -1,0 +1,70 @@
+import { relayBatch } from "../../ledger/delivery/outbox.ts";
+import { getText } from "../../ledger/store/row.ts";
+import type { BenchmarkDefinition, Measurements, Sample } from "../harness/definition.ts";
+import { measureWallTime } from "../harness/timing.ts";
+import { type BenchServer, withLedgerServer } from "./server.ts";
+
+const events = 100_000;
+const batchSize = 1000;
+const firstId = "00000000-0000-0000-0000-000000000000";
+
+/** Measures relaying the outbox to a no-op consumer, in the relay's order and with its checkpoints. */
+export const relayBenchmark: BenchmarkDefinition = {
+  name: "relaying",
+  slow: true,
+  figures: [
+    {
+      id: "ledger/relay",
+      title: {
+        en: "relaying events to a no-op consumer, in batches of 1,000",
+        ja: "何もしない消費者への中継（1,000 件ずつ）",
+      },
+      unit: "per second",
+      better: "more",
+      reference: {
+        en: "reading the same rows in batches of 1,000",
+        ja: "同じ行を 1,000 件ずつ読むだけ",
+      },
+      target: { of: "value", limit: 75_000 },
+    },
+  ],
+  measure: (rounds) => withLedgerServer((server) => measureRelay(server, rounds)),
+};
+
+async function measureRelay({ ledger }: BenchServer, rounds: number): Promise<Measurements> {
+  await ledger.transaction("owner", (session) =>
+    session.script(`
+      insert into outbox (event_id, group_id, event_type, payload)
+      select gen_random_uuid(), gen_random_uuid(), 'expense.created', '{"version": 1}'
+      from generate_series(1, ${events});
+      analyze outbox`),
+  );
+  const samples: Sample[] = [];
+  for (let round = 0; round < rounds; round += 1) {
+    const options = { consumer: `bench ${round}`, size: batchSize };
+    const relayMs = await measureWallTime(async () => {
+      while ((await relayBatch(ledger, options, async () => undefined)) > 0);
+    });
+    const readMs = await measureWallTime(async () => {
+      let after: string | undefined = firstId;
+      while (after !== undefined) after = await readPage(ledger, after);
+    });
+    const perSecond = (ms: number) => (events / ms) * 1000;
+    samples.push({ value: perSecond(relayMs), reference: perSecond(readMs) });
+  }
+  return { figures: { "ledger/relay": samples } };
+}
+
+/** Reads the page of rows that follows the id `after`, with the relay's order and columns. Returns its last id. */
+async function readPage(ledger: BenchServer["ledger"], after: string): Promise<string | undefined> {
+  const rows = await ledger.transaction("snapshot", (session) =>
+    session.query(
+      `select event_id::text as event, group_id::text as "group", event_type as type,
+         payload::text as payload, epoch, inserted_xid::text as xid
+       from outbox where event_id > $1::uuid order by event_id limit $2::integer`,
+      [after, batchSize],
+    ),
+  );
+  const last = rows.at(-1);
+  return last === undefined ? undefined : getText(last, "event");
+}

@@ -1,0 +1,101 @@
+import { spawnSync } from "node:child_process";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { execute, judge, readManifest } from "receipts/runs/index.ts";
+import { forShortRuns } from "receipts/runs/starting/index.ts";
+import { inRoot } from "../../scripts/paths.ts";
+import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
+import { toNodeProgram } from "../../scripts/programs/provided.ts";
+import {
+  type BenchmarkDefinition,
+  type Measurements,
+  pairSamples,
+  type Sample,
+} from "../harness/definition.ts";
+import { measureCommandCpuTime, timeAlternatingWallClock } from "../harness/timing.ts";
+
+const sampleRunId = "admission/escrow";
+
+/** Measures the overhead that the fresh directory, the permissions and the comparison add to the bundled program. */
+export const overheadBenchmark: BenchmarkDefinition = {
+  name: "overhead",
+  figures: [
+    {
+      id: "manifest/overhead",
+      title: {
+        en: "executing and comparing one run",
+        ja: "行の実行と判定",
+      },
+      unit: "ms",
+      better: "less",
+      reference: { en: "the bundled program alone", ja: "まとめたプログラムだけ" },
+      target: { of: "excess", limit: 150 },
+    },
+  ],
+  async measure(rounds): Promise<Measurements> {
+    const sampleCase = await loadSampleRun();
+    const [withEngine, alone] = await timeAlternatingWallClock(
+      [() => runWithEngine(sampleCase), () => runDirectly(sampleCase)],
+      rounds * 2,
+    );
+    return { figures: { "manifest/overhead": pairSamples(withEngine, alone) } };
+  },
+};
+
+/** Measures rerunning the whole manifest from the command line. */
+export const fullRerunBenchmark: BenchmarkDefinition = {
+  name: "passes",
+  slow: true,
+  roundsMax: 3,
+  figures: [
+    {
+      id: "manifest/all-once",
+      title: {
+        en: "`npm run rerun` on the whole manifest, CPU time",
+        ja: "`npm run rerun`：全行を一度（CPU 時間）",
+      },
+      unit: "s",
+      better: "less",
+      reference: {
+        en: "the same number of empty Node processes, run in sequence",
+        ja: "何もしない Node を同じ数だけ順に起動",
+      },
+      target: { of: "value", limit: 85 },
+    },
+  ],
+  async measure(rounds): Promise<Measurements> {
+    const { manifest } = await readManifest();
+    const seconds = (...args: readonly string[]) =>
+      measureCommandCpuTime([process.execPath, ...args], inRoot()) / 1000;
+    const samples: Sample[] = [];
+    for (let round = 0; round < rounds; round += 1) {
+      const reference = manifest.runs.reduce((sum) => sum + seconds("-e", "0"), 0);
+      samples.push({ value: seconds("scripts/rerun.ts"), reference });
+    }
+    return { figures: { "manifest/all-once": samples } };
+  },
+};
+
+type SampleRun = { readonly run: Run; readonly program: string; readonly text: string };
+
+async function loadSampleRun(): Promise<SampleRun> {
+  const { manifest, text } = await readManifest();
+  const run = manifest.runs.find(({ id }) => id === sampleRunId);
+  const program = (await bundlePrograms(["yichus"])).get("yichus");
+  if (run === undefined || program === undefined)
+    throw new Error(`there is no ${sampleRunId} to run`);
+  return { run, program, text };
+}
+
+/** Executes a run as `rerun` does. Throws unless it gives the accepted results. */
+async function runWithEngine({ run, program, text }: SampleRun): Promise<void> {
+  const { verdict } = await judge(run, await execute(run, toNodeProgram(program)), text);
+  if (verdict !== "good") throw new Error(`${run.id} is ${verdict}`);
+}
+
+/** Starts a run's program without the engine. The last `--result` wins, which keeps the file out of the sources. */
+function runDirectly({ run, program }: SampleRun): void {
+  const elsewhere = ["--result", inRoot("build", "bench-result.json")];
+  const args = [...forShortRuns, program, ...run.command.slice(1), ...elsewhere];
+  const { status } = spawnSync(process.execPath, args, { cwd: inRoot(run.directory) });
+  if (status !== run.exitCode) throw new Error(`${run.id} ended with ${status}`);
+}

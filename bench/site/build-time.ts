@@ -1,0 +1,70 @@
+import { appendFileSync, rmSync } from "node:fs";
+import path from "node:path";
+import type { RepositoryCopy } from "../../tests/support/repository-copy.ts";
+import type { BenchmarkDefinition, Measurements, Sample } from "../harness/definition.ts";
+import { measureWallTime } from "../harness/timing.ts";
+import { getSharedCopy, runInCopy } from "./copy.ts";
+
+/** The builds that an author waits for, in the order in which they run. */
+const builds = [
+  {
+    id: "site/build",
+    title: {
+      en: "`npm run build` in a fresh checkout",
+      ja: "`npm run build`（新しいチェックアウト）",
+    },
+    limit: 40,
+    prepare: ({ directory }: RepositoryCopy) => {
+      for (const name of ["artifacts", "build", "dist", ".astro", "node_modules/.cache"]) {
+        rmSync(path.join(directory, name), { recursive: true, force: true });
+      }
+    },
+  },
+  {
+    id: "site/build-text",
+    title: { en: "`npm run build` after a prose edit", ja: "`npm run build`（文章の変更後）" },
+    limit: 25,
+    prepare: ({ directory }: RepositoryCopy) =>
+      appendFileSync(path.join(directory, "content/posts/en/why-the-watermark.mdx"), "\nMore.\n"),
+  },
+  {
+    id: "site/build-again",
+    title: { en: "`npm run build` with no changes", ja: "`npm run build`（変更なし）" },
+    limit: 15,
+    prepare: () => {},
+  },
+];
+
+/** Measures the full site build against rendering its pages alone. */
+export const buildTimeBenchmark: BenchmarkDefinition = {
+  name: "building",
+  slow: true,
+  roundsMax: 3,
+  figures: builds.map(({ id, title, limit }) => ({
+    id,
+    title,
+    unit: "s",
+    better: "less",
+    reference: { en: "`astro build` alone", ja: "`astro build` だけ" },
+    target: { of: "value", limit },
+  })),
+  async measure(rounds): Promise<Measurements> {
+    const copy = getSharedCopy();
+    const figures: Record<string, Sample[]> = {};
+    for (let round = 0; round < rounds; round += 1) {
+      const durations = new Map<string, number>();
+      for (const { id, prepare } of builds) {
+        prepare(copy);
+        durations.set(id, (await measureWallTime(() => runInCopy("build.ts"))) / 1000);
+      }
+      const astro = "../node_modules/astro/bin/astro.mjs";
+      const reference =
+        (await measureWallTime(() =>
+          runInCopy(astro, "build", "--silent", "--outDir", "build/alone"),
+        )) / 1000;
+      for (const [id, value] of durations)
+        figures[id] = [...(figures[id] ?? []), { value, reference }];
+    }
+    return { figures };
+  },
+};

@@ -1,0 +1,86 @@
+import type { Browser, Page } from "playwright-core";
+import { openBrowser } from "../../tests/site/support/browser.ts";
+import { serveSite } from "../../tests/site/support/static-server.ts";
+import {
+  type BenchmarkDefinition,
+  type Measurements,
+  MissingRequirementError,
+  type Sample,
+} from "../harness/definition.ts";
+import { ensureSiteBuilt } from "./copy.ts";
+
+/** After the first press, everything is already loaded. */
+const pressesPerRound = 5;
+
+/** Measures the admission demo's response time to a button press in a browser. */
+export const interactionBenchmark: BenchmarkDefinition = {
+  name: "using",
+  slow: true,
+  roundsMax: 3,
+  figures: [
+    {
+      id: "site/press",
+      title: {
+        en: "deciding the sample batch in the browser, warm",
+        ja: "ページでのサンプルの判定（読み込み後）",
+      },
+      unit: "ms",
+      better: "less",
+      reference: { en: "the first click, including loading", ja: "読み込みを伴う最初の一押し" },
+      target: { of: "value", limit: 50 },
+    },
+  ],
+  async measure(rounds): Promise<Measurements> {
+    const site = ensureSiteBuilt();
+    const browser = await openBrowser().catch(() => {
+      throw new MissingRequirementError("no-browser");
+    });
+    const server = await serveSite(site, "/");
+    try {
+      const presses: Sample[] = [];
+      for (let round = 0; round < rounds; round += 1) {
+        const page = await openDemo(browser, server.origin);
+        const reference = await measurePress(page);
+        for (let index = 0; index < pressesPerRound; index += 1) {
+          presses.push({ value: await measurePress(page), reference });
+        }
+        await page.context().close();
+      }
+      return { figures: { "site/press": presses } };
+    } finally {
+      await browser.close();
+      await server.close();
+    }
+  },
+};
+
+async function openDemo(browser: Browser, origin: string): Promise<Page> {
+  const context = await browser.newContext();
+  const page = await context.newPage();
+  await page.goto(`${origin}/en/demos/admission/`);
+  await page.locator('admission-workbench button[data-does="run"]').waitFor();
+  return page;
+}
+
+/** Presses once. Returns the milliseconds until the verdict is shown. */
+function measurePress(page: Page): Promise<number> {
+  return page.evaluate(async () => {
+    const button = document.querySelector<HTMLElement>(
+      'admission-workbench button[data-does="run"]',
+    );
+    const status = document.querySelector("admission-workbench [role=status]");
+    if (button === null || status === null) throw new Error("there is no workbench");
+    const start = performance.now();
+    const verdictShown = new Promise<void>((resolve) => {
+      const observer = new MutationObserver(() => {
+        if (status.querySelector(".mark") === null) return;
+        observer.disconnect();
+        resolve();
+      });
+      observer.observe(status, { childList: true, subtree: true });
+    });
+    button.click();
+    await verdictShown;
+    return performance.now() - start;
+  });
+}

@@ -1,0 +1,45 @@
+import { settings } from "virtual:receipts/settings";
+import { getRunTitle, type Run } from "@receipts/formats/engine/manifest.ts";
+import type { SiteLanguage } from "../integration/settings.ts";
+import type { Messages } from "../language/english.ts";
+import { builtInMessages } from "../language/messages.ts";
+
+/** The information that a component has about the current page. */
+type Page = { readonly url: URL; readonly currentLocale?: string | undefined };
+
+export type PageContext = {
+  readonly language: string;
+  readonly messages: Messages;
+  /** Returns the URL of one of the integration's own pages. The index page's path is empty. */
+  readonly pageLink: (path: string) => string;
+  readonly getRunTitle: (run: Run) => string;
+};
+
+/** Returns a page's language and messages, chosen by the site's locales or by the prefix of its URL. */
+export function getPageContext({ url, currentLocale }: Page): PageContext {
+  const { base, languages, path, pageEnd, words } = settings;
+  const start = url.pathname.slice(base.length);
+  const { code, prefix }: SiteLanguage =
+    languages.find((each) => each.prefix !== "" && start.startsWith(each.prefix)) ??
+    languages.find((each) => each.code === currentLocale) ??
+    languages[0];
+  return {
+    language: code,
+    messages: words[code] ?? builtInMessages.en,
+    pageLink: (page) => `${base}${prefix}${path}${page === "" ? "" : `/${page}`}${pageEnd}`,
+    getRunTitle: (run) => getRunTitle(run, code),
+  };
+}
+
+/** Returns the URL of a published file: an output is `artifacts/<run>/<name>`, and an input is `sources/<path>`. */
+export function fileLink(path: string): string {
+  return `${settings.base}${settings.path}/${path.split("/").map(encodeURIComponent).join("/")}`;
+}
+
+/** Returns the page and the component as its author wrote it, for error messages. */
+export function describeUsage({ url }: Page, component: string, props: object): string {
+  const attributes = Object.entries(props)
+    .filter(([, value]) => ["string", "number"].includes(typeof value))
+    .map(([name, value]) => ` ${name}=${JSON.stringify(String(value))}`);
+  return `${decodeURI(url.pathname)}: <${component}${attributes.join("")}>`;
+}

@@ -1,0 +1,106 @@
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import type { Database } from "../store/database.ts";
+import type { Result, WriteOptions, WriteResult } from "../types.ts";
+import type { LedgerCommandContext } from "./context.ts";
+import { withLedgerMode } from "./open-ledger.ts";
+import type { LocationFlags, OpenMode } from "./open-location.ts";
+import { orCannotRun } from "./output.ts";
+
+export type ConfirmWriteOptions = LocationFlags & {
+  /** Write without asking. */
+  readonly yes: boolean;
+};
+
+type WriteOperation = (
+  database: Database,
+  writeOptions: WriteOptions,
+) => Promise<Result<WriteResult>>;
+
+/**
+ * Shows a preview and writes after the user confirms, or at once with `--yes`. Returns exit code 1 if the user
+ * declines.
+ */
+export async function confirmAndWrite(
+  context: LedgerCommandContext,
+  options: ConfirmWriteOptions,
+  {
+    mode = "change",
+    work,
+  }: { readonly mode?: Exclude<OpenMode, "read">; readonly work: WriteOperation },
+): Promise<number> {
+  const location = resolveWriteLocation(context, options, mode);
+  const writeOptions = { at: context.stamps.now(), seed: context.stamps.newId() };
+  return withLedgerMode(mode, context, location, async (database) => {
+    const guessOptions = { ...writeOptions, guess: true };
+    const firstResult = await work(
+      database,
+      options.yes ? writeOptions : { ...guessOptions, preview: true },
+    );
+    if (!firstResult.ok && firstResult.problem.code === "all_even") {
+      context.out(`${firstResult.problem.message}\n`);
+      return 0;
+    }
+    const planned = orCannotRun(firstResult);
+    if (options.yes) {
+      printWriteResult(context, planned);
+      return 0;
+    }
+    context.progress("");
+    if (!(await askConfirmation(context, planned))) {
+      context.error("nothing was written\n");
+      return 1;
+    }
+    const written = orCannotRun(await work(database, guessOptions));
+    // The preview already showed this text, unless another writer changed the ledger in between.
+    if (written.text === planned.text) context.error("written\n");
+    else printWriteResult(context, written);
+    return 0;
+  });
+}
+
+/** Returns the location to write to, and announces the default directory when it is first created. */
+function resolveWriteLocation(
+  context: LedgerCommandContext,
+  { database, data }: LocationFlags,
+  mode: OpenMode,
+): LocationFlags {
+  if (database !== undefined || data !== undefined) return { database, data };
+  const defaultDirectory = context.user?.getDefaultDirectory();
+  if (defaultDirectory === undefined)
+    throw new CannotRunError("no ledger specified: pass --database URL or --data FOLDER");
+  if (defaultDirectory.hasLedger) return { data: defaultDirectory.path };
+  if (mode !== "make") {
+    throw new CannotRunError(
+      `no ledger in ${defaultDirectory.path} yet: \`evenly group add Trip Asha Jonas\` creates one, or pass --database URL or --data FOLDER`,
+    );
+  }
+  context.error(`creating a ledger in ${defaultDirectory.path}\n`);
+  return { data: defaultDirectory.path };
+}
+
+async function askConfirmation(
+  context: LedgerCommandContext,
+  planned: WriteResult,
+): Promise<boolean> {
+  printWriteResult(context, planned);
+  const defaultsToYes = planned.guesses.length === 0 && planned.warnings.length === 0;
+  const answer = await context.user?.ask(
+    defaultsToYes ? "Write this? [Y/n] " : "Write this? [y/N] ",
+  );
+  if (answer === undefined) {
+    throw new CannotRunError(
+      "nothing was written: confirmation needs a terminal. Pass --yes to skip it",
+    );
+  }
+  const reply = answer.normalize("NFKC").trim().toLowerCase();
+  return reply === "" ? defaultsToYes : "yes".startsWith(reply) || reply === "はい";
+}
+
+function printWriteResult(
+  context: LedgerCommandContext,
+  { text, guesses, warnings }: WriteResult,
+): void {
+  const guessLines = guesses.map(({ typed, name }) => `“${typed}” is interpreted as ${name}\n`);
+  context.out(`${guessLines.join("")}${text}\n`);
+  for (const warning of warnings) context.error(`warning: ${warning}\n`);
+}

@@ -1,0 +1,46 @@
+import type { CommandContext as CommandWorld } from "@receipts/command-line/context.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
+import type { IdsAndClock } from "../journal/ids-and-clock.ts";
+import type { Database } from "../store/database.ts";
+import type { LocationFlags, OpenMode } from "./open-location.ts";
+
+/** The services that an `evenly` command needs besides files and a terminal. */
+export type LedgerServices = {
+  /** Opens a database. Only `make` creates a missing directory. */
+  readonly open: (location: LocationFlags, mode: OpenMode) => Promise<Database>;
+  /** Waits, and returns false early if the process is asked to end. */
+  readonly pause: (milliseconds: number) => Promise<boolean>;
+  /** The clock and the id generator. */
+  readonly stamps: IdsAndClock;
+  /** Absent in the browser, which has neither a default directory nor a terminal. */
+  readonly user?: ShellUser | undefined;
+};
+
+/** The user who runs the program in a shell. */
+export type ShellUser = {
+  /** Returns the default ledger directory, and whether it contains a ledger. */
+  readonly getDefaultDirectory: () => { readonly path: string; readonly hasLedger: boolean };
+  /** Returns the local date. */
+  readonly today: () => string;
+  /** Returns the user's answer, or undefined without a terminal. */
+  readonly ask: (question: string) => Promise<string | undefined>;
+};
+
+/** Everything outside the program that a command may use. */
+export type LedgerCommandContext = CommandWorld & LedgerServices;
+
+/** Reads a text file. Throws `CannotRunError` on failure. */
+export function readText({ files }: LedgerCommandContext, path: string): string {
+  const result = files.read(path);
+  if (!result.ok) throw new CannotRunError(`cannot read ${path}: ${result.why}`);
+  return result.text;
+}
+
+/** Reads a JSON file. Throws `CannotRunError` with the position of a syntax error. */
+export function readJson(context: LedgerCommandContext, path: string): unknown {
+  const result = readPlainJson(readText(context, path));
+  if (result.ok) return result.value;
+  const { line, column, message } = result.problem;
+  throw new CannotRunError(`${path}:${line}:${column}: invalid JSON: ${message}`);
+}

@@ -1,0 +1,150 @@
+import type { ChildProcess } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, afterEach, expect, test } from "vitest";
+import type { Database } from "../store/database.ts";
+import { openLocked } from "./directory-lock.ts";
+
+const root = mkdtempSync(join(tmpdir(), "evenly-lock-"));
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+const children: ChildProcess[] = [];
+afterEach(async () => {
+  for (const child of children.splice(0)) await killAndWait(child);
+});
+
+/** Kills a process and waits until its stdout closes, which happens when the last process that shares it has exited. */
+async function killAndWait(holder: ChildProcess): Promise<void> {
+  if (holder.stdout?.closed !== false) return;
+  holder.kill("SIGKILL");
+  await once(holder, "close");
+}
+
+let directoryCount = 0;
+function newDirectory(): string {
+  directoryCount += 1;
+  return join(root, `ledger ${directoryCount}`);
+}
+
+/** A stub is enough, because the lock is acquired before a database engine starts. */
+const stubDatabase: Database = {
+  transaction: () => Promise.reject(new Error("there is no engine")),
+  close: async () => undefined,
+};
+const open = (directory: string) => openLocked(directory, async () => stubDatabase);
+
+/** A script that locks a directory, prints the outcome, and holds the lock until it is killed. */
+const lockHolderScript = `
+  const { openLocked } = await import(${JSON.stringify(pathToFileURL(join(import.meta.dirname, "directory-lock.ts")).href)});
+  const close = async () => undefined;
+  await openLocked(process.argv[1], async () => ({ close })).then(
+    () => { console.log("open as " + process.pid); setInterval(() => undefined, 1000); },
+    (error) => console.log(error.message),
+  );`;
+
+/** Starts a process that tries to lock a directory. Returns the process and its first output. */
+async function spawnLockHolder(directory: string, ...wrapper: readonly string[]) {
+  const argv = [
+    ...wrapper,
+    process.execPath,
+    "--input-type=module",
+    "-e",
+    lockHolderScript,
+    directory,
+  ];
+  const [program = "", ...args] = argv;
+  const child = spawn(program, args, { stdio: ["ignore", "pipe", "inherit"] });
+  children.push(child);
+  const [output] = await once(child.stdout, "data");
+  return { child, output: String(output).trimEnd() };
+}
+
+/** Simulates a container with a separate PID namespace. Its processes end when it does. */
+const container = ["unshare", "--pid", "--fork", "--kill-child", "--mount-proc"];
+
+test("a second container on the same volume cannot lock the directory until the first is killed", async ({
+  skip,
+}) => {
+  const [unshare = "", ...flags] = container;
+  if (spawnSync(unshare, [...flags, "true"]).status !== 0) skip("this user may make no namespaces");
+  const directory = newDirectory();
+  const first = await spawnLockHolder(directory, ...container);
+  // Both processes have PID 1 in their own container.
+  expect(first.output).toBe("open as 1");
+  const second = await spawnLockHolder(directory, ...container);
+  expect(second.output).toMatch(/ is in use by process 1 on \S+: wait for it to exit$/);
+  await killAndWait(first.child);
+  expect((await spawnLockHolder(directory, ...container)).output).toBe("open as 1");
+});
+
+test("a locked directory cannot be opened again, even by the same process, until the holder closes it or is killed", async () => {
+  const directory = newDirectory();
+  const other = await spawnLockHolder(directory);
+  await expect(open(directory)).rejects.toThrow(`is in use by process ${other.child.pid} on `);
+  await killAndWait(other.child);
+  const database = await open(directory);
+  await expect(open(directory)).rejects.toThrow(`is in use by process ${process.pid} on `);
+  expect((await spawnLockHolder(`${directory}/`)).output).toContain(
+    `is in use by process ${process.pid} on `,
+  );
+  await database.close();
+  await (await open(directory)).close();
+});
+
+test("the lock is released if the directory cannot be opened as a ledger", async () => {
+  const directory = newDirectory();
+  const failing = openLocked(directory, () => Promise.reject(new Error("no such engine")));
+  await expect(failing).rejects.toThrow("cannot be opened as a ledger: no such engine");
+  await (await open(directory)).close();
+});
+
+test("a directory written by another PostgreSQL version is reported and left unchanged", async () => {
+  const directory = newDirectory();
+  mkdirSync(directory);
+  writeFileSync(join(directory, "PG_VERSION"), "16\n");
+  await expect(open(directory)).rejects.toThrow(
+    "was written by PostgreSQL 16, but this evenly embeds",
+  );
+  expect(readdirSync(directory)).toEqual(["PG_VERSION"]);
+});
+
+/** evenly 0.1.0 used a lock file with a process id, next to the directory. */
+const HOUR_MS = 3_600_000;
+const legacyLocks: readonly (readonly [string, () => number | string, number, boolean])[] = [
+  ["is honored if its process is running", () => process.ppid, 0, true],
+  ["is removed if its process has exited", () => spawnSync("true").pid, 0, false],
+  ["is removed if it names the current process", () => process.pid, 0, false],
+  [
+    "is removed if its process started after the file was written",
+    () => process.ppid,
+    -24 * 365 * HOUR_MS,
+    false,
+  ],
+  ["is removed if it is empty", () => "", 0, false],
+];
+test.for(legacyLocks)("an evenly 0.1.0 lock file %s", async ([, owner, age, isHonored]) => {
+  const directory = newDirectory();
+  const lock = `${directory}.lock`;
+  writeFileSync(lock, `${owner()}\n`);
+  const modifiedAt = new Date(Date.now() + age);
+  utimesSync(lock, modifiedAt, modifiedAt);
+  if (isHonored) {
+    await expect(open(directory)).rejects.toThrow(`in use by process ${owner()}, an older evenly`);
+    expect(existsSync(lock)).toBe(true);
+    rmSync(lock);
+  }
+  await (await open(directory)).close();
+  expect(existsSync(lock)).toBe(false);
+});

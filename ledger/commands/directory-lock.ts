@@ -1,0 +1,81 @@
+import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import { describeFsError } from "@receipts/disk/fs-error.ts";
+import { type Database, ENGINE_VERSION } from "../store/database.ts";
+import { tryLockFile } from "./file-lock.ts";
+import { findLegacyLockHolder } from "./legacy-lock.ts";
+
+/**
+ * Opens a ledger directory under an exclusive lock. PGlite does not detect a second process using its files, so both
+ * would write without seeing each other's changes. The lock file is inside the directory, because the directory may be
+ * all that two containers share.
+ */
+export async function openLocked(
+  directory: string,
+  open: (directory: string) => Promise<Database>,
+): Promise<Database> {
+  if (statSync(directory, { throwIfNoEntry: false })?.isDirectory() === false) {
+    throw new CannotRunError(`${directory} is not a directory: pass the ledger's directory`);
+  }
+  assertEngineVersion(directory);
+  const unlock = lockOrCannotRun(directory);
+  try {
+    const database = await openOrCannotRun(directory, open);
+    const close = async () => {
+      await database.close();
+      unlock();
+    };
+    return { ...database, close };
+  } catch (error) {
+    unlock();
+    throw error;
+  }
+}
+
+/** Throws if another major version of PostgreSQL wrote the directory. */
+function assertEngineVersion(directory: string): void {
+  const file = join(directory, "PG_VERSION");
+  const version = existsSync(file) ? readFileSync(file, "utf8").trim() : ENGINE_VERSION;
+  if (version === ENGINE_VERSION) return;
+  throw new CannotRunError(
+    `${directory} was written by PostgreSQL ${version}, but this evenly embeds PostgreSQL ${ENGINE_VERSION}: open it with the version of evenly that wrote it`,
+  );
+}
+
+async function openOrCannotRun(
+  directory: string,
+  open: (directory: string) => Promise<Database>,
+): Promise<Database> {
+  try {
+    return await open(directory);
+  } catch (error) {
+    const reason = error instanceof Error ? `: ${error.message}` : "";
+    throw new CannotRunError(`${directory} cannot be opened as a ledger${reason}`, {
+      cause: error,
+    });
+  }
+}
+
+function lockOrCannotRun(directory: string): () => void {
+  try {
+    return lockDirectory(directory);
+  } catch (error) {
+    if (error instanceof CannotRunError) throw error;
+    throw new CannotRunError(`cannot use ${directory}: ${describeFsError(error)}`);
+  }
+}
+
+function lockDirectory(directory: string): () => void {
+  mkdirSync(directory, { recursive: true });
+  const fileLock = tryLockFile(join(directory, "evenly.lock"));
+  if (!fileLock.acquired)
+    throw new CannotRunError(`${directory} is in use by ${fileLock.holder}: wait for it to exit`);
+  const legacyLockPath = `${directory.replace(/\/+$/, "")}.lock`;
+  const holder = findLegacyLockHolder(legacyLockPath);
+  if (holder === undefined) return fileLock.release;
+  fileLock.release();
+  throw new CannotRunError(
+    `${directory} is in use by process ${holder}, an older evenly: wait for it to exit (if that process is not evenly, delete ${legacyLockPath})`,
+  );
+}

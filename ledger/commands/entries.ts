@@ -1,0 +1,194 @@
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import { addExpense, addForgiveness, addPayment } from "../operations/add.ts";
+import { deleteEntry } from "../operations/delete.ts";
+import { editEntry } from "../operations/edit.ts";
+import { joinWithAnd } from "../operations/find-name.ts";
+import { getActiveMembers, readAllGroups } from "../operations/groups.ts";
+import { addPeople, leave, rename } from "../operations/people.ts";
+import { undoCommandOrEntry } from "../operations/undo.ts";
+import type {
+  AddInput,
+  AddPeopleInput,
+  EditInput,
+  EntrySelector,
+  ForgiveInput,
+  LeaveInput,
+  PayInput,
+} from "../types.ts";
+import type { ConfirmWriteOptions } from "./confirm-write.ts";
+import { confirmAndWrite } from "./confirm-write.ts";
+import type { LedgerCommandContext } from "./context.ts";
+import { resolveLocalDay } from "./local-day.ts";
+import { withLedger } from "./open-ledger.ts";
+import type { LocationFlags } from "./open-location.ts";
+import { requireLocation } from "./output.ts";
+
+type AmountOperands = { readonly amount: string; readonly currency: string | undefined };
+
+/** `evenly add TITLE AMOUNT CURRENCY --paid WHO` */
+export function addCommand(
+  context: LedgerCommandContext,
+  { amount, currency, ...args }: ConfirmWriteOptions & AddInput & AmountOperands,
+): Promise<number> {
+  const { for: sharedWith = [] } = args;
+  const input = {
+    ...withLocalDate(context, args),
+    amount: joinAmountOperands(amount, currency),
+    for: sharedWith.length === 0 ? undefined : sharedWith,
+  };
+  return confirmAndWrite(context, args, {
+    work: (database, writeOptions) => addExpense(database, input, writeOptions),
+  });
+}
+
+/** `evenly pay FROM TO AMOUNT CURRENCY` */
+export function payCommand(
+  context: LedgerCommandContext,
+  { amount, currency, ...args }: ConfirmWriteOptions & PayInput & AmountOperands,
+): Promise<number> {
+  const input = { ...withLocalDate(context, args), amount: joinAmountOperands(amount, currency) };
+  return confirmAndWrite(context, args, {
+    work: (database, writeOptions) => addPayment(database, input, writeOptions),
+  });
+}
+
+/** `evenly forgive CREDITOR DEBTOR AMOUNT CURRENCY` */
+export function forgiveCommand(
+  context: LedgerCommandContext,
+  { amount, currency, ...args }: ConfirmWriteOptions & ForgiveInput & AmountOperands,
+): Promise<number> {
+  const input = { ...withLocalDate(context, args), amount: joinAmountOperands(amount, currency) };
+  return confirmAndWrite(context, args, {
+    work: (database, writeOptions) => addForgiveness(database, input, writeOptions),
+  });
+}
+
+/** `evenly edit ENTRY --amount 130` */
+export function editCommand(
+  context: LedgerCommandContext,
+  {
+    paid,
+    for: sharedWith,
+    amount,
+    ...args
+  }: ConfirmWriteOptions &
+    EntrySelector & {
+      readonly entry: string;
+      readonly title?: string | undefined;
+      readonly date?: string | undefined;
+      readonly amount: readonly string[];
+      readonly paid: readonly string[];
+      readonly for: readonly string[];
+    },
+): Promise<number> {
+  const { entry, group, title } = args;
+  const { date } = args.date === undefined ? args : withLocalDate(context, args);
+  const input: EditInput = {
+    ...{ entry, group, title, date },
+    amount: amount.length === 0 ? undefined : amount.join(" "),
+    paid: paid.length === 0 ? undefined : paid,
+    for: sharedWith.length === 0 ? undefined : sharedWith,
+  };
+  return confirmAndWrite(context, args, {
+    work: (database, writeOptions) => editEntry(database, input, writeOptions),
+  });
+}
+
+/** `evenly delete ENTRY` */
+export function deleteCommand(
+  context: LedgerCommandContext,
+  args: ConfirmWriteOptions & EntrySelector & { readonly entry: string },
+): Promise<number> {
+  return confirmAndWrite(context, args, {
+    work: (database, writeOptions) => deleteEntry(database, args, writeOptions),
+  });
+}
+
+/** `evenly undo [ENTRY]` */
+export function undoCommand(
+  context: LedgerCommandContext,
+  args: ConfirmWriteOptions & EntrySelector,
+): Promise<number> {
+  return confirmAndWrite(context, args, {
+    work: (database, writeOptions) => undoCommandOrEntry(database, args, writeOptions),
+  });
+}
+
+/** `evenly group add GROUP MEMBERS…` */
+export function groupAddCommand(
+  context: LedgerCommandContext,
+  args: ConfirmWriteOptions & AddPeopleInput,
+): Promise<number> {
+  return confirmAndWrite(context, args, {
+    mode: "make",
+    work: (database, writeOptions) => addPeople(database, args, writeOptions),
+  });
+}
+
+/** `evenly group leave MEMBER` */
+export function groupLeaveCommand(
+  context: LedgerCommandContext,
+  args: ConfirmWriteOptions & LeaveInput,
+): Promise<number> {
+  const input = withLocalDate(context, args);
+  return confirmAndWrite(context, args, {
+    work: (database, writeOptions) => leave(database, input, writeOptions),
+  });
+}
+
+/** `evenly group list` */
+export async function groupListCommand(
+  context: LedgerCommandContext,
+  args: LocationFlags,
+): Promise<number> {
+  const location = requireLocation(context, args);
+  const groups = await withLedger(context, location, (database) =>
+    database.transaction("snapshot", readAllGroups),
+  );
+  const lines = groups.map((group) => {
+    const formerMembers = group.members.filter(
+      ({ left, isRemoved }) => left !== undefined && !isRemoved,
+    );
+    const departures = formerMembers
+      .map(({ name, left: day }) => `; ${name} left on ${day}`)
+      .join("");
+    return `${group.name}: ${joinWithAnd(getActiveMembers(group).map(({ name }) => name))}${departures}\n`;
+  });
+  context.out(lines.length === 0 ? "no groups yet\n" : lines.join(""));
+  return 0;
+}
+
+/** Runs `evenly group rename OLD NEW`. With `--group`, it renames a member of that group. */
+export function groupRenameCommand(
+  context: LedgerCommandContext,
+  {
+    from,
+    to,
+    group,
+    ...args
+  }: ConfirmWriteOptions & {
+    readonly from: string;
+    readonly to: string;
+    readonly group?: string | undefined;
+  },
+): Promise<number> {
+  const input = group === undefined ? { group: from, to } : { group, member: from, to };
+  return confirmAndWrite(context, args, {
+    work: (database, writeOptions) => rename(database, input, writeOptions),
+  });
+}
+
+/** Joins the two operands of an amount. Two numbers must not merge into one with a space in it. */
+function joinAmountOperands(amount: string, currency = ""): string {
+  if (!(/\p{Nd}/u.test(amount) && /\p{Nd}/u.test(currency))) return `${amount} ${currency}`.trim();
+  throw new CannotRunError(
+    `"${amount}" and "${currency}" are both numbers: put quotes around a title or an amount that contains spaces`,
+  );
+}
+
+function withLocalDate<Args extends { readonly date?: string | undefined }>(
+  context: LedgerCommandContext,
+  args: Args,
+): Args {
+  return { ...args, date: resolveLocalDay(context, args.date) };
+}

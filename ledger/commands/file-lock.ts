@@ -1,0 +1,69 @@
+import { spawnSync } from "node:child_process";
+import { closeSync, constants, ftruncateSync, openSync, readFileSync, writeSync } from "node:fs";
+import { hostname } from "node:os";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+
+/** An acquired file lock, or the name of the process that holds it. */
+export type FileLockResult =
+  | { readonly acquired: true; readonly release: () => void }
+  | { readonly acquired: false; readonly holder: string };
+
+/**
+ * Takes an operating system lock on a file. The lock ends with the process, and is visible across containers
+ * on one kernel. The file is created if missing and never deleted, since two processes could then each lock
+ * their own. Throws if the file cannot be opened or locked.
+ */
+export function tryLockFile(path: string): FileLockResult {
+  const descriptor = process.platform === "linux" ? lockWithFlock(path) : openExclusively(path);
+  if (descriptor === undefined) return { acquired: false, holder: readLockHolder(path) };
+  ftruncateSync(descriptor);
+  writeSync(descriptor, `process ${process.pid} on ${hostname()}\n`, 0);
+  return { acquired: true, release: () => closeSync(descriptor) };
+}
+
+/**
+ * Locks a file with the program `flock`, because Node lacks that call on Linux. The lock belongs to our open
+ * file, so it outlives `flock`. Returns undefined if another process holds it.
+ */
+function lockWithFlock(path: string): number | undefined {
+  const descriptor = openSync(path, constants.O_RDWR | constants.O_CREAT);
+  const { error, status, stderr } = spawnSync("flock", ["-n", "3"], {
+    stdio: ["ignore", "ignore", "pipe", descriptor],
+    encoding: "utf8",
+  });
+  if (status === 0) return descriptor;
+  closeSync(descriptor);
+  // `flock` is silent when another process holds the lock, and prints any other failure.
+  if (error === undefined && status === 1 && stderr === "") return undefined;
+  if (error !== undefined && "code" in error && error.code === "ENOENT") {
+    throw new CannotRunError(
+      "cannot lock the ledger directory because `flock` is missing: install util-linux",
+    );
+  }
+  throw new CannotRunError(`${path} cannot be locked: ${error?.message ?? stderr.trim()}`);
+}
+
+/** libuv's flag for opening a file exclusively, on systems other than Linux. */
+const EXCLUSIVE = process.platform === "win32" ? 0x10000000 : 0x20;
+
+function openExclusively(path: string): number | undefined {
+  const { O_RDWR, O_CREAT, O_NONBLOCK = 0 } = constants;
+  try {
+    return openSync(path, O_RDWR | O_CREAT | O_NONBLOCK | EXCLUSIVE);
+  } catch (error) {
+    const busyCodes = ["EAGAIN", "EWOULDBLOCK", "EBUSY"];
+    if (error instanceof Error && "code" in error && busyCodes.includes(String(error.code))) {
+      return undefined;
+    }
+    throw error;
+  }
+}
+
+/** Reads the holder's name from the lock file. Windows does not allow that. */
+function readLockHolder(path: string): string {
+  try {
+    return /^process \d+ on \S+(?=\n$)/.exec(readFileSync(path, "utf8"))?.[0] ?? "another process";
+  } catch {
+    return "another process";
+  }
+}

@@ -1,0 +1,40 @@
+import { readFileSync, rmSync, statSync } from "node:fs";
+
+/**
+ * Returns the id of an evenly 0.1.0 process that has the ledger open, from that version's lock file next to the
+ * directory. Process ids are reused, so the id counts only if its process is older than the file. Deletes a stale
+ * file.
+ */
+export function findLegacyLockHolder(path: string): number | undefined {
+  const modifiedAt = statSync(path, { throwIfNoEntry: false })?.mtimeMs;
+  if (modifiedAt === undefined) return undefined;
+  const owner = Number(readFileSync(path, "utf8"));
+  if (owner !== process.pid && isRunning(owner) && !startedAfter(owner, modifiedAt)) return owner;
+  rmSync(path, { force: true });
+  return undefined;
+}
+
+function isRunning(pid: number): boolean {
+  if (!Number.isSafeInteger(pid) || pid <= 0) return false;
+  try {
+    process.kill(pid, 0);
+    return true;
+  } catch (error) {
+    // EPERM: the process exists but belongs to another user.
+    return error instanceof Error && "code" in error && error.code === "EPERM";
+  }
+}
+
+/** Returns whether the process started after `modifiedAt`. Linux counts in hundredths of a second since boot. */
+function startedAfter(pid: number, modifiedAt: number): boolean {
+  try {
+    // The second field is a name in parentheses, which may contain any character. The start time is the 22nd field.
+    const [, fields = ""] = /.*\) (.*)/s.exec(readFileSync(`/proc/${pid}/stat`, "utf8")) ?? [];
+    const [, bootTime] = /^btime (\d+)$/m.exec(readFileSync("/proc/stat", "utf8")) ?? [];
+    const startedAt = Number(bootTime) * 1000 + Number(fields.split(" ")[19]) * 10;
+    // Both clocks are rounded.
+    return startedAt > modifiedAt + 2000;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,72 @@
+import { existsSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { CannotRunError } from "@receipts/command-line/context.ts";
+import type { Outcome } from "../outcome.ts";
+import { failure, success } from "../outcome.ts";
+import { formatConnectionError } from "../report/database-messages.ts";
+import type { Database } from "../store/database.ts";
+import { withRetries } from "../store/retry.ts";
+import { openLocked } from "./directory-lock.ts";
+
+/** The location of a ledger: a server, a directory, or by default memory. */
+export type LocationFlags = {
+  readonly database?: string | undefined;
+  readonly data?: string | undefined;
+};
+
+/**
+ * How a command opens a ledger: `read` leaves it unchanged, `change` requires an existing ledger, and `make` creates
+ * one if there is none. The last two upgrade it to the latest schema.
+ */
+export type OpenMode = "read" | "change" | "make";
+
+/** The reason why a database could not be opened. */
+export type OpenProblem = {
+  readonly code: "no_ledger" | "cannot_open" | "unreachable";
+  readonly message: string;
+};
+
+/** Opens the database at a location. Only `make` creates a missing directory. */
+export async function openLocation(
+  { database, data }: LocationFlags,
+  mode: OpenMode,
+): Promise<Outcome<Database, OpenProblem>> {
+  if (data !== undefined) return openDirectory(data, mode);
+  if (database === undefined) return success(await openPglite());
+  const { openPostgres } = await import("../store/postgres.ts");
+  try {
+    return success(withRetries(await openPostgres(database)));
+  } catch (error) {
+    return failure({ code: "unreachable", message: formatConnectionError(error) });
+  }
+}
+
+/** Loads the engine on demand: a command needs at most one of the two drivers. */
+async function openPglite(directory?: string): Promise<Database> {
+  return (await import("../store/pglite.ts")).openPglite(directory);
+}
+
+async function openDirectory(
+  directory: string,
+  mode: OpenMode,
+): Promise<Outcome<Database, OpenProblem>> {
+  const missing = mode === "make" ? undefined : describeMissingLedger(directory);
+  if (missing !== undefined) return failure({ code: "no_ledger", message: missing });
+  try {
+    return success(await openLocked(directory, openPglite));
+  } catch (error) {
+    if (!(error instanceof CannotRunError)) throw error;
+    return failure({ code: "cannot_open", message: error.message });
+  }
+}
+
+/**
+ * Returns a message if the directory contains no ledger. Call it before PGlite creates one there. `openLocked` reports
+ * a path that is a file.
+ */
+function describeMissingLedger(directory: string): string | undefined {
+  const stats = statSync(directory, { throwIfNoEntry: false });
+  if (stats?.isDirectory() === false || existsSync(join(directory, "PG_VERSION"))) return undefined;
+  const reason = stats === undefined ? "does not exist" : "does not contain one";
+  return `no ledger found: ${directory} ${reason}. Check the path, or create a ledger with \`evenly migrate --data FOLDER\``;
+}

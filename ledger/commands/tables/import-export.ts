@@ -1,0 +1,88 @@
+import { command, type Flags } from "@receipts/command-line/command-table.ts";
+import type { LedgerCommandContext } from "../context.ts";
+import { eventsFlag, groupFlag, locationFlags } from "./flags.ts";
+
+// Commands that exchange files with other programs.
+
+export const exportLedger = command({
+  name: "export",
+  description: "export postings for another program, or a table for a spreadsheet",
+  notes: `
+The table format has one row per entry and one column per member, like a Splitwise export. Each row has the entry's
+id, so you can correct the table in a spreadsheet and read it back with \`evenly import\`.`,
+  flags: {
+    ...groupFlag,
+    ...locationFlags,
+    ...eventsFlag,
+    to: {
+      valueName: "format",
+      description: "output format",
+      choices: ["csv", "jsonl", "hledger", "beancount", "table"],
+      isRequired: true,
+    },
+    names: { description: "hledger and beancount: use names instead of ids in account names" },
+    result: {
+      valueName: "file",
+      description: "write to this file instead of stdout",
+      writes: true,
+    },
+  },
+  run: async (args, context: LedgerCommandContext) =>
+    (await import("../export.ts")).exportCommand(context, args),
+});
+
+/** Flags that resolve ambiguities in an imported table. */
+const tableHints = {
+  dates: {
+    valueName: "order",
+    description: "how to read ambiguous dates such as 10/4/2026",
+    choices: ["day-first", "month-first"],
+  },
+  payments: {
+    valueName: "word",
+    description: "the category that marks payments, if the file's language is not recognized",
+  },
+  encoding: {
+    valueName: "name",
+    description: "the file's encoding if it is not UTF-8, such as windows-1250",
+  },
+} as const satisfies Flags;
+
+export const importFile = command({
+  name: "import",
+  description: "import a CSV export of Splitwise, Spliit or evenly into a group",
+  notes: `
+With --own, --data or --database, rows are added to the group and unchanged rows from earlier imports are skipped.
+A row that looks like a correction of an entry is shown, and needs a decision at the terminal or with --changed.
+The exit code is 1 if the result does not reconcile with the file's Total balance row.
+Without a ledger, the rows are printed as events for \`evenly apply\`.`,
+  operands: { csv: { description: "the exported file", reads: true } },
+  flags: {
+    ...locationFlags,
+    group: { valueName: "name", description: "the group's name", isRequired: true },
+    own: { description: "import into the default ledger, which `evenly add` uses" },
+    as: {
+      valueName: "who",
+      description: 'map a name in the file to a member: "Ann R.=Ann Rao"',
+      many: "repeated",
+    },
+    changed: {
+      valueName: "action",
+      description:
+        "for a row that looks like a correction: update the entry, or add the row as well",
+      choices: ["update", "add"],
+    },
+    dropMissing: {
+      description:
+        "reverse imported entries that are no longer in the file, and update changed ones",
+    },
+    ...tableHints,
+    result: {
+      valueName: "file",
+      description: "write the events to this file",
+      writes: true,
+    },
+  },
+  run: async ({ csv: file, ...args }, context: LedgerCommandContext) =>
+    (await import("../import.ts")).importCommand(context, { ...args, file }),
+});

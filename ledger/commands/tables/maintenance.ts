@@ -1,0 +1,76 @@
+import { command } from "@receipts/command-line/command-table.ts";
+import type { LedgerCommandContext } from "../context.ts";
+import { bookFlag, eventsFlag, locationFlags, outputFlags, tamperFlag } from "./flags.ts";
+
+// Commands that create, write to and verify a ledger.
+
+export const migrate = command({
+  name: "migrate",
+  description: "create a ledger, or upgrade it to the latest schema",
+  flags: {
+    ...locationFlags,
+    schema: {
+      valueName: "file",
+      description: "write the complete schema to this file as SQL",
+      writes: true,
+    },
+  },
+  run: async (args, context: LedgerCommandContext) =>
+    (await import("../migrate.ts")).migrateCommand(context, args),
+});
+
+export const apply = command({
+  name: "apply",
+  description: "record events and append their journals",
+  operands: { events: { description: "an evenly.events/1 or evenly.events/2 file", reads: true } },
+  flags: { ...locationFlags, ...outputFlags, ...bookFlag },
+  run: async ({ events: file, ...args }, context: LedgerCommandContext) =>
+    (await import("../apply.ts")).applyCommand(context, { ...args, file }),
+});
+
+export const attempt = command({
+  name: "attempt",
+  description: "run a script on a new in-memory ledger and report which steps are rejected",
+  operands: { script: { description: "an evenly.script/1 file", reads: true } },
+  flags: { ...outputFlags, ...bookFlag },
+  run: async ({ script: file, ...args }, context: LedgerCommandContext) =>
+    (await import("../attempt.ts")).attemptCommand(context, { ...args, file }),
+});
+
+export const verifyLedger = command({
+  name: "verify-ledger",
+  description: "check balances, journals, hash chains and database guards",
+  notes: `
+Exit codes: 0 clean, 1 problems found, 2 could not run (for example, the server is down).`,
+  flags: {
+    ...locationFlags,
+    ...eventsFlag,
+    ...tamperFlag,
+    ...outputFlags,
+    ...bookFlag,
+    anchor: {
+      valueName: "file",
+      description: "also check against chain heads saved earlier by `evenly heads`",
+      reads: true,
+    },
+  },
+  run: async (args, context: LedgerCommandContext) =>
+    (await import("../verify-ledger.ts")).verifyCommand(context, args),
+});
+
+export const heads = command({
+  name: "heads",
+  description: "print the head of each group's hash chain, for verify-ledger --anchor",
+  flags: { ...locationFlags, ...eventsFlag, ...outputFlags },
+  run: async (args, context: LedgerCommandContext) =>
+    (await import("../heads.ts")).headsCommand(context, args),
+});
+
+export const rebuildBalances = command({
+  name: "rebuild-balances",
+  description: "recompute balances from the postings",
+  operands: { group: { description: "a group id (default: all groups)", isOptional: true } },
+  flags: { ...locationFlags, ...eventsFlag, ...tamperFlag, ...outputFlags, ...bookFlag },
+  run: async (args, context: LedgerCommandContext) =>
+    (await import("../rebuild-balances.ts")).rebuildCommand(context, args),
+});

@@ -1,0 +1,236 @@
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import type { Session } from "../store/database.ts";
+import { getBoolean, getInt, getText, getTextOrNull } from "../store/row.ts";
+import { getEventMembers, getSubjectId, getSubjectKey } from "./event.ts";
+import type { RecordProblem } from "./problem.ts";
+
+/** The application's records for a batch of events, including what the transaction has added so far. */
+export type BusinessRecords = {
+  /** The members of each declared group. */
+  readonly groups: ReadonlyMap<string, ReadonlySet<string>>;
+  readonly expenses: Map<string, ExpenseRecord>;
+  /** Settlements, write-offs and exchanges, by subject. */
+  readonly movements: Map<string, MovementRecord>;
+};
+
+type ExpenseRecord = {
+  readonly group: string;
+  readonly version: number;
+  readonly deleted: boolean;
+  /** The id of the event that created each version. A deletion counts as a version. */
+  readonly events: ReadonlyMap<string, string>;
+};
+
+type MovementRecord = {
+  readonly group: string;
+  readonly event: string;
+  readonly reversal: string | null;
+};
+
+const MOVEMENT_TYPES = ["settlement", "write_off", "exchange"] as const;
+
+/** Reads the records needed to validate these events. `declared` has members that are known to be stored. */
+export async function readBusinessRecords(
+  session: Session,
+  events: readonly Event[],
+  declared: BusinessRecords["groups"] = new Map(),
+): Promise<BusinessRecords> {
+  const areDeclared = events.every((event) => validateMembers(declared, event) === undefined);
+  return {
+    groups: areDeclared ? declared : await readGroupMembers(session, events),
+    expenses: await readExpenses(session, events),
+    movements: await readMovements(session, events),
+  };
+}
+
+async function readGroupMembers(
+  session: Session,
+  events: readonly Event[],
+): Promise<BusinessRecords["groups"]> {
+  const rows = await session.query(
+    `select group_id::text as "group", member_id::text as member
+     from groups left join members using (group_id)
+     where group_id = any($1::uuid[])`,
+    [[...new Set(events.map(({ group }) => group))]],
+  );
+  const members = Map.groupBy(rows, (row) => getText(row, "group"));
+  return new Map(
+    [...members].map(([group, memberRows]) => [
+      group,
+      new Set(memberRows.map((row) => getTextOrNull(row, "member") ?? "")),
+    ]),
+  );
+}
+
+async function readExpenses(
+  session: Session,
+  events: readonly Event[],
+): Promise<Map<string, ExpenseRecord>> {
+  const ids = events.flatMap((event) => ("expense" in event ? [event.expense] : []));
+  if (ids.length === 0) return new Map();
+  const rows = await session.query(
+    `select
+       expense_id::text as expense, group_id::text as "group", version, deleted,
+       event_id::text as event
+     from expense_versions join expenses using (expense_id)
+     where expense_id = any($1::uuid[])
+     order by expense_id, version`,
+    [[...new Set(ids)]],
+  );
+  const versions = Map.groupBy(rows, (row) => getText(row, "expense"));
+  return new Map(
+    [...versions].flatMap(([expense, versionRows]) => {
+      const last = versionRows.at(-1);
+      if (last === undefined) return [];
+      const eventsByVersion = versionRows.map((row): [string, string] => [
+        toVersionKey(getInt(row, "version"), getBoolean(row, "deleted")),
+        getText(row, "event"),
+      ]);
+      const [version, deleted] = [getInt(last, "version"), getBoolean(last, "deleted")];
+      return [
+        [
+          expense,
+          { group: getText(last, "group"), version, deleted, events: new Map(eventsByVersion) },
+        ],
+      ];
+    }),
+  );
+}
+
+/** Reads settlements, write-offs and exchanges. Queries only the tables needed: an older ledger may lack others. */
+async function readMovements(
+  session: Session,
+  events: readonly Event[],
+): Promise<Map<string, MovementRecord>> {
+  const movements = new Map<string, MovementRecord>();
+  for (const name of MOVEMENT_TYPES) {
+    const matchingEvents = events.filter((event) => event.type.startsWith(`${name}.`));
+    if (matchingEvents.length === 0) continue;
+    // An older ledger has write-offs but no table for their reversals.
+    const reversed = matchingEvents.some(({ type }) => type.endsWith(".reversed"));
+    const rows = await session.query(
+      `select
+         m.${name}_id::text as id, m.group_id::text as "group", m.event_id::text as event,
+         ${reversed ? "r.event_id::text" : "null"} as reversal
+       from ${name}s as m
+       ${reversed ? `left join ${name}_reversals as r using (${name}_id)` : ""}
+       where m.${name}_id = any($1::uuid[])`,
+      [[...new Set(matchingEvents.map(getSubjectId))]],
+    );
+    for (const row of rows) {
+      movements.set(`${name}:${getText(row, "id")}`, {
+        group: getText(row, "group"),
+        event: getText(row, "event"),
+        reversal: getTextOrNull(row, "reversal"),
+      });
+    }
+  }
+  return movements;
+}
+
+/** Returns the id of the event that already recorded this fact, if any. */
+export function findPriorEventId(
+  { expenses, movements }: BusinessRecords,
+  event: Event,
+): string | undefined {
+  switch (event.type) {
+    case "expense.created":
+    case "expense.amended":
+      return expenses.get(event.expense)?.events.get(toVersionKey(event.version, false));
+    case "expense.deleted":
+      return expenses.get(event.expense)?.events.get(toVersionKey(event.version + 1, true));
+    case "settlement.recorded":
+    case "write_off.recorded":
+    case "exchange.recorded":
+      return movements.get(getSubjectKey(event))?.event;
+    case "settlement.reversed":
+    case "write_off.reversed":
+    case "exchange.reversed":
+      return movements.get(getSubjectKey(event))?.reversal ?? undefined;
+  }
+}
+
+function toVersionKey(version: number, deleted: boolean): string {
+  return `${version}${deleted ? " deleted" : ""}`;
+}
+
+/** Returns the reason why this event conflicts with the records, or undefined if it is valid. */
+export function validateEvent(records: BusinessRecords, event: Event): RecordProblem | undefined {
+  const memberProblem = validateMembers(records.groups, event);
+  if (memberProblem !== undefined) return memberProblem;
+  switch (event.type) {
+    case "expense.created":
+      return validateVersion(records, event, 0);
+    case "expense.amended":
+      return validateVersion(records, event, event.version - 1);
+    case "expense.deleted":
+      return validateVersion(records, event, event.version);
+    case "settlement.reversed":
+    case "write_off.reversed":
+    case "exchange.reversed":
+      return validateReversal(records, event);
+    case "settlement.recorded":
+    case "write_off.recorded":
+    case "exchange.recorded":
+      return undefined;
+  }
+}
+
+function validateMembers(
+  groups: BusinessRecords["groups"],
+  event: Event,
+): RecordProblem | undefined {
+  const members = groups.get(event.group);
+  if (members === undefined) return { code: "unknown_group", group: event.group };
+  const unknownMember = getEventMembers(event).find((member) => !members.has(member));
+  return unknownMember === undefined
+    ? undefined
+    : { code: "unknown_member", member: unknownMember };
+}
+
+function validateVersion(
+  { expenses }: BusinessRecords,
+  event: Extract<Event, { readonly expense: string }>,
+  baseVersion: number,
+): RecordProblem | undefined {
+  const subject = getSubjectKey(event);
+  const latest = expenses.get(event.expense);
+  if (latest === undefined) {
+    if (baseVersion === 0) return undefined;
+    return { code: "version_conflict", subject, current: null, offered: baseVersion };
+  }
+  const { group, version: current, deleted } = latest;
+  if (group !== event.group) return { code: "other_group", subject, group };
+  if (deleted) return { code: "deleted_already", subject };
+  if (current === baseVersion) return undefined;
+  return { code: "version_conflict", subject, current, offered: baseVersion };
+}
+
+/** Checks that the movement being reversed is recorded, in the same group. */
+function validateReversal({ movements }: BusinessRecords, event: Event): RecordProblem | undefined {
+  const subject = getSubjectKey(event);
+  const recorded = movements.get(subject);
+  if (recorded === undefined) return { code: "not_there", subject };
+  const { group } = recorded;
+  return group === event.group ? undefined : { code: "other_group", subject, group };
+}
+
+/** Adds an accepted event's fact, so that later events of the batch see it. */
+export function addFact({ expenses, movements }: BusinessRecords, event: Event): void {
+  if ("expense" in event) {
+    const deleted = event.type === "expense.deleted";
+    const version = deleted ? event.version + 1 : event.version;
+    const previous = expenses.get(event.expense)?.events ?? [];
+    const events = new Map([...previous, [toVersionKey(version, deleted), event.id]]);
+    expenses.set(event.expense, { group: event.group, version, deleted, events });
+    return;
+  }
+  const subject = getSubjectKey(event);
+  const previous = movements.get(subject);
+  movements.set(
+    subject,
+    previous === undefined
+      ? { group: event.group, event: event.id, reversal: null }
+      : { ...previous, reversal: event.id },
+  );
+}

@@ -1,0 +1,92 @@
+import { buildPostings, type FactEvent } from "../journal/build-postings.ts";
+import { isExpense } from "../operations/revise.ts";
+import type { ImportEntry } from "./splitwise-entry.ts";
+import { normalizeLabel } from "./splitwise-labels.ts";
+
+/** The fields by which a row is compared with an entry. */
+export type EntryContent = {
+  readonly kind: ImportEntry["kind"];
+  readonly day: string;
+  /** Only expenses have one. */
+  readonly title: string;
+  /** The text used for fuzzy matching: an expense's normalized title, or the two members of any other entry. */
+  readonly subject: string;
+  readonly currency: string;
+  /** Negative for a refund. */
+  readonly cost: bigint;
+  readonly payers: string;
+  /** What each member paid minus their share. Zeros are left out. */
+  readonly nets: readonly NetAmount[];
+  /** Two entries move the same money if they have one of these keys in common. */
+  readonly moneyKeys: readonly string[];
+};
+
+export type NetAmount = {
+  readonly member: string;
+  readonly currency: string;
+  readonly minor: bigint;
+};
+
+const entryKindByEventType = {
+  "expense.created": "expense",
+  "expense.amended": "expense",
+  "settlement.recorded": "payment",
+  "write_off.recorded": "forgiven",
+  "exchange.recorded": "exchange",
+} as const;
+
+export function getEntryContent(event: FactEvent): EntryContent {
+  const nets = getNetAmounts(event);
+  const { currency, minor: cost } = isExpense(event) ? event.total : event.amount;
+  // Release 0.2.0 imported a refund as an expense with the same net amounts, so the sign is not compared.
+  const total = `${currency} ${absAmount(cost)}`;
+  const movements = nets.map((net) => `${net.member} ${net.currency} ${net.minor}`).sort();
+  // Either side of an exchange can come first.
+  const netKey = `${event.type === "exchange.recorded" ? "" : total} ${movements}`;
+  const common = { kind: entryKindByEventType[event.type], day: event.date, currency, cost, nets };
+  if (!isExpense(event)) {
+    const [from, to] = "debtor" in event ? [event.debtor, event.creditor] : [event.from, event.to];
+    return { ...common, title: "", subject: `${from} ${to}`, payers: from, moneyKeys: [netKey] };
+  }
+  const { title, paidBy, split } = event;
+  const paid = paidBy.map(({ member, minor }) => `${member} ${absAmount(minor)}`).sort();
+  // Fractional shares are rounded by the expense's id, so they are also compared before rounding.
+  const weights =
+    split.mode === "shares" ? split.shares.map((it) => `${it.member} ${it.weight}`) : [];
+  return {
+    ...common,
+    title: title.normalize("NFC").replaceAll(/\s+/g, " ").trim(),
+    subject: normalizeLabel(title),
+    payers: `${paidBy.map(({ member }) => member).sort()}`,
+    moneyKeys: weights.length === 0 ? [netKey] : [`${total} ${paid} by ${weights.sort()}`, netKey],
+  };
+}
+
+/** Returns lookup keys. Two entries with equal content have at least one key in common. */
+export function getContentKeys({ kind, day, title, moneyKeys }: EntryContent): readonly string[] {
+  return moneyKeys.map((money) => JSON.stringify([kind, day, title, money]));
+}
+
+export function isSameMoney(one: EntryContent, other: EntryContent): boolean {
+  return one.moneyKeys.some((key) => other.moneyKeys.includes(key));
+}
+
+export function isSameContent(one: EntryContent, other: EntryContent): boolean {
+  const isSameHeader =
+    one.kind === other.kind && one.day === other.day && one.title === other.title;
+  return isSameHeader && isSameMoney(one, other);
+}
+
+export function absAmount(amount: bigint): bigint {
+  return amount < 0n ? -amount : amount;
+}
+
+function getNetAmounts(event: FactEvent): readonly NetAmount[] {
+  const postings = buildPostings(event);
+  const nets = new Map<string, NetAmount>();
+  for (const { member, currency, amount } of postings.ok ? postings.value : []) {
+    const key = `${member} ${currency}`;
+    nets.set(key, { member, currency, minor: (nets.get(key)?.minor ?? 0n) + amount });
+  }
+  return [...nets.values()].filter(({ minor }) => minor !== 0n);
+}

@@ -1,0 +1,173 @@
+import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import { getCurrencyExponent } from "../money/currency.ts";
+import type { Outcome } from "../outcome.ts";
+import { failure, success } from "../outcome.ts";
+import type { RowProblem } from "./import-problem.ts";
+import type { ImportEntry, ImportTransfer, ParsedRow, PersonAmount } from "./splitwise-entry.ts";
+import { deriveTransfers, parseScaledAmount, sumAmounts } from "./splitwise-entry.ts";
+import { normalizeLabel } from "./splitwise-labels.ts";
+
+// The columns that evenly's exported tables add to Splitwise's layout.
+
+/** Net amounts alone do not show the payer's share. */
+export const payersHeader = "Paid by";
+
+/** The last column, so that the members' columns keep the positions that they had without it. */
+export const entryIdHeader = "Entry ID";
+
+/** The category of each kind of entry. */
+export const entryCategories = {
+  expense: "Expense",
+  payment: "Payment",
+  forgiven: "Forgiven",
+  exchange: "Exchange",
+} as const satisfies Record<ImportEntry["kind"], string>;
+
+/** Formats a single payer as a name, and several payers with their amounts: `Ann 5.00, Bea 7.00`. */
+export function formatPayers(
+  paid: readonly { readonly name: string; readonly minor: bigint }[],
+  exponent: bigint,
+): string {
+  const [only, ...more] = paid;
+  if (only !== undefined && more.length === 0) return only.name;
+  return paid.map(({ name, minor }) => `${name} ${formatDecimal(minor, exponent)}`).join(", ");
+}
+
+/** Returns the title of an exchange: `2000 JPY for 1160.00 INR`. */
+export function formatExchangeTitle(amount: string, worth: string): string {
+  return `${amount} for ${worth}`;
+}
+
+/** Reads a row of a table that evenly exported, except an exchange. */
+export function parseEvenlyRow(
+  line: ParsedRow,
+  people: readonly string[],
+): Outcome<ImportEntry | undefined, RowProblem> {
+  const { row, id, day, description: title, currency, category, digits, exponent, net } = line;
+  const sum = sumAmounts(net);
+  if (sum !== 0n) {
+    return failure({ row, code: "not_zero", sum: formatDecimal(sum, digits), currency });
+  }
+  const common = { row, id, day, title, currency };
+  const kind = normalizeLabel(category);
+  if (kind === normalizeLabel(entryCategories.payment)) {
+    return success({ ...common, kind: "payment", transfers: deriveTransfers(line) });
+  }
+  if (kind === normalizeLabel(entryCategories.forgiven)) {
+    return success({ ...common, kind: "forgiven", transfers: deriveTransfers(line) });
+  }
+  const unit = 10n ** (digits - exponent);
+  const { cost } = line;
+  if (cost === undefined) return failure({ row, code: "amount", text: "" });
+  const names = people.map(normalizeLabel);
+  const paid = parsePayers(normalizeLabel(line.paidBy), { people: names, cost, digits });
+  if (paid === undefined) return failure({ row, code: "payers", text: line.paidBy });
+  const used = people.map((_, person) => ({
+    person,
+    amount: findAmount(paid, person) - findAmount(net, person),
+  }));
+  const fraction = [...paid, ...used].find(({ amount }) => amount % unit !== 0n);
+  if (fraction !== undefined) {
+    return failure({ row, code: "amount", text: formatDecimal(fraction.amount, digits) });
+  }
+  const toMinorUnits = (parts: readonly PersonAmount[]) =>
+    parts
+      .filter(({ amount }) => amount !== 0n)
+      .map(({ person, amount }) => ({ person, amount: amount / unit }));
+  return success({
+    ...common,
+    kind: "expense",
+    cost: cost / unit,
+    paid: toMinorUnits(paid),
+    used: toMinorUnits(used),
+  });
+}
+
+function findAmount(parts: readonly PersonAmount[], person: number): bigint {
+  return parts.find((part) => part.person === person)?.amount ?? 0n;
+}
+
+type PayerContext = {
+  readonly people: readonly string[];
+  readonly cost: bigint;
+  readonly digits: bigint;
+};
+
+/**
+ * Parses who paid what, comparing normalized names. A name may contain commas and digits, so this picks the parse
+ * whose amounts add up to the cost.
+ */
+function parsePayers(
+  text: string,
+  { people, cost, digits }: PayerContext,
+): readonly PersonAmount[] | undefined {
+  const only = people.indexOf(text);
+  if (only !== -1) return [{ person: only, amount: cost }];
+  const parseFrom = (offset: number): readonly (readonly PersonAmount[])[] => {
+    if (offset > text.length) return [[]];
+    return people.flatMap((name, person) => {
+      if (!text.startsWith(`${name} `, offset)) return [];
+      const start = offset + name.length + 1;
+      const number = /-?\d+(?:\.\d+)?(?=, |$)/y;
+      number.lastIndex = start;
+      const numberText = number.exec(text)?.[0];
+      const amount = numberText === undefined ? undefined : parseScaledAmount(numberText, digits);
+      if (numberText === undefined || amount === undefined) return [];
+      return parseFrom(start + numberText.length + 2).map((rest) => [{ person, amount }, ...rest]);
+    });
+  };
+  return parseFrom(0).find((parts) => sumAmounts(parts) === cost);
+}
+
+export function isExchangeRow({ category }: ParsedRow): boolean {
+  return normalizeLabel(category) === normalizeLabel(entryCategories.exchange);
+}
+
+/** Reads the exchanges of a table. Each has two rows with the same id, one for each currency. */
+export function parseExchanges(
+  lines: readonly ParsedRow[],
+): readonly Outcome<ImportEntry, RowProblem>[] {
+  const outcomes: Outcome<ImportEntry, RowProblem>[] = [];
+  const unpaired: ParsedRow[] = [];
+  for (const line of lines) {
+    const index = unpaired.findIndex((other) => isOtherSide(other, line));
+    const [first] = index === -1 ? [] : unpaired.splice(index, 1);
+    if (first === undefined) unpaired.push(line);
+    else outcomes.push(parseExchangePair(first, line));
+  }
+  return [...outcomes, ...unpaired.map(parseLegacyExchange)];
+}
+
+function isOtherSide(one: ParsedRow, other: ParsedRow): boolean {
+  if (one.currency === other.currency || one.id !== other.id) return false;
+  return one.id !== undefined || (one.day === other.day && one.description === other.description);
+}
+
+function parseExchangePair(first: ParsedRow, second: ParsedRow): Outcome<ImportEntry, RowProblem> {
+  const { row, id, day, description: title, currency } = first;
+  const [outgoing, incoming] = [getSingleTransfer(first), getSingleTransfer(second)];
+  if (outgoing === undefined || incoming?.from !== outgoing.to || incoming.to !== outgoing.from) {
+    return failure({ row, code: "exchange_side" });
+  }
+  const received = { into: second.currency, worth: incoming.amount };
+  return success({ row, id, day, title, currency, kind: "exchange", ...outgoing, ...received });
+}
+
+/** Tables of release 0.2.0 have no ids, and one row per exchange with the other side in its title. */
+function parseLegacyExchange(line: ParsedRow): Outcome<ImportEntry, RowProblem> {
+  const { row, day, description: title, currency } = line;
+  const transfer = getSingleTransfer(line);
+  const [, number = "", into = ""] = / for (\d+(?:\.\d+)?) ([A-Z]{3})$/.exec(title) ?? [];
+  const exponent = getCurrencyExponent(into);
+  const worth = exponent === undefined ? undefined : parseScaledAmount(number, exponent);
+  if (transfer === undefined || worth === undefined || into === currency || line.id !== undefined) {
+    return failure({ row, code: "exchange_side" });
+  }
+  return success({ row, day, title, currency, kind: "exchange", ...transfer, into, worth });
+}
+
+function getSingleTransfer(line: ParsedRow): ImportTransfer | undefined {
+  return line.net.length === 2 && sumAmounts(line.net) === 0n
+    ? deriveTransfers(line)[0]
+    : undefined;
+}

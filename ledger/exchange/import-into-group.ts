@@ -1,0 +1,242 @@
+import type { Group } from "@receipts/formats/ledger/events.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
+import { declareGroups, type GroupProblem } from "../delivery/apply.ts";
+import { type GroupMember, readGroupMembers } from "../operations/groups.ts";
+import { readGroupHistory } from "../operations/history.ts";
+import { writeAddition, writeMembership } from "../operations/membership.ts";
+import { writeNote } from "../operations/notes.ts";
+import { lockGroupForWrite, recordEvents, type WriteContext } from "../operations/record-entry.ts";
+import { createSeededIdSource } from "../operations/seeded-ids.ts";
+import type { Outcome } from "../outcome.ts";
+import { failure, success } from "../outcome.ts";
+import { readBalances } from "../reads/balances.ts";
+import type { Database, Session } from "../store/database.ts";
+import { getText } from "../store/row.ts";
+import { withinTransaction } from "../store/savepoints.ts";
+import { tryTransaction } from "../store/try-transaction.ts";
+import type { WriteOptions } from "../types.ts";
+import { absAmount, type NetAmount } from "./entry-content.ts";
+import { toFileRows } from "./file-rows.ts";
+import type { ImportProblem } from "./import-problem.ts";
+import type { NameAmbiguity, Person } from "./match-people.ts";
+import { matchPeople } from "./match-people.ts";
+import {
+  type ImportPlan,
+  type ImportPlanOptions,
+  planImport,
+  type RowChange,
+} from "./plan-import.ts";
+import type { ParsedExport } from "./read-splitwise.ts";
+import { createSharedRowCounter } from "./renamed-columns.ts";
+import { findNameProblem } from "./splitwise.ts";
+import { readStoredEntries, type StoredEntry } from "./stored-entries.ts";
+
+/** The result of an import into a group. */
+export type ImportResult = ImportPlan & {
+  /** Its members are the file's people, in the order of their columns. */
+  readonly group: Group;
+  /** Every member of the group. */
+  readonly members: readonly Person[];
+  readonly isNewGroup: boolean;
+  /** Members that the group did not have. */
+  readonly joining: readonly string[];
+  /** The balances that differ from the file's `Total balance` rows. */
+  readonly differences: readonly BalanceDifference[];
+  readonly warnings: readonly string[];
+};
+
+/** `minor` is the balance in the ledger; `stated` has `digits` decimals. */
+export type BalanceDifference = NetAmount & { readonly stated: bigint; readonly digits: bigint };
+
+export type GroupImportProblem =
+  | { readonly code: "file"; readonly problem: ImportProblem }
+  | { readonly code: "doubts"; readonly group: string; readonly doubts: readonly NameAmbiguity[] }
+  | {
+      readonly code: "undecided";
+      readonly changes: readonly RowChange[];
+      readonly members: readonly Person[];
+    }
+  | { readonly code: "several_groups"; readonly ids: readonly string[] }
+  /** The ledger rejected an event. */
+  | { readonly code: "rejected"; readonly row: number | undefined; readonly message: string }
+  | GroupProblem;
+
+export type GroupImportOptions = ImportPlanOptions & {
+  /** The group's name or id. A missing group is created. */
+  readonly group: string;
+  /** Maps names in the file to names in the group. */
+  readonly aliases: ReadonlyMap<string, string>;
+  readonly writeOptions: WriteOptions;
+  readonly progress: (applied: number, total: number) => void;
+};
+
+/** Imports a file into a group in one transaction, which one `undo` reverses. A rejected import writes nothing. */
+export function importIntoGroup(
+  database: Database,
+  file: ParsedExport,
+  options: GroupImportOptions,
+): Promise<Outcome<ImportResult, GroupImportProblem>> {
+  return tryTransaction(database, "append", async (session) => {
+    const resolved = await resolveGroup(session, file, options.group);
+    if (!resolved.ok) return resolved;
+    const { id, name } = resolved.value;
+    const locked = await lockGroupForWrite(session, { id, name, members: [] }, options);
+    const context = {
+      ...locked,
+      group: { id, name, members: await readGroupMembers(session, id) },
+    };
+    return importLocked(context, file, options);
+  });
+}
+
+async function importLocked(
+  context: WriteContext,
+  file: ParsedExport,
+  options: GroupImportOptions,
+): Promise<Outcome<ImportResult, GroupImportProblem>> {
+  const { session, group: existingGroup } = context;
+  const history = await readGroupHistory(session, existingGroup.id);
+  const stored = await readStoredEntries(history, file.source);
+  const people = await resolveMembers(context, file, { stored, aliases: options.aliases });
+  if (!people.ok)
+    return failure({ code: "doubts", group: existingGroup.name, doubts: people.problem });
+  const group = { id: existingGroup.id, name: existingGroup.name, members: people.value };
+  const columns = { group: group.id, members: group.members };
+  const rows = toFileRows(file.entries, columns);
+  if (!rows.ok) return failure({ code: "file", problem: { code: "rows", rows: rows.problem } });
+  const joining = group.members.filter(
+    ({ id }) => findMember(existingGroup.members, id)?.isRemoved ?? true,
+  );
+  const added = joining.filter(({ id }) => findMember(existingGroup.members, id) === undefined);
+  const members = [
+    ...existingGroup.members,
+    ...added.map((each) => ({ ...each, isRemoved: false })),
+  ];
+  const plan = await planImport(file, rows.value, {
+    ...options,
+    context,
+    columns,
+    history,
+    stored,
+  });
+  if (!plan.ok) return failure({ code: "undecided", changes: plan.problem, members });
+  const { events, rowByEventId } = plan.value;
+  const declared = await declareGroups(withinTransaction(session), [group]);
+  if (!declared.ok) return declared;
+  const isNewGroup = existingGroup.members.length === 0;
+  if (!isNewGroup) await recordJoiningMembers(context, joining);
+  const rejoined = members.map((each) => (each.isRemoved ? { ...each, left: undefined } : each));
+  const recorded = await recordEvents(
+    { ...context, group: { ...existingGroup, members: rejoined } },
+    events,
+    (count) => options.progress(count, events.length),
+  );
+  if (!recorded.ok) {
+    const { place, message } = recorded.problem;
+    return failure({ code: "rejected", row: rowByEventId.get(place ?? ""), message });
+  }
+  if (events.length > 0) {
+    const header = await context.createEventHeader("import");
+    await writeNote(session, { type: "file.imported", ...header, source: file.source });
+  }
+  return success({
+    ...plan.value,
+    group,
+    members,
+    isNewGroup,
+    joining: joining.map(({ name }) => name),
+    differences: await findBalanceDifferences(session, file, group),
+    warnings: recorded.value.warnings,
+  });
+}
+
+function findMember(members: readonly GroupMember[], id: string): GroupMember | undefined {
+  return members.find((member) => member.id === id);
+}
+
+/**
+ * Finds the group, or picks the id and name of a new one. The id derives from the input, so two concurrent imports
+ * create one group.
+ */
+async function resolveGroup(
+  session: Session,
+  { people, entries }: ParsedExport,
+  nameOrId: string,
+): Promise<Outcome<Person, GroupImportProblem>> {
+  const rows = await session.query(
+    `select group_id::text as id, name from groups
+     where group_id::text = $1 or lower(name) = lower($1) order by group_id`,
+    [nameOrId],
+  );
+  const similar = rows.map((row) => ({ id: getText(row, "id"), name: getText(row, "name") }));
+  const exact = similar.filter(({ id, name }) => id === nameOrId || name === nameOrId);
+  const groups = exact.length > 0 ? exact : similar;
+  if (groups.length > 1)
+    return failure({ code: "several_groups", ids: groups.map(({ id }) => id) });
+  const name = groups[0]?.name ?? nameOrId;
+  const nameError = findNameProblem(name, people);
+  if (nameError !== undefined) return failure({ code: "file", problem: nameError });
+  const newId = createSeededIdSource(
+    await sha256OfText(JSON.stringify([nameOrId, people, entries[0]?.day])),
+  );
+  return success({ id: groups[0]?.id ?? (await newId("group")), name });
+}
+
+/** Returns the member for each column, with a derived id for a new member. */
+async function resolveMembers(
+  { group }: WriteContext,
+  { people, entries }: ParsedExport,
+  {
+    stored,
+    aliases,
+  }: Pick<GroupImportOptions, "aliases"> & { readonly stored: readonly StoredEntry[] },
+): Promise<Outcome<Person[], readonly NameAmbiguity[]>> {
+  const deriveMemberId = (name: string) => createSeededIdSource(group.id)(`member ${name}`);
+  const names = new Map(aliases);
+  for (const name of people) {
+    // An earlier import added this person, who may since have been renamed in evenly.
+    const earlier = findMember(group.members, await deriveMemberId(name));
+    const isTaken = group.members.some((member) => member.name === name);
+    if (earlier !== undefined && !isTaken && !aliases.has(name)) names.set(name, earlier.name);
+  }
+  const matched = matchPeople(people, group.members, {
+    aliases: names,
+    sharedRows: createSharedRowCounter(entries, stored),
+  });
+  if (!matched.ok) return matched;
+  return success(
+    await Promise.all(
+      matched.value.map(async ({ id, name }) => ({ id: id ?? (await deriveMemberId(name)), name })),
+    ),
+  );
+}
+
+async function recordJoiningMembers(
+  { session, group, writeOptions }: WriteContext,
+  joining: readonly Person[],
+): Promise<void> {
+  for (const { id: member } of joining) {
+    const change = { group: group.id, member, at: writeOptions.at };
+    if (findMember(group.members, member) === undefined) await writeAddition(session, change);
+    else await writeMembership(session, change, null);
+  }
+}
+
+/** Compares the group's balances with the file's totals, ignoring differences of less than one minor unit. */
+async function findBalanceDifferences(
+  session: Session,
+  { sums }: ParsedExport,
+  group: Group,
+): Promise<readonly BalanceDifference[]> {
+  const balances = (await readBalances(withinTransaction(session), undefined, group.id)).groups[0]
+    ?.balances;
+  return sums.flatMap(({ currency, digits, unit, stated: total }) =>
+    (total?.amounts ?? []).flatMap((stated, person) => {
+      const member = group.members[person]?.id ?? "";
+      const balance = balances?.find((it) => it.member === member && it.currency === currency);
+      const minor = balance?.minor ?? 0n;
+      const isEqual = absAmount(minor * unit - stated) < unit;
+      return isEqual ? [] : [{ member, currency, minor, stated, digits }];
+    }),
+  );
+}

@@ -1,0 +1,123 @@
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { labelSchema } from "@receipts/formats/ledger/events.ts";
+import { apiFailure } from "../api/result.ts";
+import { success } from "../outcome.ts";
+import type { Database } from "../store/database.ts";
+import type {
+  AddInput,
+  ForgiveInput,
+  PayInput,
+  Result,
+  WriteOptions,
+  WriteResult,
+} from "../types.ts";
+import { getActiveMembers } from "./groups.ts";
+import { parseAmountInput } from "./parse-amount.ts";
+import { parseDateInput } from "./parse-date.ts";
+import { equalSplit, parsePayers, parseSplit } from "./portions.ts";
+import type { EntryContext } from "./record-entry.ts";
+import { recordEntry } from "./record-entry.ts";
+
+/** Records an expense. */
+export function addExpense(
+  database: Database,
+  { group, title, amount, paid, for: splitInput, date }: AddInput,
+  writeOptions: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return recordEntry(database, group, writeOptions, async (context) => {
+    const total = parseAmountInput(amount, context);
+    if (!total.ok) return total;
+    const day = parseDateInput(date, context);
+    if (!day.ok) return day;
+    const activeMembers = getActiveMembers(context.group, day.value);
+    if (splitInput === undefined && activeMembers.length === 0) {
+      return apiFailure(
+        "nobody",
+        `all members have left ${context.group.name}: specify who shares the expense`,
+      );
+    }
+    const paidBy = parsePayers(paid, total.value, context.findMember);
+    if (!paidBy.ok) return paidBy;
+    const split =
+      splitInput === undefined
+        ? success(equalSplit(activeMembers))
+        : parseSplit(splitInput, total.value, context.findMember);
+    if (!split.ok) return split;
+    const parsedTitle = parseTitle(title);
+    if (!parsedTitle.ok) return parsedTitle;
+    return success([
+      {
+        type: "expense.created",
+        ...(await context.createEventHeader("expense")),
+        expense: await context.newId("expense"),
+        version: 1,
+        date: day.value,
+        title: parsedTitle.value,
+        total: total.value,
+        paidBy: paidBy.value,
+        split: split.value,
+      },
+    ]);
+  });
+}
+
+/** Records a payment between members. */
+export function addPayment(
+  database: Database,
+  { group, from, to, amount, date }: PayInput,
+  writeOptions: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return recordEntry(database, group, writeOptions, async (context) => {
+    const transfer = parseTransfer(context, { from, to, amount, date });
+    if (!transfer.ok) return transfer;
+    const settlement = await context.newId("payment");
+    const header = await context.createEventHeader("payment");
+    return success([{ type: "settlement.recorded", ...header, settlement, ...transfer.value }]);
+  });
+}
+
+/** Records that a member forgives another's debt. */
+export function addForgiveness(
+  database: Database,
+  { group, creditor, debtor, amount, date }: ForgiveInput,
+  writeOptions: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return recordEntry(database, group, writeOptions, async (context) => {
+    const transfer = parseTransfer(context, { from: debtor, to: creditor, amount, date });
+    if (!transfer.ok) return transfer;
+    const { from, to, ...rest } = transfer.value;
+    const event: Event = {
+      type: "write_off.recorded",
+      ...(await context.createEventHeader("write-off")),
+      writeOff: await context.newId("write-off"),
+      debtor: from,
+      creditor: to,
+      ...rest,
+    };
+    return success([event]);
+  });
+}
+
+function parseTransfer(context: EntryContext, input: Omit<PayInput, "group">) {
+  const from = context.findMember(input.from);
+  if (!from.ok) return from;
+  const to = context.findMember(input.to);
+  if (!to.ok) return to;
+  const amount = parseAmountInput(input.amount, context);
+  if (!amount.ok) return amount;
+  const date = parseDateInput(input.date, context);
+  if (!date.ok) return date;
+  return success({
+    from: from.value.id,
+    to: to.value.id,
+    date: date.value,
+    amount: amount.value,
+  });
+}
+
+/** Trims and validates a title. */
+export function parseTitle(title: string): Result<string> {
+  const parsed = labelSchema.safeParse(title.trim());
+  if (parsed.success) return success(parsed.data);
+  return apiFailure("title", "a title must be one line of 1 to 200 characters", title);
+}

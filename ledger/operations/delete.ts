@@ -1,0 +1,27 @@
+import { isFact } from "../journal/build-postings.ts";
+import { success } from "../outcome.ts";
+import type { Database } from "../store/database.ts";
+import type { EntrySelector, Result, WriteOptions, WriteResult } from "../types.ts";
+import { findLoggedEntry } from "./find-entry.ts";
+import { readGroupHistory } from "./history.ts";
+import { recordEntry } from "./record-entry.ts";
+import { buildReversal } from "./revise.ts";
+import { buildUndoEvents, getEntrySteps } from "./undo.ts";
+
+/** Reverses an entry, whatever it has been changed to. Deleting a reversal restores what it reversed. */
+export function deleteEntry(
+  database: Database,
+  { group, entry }: EntrySelector & { readonly entry: string },
+  writeOptions: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return recordEntry(database, group, writeOptions, async (context) => {
+    const logEntry = await findLoggedEntry(context, entry);
+    if (!logEntry.ok) return logEntry;
+    const { event } = logEntry.value;
+    if (isFact(event))
+      return success([buildReversal(event, await context.createEventHeader("correction"))]);
+    const history = await readGroupHistory(context.session, context.group.id);
+    const steps = getEntrySteps(history, logEntry.value);
+    return steps.ok ? success(await buildUndoEvents(history, steps.value, context)) : steps;
+  });
+}

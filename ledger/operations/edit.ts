@@ -1,0 +1,152 @@
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { apiFailure } from "../api/result.ts";
+import { success } from "../outcome.ts";
+import type { Database } from "../store/database.ts";
+import type { EditInput, Result, WriteOptions, WriteResult } from "../types.ts";
+import { parseTitle } from "./add.ts";
+import { findLoggedEntry } from "./find-entry.ts";
+import { type ParsedAmount, parseAmountInput } from "./parse-amount.ts";
+import { parseDateInput } from "./parse-date.ts";
+import { parsePayers, parseSplit } from "./portions.ts";
+import type { EntryContext } from "./record-entry.ts";
+import { recordEntry } from "./record-entry.ts";
+import {
+  buildAmendment,
+  buildReversal,
+  copyWithNewIds,
+  type ExpenseContent,
+  type ExpenseEvent,
+  isExpense,
+} from "./revise.ts";
+import { deriveRestoredId } from "./seeded-ids.ts";
+
+/** Edits an entry. Fields that are not given keep their values. */
+export function editEntry(
+  database: Database,
+  { group, entry, ...changes }: EditInput,
+  writeOptions: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return recordEntry(database, group, writeOptions, async (context) => {
+    const logEntry = await findLoggedEntry(context, entry);
+    if (!logEntry.ok) return logEntry;
+    if (Object.values(changes).every((change) => change === undefined)) {
+      return apiFailure(
+        "no_change",
+        "nothing to change: specify a new title, amount, date, payer or split",
+      );
+    }
+    const { event } = logEntry.value;
+    if (!isExpense(event)) return replaceTransfer(event, changes, context);
+    const content = applyChanges(event, changes, context);
+    if (!content.ok) return content;
+    return success([
+      buildAmendment(event, content.value, await context.createEventHeader("amendment")),
+    ]);
+  });
+}
+
+type Changes = Omit<EditInput, "group" | "entry">;
+
+function applyChanges(
+  event: ExpenseEvent,
+  changes: Changes,
+  context: EntryContext,
+): Result<ExpenseContent> {
+  const total = getEditedTotal(event.total, changes, context);
+  if (!total.ok) return total;
+  const paidBy = getEditedPayers(event, total.value, { changes, context });
+  if (!paidBy.ok) return paidBy;
+  const split = getEditedSplit(event, total.value, { changes, context });
+  if (!split.ok) return split;
+  const title = changes.title === undefined ? success(event.title) : parseTitle(changes.title);
+  if (!title.ok) return title;
+  const date = parseDateInput(changes.date ?? event.date, context);
+  if (!date.ok) return date;
+  return success({
+    date: date.value,
+    title: title.value,
+    total: total.value,
+    paidBy: paidBy.value,
+    split: split.value,
+  });
+}
+
+/** Returns the edited total. An amount without a currency keeps the old one. */
+function getEditedTotal(
+  before: ParsedAmount,
+  { amount }: Changes,
+  context: EntryContext,
+): Result<ParsedAmount> {
+  if (amount === undefined) return success(before);
+  return parseAmountInput(amount, { ...context, preferred: before.currency });
+}
+
+type EditContext = { readonly changes: Changes; readonly context: EntryContext };
+
+function getEditedPayers(
+  { paidBy, total: before }: ExpenseEvent,
+  total: ParsedAmount,
+  { changes: { paid }, context }: EditContext,
+): Result<ExpenseEvent["paidBy"]> {
+  if (paid !== undefined) return parsePayers(paid, total, context.findMember);
+  if (isSameAmount(before, total)) return success(paidBy);
+  const [payer, ...others] = paidBy;
+  if (payer !== undefined && others.length === 0) {
+    return success([{ member: payer.member, minor: total.minor }]);
+  }
+  return apiFailure(
+    "payer_sum",
+    "the expense has several payers: specify how much each paid of the new amount",
+  );
+}
+
+/** Returns the edited split. Equal parts, shares and percentages carry over to a new total; fixed amounts do not. */
+function getEditedSplit(
+  { split, total: before }: ExpenseEvent,
+  total: ParsedAmount,
+  { changes: { for: splitInput }, context }: EditContext,
+): Result<ExpenseEvent["split"]> {
+  if (splitInput !== undefined) return parseSplit(splitInput, total, context.findMember);
+  const isFixed =
+    split.mode === "exact" || (split.mode === "adjustments" && before.currency !== total.currency);
+  if (!isFixed || isSameAmount(before, total)) return success(split);
+  return apiFailure(
+    "exact_sum",
+    "the expense was split by exact amounts: specify how to split the new amount",
+  );
+}
+
+function isSameAmount(one: ParsedAmount, other: ParsedAmount): boolean {
+  return one.currency === other.currency && one.minor === other.minor;
+}
+
+/** Edits a payment or similar entry by reversing it and recording a new one. */
+async function replaceTransfer(
+  event: Event,
+  { title, paid, for: splitInput, ...changes }: Changes,
+  context: EntryContext,
+): Promise<Result<readonly Event[]>> {
+  if (!("amount" in event)) {
+    return apiFailure(
+      "taken_back",
+      "this entry is a reversal: undo it, then edit the restored entry",
+    );
+  }
+  if (title !== undefined || paid !== undefined || splitInput !== undefined) {
+    return apiFailure("no_expense", "only the amount and date of a payment can be edited");
+  }
+  const amount = getEditedTotal(event.amount, changes, context);
+  if (!amount.ok) return amount;
+  const date = parseDateInput(changes.date ?? event.date, context);
+  if (!date.ok) return date;
+  const replacement = { ...event, amount: amount.value, date: date.value };
+  const reversal = buildReversal(event, await context.createEventHeader("correction"));
+  return success([
+    reversal,
+    copyWithNewIds(
+      replacement,
+      await context.createEventHeader("again"),
+      await deriveRestoredId(reversal.id),
+    ),
+  ]);
+}

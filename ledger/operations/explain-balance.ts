@@ -1,0 +1,86 @@
+import { success } from "../outcome.ts";
+import { readLedgerSnapshot } from "../reads/snapshot.ts";
+import { formatMoney } from "../report/problem-messages.ts";
+import type { Database } from "../store/database.ts";
+import type { BalanceExplanation, Entry, Log, Result, WhyQuery } from "../types.ts";
+import { findName } from "./find-name.ts";
+import { findGroup } from "./groups.ts";
+import { buildLogs } from "./log-entries.ts";
+
+/** Reads the log of one group or of all groups, newest first. */
+export async function readLog(
+  database: Database,
+  { group }: { readonly group?: string | undefined },
+): Promise<Result<readonly Log[]>> {
+  const groupResult = await resolveGroupId(database, group);
+  if (!groupResult.ok) return groupResult;
+  const logs = buildLogs(await readLedgerSnapshot(database, { group: groupResult.value }));
+  return success(logs.map((log) => ({ ...log, entries: log.entries.toReversed() })));
+}
+
+/** Looks up a group's id by name. Without a name it returns undefined, meaning all groups. */
+export async function resolveGroupId(
+  database: Database,
+  typed: string | undefined,
+): Promise<Result<string | undefined>> {
+  if (typed === undefined) return success(undefined);
+  const groupResult = await database.transaction("snapshot", (session) =>
+    findGroup(session, typed),
+  );
+  return groupResult.ok ? success(groupResult.value.id) : groupResult;
+}
+
+/** Lists the entries that make up a member's balances. Reversed entries and their reversals are left out. */
+export async function explainBalance(
+  database: Database,
+  { group: typed, member }: WhyQuery,
+): Promise<Result<readonly BalanceExplanation[]>> {
+  const group = await database.transaction("snapshot", (session) => findGroup(session, typed));
+  if (!group.ok) return group;
+  const { id, name: groupName, members: candidates } = group.value;
+  const match = findName(member, { candidates, scope: groupName });
+  if (!match.ok) return match;
+  const [log] = buildLogs(await readLedgerSnapshot(database, { group: id }));
+  const parts = (log?.entries ?? [])
+    .toReversed()
+    .flatMap((entry) => getMemberParts(match.value.id, entry));
+  const partsByCurrency = Map.groupBy(parts, ({ currency }) => currency);
+  return success(
+    [...partsByCurrency].sort(byCurrency).map(([currency, currencyParts]) => {
+      const minor = currencyParts.reduce((sum, part) => sum + part.minor, 0n);
+      return {
+        group: id,
+        groupName,
+        member: match.value.id,
+        name: match.value.name,
+        currency,
+        minor,
+        text: formatMoney(minor, currency),
+        parts: currencyParts.map(({ currency: _, ...part }) => part),
+      };
+    }),
+  );
+}
+
+/** Returns how one entry changed a member's balance, with one sum per currency. */
+function getMemberParts(member: string, { number, date, text, parts, stands }: Entry) {
+  if (!stands) return [];
+  const partsByCurrency = Map.groupBy(
+    parts.filter((part) => part.member === member),
+    ({ currency }) => currency,
+  );
+  return [...partsByCurrency].map(([currency, currencyParts]) => ({
+    entry: number,
+    date,
+    text,
+    currency,
+    minor: currencyParts.reduce((sum, { minor }) => sum + minor, 0n),
+  }));
+}
+
+function byCurrency(
+  [one]: readonly [string, unknown],
+  [other]: readonly [string, unknown],
+): number {
+  return one < other ? -1 : 1;
+}

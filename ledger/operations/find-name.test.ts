@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import { findName } from "./find-name.ts";
+
+const people = ["Ana María", "Ann", "Anna", "Jonas", "Mia", "Mia"];
+const candidates = people.map((name, index) => ({ id: `id-${index}`, name }));
+
+test.each([
+  ["Jonas", "Jonas"],
+  ["jo", "Jonas"],
+  [" Jonas ", "Jonas"],
+  ["Ann", "Ann"],
+  ["ANNA", "Anna"],
+  ["maria", "Ana María"],
+  ["ana maria", "Ana María"],
+  ["id-5", "Mia"],
+  ["An", '"An" is ambiguous: it could be Ana María or Ann or Anna'],
+  ["Mia", '"Mia" is ambiguous: it could be Mia (id-4) or Mia (id-5)'],
+  ["Jonsa", 'there is no "Jonsa" in Trip; did you mean Jonas?'],
+  ["Zoë", 'there is no "Zoë" in Trip: choose from Ana María, Ann, Anna, Jonas, Mia and Mia'],
+  ["", 'there is no "" in Trip: choose from Ana María, Ann, Anna, Jonas, Mia and Mia'],
+])("findName resolves %j to: %s", (typed, expected) => {
+  const result = findName(typed, { candidates, scope: "Trip" });
+  expect(result.ok ? result.value.name : result.problem.message).toBe(expected);
+});
+
+test("findName accepts the closest name and reports the guess, if given a callback", () => {
+  const guesses: string[] = [];
+  const onGuess = (typed: string, name: string) => guesses.push(`${typed}: ${name}`);
+  expect(findName("Jonsa", { candidates, scope: "Trip", onGuess })).toMatchObject({ ok: true });
+  expect(findName("Jonas", { candidates, scope: "Trip", onGuess })).toMatchObject({ ok: true });
+  expect(findName("Zoë", { candidates, scope: "Trip", onGuess })).toMatchObject({ ok: false });
+  expect(guesses).toEqual(["Jonsa: Jonas"]);
+});

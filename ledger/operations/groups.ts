@@ -1,0 +1,145 @@
+import { apiFailure } from "../api/result.ts";
+import { success } from "../outcome.ts";
+import type { Session } from "../store/database.ts";
+import { getText } from "../store/row.ts";
+import type { Result } from "../types.ts";
+import { findName, type GuessListener, joinWithAnd, type NamedEntity } from "./find-name.ts";
+import { readAbsences } from "./membership.ts";
+
+/** A group of people who share expenses, with its members ordered by name. */
+export type GroupWithMembers = NamedEntity & { readonly members: readonly GroupMember[] };
+
+export type GroupMember = NamedEntity & {
+  /** The date on which the member left. */
+  readonly left?: string | undefined;
+  /** Whether they left because `undo` reversed their addition. */
+  readonly isRemoved: boolean;
+};
+
+/** Returns the members who have not left or, given a date, who left after it. */
+export function getActiveMembers(
+  { members }: GroupWithMembers,
+  date?: string,
+): readonly GroupMember[] {
+  return members.filter(
+    ({ left, isRemoved }) =>
+      left === undefined || (date !== undefined && date < left && !isRemoved),
+  );
+}
+
+/**
+ * Finds a group by its name or id, or the only group if neither is given. An exact name is looked up directly, so that
+ * a ledger with many groups is not scanned.
+ */
+export async function findGroup(
+  session: Session,
+  typed: string | undefined,
+  onGuess?: GuessListener,
+): Promise<Result<GroupWithMembers>> {
+  const exact = typed === undefined ? [] : await queryGroupsByNameOrId(session, typed.trim());
+  const candidates = exact.length > 0 ? exact : await queryAllGroups(session);
+  const match =
+    typed === undefined
+      ? getOnlyGroup(candidates)
+      : findName(typed, { candidates, scope: "this ledger", onGuess });
+  if (!match.ok) return match;
+  return success({ ...match.value, members: await readGroupMembers(session, match.value.id) });
+}
+
+function getOnlyGroup(candidates: readonly NamedEntity[]): Result<NamedEntity> {
+  const [first, ...others] = candidates;
+  if (first === undefined) {
+    return apiFailure("no_group", "no groups yet: `evenly group add Trip Asha Jonas` creates one");
+  }
+  if (others.length === 0) return success(first);
+  const names =
+    candidates.length > 12
+      ? `${candidates.length} groups`
+      : joinWithAnd(candidates.map(({ name }) => name));
+  return apiFailure(
+    "which_group",
+    `no group specified, and the ledger has ${names}: select one with --group`,
+  );
+}
+
+async function queryGroupsByNameOrId(
+  session: Session,
+  typed: string,
+): Promise<readonly NamedEntity[]> {
+  const rows = await session.query(
+    `select group_id::text as id, name from groups where group_id::text = $1 or name = $1
+     order by group_id`,
+    [typed],
+  );
+  return rows.map(toNamedEntity);
+}
+
+async function queryAllGroups(session: Session): Promise<readonly NamedEntity[]> {
+  const rows = await session.query(
+    `select group_id::text as id, name from groups order by name collate "C", group_id`,
+  );
+  return rows.map(toNamedEntity);
+}
+
+/** Reads all members, including those who left. */
+export async function readGroupMembers(
+  session: Session,
+  group: string,
+): Promise<readonly GroupMember[]> {
+  const rows = await session.query(
+    `select member_id::text as id, name from members
+     where group_id = $1::uuid order by name collate "C", member_id`,
+    [group],
+  );
+  const members = rows.map(toNamedEntity);
+  const absent = await readAbsences(
+    session,
+    group,
+    members.map(({ id }) => id),
+  );
+  return members.map((member) => {
+    const absence = absent.get(member.id);
+    return { ...member, left: absence?.date, isRemoved: absence?.removed === true };
+  });
+}
+
+/** Reads the currencies in which the group has ever had a balance. */
+export async function readGroupCurrencies(
+  session: Session,
+  group: string,
+): Promise<readonly string[]> {
+  const rows = await session.query(
+    "select currency::text from balances where group_id = $1::uuid",
+    [group],
+  );
+  return [...new Set(rows.map((row) => getText(row, "currency")))].sort();
+}
+
+function toNamedEntity(row: Parameters<typeof getText>[0]): NamedEntity {
+  return { id: getText(row, "id"), name: getText(row, "name") };
+}
+
+/** Finds the group with this name, ignoring case. */
+export async function findGroupIgnoringCase(
+  session: Session,
+  name: string,
+): Promise<Result<GroupWithMembers | undefined>> {
+  const rows = await session.query(
+    `select group_id::text as id, name from groups where lower(name) = lower($1) order by group_id`,
+    [name],
+  );
+  const [first, ...others] = rows.map(toNamedEntity);
+  if (first === undefined) return success(undefined);
+  if (others.length > 0)
+    return apiFailure("ambiguous", `several groups are called ${name}: rename one`);
+  return success({ ...first, members: await readGroupMembers(session, first.id) });
+}
+
+/** Reads every group with its members. */
+export async function readAllGroups(session: Session): Promise<readonly GroupWithMembers[]> {
+  const groups: GroupWithMembers[] = [];
+  for (const group of await queryAllGroups(session)) {
+    groups.push({ ...group, members: await readGroupMembers(session, group.id) });
+  }
+  return groups;
+}

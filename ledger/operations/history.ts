@@ -1,0 +1,147 @@
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { getSubjectId } from "../delivery/event.ts";
+import { parseEventPayload } from "../delivery/relay.ts";
+import { isFact } from "../journal/build-postings.ts";
+import type { Row, Session } from "../store/database.ts";
+import { getBigInt, getText } from "../store/row.ts";
+import { noteTypes, type OutboxNote, parseNote } from "./notes.ts";
+import { deriveRestoredId, getIdStem } from "./seeded-ids.ts";
+
+type StepMetadata = {
+  /** The event's id. */
+  readonly id: string;
+  /** Equal for all events that one command wrote. */
+  readonly command: string;
+  /** Orders outbox rows by the time of writing, then by transaction. Only used to place notes between entries. */
+  readonly writeOrder: bigint;
+};
+
+/** An entry of the log. */
+export type EntryStep = StepMetadata & {
+  readonly kind: "entry";
+  readonly number: number;
+  readonly event: Event;
+};
+
+export type NoteStep = StepMetadata & { readonly kind: "note"; readonly note: OutboxNote };
+
+/** An entry that a newer version of evenly wrote. */
+type UnreadableStep = StepMetadata & { readonly kind: "unreadable"; readonly number: number };
+
+export type HistoryStep = EntryStep | NoteStep | UnreadableStep;
+
+/**
+ * The entries about one expense, payment, write-off or exchange, oldest first: its creation, edits, deletions and
+ * restorations.
+ */
+export type EntryThread = readonly EntryStep[];
+
+/** Everything that was recorded in a group. */
+export type GroupHistory = {
+  /** Oldest first. */
+  readonly steps: readonly HistoryStep[];
+  readonly threads: readonly EntryThread[];
+  /** Finds the thread of an expense, payment, write-off or exchange by any id that it has had. */
+  readonly findThread: (subject: string) => EntryThread | undefined;
+  /** Returns false for an event that `undo` reversed or wrote. */
+  readonly isInEffect: (step: HistoryStep) => boolean;
+};
+
+/** A command is one transaction. Its events share a timestamp, unless an application joined several commands. */
+const metadataColumns = `
+  o.event_id::text as id, o.payload::text as payload,
+  o.epoch || ' ' || o.inserted_xid as transaction, coalesce(o.payload ->> 'at', '') as at,
+  (extract(epoch from o.written_at) * 1000)::bigint as written, o.inserted_xid::text as xid`;
+
+/** An edit makes two journals, and the log shows the number of the second. */
+const entriesQuery = `
+  select j.number, ${metadataColumns}
+  from (
+    select event_id, max(sequence)::bigint as number
+    from journals where group_id = $1::uuid group by event_id
+  ) as j
+  join outbox as o using (event_id)
+  order by j.number`;
+
+const notesQuery = `
+  select ${metadataColumns}
+  from outbox as o
+  where o.group_id = $1::uuid and o.event_type = any($2::text[])
+  order by o.written_at, o.epoch, o.inserted_xid, o.event_id`;
+
+/** Reads a group's history. The caller holds the group's lock. */
+export async function readGroupHistory(session: Session, group: string): Promise<GroupHistory> {
+  const entries = (await session.query(entriesQuery, [group])).map(toEntryStep);
+  const notes = (await session.query(notesQuery, [group, noteTypes])).flatMap(toNoteSteps);
+  const cancelled = new Set(
+    notes.flatMap(({ note }) =>
+      note.type === "command.undone" ? [note.id, ...note.undone, ...note.events] : [],
+    ),
+  );
+  const bySubject = await groupIntoThreads(entries.filter((step) => step.kind === "entry"));
+  return {
+    steps: mergeSteps(entries, notes),
+    threads: [...new Set(bySubject.values())],
+    findThread: (subject) => bySubject.get(subject),
+    isInEffect: ({ id }) => !cancelled.has(id),
+  };
+}
+
+/** Returns whether an event has the timestamp that imports give when they know only a row's date. */
+export function isAtMidnight(at: string): boolean {
+  return at.endsWith("T00:00:00.000Z");
+}
+
+function toStepMetadata(row: Row): StepMetadata {
+  const at = getText(row, "at");
+  // Imports of release 0.2.0 stamped each event with its own date.
+  const command = `${getText(row, "transaction")} ${isAtMidnight(at) ? "" : at}`;
+  const writeOrder = (getBigInt(row, "written") << 64n) + BigInt(getText(row, "xid"));
+  return { id: getText(row, "id"), command, writeOrder };
+}
+
+function toEntryStep(row: Row): EntryStep | UnreadableStep {
+  const common = { ...toStepMetadata(row), number: Number(getBigInt(row, "number")) };
+  const event = parseEventPayload(getText(row, "payload"));
+  return event === undefined
+    ? { kind: "unreadable", ...common }
+    : { kind: "entry", ...common, event };
+}
+
+function toNoteSteps(row: Row): readonly NoteStep[] {
+  const note = parseNote(getText(row, "payload"));
+  return note === undefined ? [] : [{ kind: "note", ...toStepMetadata(row), note }];
+}
+
+/** Inserts each note before the first entry that was written after it. Entries keep the order of the log. */
+function mergeSteps(
+  entries: readonly HistoryStep[],
+  notes: readonly NoteStep[],
+): readonly HistoryStep[] {
+  const steps: HistoryStep[] = [];
+  let next = 0;
+  for (const entry of entries) {
+    for (let note = notes[next]; note && note.writeOrder < entry.writeOrder; note = notes[next]) {
+      steps.push(note);
+      next += 1;
+    }
+    steps.push(entry);
+  }
+  return [...steps, ...notes.slice(next)];
+}
+
+/** Groups entries by subject. A restored subject has a new id, and continues the thread of the deleted one. */
+async function groupIntoThreads(
+  entries: readonly EntryStep[],
+): Promise<ReadonlyMap<string, EntryThread>> {
+  const bySubject = new Map<string, EntryStep[]>();
+  const byRestoredStem = new Map<string, EntryStep[]>();
+  for (const step of entries) {
+    const subject = getSubjectId(step.event);
+    const thread = bySubject.get(subject) ?? byRestoredStem.get(getIdStem(subject)) ?? [];
+    thread.push(step);
+    bySubject.set(subject, thread);
+    if (!isFact(step.event)) byRestoredStem.set(getIdStem(await deriveRestoredId(step.id)), thread);
+  }
+  return bySubject;
+}

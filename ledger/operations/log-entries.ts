@@ -1,0 +1,80 @@
+import type {
+  LedgerSnapshot,
+  SnapshotGroup,
+  SnapshotJournal,
+} from "@receipts/formats/ledger/snapshot.ts";
+import { buildFeedEntries } from "../reads/feed.ts";
+import { formatMoney } from "../report/problem-messages.ts";
+import type { Entry, Log } from "../types.ts";
+
+/** Returns each group's log in recording order. An entry has the number of its last journal. */
+export function buildLogs(snapshot: LedgerSnapshot): readonly Log[] {
+  return snapshot.groups.map(buildGroupLog);
+}
+
+/** Like `buildLogs`, for one group. */
+export function buildGroupLog(group: SnapshotGroup): Log {
+  return {
+    group: group.group,
+    groupName: group.name ?? group.group,
+    entries: toLogEntries(group, buildFeedEntries(group, "en")),
+  };
+}
+
+type FeedEntry = {
+  readonly date: string;
+  readonly text: string;
+  readonly journals: readonly string[];
+};
+
+function toLogEntries(group: SnapshotGroup, feedEntries: readonly FeedEntry[]): readonly Entry[] {
+  const journals = new Map(group.journals.map((journal) => [journal.journal, journal]));
+  const resolved = feedEntries.flatMap((feedEntry) => {
+    const entryJournals = feedEntry.journals.flatMap((journal) => journals.get(journal) ?? []);
+    const last = entryJournals.at(-1);
+    return last === undefined ? [] : [{ feedEntry, entryJournals, last }];
+  });
+  const numbers = new Map(
+    resolved.flatMap(({ entryJournals, last }) =>
+      entryJournals.map(({ journal }) => [journal, last.sequence] as const),
+    ),
+  );
+  const undoneBy = new Map(
+    group.journals.flatMap(({ journal, reverses }) =>
+      reverses === null ? [] : [[reverses, numbers.get(journal) ?? null] as const],
+    ),
+  );
+  return resolved.map(({ feedEntry: { date, text }, entryJournals, last }) => ({
+    number: last.sequence,
+    date,
+    text,
+    parts: getEntryParts(group, last),
+    undoes:
+      numbers.get(entryJournals.find(({ reverses }) => reverses !== null)?.reverses ?? "") ?? null,
+    undoneBy: undoneBy.get(last.journal) ?? null,
+    stands: last.reverses === null && !undoneBy.has(last.journal),
+  }));
+}
+
+/** Returns the amount that each member paid or owes, ordered by name. */
+function getEntryParts({ members }: SnapshotGroup, { postings }: SnapshotJournal): Entry["parts"] {
+  const names = new Map(members.map(({ member, name }) => [member, name]));
+  return postings
+    .map(({ member, currency, minor }) => ({
+      member,
+      name: names.get(member) ?? member,
+      currency,
+      minor,
+      text: formatMoney(minor, currency),
+    }))
+    .sort((one, other) => (one.name < other.name ? -1 : 1));
+}
+
+/** Formats an entry as one line, with the shares if several members share it. */
+export function formatLogEntry({ number, date, text, parts }: Entry): string {
+  const debits = parts.filter(({ minor }) => minor < 0n);
+  const shares = debits.map((part) => `${part.name} ${formatMoney(-part.minor, part.currency)}`);
+  const isShared = debits.length > 1 && new Set(debits.map(({ currency }) => currency)).size === 1;
+  const sharesText = isShared ? ` ${shares.join(", ")}.` : "";
+  return `${number}  ${date}  ${text}${sharesText}`;
+}

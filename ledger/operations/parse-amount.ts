@@ -1,0 +1,148 @@
+import { isMinor, type Minor } from "@receipts/formats/ledger/minor.ts";
+import { getAmbiguousReadings, parseScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import { apiFailure } from "../api/result.ts";
+import { formatAmount, parseAmount } from "../money/amount.ts";
+import { getCurrencyExponent } from "../money/currency.ts";
+import type { MoneyProblem } from "../money/problem.ts";
+import { currencySymbols } from "../money/symbols.ts";
+import { success } from "../outcome.ts";
+import { formatMoneyProblem } from "../report/problem-messages.ts";
+import type { Result } from "../types.ts";
+
+/** A parsed amount within the ledger's range. */
+export type ParsedAmount = { readonly currency: string; readonly minor: Minor };
+
+export type AmountContext = {
+  /** The currencies in use, which resolve a bare number or a symbol such as `$`. */
+  readonly currencies: readonly string[];
+  /** The currency that takes precedence wherever it fits, such as that of an edited entry. */
+  readonly preferred?: string | undefined;
+  /** Receives a warning if the amount was accepted but may not be what the user meant. */
+  readonly warn?: ((warning: string) => void) | undefined;
+};
+
+/** Parses a non-zero amount as people type it: `120.50 EUR`, `1.234,56 €`, `¥4,800` or `12`. */
+export function parseAmountInput(text: string, context: AmountContext): Result<ParsedAmount> {
+  const amount = parseAmountOrZero(text, context);
+  if (amount === undefined) {
+    const problem = `${quoteInput(text)} is not an amount: use a number and a currency, such as 120.50 EUR`;
+    return apiFailure("amount", problem, text);
+  }
+  if (!amount.ok || amount.value.minor !== 0n) return amount;
+  return apiFailure("amount", "the amount is 0: there is nothing to record", text);
+}
+
+/** A sign, a currency, a sign, the number, and up to two more currencies, as in `-€5` and `5 $ CAD`. */
+const amountPattern =
+  /^([-+]?) ?([\p{L}\p{Sc}]*)(?:(?<=\p{L})\.)? ?([-+]?)([.,]?\d+(?:[.,'’ ]\d+)*) ?([\p{L}\p{Sc}]*) ?(\p{L}*)$/u;
+
+/** Parses an amount that may be 0. Returns undefined if the text does not have the form of an amount. */
+export function parseAmountOrZero(
+  text: string,
+  context: AmountContext,
+): Result<ParsedAmount> | undefined {
+  // Normalization would turn 10² into 102.
+  if (/\p{No}/u.test(text)) return undefined;
+  const typed = text.normalize("NFKC").replaceAll("−", "-").replaceAll(/\s+/g, " ").trim();
+  const [, outer = "", before = "", inner = "", digits, ...after] = amountPattern.exec(typed) ?? [];
+  if (digits === undefined || (outer !== "" && inner !== "")) return undefined;
+  const currencyTokens = [before, ...after]
+    .filter((token) => token !== "")
+    .map((token) => token.toUpperCase());
+  const currency = resolveCurrency(currencyTokens, text, context);
+  if (!currency.ok) return currency;
+  const number = `${outer}${inner}` === "-" ? `-${digits}` : digits;
+  const minor = parseMinorUnits(number, currency.value, context);
+  if (minor === undefined) return undefined;
+  return minor.ok
+    ? success({ currency: currency.value, minor: minor.value })
+    : apiFailure("amount", minor.problem.message, text);
+}
+
+function resolveCurrency(
+  currencyTokens: readonly string[],
+  text: string,
+  { currencies, preferred, warn }: AmountContext,
+): Result<string> {
+  const reject = (problem: string): Result<never> => apiFailure("amount", problem, text);
+  const unknown = currencyTokens.find(
+    (it) => !currencySymbols.has(it) && getCurrencyExponent(it) === undefined,
+  );
+  if (unknown !== undefined) {
+    return reject(formatMoneyProblem({ code: "unknown_currency", currency: unknown }));
+  }
+  const [first = currencies, ...others] = currencyTokens.map(
+    (it) => currencySymbols.get(it)?.codes ?? [it],
+  );
+  const possible = first.filter((code) => others.every((codes) => codes.includes(code)));
+  if (preferred !== undefined && (currencyTokens.length === 0 || possible.includes(preferred))) {
+    return success(preferred);
+  }
+  const used = possible.filter((code) => currencies.includes(code));
+  const candidates = used.length > 0 ? used : possible;
+  const [only, second] = candidates;
+  if (only === undefined) {
+    return reject(
+      currencyTokens.length > 0
+        ? `${quoteInput(text)} names two different currencies`
+        : `${quoteInput(text)} has no currency, and the group has none yet: add one, such as ${text.trim()} EUR`,
+    );
+  }
+  if (second === undefined) return success(only);
+  const usual = used.length === 0 ? currencySymbols.get(currencyTokens[0] ?? "")?.usual : undefined;
+  if (usual === undefined) {
+    const choices = candidates.join(" or ");
+    return reject(
+      `${quoteInput(text)} is ambiguous: it could be in ${choices}. Add the currency code`,
+    );
+  }
+  if (currencyTokens[0] === "$")
+    warn?.(`$ is read as ${usual}; for another currency, add its code`);
+  return success(usual);
+}
+
+/** Returns undefined if the digits are not a number. */
+function parseMinorUnits(
+  number: string,
+  currency: string,
+  { warn }: AmountContext,
+): Result<Minor> | undefined {
+  const exponent = getCurrencyExponent(currency) ?? 0n;
+  const plain = parseAmount(stripGroupingCommas(number, exponent), currency);
+  const parsed = plain.ok
+    ? ({ ok: true, units: plain.value } as const)
+    : parseScaledNumber(number, { scale: Number(exponent) });
+  const reject = (problem: MoneyProblem): Result<never> =>
+    apiFailure("amount", formatMoneyProblem(problem));
+  if (!parsed.ok) {
+    if (parsed.code === "malformed") return undefined;
+    if (parsed.code === "decimals") {
+      return reject({ code: "too_many_decimals", text: number, currency, exponent });
+    }
+    const readings = parsed.readings.map((each) => `${each} ${currency}`).join(" or ");
+    return apiFailure("amount", `${quoteInput(number)} is ambiguous: write ${readings}`);
+  }
+  const { units } = parsed;
+  if (!isMinor(units)) return reject({ code: "out_of_range", value: units, currency });
+  // One extra decimal digit in 12.34 must not become a thousand times the amount unnoticed.
+  const isRisky = plain.ok
+    ? /^-?0+,\d{3}$/.test(number)
+    : getAmbiguousReadings(number) !== undefined;
+  if (isRisky && exponent > 0n) {
+    warn?.(
+      `${number} is read as ${formatAmount(units, currency)} ${currency}, not as a decimal number`,
+    );
+  }
+  return success(units);
+}
+
+/**
+ * Removes the commas of evenly's own format, `1,234.50`. They take precedence over any other reading, except
+ * in a currency with three decimals, where `1,200` may mean 1.2.
+ */
+function stripGroupingCommas(number: string, exponent: bigint): string {
+  const isGrouped = /^-?\d{1,3}(,\d{3})+(\.\d+)?$/.test(number);
+  const isPlain = number.includes(".") || exponent !== 3n;
+  return isGrouped && isPlain ? number.replaceAll(",", "") : number;
+}

@@ -1,0 +1,232 @@
+import type { Group } from "@receipts/formats/ledger/events.ts";
+import { labelSchema } from "@receipts/formats/ledger/events.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import { apiFailure } from "../api/result.ts";
+import { declareGroups } from "../delivery/apply.ts";
+import { success } from "../outcome.ts";
+import { formatMoney } from "../report/problem-messages.ts";
+import type { Database, Session } from "../store/database.ts";
+import { getBigInt, getText } from "../store/row.ts";
+import { withinTransaction } from "../store/savepoints.ts";
+import type {
+  AddPeopleInput,
+  LeaveInput,
+  RenameInput,
+  Result,
+  WriteOptions,
+  WriteResult,
+} from "../types.ts";
+import { findName, isSameName, joinWithAnd, type NamedEntity } from "./find-name.ts";
+import { findGroup, findGroupIgnoringCase, type GroupWithMembers } from "./groups.ts";
+import { writeAddition, writeMembership } from "./membership.ts";
+import { commaPattern } from "./name-list.ts";
+import { parseDateInput } from "./parse-date.ts";
+import { runWrite, type WriteSummary } from "./preview.ts";
+import { lockGroupForWrite } from "./record-entry.ts";
+import { renameMember, setGroupName } from "./rename.ts";
+import { createSeededIdSource } from "./seeded-ids.ts";
+
+/** Creates a group, or adds people to the group of that name. Existing members stay. */
+export function addPeople(
+  database: Database,
+  { group, members }: AddPeopleInput,
+  writeOptions: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return runWrite(database, "append", writeOptions, async (session) => {
+    const name = parseName(group);
+    if (!name.ok) return name;
+    const newId = createSeededIdSource(writeOptions.seed);
+    const existing = await findGroupIgnoringCase(session, name.value);
+    if (!existing.ok) return existing;
+    const targetGroup = existing.value ?? {
+      id: await newId("group"),
+      name: name.value,
+      members: [],
+    };
+    const memberNames = parseMemberNames(members);
+    if (!memberNames.ok) return memberNames;
+    const added = await Promise.all(
+      memberNames.value
+        .filter((each) => !targetGroup.members.some((other) => isSameName(other.name, each)))
+        .map(async (each) => ({ id: await newId(`member ${each}`), name: each })),
+    );
+    if (targetGroup.members.length + added.length === 0) {
+      return apiFailure("nobody", "no members specified: a group needs at least one");
+    }
+    const isNew = existing.value === undefined;
+    await session.query("select lock_group($1::uuid)", [targetGroup.id]);
+    await storeNewMembers(
+      session,
+      { ...targetGroup, members: added },
+      { isNew, at: writeOptions.at },
+    );
+    const returning = targetGroup.members.filter(
+      (each) =>
+        each.left !== undefined && memberNames.value.some((name) => isSameName(name, each.name)),
+    );
+    for (const { id: member } of returning) {
+      await writeMembership(session, { group: targetGroup.id, member, at: writeOptions.at }, null);
+    }
+    return success(
+      toSummary(targetGroup.name, formatJoinMessage(targetGroup, { added, returning, isNew })),
+    );
+  });
+}
+
+/** Stores new members. Additions to an existing group are recorded, so that `undo` can reverse them. */
+async function storeNewMembers(
+  session: Session,
+  group: Group,
+  { isNew, at }: { readonly isNew: boolean; readonly at: string },
+): Promise<void> {
+  const outcome = await declareGroups(withinTransaction(session), [group]);
+  if (!outcome.ok) throw new Error(`${outcome.problem.code} of a new member`);
+  for (const { id: member } of isNew ? [] : group.members) {
+    await writeAddition(session, { group: group.id, member, at });
+  }
+}
+
+function formatJoinMessage(
+  { name, members }: GroupWithMembers,
+  changes: {
+    readonly added: readonly NamedEntity[];
+    readonly returning: readonly NamedEntity[];
+    readonly isNew: boolean;
+  },
+): string {
+  const [added, returning, all] = [changes.added, changes.returning, members].map((people) =>
+    joinWithAnd(people.map((each) => each.name)),
+  );
+  if (changes.isNew) return `Created group ${name}: ${added}.`;
+  const lines = [
+    ...(changes.added.length > 0 ? [`Added to ${name}: ${added}.`] : []),
+    ...(changes.returning.length > 0 ? [`Rejoined ${name}: ${returning}.`] : []),
+  ];
+  return lines.length > 0 ? lines.join("\n") : `${name} already has these members: ${all}.`;
+}
+
+function toSummary(group: string, text: string): WriteSummary {
+  return { group, text, entries: [], warnings: [] };
+}
+
+/** Validates names, splitting them at commas. */
+function parseMemberNames(typed: readonly string[]): Result<readonly string[]> {
+  const names: string[] = [];
+  for (const each of typed.flatMap((text) => text.split(commaPattern))) {
+    const name = parseName(each);
+    if (!name.ok) return name;
+    if (names.some((other) => isSameName(other, name.value))) {
+      return apiFailure(
+        "named_twice",
+        `${name.value} is named twice: use a different name for each member`,
+      );
+    }
+    names.push(name.value);
+  }
+  return success(names);
+}
+
+/** Marks a member as having left. Their balances must be zero. New expenses are not shared with them. */
+export function leave(
+  database: Database,
+  { group: typed, member, date }: LeaveInput,
+  writeOptions: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return runWrite(database, "append", writeOptions, async (session, onGuess) => {
+    const group = await findGroup(session, typed, onGuess);
+    if (!group.ok) return group;
+    const { id, name, members: candidates } = group.value;
+    await session.query("select lock_group($1::uuid)", [id]);
+    const match = findName(member, { candidates, scope: name, onGuess });
+    if (!match.ok) return match;
+    const { value: person } = match;
+    if (person.left !== undefined)
+      return apiFailure("left", `${person.name} already left ${name} on ${person.left}`);
+    const day = parseDateInput(date, { today: writeOptions.at.slice(0, 10) });
+    if (!day.ok) return day;
+    const blocker = await findLeaveBlocker(session, id, person);
+    if (blocker !== undefined) return apiFailure("not_even", blocker, person.name);
+    await writeMembership(
+      session,
+      { group: id, member: person.id, at: writeOptions.at },
+      { date: day.value },
+    );
+    return success(toSummary(name, `${person.name} left ${name} on ${day.value}.`));
+  });
+}
+
+/** Describes what keeps a member from leaving, if anything. */
+async function findLeaveBlocker(
+  session: Session,
+  group: string,
+  person: NamedEntity,
+): Promise<string | undefined> {
+  const [waiting] = await session.query(undeliveredQuery, [group]);
+  if (waiting !== undefined) {
+    return "the group has undelivered events: run `evenly relay` first";
+  }
+  const rows = await session.query(
+    `select currency, amount_minor as minor from balances
+     where group_id = $1::uuid and member_id = $2::uuid and amount_minor <> 0
+     order by currency`,
+    [group, person.id],
+  );
+  if (rows.length === 0) return undefined;
+  const owed = rows.map((row) => formatMoney(getBigInt(row, "minor"), getText(row, "currency")));
+  return `${person.name} has a balance of ${joinWithAnd(owed)}: settle it before leaving`;
+}
+
+const undeliveredQuery = `
+  select from outbox as o
+  where o.group_id = $1::uuid
+    and (o.epoch, o.inserted_xid, o.event_id) > (
+      select epoch, inserted_xid, event_id from relay_checkpoints where consumer = 'ledger'
+      union all
+      select 0, '0'::xid8, '00000000-0000-0000-0000-000000000000'::uuid
+      order by 1 desc, 2 desc, 3 desc
+      limit 1
+    )
+    and not exists (select from deliveries as d where d.event_id = o.event_id)
+  limit 1`;
+
+/** Renames a group, or a member if one is given. Runs as the owner, since the application may not update names. */
+export function rename(
+  database: Database,
+  { group: typed, member, to }: RenameInput,
+  writeOptions: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return runWrite(database, "owner", writeOptions, async (session, onGuess) => {
+    const name = parseName(to);
+    if (!name.ok) return name;
+    const group = await findGroup(session, typed, onGuess);
+    if (!group.ok) return group;
+    const context = await lockGroupForWrite(session, group.value, {
+      writeOptions,
+      guessing: onGuess,
+    });
+    const { name: groupName } = group.value;
+    if (member === undefined) {
+      const renamed = await setGroupName(context, name.value);
+      return renamed.ok
+        ? success(toSummary(name.value, `Renamed ${groupName} to ${name.value}.`))
+        : renamed;
+    }
+    const person = context.findMember(member);
+    if (!person.ok) return person;
+    const renamed = await renameMember(context, person.value, name.value);
+    if (!renamed.ok) return renamed;
+    return success(
+      toSummary(groupName, `Renamed ${person.value.name} to ${name.value} in ${groupName}.`),
+    );
+  });
+}
+
+function parseName(typed: string): Result<string> {
+  const parsed = labelSchema.safeParse(typed.trim().normalize());
+  if (parsed.success) return success(parsed.data);
+  return apiFailure(
+    "name",
+    `${quoteInput(typed)} is not a valid name: use one line of 1 to 200 characters`,
+    typed,
+  );
+}

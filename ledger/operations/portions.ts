@@ -1,0 +1,208 @@
+import type { Split } from "@receipts/formats/ledger/events.ts";
+import type { MemberAmount } from "@receipts/formats/ledger/ledger-values.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import { apiFailure } from "../api/result.ts";
+import { apportion } from "../money/apportion.ts";
+import { success } from "../outcome.ts";
+import type { Money, Result } from "../types.ts";
+import { joinWithAnd, type NamedEntity } from "./find-name.ts";
+import { splitNameList } from "./name-list.ts";
+import { parseAmountOrZero } from "./parse-amount.ts";
+
+/**
+ * One item of a comma-separated list of payers or sharers: a name with an optional part.
+ *
+ *     Asha,Jonas          the same for each
+ *     Asha=70,Jonas       70.00, and members without an amount share the rest
+ *     Asha=+5,Jonas       5.00 more than the others; =-5 is less
+ *     Asha=2x,Jonas       two shares and one
+ *     Asha=60%,Jonas=40%  per cent
+ */
+type Portion = { readonly member: NamedEntity; readonly part: PortionValue | undefined };
+
+type PortionValue =
+  | { readonly kind: "amount" | "more"; readonly minor: bigint }
+  | { readonly kind: "shares"; readonly weight: bigint }
+  | { readonly kind: "percent"; readonly percent: string };
+
+/** Finds a member by the name that the user typed. */
+export type MemberFinder = (name: string) => Result<NamedEntity>;
+
+/** Marks a split whose leftover minor units rotate among the members. */
+const rotatingRemainder = { remainder: "in_turns" } as const;
+
+/** Parses how a total is split. */
+export function parseSplit(
+  text: string | readonly string[],
+  { currency }: Money,
+  find: MemberFinder,
+): Result<Split> {
+  const parsed = parsePortions(text, currency, find);
+  if (!parsed.ok) return parsed;
+  const portions = parsed.value;
+  const kinds = new Set(portions.map(({ part }) => part?.kind));
+  if (kinds.has("shares")) return splitByShares(portions);
+  if (kinds.has("percent")) return splitByPercent(portions);
+  return success(splitByAmount(portions));
+}
+
+/** Builds an equal split among the members. */
+export function equalSplit(members: readonly NamedEntity[]): Split {
+  return { mode: "equal", among: members.map(({ id }) => id), ...rotatingRemainder };
+}
+
+/** Parses who paid how much. Payers without an amount share the rest equally. */
+export function parsePayers(
+  text: string | readonly string[],
+  { currency, minor }: Money,
+  find: MemberFinder,
+): Result<MemberAmount[]> {
+  const parsed = parsePortions(text, currency, find);
+  if (!parsed.ok) return parsed;
+  const payers = parsed.value.map(({ member, part }) => ({
+    who: member,
+    part: toPaidAmount(part),
+  }));
+  const invalid = payers.find(({ part }) => part === "none");
+  if (invalid !== undefined) {
+    return apiFailure(
+      "payer",
+      `${invalid.who.name} is a payer, so only an amount is allowed: use ${invalid.who.name}=12.34`,
+    );
+  }
+  const paid = payers.flatMap(({ who, part }) =>
+    typeof part === "bigint" ? [{ member: who.id, minor: toMinor(part) }] : [],
+  );
+  const others = payers.filter(({ part }) => part === undefined);
+  if (others.length === 0) return success(paid);
+  const rest = paid.reduce((remaining, each) => remaining - each.minor, minor);
+  const shared = apportion(
+    rest,
+    others.map(({ who }) => ({ member: who.id, weight: 1n })),
+  );
+  const parts = shared.filter(({ amount }) => amount !== 0n || others.length === 1);
+  return success([
+    ...paid,
+    ...parts.map(({ member, amount }) => ({ member, minor: toMinor(amount) })),
+  ]);
+}
+
+/** Returns a payer's amount. Here `-20` is a refund, not an adjustment. */
+function toPaidAmount(part: PortionValue | undefined): bigint | "none" | undefined {
+  if (part === undefined) return undefined;
+  return part.kind === "amount" || part.kind === "more" ? part.minor : "none";
+}
+
+function splitByShares(portions: readonly Portion[]): Result<Split> {
+  const shares = portions.map(({ member, part }) => {
+    if (part !== undefined && part.kind !== "shares") return undefined;
+    return { member: member.id, weight: part?.weight ?? 1n };
+  });
+  const validShares = shares.filter((share) => share !== undefined);
+  if (validShares.length < shares.length) return mixedSplitFailure("shares", "Asha=2x,Jonas");
+  return success({ mode: "shares", shares: validShares, ...rotatingRemainder });
+}
+
+function splitByPercent(portions: readonly Portion[]): Result<Split> {
+  const percents = portions.flatMap(({ member, part }) =>
+    part?.kind === "percent" ? [{ member: member.id, percent: part.percent }] : [],
+  );
+  if (percents.length < portions.length)
+    return mixedSplitFailure("a percentage", "Asha=60%,Jonas=40%");
+  return success({ mode: "percent", percents, ...rotatingRemainder });
+}
+
+function mixedSplitFailure(kind: string, example: string): Result<never> {
+  return apiFailure("mixed_split", `if one member has ${kind}, all must: use the form ${example}`);
+}
+
+/** Builds an exact split if everyone has an amount. Otherwise the others share the rest, with their adjustments. */
+function splitByAmount(portions: readonly Portion[]): Split {
+  const amounts = portions.flatMap(({ member, part }) =>
+    part?.kind === "amount" || part?.kind === "more"
+      ? [{ member: member.id, minor: toMinor(part.minor) }]
+      : [],
+  );
+  const sharing = portions
+    .filter(({ part }) => part?.kind !== "amount")
+    .map(({ member }) => member);
+  if (sharing.length === 0) return { mode: "exact", amounts };
+  if (amounts.length === 0) return equalSplit(sharing);
+  const among = sharing.map(({ id }) => id);
+  return { mode: "adjustments", among, adjustments: amounts, ...rotatingRemainder };
+}
+
+function parsePortions(
+  text: string | readonly string[],
+  currency: string,
+  find: MemberFinder,
+): Result<readonly Portion[]> {
+  const portions: Portion[] = [];
+  for (const piece of splitIntoItems(typeof text === "string" ? [text] : text, find)) {
+    const parsed = parsePortion(piece, currency, find);
+    if (!parsed.ok) return parsed;
+    const { member } = parsed.value;
+    if (portions.some((other) => other.member.id === member.id)) {
+      return apiFailure("named_twice", `${member.name} is named twice`);
+    }
+    portions.push(parsed.value);
+  }
+  return portions.length === 0 ? apiFailure("nobody", "no members specified") : success(portions);
+}
+
+function splitIntoItems(texts: readonly string[], find: MemberFinder): readonly string[] {
+  const members = {
+    isName: (text: string) => isName(text, find),
+    selects: (text: string) => {
+      const match = find(text);
+      // A guess at a misspelled name does not count.
+      return match.ok && match.value.name.toLowerCase().includes(text.trim().toLowerCase());
+    },
+  };
+  return texts.flatMap((text) => splitNameList(text, members));
+}
+
+function isName(text: string, find: MemberFinder): boolean {
+  const match = find(text);
+  return match.ok && match.value.name === text.trim();
+}
+
+function parsePortion(piece: string, currency: string, find: MemberFinder): Result<Portion> {
+  const [, name = piece, value] = isName(piece, find)
+    ? []
+    : (/^(.*)[=＝]([^=＝]*)$/s.exec(piece) ?? []);
+  const match = find(name);
+  if (!match.ok) return match;
+  const member = match.value;
+  if (value === undefined) return success({ member, part: undefined });
+  const part = parsePortionValue(value.trim(), currency);
+  return part.ok ? success({ member, part: part.value }) : part;
+}
+
+function parsePortionValue(typed: string, currency: string): Result<PortionValue> {
+  const text = typed.replaceAll(/[！-～]/g, (wide) => wide.normalize("NFKC"));
+  const [, weight] = /^(\d{1,9})\s*[x×]$/i.exec(text) ?? [];
+  if (weight !== undefined) return success({ kind: "shares", weight: BigInt(weight) });
+  const [, percent] = /^(\d{1,3}(?:[.,]\d{1,6})?)\s*%$/.exec(text) ?? [];
+  if (percent !== undefined)
+    return success({ kind: "percent", percent: percent.replace(",", ".") });
+  const amount = parseAmountOrZero(text.replace(/^\+/, ""), { currencies: [currency] });
+  if (amount?.ok === false) return amount;
+  if (amount?.value.currency === currency) {
+    return success({ kind: /^\D*[-+−]/.test(text) ? "more" : "amount", minor: amount.value.minor });
+  }
+  if (amount !== undefined) {
+    return apiFailure(
+      "amount",
+      `${quoteInput(typed)} is not in ${currency}, the currency of the total`,
+    );
+  }
+  const forms = joinWithAnd([
+    "an amount (12.34)",
+    "an adjustment (+5)",
+    "shares (2x)",
+    "a percentage (60%)",
+  ]);
+  return apiFailure("part", `${quoteInput(text)} is not a valid split: the forms are ${forms}`);
+}

@@ -1,0 +1,50 @@
+import { apiFailure } from "../api/result.ts";
+import { failure, success } from "../outcome.ts";
+import type { Database, Session, TransactionMode } from "../store/database.ts";
+import { tryTransaction } from "../store/try-transaction.ts";
+import type { Problem, Result, WriteOptions, WriteResult } from "../types.ts";
+import type { GuessListener } from "./find-name.ts";
+
+/** Carries a preview's result as a problem, so that its transaction rolls back. */
+type PreviewRollback = { readonly code: "previewed"; readonly written: WriteResult };
+
+type WriteCallback = (
+  session: Session,
+  onGuess: GuessListener | undefined,
+) => Promise<Result<WriteSummary>>;
+
+/** The result of a write, before its guesses are added. */
+export type WriteSummary = Omit<WriteResult, "guesses">;
+
+/** Runs a write in one transaction and reports guessed names. A preview is rolled back. */
+export async function runWrite(
+  database: Database,
+  mode: TransactionMode,
+  { at, preview = false, guess = false }: WriteOptions,
+  work: WriteCallback,
+): Promise<Result<WriteResult>> {
+  if (Number.isNaN(Date.parse(at))) {
+    return apiFailure(
+      "shape",
+      `"${at}" is not a timestamp: use the format 2026-10-03T09:12:00.000Z`,
+      "at",
+    );
+  }
+  const outcome = await tryTransaction<WriteResult, Problem | PreviewRollback>(
+    database,
+    mode,
+    async (session) => {
+      const guesses = new Map<string, string>();
+      const onGuess = guess ? (typed: string, name: string) => guesses.set(typed, name) : undefined;
+      const summary = await work(session, onGuess);
+      if (!summary.ok) return summary;
+      const written = {
+        ...summary.value,
+        guesses: [...guesses].map(([typed, name]) => ({ typed, name })),
+      };
+      return preview ? failure({ code: "previewed", written }) : success(written);
+    },
+  );
+  if (outcome.ok) return outcome;
+  return "written" in outcome.problem ? success(outcome.problem.written) : failure(outcome.problem);
+}

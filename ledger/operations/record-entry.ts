@@ -1,0 +1,218 @@
+import type { Event, EventsFile } from "@receipts/formats/ledger/events.ts";
+import type { SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
+import { apiFailure } from "../api/result.ts";
+import { applyEventsFile } from "../delivery/apply.ts";
+import type { DeliveryResult } from "../delivery/deliver.ts";
+import { deliverEvent } from "../delivery/deliver.ts";
+import { encodePayload } from "../delivery/event.ts";
+import type { RecordProblem } from "../delivery/problem.ts";
+import type { AppendResult } from "../journal/append.ts";
+import type { IdsAndClock } from "../journal/ids-and-clock.ts";
+import { createIdsAndClock } from "../journal/ids-and-clock.ts";
+import { seededBits } from "../journal/uuidv7.ts";
+import { success } from "../outcome.ts";
+import { readLedgerSnapshot } from "../reads/snapshot.ts";
+import type { Database, Session } from "../store/database.ts";
+import { withinTransaction } from "../store/savepoints.ts";
+import type { Result, WriteOptions, WriteResult } from "../types.ts";
+import type { GuessListener } from "./find-name.ts";
+import { findName } from "./find-name.ts";
+import type { GroupWithMembers } from "./groups.ts";
+import { findGroup, readGroupCurrencies } from "./groups.ts";
+import { buildGroupLog, formatLogEntry } from "./log-entries.ts";
+import type { AmountContext } from "./parse-amount.ts";
+import type { MemberFinder } from "./portions.ts";
+import { runWrite, type WriteSummary } from "./preview.ts";
+import { formatRejection } from "./rejection-messages.ts";
+import { createSeededIdSource } from "./seeded-ids.ts";
+import { checkPresence, checkWriteOff, getFormerMemberWarnings } from "./validation.ts";
+
+/** The context in which an operation builds its events. */
+export type WriteContext = {
+  readonly session: Session;
+  readonly group: GroupWithMembers;
+  readonly writeOptions: WriteOptions;
+  readonly findMember: MemberFinder;
+  /** Returns the common event fields. `purpose` distinguishes the events of one call. */
+  readonly createEventHeader: (purpose: string) => Promise<Pick<Event, "id" | "at" | "group">>;
+  /** Derives an id from the seed, so that a retry gets the same one. */
+  readonly newId: (purpose: string) => Promise<string>;
+  readonly today: string;
+};
+
+/** The context of an operation that parses an amount. */
+export type EntryContext = WriteContext & AmountContext;
+
+type EventBuilder = (context: EntryContext) => Promise<Result<readonly Event[]>>;
+
+/**
+ * Records and delivers a group's events atomically, and returns their log entries. A preview is rolled back. A
+ * retry with the same seed adds nothing.
+ */
+export function recordEntry(
+  database: Database,
+  group: string | undefined,
+  writeOptions: WriteOptions,
+  buildEvents: EventBuilder,
+): Promise<Result<WriteResult>> {
+  return runWrite(database, "append", writeOptions, async (session, onGuess) => {
+    const groupResult = await findGroup(session, group, onGuess);
+    if (!groupResult.ok) return groupResult;
+    const context = await lockGroupForWrite(session, groupResult.value, {
+      writeOptions,
+      guessing: onGuess,
+    });
+    const parseWarnings: string[] = [];
+    const currencies = await readGroupCurrencies(session, groupResult.value.id);
+    const events = await buildEvents({
+      ...context,
+      currencies,
+      warn: (it) => parseWarnings.push(it),
+    });
+    if (!events.ok) return events;
+    const presence = checkPresence(events.value, context.group);
+    if (!presence.ok) return presence;
+    const written = await applyEvents(context, events.value);
+    if (!written.ok) return written;
+    const { warnings, ...described } = summarizeWrite(written.value, context.group);
+    const summary = { ...described, warnings: [...parseWarnings, ...warnings] };
+    const writeOff = events.value.at(-1);
+    if (writeOff?.type !== "write_off.recorded" || written.value.isRetry) return success(summary);
+    const checked = checkWriteOff(writeOff, written.value.snapshot, context.group);
+    if (!checked.ok) return checked;
+    return success({ ...summary, warnings: [...checked.value, ...summary.warnings] });
+  });
+}
+
+/** Locks the group. Call it before any write, and before reading what the events build on: see lock_group. */
+export async function lockGroupForWrite(
+  session: Session,
+  group: GroupWithMembers,
+  {
+    writeOptions,
+    guessing: onGuess,
+  }: { readonly writeOptions: WriteOptions; readonly guessing?: GuessListener | undefined },
+): Promise<WriteContext> {
+  await session.query("select lock_group($1::uuid)", [group.id]);
+  const now = new Date(writeOptions.at).toISOString();
+  const newId = createSeededIdSource(writeOptions.seed);
+  const candidates = group.members.filter(({ isRemoved }) => !isRemoved);
+  return {
+    session,
+    group,
+    writeOptions,
+    findMember: (typed) => findName(typed, { candidates, scope: group.name, onGuess }),
+    createEventHeader: async (purpose) => ({
+      id: await newId(`event ${purpose}`),
+      at: now,
+      group: group.id,
+    }),
+    newId,
+    today: now.slice(0, 10),
+  };
+}
+
+/** Records events that repeat earlier data, as an undo or an import does, and so need no checks for typing mistakes. */
+export async function recordEvents(
+  context: WriteContext,
+  events: readonly Event[],
+  progress: Progress = () => undefined,
+): Promise<Result<WriteSummary>> {
+  const written = await applyEvents(context, events, progress);
+  return written.ok ? success(summarizeWrite(written.value, context.group)) : written;
+}
+
+/** Receives the number of events applied so far. */
+type Progress = (count: number) => void;
+
+/** `snapshot` has the journals of one write, and the group's balances after it. */
+type AppliedWrite = { readonly snapshot: SnapshotGroup; readonly isRetry: boolean };
+
+async function applyEvents(
+  { session, group, writeOptions: { at, seed } }: WriteContext,
+  events: readonly Event[],
+  progress: Progress = () => undefined,
+): Promise<Result<AppliedWrite>> {
+  const timestamp = Date.parse(at);
+  const stamps = createIdsAndClock(() => timestamp, seededBits(seed));
+  const appended = await applyAndCollectJournals(withinTransaction(session), events, {
+    group,
+    stamps,
+    progress,
+  });
+  if (!appended.ok) return appended;
+  const journals = appended.value.map(({ journal }) => journal);
+  const [snapshot] = (
+    await readLedgerSnapshot(withinTransaction(session), { group: group.id, journals })
+  ).groups;
+  if (snapshot === undefined) throw new Error(`group ${group.id} is missing from its book`);
+  return success({ snapshot, isRetry: appended.value.some(({ replayed }) => replayed) });
+}
+
+function summarizeWrite(
+  { snapshot, isRetry }: AppliedWrite,
+  group: GroupWithMembers,
+): WriteSummary {
+  const entries = buildGroupLog(snapshot).entries;
+  const warnings = isRetry ? [] : getFormerMemberWarnings(snapshot, group);
+  return { group: group.name, text: entries.map(formatLogEntry).join("\n"), entries, warnings };
+}
+
+/** Applies events and returns their journals. */
+async function applyAndCollectJournals(
+  database: Database,
+  events: readonly Event[],
+  {
+    group,
+    stamps,
+    progress,
+  }: {
+    readonly group: GroupWithMembers;
+    readonly stamps: IdsAndClock;
+    readonly progress: Progress;
+  },
+): Promise<Result<readonly AppendResult[]>> {
+  const eventsFile: EventsFile = { schema: "evenly.events/2", groups: [], events: [...events] };
+  const outcome = await applyEventsFile(database, eventsFile, { live: stamps, progress });
+  if (!outcome.ok) throw new Error(`${outcome.problem.code} in a write that declares no groups`);
+  const journals: AppendResult[] = [];
+  for (const application of outcome.value) {
+    if (application.tag === "applied") {
+      journals.push(...application.journals);
+      continue;
+    }
+    const { event } = application;
+    if (application.tag === "refused" && hasOnlyOutboxRow(application.problem)) {
+      const delivery = await recordInOutbox(database, event, stamps);
+      if (delivery.tag === "applied") {
+        journals.push(...delivery.journals);
+        continue;
+      }
+    }
+    const problem = application.tag === "refused" ? application.problem : application.reason;
+    return apiFailure(problem.code, formatRejection(problem, event, group), event.id);
+  }
+  return success(journals);
+}
+
+/** Returns whether the corrected entry has no application row, as when SQL wrote only its outbox event. */
+function hasOnlyOutboxRow(problem: RecordProblem): boolean {
+  if (problem.code === "not_there") return true;
+  return problem.code === "version_conflict" && problem.current === null;
+}
+
+/** Writes and delivers an outbox event without an application row. */
+async function recordInOutbox(
+  database: Database,
+  event: Event,
+  stamps: IdsAndClock,
+): Promise<DeliveryResult> {
+  await database.transaction("append", (session) =>
+    session.query(
+      `insert into outbox (event_id, group_id, event_type, payload)
+       values ($1::uuid, $2::uuid, $3, $4::jsonb) on conflict (event_id) do nothing`,
+      [event.id, event.group, event.type, encodePayload(event)],
+    ),
+  );
+  return deliverEvent(database, event, stamps);
+}

@@ -1,0 +1,42 @@
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import type { ParkReason } from "../delivery/deliver.ts";
+import type { RecordProblem } from "../delivery/problem.ts";
+import { formatLedgerProblem, formatMoney } from "../report/problem-messages.ts";
+import type { GroupWithMembers } from "./groups.ts";
+
+/** Explains why an event was rejected, with member names instead of ids and formatted amounts instead of minor units. */
+export function formatRejection(
+  problem: RecordProblem | ParkReason,
+  event: Event,
+  { members }: GroupWithMembers,
+): string {
+  const message =
+    formatAmountProblem(problem, getEventCurrency(event)) ?? formatLedgerProblem(problem);
+  return members.reduce((text, { id, name }) => text.replaceAll(id, name), message);
+}
+
+function getEventCurrency(event: Event): string {
+  if ("total" in event) return event.total.currency;
+  return "amount" in event ? event.amount.currency : "";
+}
+
+function formatAmountProblem(
+  problem: RecordProblem | ParkReason,
+  currency: string,
+): string | undefined {
+  const format = (minor: bigint) => formatMoney(minor, currency);
+  switch (problem.code) {
+    case "payer_sum":
+      return `${format(problem.sum)} of ${format(problem.total)} is paid: add the payer of the rest, without an amount`;
+    case "exact_sum":
+      return `the parts add up to ${format(problem.sum)} of ${format(problem.total)}`;
+    case "wrong_sign":
+      return `${problem.member} would have ${format(problem.amount)} of ${format(problem.total)}`;
+    case "not_positive":
+      return `the amount is ${format(problem.amount)} and must be more than 0`;
+    case "overflow":
+      return `the balance of ${problem.member} would exceed the ledger's maximum`;
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,63 @@
+import { apiFailure } from "../api/result.ts";
+import { success } from "../outcome.ts";
+import type { Result } from "../types.ts";
+import { isSameName, type NamedEntity } from "./find-name.ts";
+import { findGroupIgnoringCase } from "./groups.ts";
+import { writeNote } from "./notes.ts";
+import type { WriteContext } from "./record-entry.ts";
+
+/** Renames the context's group, and returns the id of the note that records it. Needs an owner's transaction. */
+export async function setGroupName(
+  { session, group, createEventHeader }: WriteContext,
+  to: string,
+): Promise<Result<string>> {
+  const other = await findGroupIgnoringCase(session, to);
+  if (!other.ok) return other;
+  if (other.value !== undefined && other.value.id !== group.id)
+    return nameTakenFailure(to, "this ledger");
+  await session.query("update groups set name = $2 where group_id = $1::uuid", [group.id, to]);
+  const header = await createEventHeader("rename");
+  await writeNote(session, { type: "group.renamed", ...header, from: group.name, to });
+  return success(header.id);
+}
+
+/** Like `setGroupName`, for a member. */
+export async function setMemberName(
+  { session, group, createEventHeader }: WriteContext,
+  { id: member, name: from }: NamedEntity,
+  to: string,
+): Promise<Result<string>> {
+  const update = "update members set name = $3 where group_id = $1::uuid and member_id = $2::uuid";
+  // A member whose addition was undone cannot be deleted, but gives up the name.
+  for (const { id, name, isRemoved } of group.members) {
+    if (!isRemoved || id === member || !isSameName(name, to)) continue;
+    await session.query(update, [group.id, id, `${[...name].slice(0, 190).join("")} (removed)`]);
+  }
+  await session.query(update, [group.id, member, to]);
+  const header = await createEventHeader(`rename ${member}`);
+  await writeNote(session, { type: "member.renamed", ...header, member, from, to });
+  return success(header.id);
+}
+
+/** Renames a member, unless another member has the name, in any letter case. */
+export async function renameMember(
+  context: WriteContext,
+  member: NamedEntity,
+  to: string,
+): Promise<Result<string>> {
+  const { members, name } = context.group;
+  const other = members.find(
+    (each) => each.id !== member.id && !each.isRemoved && isSameName(each.name, to),
+  );
+  return other === undefined
+    ? setMemberName(context, member, to)
+    : nameTakenFailure(other.name, name);
+}
+
+function nameTakenFailure(name: string, scope: string): Result<never> {
+  return apiFailure(
+    "name_taken",
+    `the name ${name} is already used in ${scope}: choose another name`,
+    name,
+  );
+}

@@ -1,0 +1,141 @@
+import type { Balances } from "@receipts/formats/ledger/balances.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
+import { apiFailure } from "../api/result.ts";
+import { success } from "../outcome.ts";
+import { readBalances } from "../reads/balances.ts";
+import { planSettlement, type PlannedPayment as Settlement } from "../reads/settle-up.ts";
+import type { Database } from "../store/database.ts";
+import { withinTransaction } from "../store/savepoints.ts";
+import type { Result, SettleInput, WriteOptions, WriteResult } from "../types.ts";
+import { commaPattern } from "./name-list.ts";
+import { parseDateInput } from "./parse-date.ts";
+import type { WriteContext } from "./record-entry.ts";
+import { recordEntry } from "./record-entry.ts";
+import { type ConvertedDebt, convertToSingleCurrency } from "./single-currency.ts";
+
+/**
+ * Records the payments that settle a group, or only those made by the selected members. With rates, debts in other
+ * currencies are first converted to one currency.
+ */
+export function settleGroup(
+  database: Database,
+  { group, by, rates, date }: SettleInput,
+  writeOptions: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return recordEntry(database, group, writeOptions, async (context) => {
+    const day = parseDateInput(date, context);
+    if (!day.ok) return day;
+    const report = await readBalances(
+      withinTransaction(context.session),
+      undefined,
+      context.group.id,
+    );
+    const balances = report.groups[0]?.balances ?? [];
+    const conversion =
+      rates === undefined
+        ? success({ convertedDebts: [], balances })
+        : convertToSingleCurrency(balances, rates);
+    if (!conversion.ok) return conversion;
+    const { convertedDebts, balances: openBalances } = conversion.value;
+    const payers = resolvePayers(by, context);
+    if (!payers.ok) return payers;
+    const payments = planPayments(openBalances).filter(
+      ({ from }) => payers.value?.has(from) ?? true,
+    );
+    if (convertedDebts.length + payments.length === 0) {
+      return apiFailure("all_even", `nothing to settle in ${context.group.name}`);
+    }
+    const eventContext = { context, date: day.value, into: rates?.into ?? "" };
+    return success([
+      ...(await Promise.all(
+        convertedDebts.map((each, index) => buildConversionEvent(each, index, eventContext)),
+      )),
+      ...(await Promise.all(
+        payments.map((each, index) => buildPaymentEvent(each, index, eventContext)),
+      )),
+    ]);
+  });
+}
+
+type Payment = Settlement & { readonly currency: string };
+
+function planPayments(openBalances: Balances["groups"][number]["balances"]): readonly Payment[] {
+  return [...Map.groupBy(openBalances, ({ currency }) => currency)].flatMap(
+    ([currency, balances]) =>
+      planSettlement(balances).parts.flatMap(({ payments }) =>
+        payments.map((payment) => ({ ...payment, currency })),
+      ),
+  );
+}
+
+/** Returns the ids of the selected payers, or undefined for all. */
+function resolvePayers(
+  by: SettleInput["by"],
+  { findMember }: WriteContext,
+): Result<ReadonlySet<string> | undefined> {
+  if (by === undefined) return success(undefined);
+  const ids = new Set<string>();
+  for (const name of (typeof by === "string" ? [by] : by).flatMap((text) =>
+    text.split(commaPattern),
+  )) {
+    const match = findMember(name);
+    if (!match.ok) return match;
+    ids.add(match.value.id);
+  }
+  return success(ids);
+}
+
+type SettleEventContext = {
+  readonly context: WriteContext;
+  readonly date: string;
+  readonly into: string;
+};
+
+/** Returns an exchange, or a write-off if the debt converts to less than one minor unit. */
+async function buildConversionEvent(
+  { from, to, amount, rate, worth }: ConvertedDebt,
+  index: number,
+  { context, date, into }: SettleEventContext,
+): Promise<Event> {
+  const header = await context.createEventHeader(`turned ${index}`);
+  const id = await context.newId(`turned ${index}`);
+  if (worth > 0n) {
+    return {
+      type: "exchange.recorded",
+      ...header,
+      exchange: id,
+      from,
+      to,
+      date,
+      amount,
+      into,
+      rate,
+    };
+  }
+  return {
+    type: "write_off.recorded",
+    ...header,
+    writeOff: id,
+    debtor: from,
+    creditor: to,
+    date,
+    amount,
+  };
+}
+
+async function buildPaymentEvent(
+  { from, to, currency, minor }: Payment,
+  index: number,
+  { context, date }: SettleEventContext,
+): Promise<Event> {
+  return {
+    type: "settlement.recorded",
+    ...(await context.createEventHeader(`payment ${index}`)),
+    settlement: await context.newId(`payment ${index}`),
+    from,
+    to,
+    date,
+    amount: { currency, minor: toMinor(minor) },
+  };
+}

@@ -1,0 +1,96 @@
+import type { Balances } from "@receipts/formats/ledger/balances.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
+import { apiFailure } from "../api/result.ts";
+import { convertAmount } from "../money/convert.ts";
+import { getCurrencyExponent } from "../money/currency.ts";
+import { success } from "../outcome.ts";
+import { planSettlement } from "../reads/settle-up.ts";
+import { formatMoneyProblem } from "../report/problem-messages.ts";
+import type { Rates, Result } from "../types.ts";
+import type { ParsedAmount } from "./parse-amount.ts";
+
+/** A debt converted to another currency. `worth` is 0 if it is less than one minor unit of that currency. */
+export type ConvertedDebt = {
+  readonly from: string;
+  readonly to: string;
+  readonly amount: ParsedAmount;
+  readonly rate: string;
+  readonly worth: bigint;
+};
+
+type GroupBalances = Balances["groups"][number]["balances"];
+
+/** Converts a group's debts into one currency, and returns the resulting balances. */
+export function convertToSingleCurrency(
+  balances: GroupBalances,
+  { into, rates }: Rates,
+): Result<{ readonly convertedDebts: readonly ConvertedDebt[]; readonly balances: GroupBalances }> {
+  const parsedRates = parseRates(into, rates);
+  if (!parsedRates.ok) return parsedRates;
+  const byCurrency = Map.groupBy(balances, ({ currency }) => currency);
+  const convertedDebts: ConvertedDebt[] = [];
+  for (const [currency, currencyBalances] of byCurrency) {
+    if (currency === into) continue;
+    for (const { from, to, minor } of planSettlement(currencyBalances).parts.flatMap(
+      ({ payments }) => payments,
+    )) {
+      const rate = parsedRates.value.get(currency);
+      if (rate === undefined) return missingRateFailure(currency, into);
+      const amount = { currency, minor: toMinor(minor) };
+      const worth = convertAmount(amount, into, rate);
+      if (!worth.ok)
+        return apiFailure(worth.problem.code, formatMoneyProblem(worth.problem), currency);
+      convertedDebts.push({ from, to, amount, rate, worth: worth.value.minor });
+    }
+  }
+  return success({
+    convertedDebts,
+    balances: computeConvertedBalances(balances, convertedDebts, into),
+  });
+}
+
+function computeConvertedBalances(
+  balances: GroupBalances,
+  convertedDebts: readonly ConvertedDebt[],
+  into: string,
+): GroupBalances {
+  const people = new Map(balances.map(({ member, name }) => [member, name]));
+  return [...people].map(([member, name]) => {
+    const before = balances.find((each) => each.member === member && each.currency === into);
+    const minor = convertedDebts.reduce((sum, { from, to, worth }) => {
+      if (from === member) return sum - worth;
+      return to === member ? sum + worth : sum;
+    }, before?.minor ?? 0n);
+    return { member, name, currency: into, minor };
+  });
+}
+
+/** Parses rates such as `JPY=0.0061`, which is the value of one yen. */
+function parseRates(into: string, rates: readonly string[]): Result<ReadonlyMap<string, string>> {
+  if (getCurrencyExponent(into) === undefined) {
+    return apiFailure(
+      "unknown_currency",
+      formatMoneyProblem({ code: "unknown_currency", currency: into }),
+      into,
+    );
+  }
+  const parsedRates = new Map<string, string>();
+  for (const text of rates) {
+    const [, currency = "", rate = ""] = /^\s*([A-Za-z]{3})\s*=\s*([\d.]+)\s*$/.exec(text) ?? [];
+    const code = currency.toUpperCase();
+    const isRate = /^(?=.*[1-9])\d{1,30}(\.\d{1,30})?$/.test(rate);
+    if (!isRate || getCurrencyExponent(code) === undefined) {
+      const expected = `give the value of one unit in ${into}, such as JPY=0.0061`;
+      return apiFailure("malformed_rate", `"${text}" is not a rate: ${expected}`, text);
+    }
+    parsedRates.set(code, rate);
+  }
+  return success(parsedRates);
+}
+
+function missingRateFailure(currency: string, into: string): Result<never> {
+  return apiFailure(
+    "no_rate",
+    `no exchange rate from ${currency} to ${into}: pass one, such as ${currency}=0.58`,
+  );
+}

@@ -1,0 +1,91 @@
+import { success } from "../outcome.ts";
+import type { Result } from "../types.ts";
+import type { GroupWithMembers } from "./groups.ts";
+import type { GroupHistory, HistoryStep } from "./history.ts";
+import { type Absence, writeMembership } from "./membership.ts";
+import type { OutboxNote } from "./notes.ts";
+import type { WriteContext } from "./record-entry.ts";
+import { setGroupName, setMemberName } from "./rename.ts";
+
+export function isRename(step: HistoryStep): boolean {
+  return step.kind === "note" && step.note.type.endsWith(".renamed");
+}
+
+/** Reverses the membership and name changes among these steps. Returns the ids of the notes that it wrote. */
+export async function undoNotes(
+  context: WriteContext,
+  history: GroupHistory,
+  steps: readonly HistoryStep[],
+): Promise<Result<readonly string[]>> {
+  const written: string[] = [];
+  for (const note of getNotes(steps).toReversed()) {
+    const undone = await undoNote(context, history, note);
+    if (!undone.ok) return undone;
+    if (undone.value !== undefined) written.push(undone.value);
+  }
+  return success(written);
+}
+
+/** Describes the reversal of each membership and name change among these steps. */
+export function describeUndoneNotes(
+  steps: readonly HistoryStep[],
+  group: GroupWithMembers,
+): readonly string[] {
+  const getName = (member: string) => group.members.find(({ id }) => id === member)?.name ?? member;
+  return getNotes(steps).flatMap((note) => {
+    switch (note.type) {
+      case "member.added":
+      case "member.returned":
+        return [`Removed from ${group.name}: ${getName(note.member)}.`];
+      case "member.left":
+        return [`Rejoined ${group.name}: ${getName(note.member)}.`];
+      case "member.renamed":
+      case "group.renamed":
+        return [`Renamed ${note.to} back to ${note.from}.`];
+      default:
+        return [];
+    }
+  });
+}
+
+function getNotes(steps: readonly HistoryStep[]): readonly OutboxNote[] {
+  return steps.flatMap((step) => (step.kind === "note" ? [step.note] : []));
+}
+
+async function undoNote(
+  context: WriteContext,
+  history: GroupHistory,
+  note: OutboxNote,
+): Promise<Result<string | undefined>> {
+  const { session, group, writeOptions, today } = context;
+  const setMembership = async (member: string, absence: Absence | null) =>
+    success(
+      await writeMembership(session, { group: group.id, member, at: writeOptions.at }, absence),
+    );
+  switch (note.type) {
+    case "member.added":
+      return setMembership(note.member, { date: today, removed: true });
+    case "member.left":
+      return setMembership(note.member, null);
+    case "member.returned":
+      return setMembership(note.member, findPreviousAbsence(history, note) ?? { date: today });
+    case "member.renamed":
+      return setMemberName(context, { id: note.member, name: note.to }, note.from);
+    case "group.renamed":
+      return setGroupName(context, note.from);
+    default:
+      return success(undefined);
+  }
+}
+
+/** Finds the absence that a member's return ended. */
+function findPreviousAbsence(
+  { steps }: GroupHistory,
+  returned: Extract<OutboxNote, { readonly type: "member.returned" }>,
+): Absence | undefined {
+  const notes = getNotes(steps);
+  return notes
+    .slice(0, notes.indexOf(returned))
+    .filter((note) => note.type === "member.left")
+    .findLast(({ member }) => member === returned.member);
+}

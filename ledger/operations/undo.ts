@@ -1,0 +1,176 @@
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { apiFailure } from "../api/result.ts";
+import { getSubjectId } from "../delivery/event.ts";
+import { success } from "../outcome.ts";
+import type { Database, TransactionMode } from "../store/database.ts";
+import type { EntrySelector, Result, WriteOptions, WriteResult } from "../types.ts";
+import { findLoggedEntry, type LoggedEntry, unreadableEntryFailure } from "./find-entry.ts";
+import { findGroup } from "./groups.ts";
+import {
+  type EntryStep,
+  type GroupHistory,
+  type HistoryStep,
+  readGroupHistory,
+} from "./history.ts";
+import { writeNote } from "./notes.ts";
+import { runWrite, type WriteSummary } from "./preview.ts";
+import { lockGroupForWrite, recordEvents, type WriteContext } from "./record-entry.ts";
+import { getCurrentFact, reviseThread } from "./revise.ts";
+import { describeUndoneNotes, isRename, undoNotes } from "./undo-notes.ts";
+
+/**
+ * Undoes the last command that is still in effect, or only the given entry. The ledger is append-only, so this
+ * records corrections, and a note that makes the next undo skip them.
+ */
+export async function undoCommandOrEntry(
+  database: Database,
+  selector: EntrySelector,
+  writeOptions: WriteOptions,
+): Promise<Result<WriteResult>> {
+  const tryUndo = (mode: TransactionMode) =>
+    runWrite(database, mode, writeOptions, async (session, onGuess) => {
+      const group = await findGroup(session, selector.group, onGuess);
+      if (!group.ok) return group;
+      const context = await lockGroupForWrite(session, group.value, {
+        writeOptions,
+        guessing: onGuess,
+      });
+      return undoInTransaction(context, selector.entry, mode);
+    });
+  const undone = await tryUndo("append");
+  return !undone.ok && undone.problem.code === needsOwnerCode ? tryUndo("owner") : undone;
+}
+
+/** Only the ledger's owner may update a name. */
+const needsOwnerCode = "needs_owner";
+
+async function undoInTransaction(
+  context: WriteContext,
+  entry: string | undefined,
+  mode: TransactionMode,
+): Promise<Result<WriteSummary>> {
+  const { session, group } = context;
+  const history = await readGroupHistory(session, group.id);
+  const header = await context.createEventHeader("undo");
+  const earlier = history.steps.find(({ id }) => id === header.id);
+  if (earlier?.kind === "note" && earlier.note.type === "command.undone") {
+    return replayUndo(context, history, earlier.note);
+  }
+  const chosen = await selectStepsToUndo(context, history, entry);
+  if (!chosen.ok) return chosen;
+  const steps = chosen.value;
+  if (mode !== "owner" && steps.some(isRename)) return apiFailure(needsOwnerCode, "");
+  const events = await buildUndoEvents(history, steps, context);
+  const recorded = await recordEvents(context, events);
+  if (!recorded.ok) return recorded;
+  const notes = await undoNotes(context, history, steps);
+  if (!notes.ok) return notes;
+  // Undoing an undo by its entry number is a new command, which a later undo can reverse.
+  if (steps.every(history.isInEffect)) {
+    await writeNote(session, {
+      type: "command.undone",
+      ...header,
+      undone: steps.map(({ id }) => id),
+      events: [...events.map(({ id }) => id), ...notes.value],
+    });
+  }
+  return success(withNotes(recorded.value, steps, context));
+}
+
+/** Returns the result of an undo that was already recorded with this seed. */
+async function replayUndo(
+  context: WriteContext,
+  { steps }: GroupHistory,
+  note: { readonly undone: readonly string[]; readonly events: readonly string[] },
+): Promise<Result<WriteSummary>> {
+  const [undone, written] = [new Set(note.undone), new Set(note.events)];
+  const events = steps.flatMap((step) =>
+    step.kind === "entry" && written.has(step.id) ? [step.event] : [],
+  );
+  const recorded = await recordEvents(context, events);
+  if (!recorded.ok) return recorded;
+  const undoneSteps = steps.filter(({ id }) => undone.has(id));
+  return success(withNotes(recorded.value, undoneSteps, context));
+}
+
+function withNotes(
+  summary: WriteSummary,
+  steps: readonly HistoryStep[],
+  { group }: WriteContext,
+): WriteSummary {
+  const lines = [summary.text, ...describeUndoneNotes(steps, group)].filter((line) => line !== "");
+  return { ...summary, text: lines.join("\n") || "Undid a command that changed no balance." };
+}
+
+async function selectStepsToUndo(
+  context: WriteContext,
+  history: GroupHistory,
+  entry: string | undefined,
+): Promise<Result<readonly HistoryStep[]>> {
+  if (entry === undefined) return findLastCommand(history, context.group.name);
+  const logEntry = await findLoggedEntry(context, entry);
+  if (!logEntry.ok) return logEntry;
+  // A title names the expense rather than one entry, so repeating the command goes further back.
+  const thread = logEntry.value.isByTitle
+    ? history.findThread(getSubjectId(logEntry.value.event))
+    : undefined;
+  const last = thread?.findLast(history.isInEffect);
+  return last === undefined ? getEntrySteps(history, logEntry.value) : success([last]);
+}
+
+function findLastCommand(
+  { steps, isInEffect }: GroupHistory,
+  group: string,
+): Result<readonly HistoryStep[]> {
+  const inEffect = steps.filter(isInEffect);
+  const last = inEffect.findLast(
+    (step) => step.kind !== "note" || step.note.type !== "file.imported",
+  );
+  if (last === undefined) {
+    const reason = steps.length === 0 ? "has no entries yet" : "has nothing left to undo";
+    return apiFailure("no_entry", `${group} ${reason}`);
+  }
+  const command = inEffect.filter((step) => step.command === last.command);
+  const unreadableStep = command.find((step) => step.kind === "unreadable");
+  return unreadableStep === undefined
+    ? success(command)
+    : unreadableEntryFailure(unreadableStep.number);
+}
+
+/** Returns the steps that undo an entry: itself and, for an edited payment, the reversal before it. */
+export function getEntrySteps(
+  history: GroupHistory,
+  { number, event }: LoggedEntry,
+): Result<readonly EntryStep[]> {
+  const thread = history.findThread(getSubjectId(event)) ?? [];
+  const index = thread.findIndex(({ id }) => id === event.id);
+  const [step, later] = thread.slice(index);
+  if (step === undefined) throw new Error(`entry ${number} is missing from the history`);
+  if (later !== undefined) {
+    return apiFailure(
+      "undone_already",
+      `entry ${number} was already undone by entry ${later.number}`,
+    );
+  }
+  const before = thread[index - 1];
+  const isEdit = before?.command === step.command && getCurrentFact([before]) === undefined;
+  return success(isEdit ? [before, step] : [step]);
+}
+
+/** Returns the events that put each affected thread back to its state before these steps, newest first. */
+export async function buildUndoEvents(
+  history: GroupHistory,
+  steps: readonly HistoryStep[],
+  context: WriteContext,
+): Promise<readonly Event[]> {
+  const byThread = Map.groupBy(
+    steps.filter((step) => step.kind === "entry"),
+    ({ event }) => history.findThread(getSubjectId(event)) ?? [],
+  );
+  const events: Event[] = [];
+  for (const [thread, threadSteps] of [...byThread].toReversed()) {
+    const first = thread.findIndex(({ id }) => id === threadSteps[0]?.id);
+    events.push(...(await reviseThread(thread, getCurrentFact(thread.slice(0, first)), context)));
+  }
+  return events;
+}

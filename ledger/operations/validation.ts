@@ -1,0 +1,95 @@
+import type { Event, WriteOffRecorded } from "@receipts/formats/ledger/events.ts";
+import type { SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
+import { apiFailure } from "../api/result.ts";
+import { getEventMembers } from "../delivery/event.ts";
+import { success } from "../outcome.ts";
+import { formatMoney } from "../report/problem-messages.ts";
+import type { Result } from "../types.ts";
+import type { GroupWithMembers } from "./groups.ts";
+
+/** The journals of one write, with the group's balances after it. */
+type WriteSnapshot = Pick<SnapshotGroup, "journals" | "balances">;
+
+/** Rejects an event that involves a member who left before its date. */
+export function checkPresence(
+  events: readonly Event[],
+  group: GroupWithMembers,
+): Result<undefined> {
+  for (const event of events) {
+    if (!("date" in event)) continue;
+    const involvedMembers = getEventMembers(event);
+    const formerMember = group.members.find(
+      ({ id, left, isRemoved }) =>
+        left !== undefined && involvedMembers.includes(id) && (isRemoved || event.date > left),
+    );
+    if (formerMember === undefined) continue;
+    const fix = `\`evenly group add ${group.name} ${formerMember.name}\` adds them again`;
+    return apiFailure(
+      "left",
+      `${formerMember.name} left ${group.name} on ${formerMember.left}: ${fix}`,
+      formerMember.name,
+    );
+  }
+  return success(undefined);
+}
+
+/** Returns a warning for each former member whose balance the write changes to a nonzero amount. */
+export function getFormerMemberWarnings(
+  snapshot: WriteSnapshot,
+  group: GroupWithMembers,
+): readonly string[] {
+  return snapshot.balances.flatMap(({ member, currency, minor }) => {
+    const formerMember = group.members.find(({ id }) => id === member);
+    if (formerMember?.left === undefined || minor === 0n) return [];
+    const before = getBalanceBefore(snapshot, member, currency);
+    if (before === minor) return [];
+    const change = `from ${formatMoney(before, currency)} to ${formatMoney(minor, currency)}`;
+    return [
+      `${formerMember.name} left ${group.name} on ${formerMember.left}, but their balance changes ${change}`,
+    ];
+  });
+}
+
+/**
+ * Rejects a write-off if the debtor owed nothing and the creditor was owed nothing. Warns if it exceeds either
+ * balance: balances are net amounts, so a debt between two members can be hidden by their debts with a third.
+ */
+export function checkWriteOff(
+  { debtor, creditor, amount: { currency, minor } }: WriteOffRecorded,
+  snapshot: WriteSnapshot,
+  { members }: GroupWithMembers,
+): Result<readonly string[]> {
+  const getName = (member: string) => members.find(({ id }) => id === member)?.name ?? member;
+  const format = (amount: bigint) => formatMoney(amount, currency);
+  const debtorOwes = minor - getBalance(snapshot, debtor, currency);
+  const creditorBalance = minor + getBalance(snapshot, creditor, currency);
+  if (debtorOwes <= 0n && creditorBalance <= 0n) {
+    const balances = `${getName(debtor)} has ${format(-debtorOwes)} and ${getName(creditor)} has ${format(creditorBalance)}`;
+    const fix = "name the creditor first, then the debtor";
+    return apiFailure(
+      "no_debt",
+      `${getName(debtor)} owes ${getName(creditor)} nothing (${balances}): ${fix}`,
+      getName(debtor),
+    );
+  }
+  const forgiven = `${format(minor)} is forgiven, but`;
+  const formatOnly = (amount: bigint) => (amount > 0n ? `only ${format(amount)}` : "nothing");
+  if (debtorOwes < minor)
+    return success([`${forgiven} ${getName(debtor)} owes ${formatOnly(debtorOwes)}`]);
+  return success(
+    creditorBalance < minor
+      ? [`${forgiven} ${getName(creditor)} is owed ${formatOnly(creditorBalance)}`]
+      : [],
+  );
+}
+
+function getBalance({ balances }: WriteSnapshot, member: string, currency: string): bigint {
+  return balances.find((each) => each.member === member && each.currency === currency)?.minor ?? 0n;
+}
+
+function getBalanceBefore(snapshot: WriteSnapshot, member: string, currency: string): bigint {
+  return snapshot.journals
+    .flatMap(({ postings }) => postings)
+    .filter((posting) => posting.member === member && posting.currency === currency)
+    .reduce((balance, { minor }) => balance - minor, getBalance(snapshot, member, currency));
+}

@@ -1,0 +1,160 @@
+import { journalKindSchema, postingKindSchema } from "@receipts/formats/ledger/ledger-values.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
+import type {
+  LedgerSnapshot,
+  SnapshotGroup,
+  SnapshotJournal,
+} from "@receipts/formats/ledger/snapshot.ts";
+import { getSnapshotVersion } from "@receipts/formats/ledger/snapshot.ts";
+import { getCurrencyExponent } from "../money/currency.ts";
+import type { Database, Row, Session } from "../store/database.ts";
+import { getBigInt, getInt, getText, getTextOrNull } from "../store/row.ts";
+
+/** The part of a ledger to read: all of it, one group, or some journals of a group. */
+export type SnapshotScope = {
+  readonly group?: string | undefined;
+  readonly journals?: readonly string[];
+};
+
+const groupsQuery = `
+  select known.group_id::text as "group", g.name
+  from (select group_id from groups union select group_id from journals
+        union select group_id from balances) as known
+  left join groups as g using (group_id)
+  order by known.group_id`;
+
+const oneGroupQuery = `
+  select group_id::text as "group", name from groups where group_id = $1::uuid`;
+
+const membersQuery = (where: string) => `
+  select group_id::text as "group", member_id::text as member, name
+  from members ${where}
+  order by group_id, member_id`;
+
+/**
+ * The title comes from the expense version that the journal's event created, or from the event itself if the
+ * application wrote only the outbox row.
+ */
+const journalsQuery = (where: string) => `
+  select
+    j.group_id::text as "group", j.journal_id::text as journal, j.sequence, j.kind,
+    j.idempotency_key as key, j.event_date as date, j.reverses::text as reverses,
+    to_char(j.recorded_at at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') as recorded_at,
+    encode(j.chain_digest, 'hex') as chain,
+    coalesce(v.title, (
+      select payload ->> 'title' from outbox
+      where event_id = coalesce(undone.event_id, j.event_id) and event_type like 'expense.%'
+    )) as title
+  from journals as j
+  left join journals as undone on undone.journal_id = j.reverses
+  left join expense_versions as v
+    on v.event_id = coalesce(undone.event_id, j.event_id) and not v.deleted
+  ${where}
+  order by j.group_id, j.sequence, j.journal_id`;
+
+const postingsQuery = (where: string) => `
+  select
+    journal_id::text as journal, line, member_id::text as member, posting_kind as kind, currency,
+    amount_minor as amount
+  from postings ${where}
+  order by journal_id, line`;
+
+const balancesQuery = (where: string) => `
+  select
+    group_id::text as "group", member_id::text as member, currency, amount_minor as amount,
+    last_journal_id::text as last_journal
+  from balances ${where}
+  order by group_id, member_id, currency collate "C"`;
+
+/** Reads journals and stored balances in one snapshot. */
+export function readLedgerSnapshot(
+  database: Database,
+  scope: SnapshotScope = {},
+): Promise<LedgerSnapshot> {
+  return database.transaction("snapshot", async (session) => {
+    const groups = await readGroups(session, scope);
+    const usedCurrencies = groups.flatMap(({ journals, balances }) => [
+      ...journals.flatMap(({ postings }) => postings.map(({ currency }) => currency)),
+      ...balances.map(({ currency }) => currency),
+    ]);
+    return {
+      schema: getSnapshotVersion(groups.flatMap(({ journals }) => journals)),
+      currencies: [...new Set(usedCurrencies)].sort().map((currency) => ({
+        currency,
+        exponent: Number(getCurrencyExponent(currency) ?? 0n),
+      })),
+      groups,
+    };
+  });
+}
+
+async function readGroups(session: Session, scope: SnapshotScope): Promise<SnapshotGroup[]> {
+  const { rows, ...tables } = await readRows(session, scope);
+  const members = Map.groupBy(tables.members, (row) => getText(row, "group"));
+  const journals = Map.groupBy(tables.journals, (row) => getText(row, "group"));
+  const postings = Map.groupBy(tables.postings, (row) => getText(row, "journal"));
+  const balances = Map.groupBy(tables.balances, (row) => getText(row, "group"));
+  return rows.map((row): SnapshotGroup => {
+    const group = getText(row, "group");
+    return {
+      group,
+      name: getTextOrNull(row, "name"),
+      members: (members.get(group) ?? []).map((member) => ({
+        member: getText(member, "member"),
+        name: getText(member, "name"),
+      })),
+      journals: (journals.get(group) ?? []).map((journal) =>
+        toSnapshotJournal(journal, postings.get(getText(journal, "journal")) ?? []),
+      ),
+      balances: (balances.get(group) ?? []).map((balance) => ({
+        member: getText(balance, "member"),
+        currency: getText(balance, "currency"),
+        minor: toMinor(getBigInt(balance, "amount")),
+        lastJournal: getText(balance, "last_journal"),
+      })),
+    };
+  });
+}
+
+/** Reads the rows in a scope. A partial scope adds a WHERE clause. */
+async function readRows(session: Session, { group, journals: journalIds }: SnapshotScope) {
+  const groupParameters = group === undefined ? [] : [group];
+  const where = group === undefined ? "" : "where group_id = $1::uuid";
+  const journalParameters = journalIds === undefined ? groupParameters : [journalIds];
+  const buildWhere = (column: string, fallback: string) =>
+    journalIds === undefined ? fallback : `where ${column} = any($1::uuid[])`;
+  return {
+    rows: await session.query(group === undefined ? groupsQuery : oneGroupQuery, groupParameters),
+    members: await session.query(membersQuery(where), groupParameters),
+    journals: await session.query(
+      journalsQuery(buildWhere("j.journal_id", where.replace("group_id", "j.group_id"))),
+      journalParameters,
+    ),
+    postings: await session.query(
+      postingsQuery(buildWhere("journal_id", where)),
+      journalParameters,
+    ),
+    balances: await session.query(balancesQuery(where), groupParameters),
+  };
+}
+
+function toSnapshotJournal(row: Row, postings: readonly Row[]): SnapshotJournal {
+  return {
+    journal: getText(row, "journal"),
+    sequence: Number(getBigInt(row, "sequence")),
+    kind: journalKindSchema.parse(getText(row, "kind")),
+    key: getText(row, "key"),
+    date: getText(row, "date"),
+    recordedAt: getText(row, "recorded_at"),
+    reverses: getTextOrNull(row, "reverses"),
+    title: getTextOrNull(row, "title"),
+    chain: getText(row, "chain"),
+    postings: postings.map((posting) => ({
+      line: getInt(posting, "line"),
+      member: getText(posting, "member"),
+      kind: postingKindSchema.parse(getText(posting, "kind")),
+      currency: getText(posting, "currency"),
+      minor: toMinor(getBigInt(posting, "amount")),
+    })),
+  };
+}

@@ -1,0 +1,114 @@
+import type { Applications } from "@receipts/formats/ledger/application.ts";
+import type { Balances } from "@receipts/formats/ledger/balances.ts";
+import type { Feed } from "@receipts/formats/ledger/feed.ts";
+import type { RebuildReport } from "@receipts/formats/ledger/rebuild.ts";
+import type { ApplyResult } from "../delivery/apply.ts";
+import type { NameLookup } from "../reads/names.ts";
+import { formatLedgerProblem, formatMoney } from "./problem-messages.ts";
+
+/** Converts the outcomes to an `evenly.application/1` document. */
+export function toApplicationsDocument(applications: readonly ApplyResult[]): Applications {
+  return {
+    schema: "evenly.application/1",
+    events: applications.map((application) => {
+      const { event, tag: outcome } = application;
+      const problem = getProblem(application);
+      return {
+        event: event.id,
+        type: event.type,
+        outcome,
+        journals: application.tag === "applied" ? [...application.journals] : [],
+        problem:
+          problem === undefined
+            ? null
+            : { code: problem.code, message: formatLedgerProblem(problem) },
+      };
+    }),
+  };
+}
+
+function getProblem(
+  application: ApplyResult,
+): Parameters<typeof formatLedgerProblem>[0] | undefined {
+  switch (application.tag) {
+    case "applied":
+      return undefined;
+    case "parked":
+      return application.reason;
+    case "refused":
+      return application.problem;
+  }
+}
+
+export function formatApplications({ events }: Applications): string {
+  const lines = events.map((each) => {
+    const { event, type, outcome, journals, problem } = each;
+    if (problem !== null) return `${outcome}  ${type} ${event}: ${problem.message}`;
+    const keys = journals.map(({ key }) => key).join(", ");
+    return `${isKnown(each) ? "known  " : "applied"}  ${type} ${event}: ${keys}`;
+  });
+  const countOutcome = (outcome: string) =>
+    events.filter((each) => each.outcome === outcome).length;
+  const known = events.filter(isKnown).length;
+  const knownSuffix = known === 0 ? "" : `, ${known} known`;
+  return [
+    ...lines,
+    `${countOutcome("applied") - known} applied${knownSuffix}, ${countOutcome("parked")} parked, ${countOutcome("refused")} refused`,
+    "",
+  ].join("\n");
+}
+
+/** Returns whether the event added no new journal. */
+function isKnown({ outcome, journals }: Applications["events"][number]): boolean {
+  return outcome === "applied" && journals.every(({ replayed }) => replayed);
+}
+
+export function formatRebuild({ groups, rows, changed }: RebuildReport, names: NameLookup): string {
+  const lines = changed.map(({ group, member, currency, before, after }) => {
+    const memberLabel = `${names.member(member)} in ${names.group(group)}`;
+    const formatBalance = (amount: bigint | null) =>
+      amount === null ? `no ${currency} balance` : formatMoney(amount, currency);
+    return before === after
+      ? `  ${memberLabel}: ${formatBalance(after)}, last journal corrected`
+      : `  ${memberLabel}: ${formatBalance(before)} became ${formatBalance(after)}`;
+  });
+  return [
+    `rebuilt ${rows} balances of ${groups} ${groups === 1 ? "group" : "groups"}: ${changed.length} changed`,
+    ...lines,
+    "",
+  ].join("\n");
+}
+
+export function formatBalances({ asOf, recordedUntil, groups }: Balances): string {
+  const lines = groups.flatMap(({ group, name, balances }) => [
+    name ?? group,
+    ...alignColumns(
+      balances.map((balance) => [
+        balance.name ?? balance.member,
+        formatMoney(balance.minor, balance.currency),
+      ]),
+    ).map((line) => `  ${line}`),
+  ]);
+  const heading = [
+    ...(asOf === null ? [] : [`at the end of ${asOf}`]),
+    ...(recordedUntil === null ? [] : [`as recorded at ${recordedUntil}`]),
+  ];
+  return [...heading, ...(lines.length === 0 ? ["no balances"] : lines), ""].join("\n");
+}
+
+export function formatFeed({ groups }: Feed): string {
+  const lines = groups.flatMap(({ group, name, entries }) => [
+    name ?? group,
+    ...entries.map(({ date, text }) => `  ${date}  ${text}`),
+  ]);
+  return [...lines, ""].join("\n");
+}
+
+/** Aligns names to the left, amounts to the right. */
+function alignColumns(rows: readonly (readonly [string, string])[]): readonly string[] {
+  const width = (column: 0 | 1) => Math.max(0, ...rows.map((row) => [...row[column]].length));
+  return rows.map(([left, right]) => {
+    const gap = width(0) - [...left].length;
+    return `${left}${" ".repeat(gap)}  ${right.padStart(width(1))}`;
+  });
+}

@@ -1,0 +1,116 @@
+import type { FindLedgerProblem } from "../store/find-ledger.ts";
+import { OLDEST_READABLE_MIGRATION } from "../store/find-ledger.ts";
+import type { MigrationProblem } from "../store/migrate.ts";
+import { getSqlState } from "../store/sql-state.ts";
+
+/** Explains why a database cannot be read as a ledger, and what to do about it. */
+export function formatFindProblem(problem: FindLedgerProblem): string {
+  switch (problem.code) {
+    case "no_ledger": {
+      const { database, tables } = problem;
+      const contents = tables === 0 ? "is empty" : "has no evenly tables";
+      return `no ledger found: the database "${database}" ${contents}. Check the URL, or create a ledger with \`evenly migrate\``;
+    }
+    case "no_rights":
+      return `"${problem.login}" has no permission to read this ledger: ask its owner to run \`grant ${problem.role} to "${problem.login}"\``;
+    case "older":
+      return `the ledger schema is at ${problem.name}, but this version needs ${OLDEST_READABLE_MIGRATION} or newer: ask its owner to run \`evenly migrate\``;
+    default:
+      return formatMigrationProblem(problem);
+  }
+}
+
+/** Explains why a database was not migrated. */
+export function formatMigrationProblem(problem: MigrationProblem): string {
+  switch (problem.code) {
+    case "newer":
+      return `the database has the migration ${problem.name}, which this version does not know: upgrade evenly`;
+    case "foreign":
+      return `another program stores its migration history in the table ${problem.name}: use a separate database for the ledger`;
+    case "edited": {
+      const [before, now] = [problem.applied.slice(0, 8), problem.now.slice(0, 8)];
+      return `${problem.name} was applied with digest ${before}, but the digest is now ${now}, so it or an earlier migration was edited: revert the edit and add a new migration`;
+    }
+  }
+}
+
+/** Explains a permission error during migration, and who can fix it. */
+export function formatMigrationDenied(serverMessage: string): string {
+  const advice = migrationAdvice.find(([pattern]) => pattern.test(serverMessage))?.[1];
+  return `this role has no permission to migrate the ledger: ${serverMessage}. ${advice}`;
+}
+
+/** Explains why a server could not be opened, and what to do about it. */
+export function formatConnectionError(error: unknown): string {
+  const reason = getErrorMessage(error);
+  const advice = connectionAdvice.find(([pattern]) =>
+    pattern.test(`${getErrorCode(error)} ${reason}`),
+  )?.[1];
+  return `cannot reach the database: ${reason}${advice === undefined ? "" : `. ${advice}`}`;
+}
+
+/** Explains a known server error, with advice. Returns undefined for any other error, which is a bug in evenly. */
+export function formatServerError(error: unknown): string | undefined {
+  const errorText = `${getErrorCode(error)} ${getErrorMessage(error)}`;
+  const advice = queryAdvice.find(([state]) => state.test(errorText))?.[1];
+  return advice === undefined ? undefined : `database error: ${getErrorMessage(error)}. ${advice}`;
+}
+
+type AdviceTable = readonly (readonly [sign: RegExp, advice: string])[];
+
+/** Advice by the object that the permission error names. */
+const migrationAdvice: AdviceTable = [
+  [
+    / role/,
+    "Ask a superuser to run `create role ledger_app` if it is missing, and `grant ledger_app to YOUR_ROLE with admin option`",
+  ],
+  [/ (schema|database) /, "Ask the database owner to grant this role the `create` privilege"],
+  [/./, "Ask the ledger's owner to run `evenly migrate`"],
+];
+
+/** Advice by system error code or SQLSTATE, or by the driver's message where it has no code. */
+const connectionAdvice: AdviceTable = [
+  [
+    /^(ECONNREFUSED|ENOENT|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH)/,
+    "Start the server, or check the URL",
+  ],
+  [/^(ENOTFOUND|EAI_AGAIN)/, "Check the URL"],
+  [/^3D000/, "Check the database name, or create it with `createdb` and then `evenly migrate`"],
+  [/^28/, "Check the user name and password"],
+  [/^(53300|57P03)/, "Try again in a moment"],
+];
+
+/** Advice by SQLSTATE, or by its class prefix. */
+const queryAdvice: AdviceTable = [
+  [
+    /^(08|57P|ECONNRESET|EPIPE)|^\S* Connection terminated/,
+    "Try again when the server is available",
+  ],
+  [/^25006/, "The server is read-only: connect to the primary"],
+  [/^(42501|22023 role)/, "Ask the ledger's owner to grant this privilege"],
+  [
+    /^(42P01|42883)/,
+    "Part of the ledger schema is missing: ask its owner to run `evenly migrate`, or restore it from a backup",
+  ],
+  [/^(42P07|42710|42723)/, "Another object has this name: use a separate database for the ledger"],
+  [/^(3F000)/, "Ask the database owner to create a schema for this role"],
+  [/^(53|54|58)/, "Fix the problem on the server and try again"],
+  [
+    /statement timeout/,
+    "The statement exceeded the server's timeout: ask an administrator to run `alter role … set statement_timeout = 0` for this role",
+  ],
+  [/^(55|57014|25P03)/, "Try again when the lock is released"],
+];
+
+function getErrorCode(error: unknown): string {
+  const state = getSqlState(error);
+  if (state !== undefined) return state;
+  return error instanceof Error && "code" in error ? String(error.code) : "-";
+}
+
+/** Returns an error's message. A host with several addresses fails with one nested error each. */
+function getErrorMessage(error: unknown): string {
+  if (error instanceof AggregateError)
+    return [...new Set(error.errors.map(getErrorMessage))].join(", ");
+  return error instanceof Error ? error.message || error.name : String(error);
+}

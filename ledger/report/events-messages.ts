@@ -1,0 +1,22 @@
+import type { GroupProblem } from "../delivery/apply.ts";
+import type { DecodeProblem } from "../delivery/decode-events.ts";
+
+/** Explains why an events file is invalid, and where. */
+export function formatDecodeProblem(path: string, problem: DecodeProblem): string {
+  if (problem.code === "json") {
+    return `${path}:${problem.line}:${problem.column}: invalid JSON: ${problem.message}`;
+  }
+  return `${path}: ${problem.path}: ${formatShapeProblem(problem)}`;
+}
+
+export function formatShapeProblem({
+  expected,
+  found,
+  mend,
+}: Extract<DecodeProblem, { code: "shape" }>): string {
+  return `expected ${expected}, found ${found}. ${mend}`;
+}
+
+export function formatRenamedProblem({ id, stored, offered }: GroupProblem): string {
+  return `${id} is called "${stored}" in the ledger and "${offered}" in the file`;
+}

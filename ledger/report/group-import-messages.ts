@@ -1,0 +1,132 @@
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { EntryContent } from "../exchange/entry-content.ts";
+import type { GroupImportProblem, ImportResult } from "../exchange/import-into-group.ts";
+import type { NameAmbiguity, Person } from "../exchange/match-people.ts";
+import type { RowChange } from "../exchange/plan-import.ts";
+import type { StoredEntry } from "../exchange/stored-entries.ts";
+import { formatRenamedProblem } from "./events-messages.ts";
+import { formatFileAmount, formatImportProblem } from "./import-messages.ts";
+import { formatMoney } from "./problem-messages.ts";
+
+/** Explains why a file cannot be imported into a group. */
+export function formatGroupImportProblem(file: string, problem: GroupImportProblem): string {
+  switch (problem.code) {
+    case "file":
+      return formatImportProblem(file, problem.problem);
+    case "doubts":
+      return problem.doubts
+        .map((ambiguity) => `${file}: ${formatAmbiguity(ambiguity, problem.group)}`)
+        .join("\n");
+    case "undecided":
+      return [
+        ...problem.changes.map((change) => formatRowChange(file, change, problem.members)),
+        "nothing was written: pass --changed update to correct the entries, or --changed add to count the rows as well",
+      ].join("\n");
+    case "several_groups":
+      return `several groups have this name: pass one of the ids to --group, ${problem.ids.join(" or ")}`;
+    case "rejected": {
+      const row = problem.row === undefined ? "" : ` row ${problem.row}:`;
+      return `${file}:${row} ${problem.message}, so nothing was written`;
+    }
+    case "renamed":
+      return formatRenamedProblem(problem);
+  }
+}
+
+/** Shows an entry above the row that seems to correct it. */
+export function formatRowChange(
+  file: string,
+  change: RowChange,
+  members: readonly Person[],
+): string {
+  const formatEntry = (content: EntryContent) => {
+    const nets = content.nets.map(
+      ({ member, minor, currency }) =>
+        `${getMemberName(member, members)} ${formatMoney(minor, currency)}`,
+    );
+    return `${formatContent(content)}${nets.length === 0 ? "" : ` (${nets.sort().join(", ")})`}`;
+  };
+  return [
+    `${file}: row ${change.row} looks like a correction of entry ${change.number}`,
+    `  ledger: ${formatEntry(change.before)}`,
+    `  file:   ${formatEntry(change.after)}`,
+  ].join("\n");
+}
+
+function formatAmbiguity(ambiguity: NameAmbiguity, group: string): string {
+  const name = quoteInput(ambiguity.name);
+  switch (ambiguity.code) {
+    case "near":
+      return `${name} may be ${ambiguity.member}, a member of ${group}: pass --as "${ambiguity.name}=${ambiguity.member}", or --as "${ambiguity.name}=${ambiguity.name}" to add a new member`;
+    case "several":
+      return `several members of ${group} are called ${name}: rename one of them`;
+    case "same":
+      return `${name} and another column both map to ${ambiguity.member}: pass --as "${ambiguity.name}=NAME"`;
+    case "not_there":
+      return `--as refers to ${name}, who is not in the file`;
+  }
+}
+
+/** Summarises what an import wrote, and what it left alone. */
+export function formatImportSummary(imported: ImportResult, dropped: boolean): readonly string[] {
+  const { group, isNewGroup, joining, added, known, corrected } = imported;
+  const counts = [
+    added === 1 ? "1 new entry" : `${added} new entries`,
+    ...(corrected.length > 0 ? [`${corrected.length} corrected`] : []),
+    `${known} already imported`,
+  ];
+  const status = dropped ? "reversed" : "still counted; pass --drop-missing to reverse it";
+  return [
+    `${group.name}: ${counts.join(", ")}`,
+    ...(isNewGroup ? [`${group.name} is a new group`] : []),
+    ...(isNewGroup ? [] : joining.map((name) => `${name} is new in ${group.name}`)),
+    ...corrected.map(
+      ({ number, before, after }) =>
+        `corrected entry ${number}: ${formatContent(before)} is now ${formatContent(after)}`,
+    ),
+    ...imported.overridden.map(({ row, stored: { current, number } }) => {
+      const change = current === undefined ? "deleted" : "edited";
+      return `skipped row ${row}: it was ${change} in evenly (entry ${number})`;
+    }),
+    ...imported.missing.map(
+      (each) => `no longer in the file: ${formatStoredEntry(each)} (${status})`,
+    ),
+    ...imported.unlisted.map(
+      (each) =>
+        `not in the file: ${formatStoredEntry(each)} (still counted; \`evenly delete ${each.number}\` reverses it)`,
+    ),
+  ];
+}
+
+/**
+ * Lists the balances that differ from the file's totals. `isFileInconsistent` means that the file's own rows do not
+ * add up to them.
+ */
+export function formatBalanceDifferences(
+  { differences, members, group }: ImportResult,
+  isFileInconsistent: boolean,
+): readonly string[] {
+  if (differences.length === 0) return [];
+  const cause = isFileInconsistent
+    ? ""
+    : `, because ${group.name} has entries or edits that the file does not`;
+  return [
+    `the balances differ from the file's Total balance${cause}:`,
+    ...differences.map(({ member, minor, currency, ...stated }) => {
+      const inFile = formatFileAmount(stated.stated, { currency, digits: stated.digits });
+      return `  ${getMemberName(member, members)}: ${formatMoney(minor, currency)} in the ledger, ${inFile} in the file`;
+    }),
+  ];
+}
+
+function formatStoredEntry({ current }: StoredEntry): string {
+  return current === undefined ? "" : formatContent(current);
+}
+
+function formatContent({ kind, day, title, cost, currency }: EntryContent): string {
+  return `${day} ${title || kind}, ${formatMoney(cost, currency)}`;
+}
+
+function getMemberName(member: string, members: readonly Person[]): string {
+  return members.find(({ id }) => id === member)?.name ?? member;
+}

@@ -1,0 +1,24 @@
+import type { Outcome } from "../outcome.ts";
+import type { Database, Session, TransactionMode } from "./database.ts";
+
+/** Thrown to trigger a rollback. It never escapes `tryTransaction`. */
+const rollback = new Error("rolled back because the outcome is a problem");
+
+/** Runs a transaction, and rolls it back if its outcome is a problem. */
+export async function tryTransaction<Value, Problem>(
+  database: Database,
+  mode: TransactionMode,
+  work: (session: Session) => Promise<Outcome<Value, Problem>>,
+): Promise<Outcome<Value, Problem>> {
+  let outcome: Outcome<Value, Problem> | undefined;
+  try {
+    return await database.transaction(mode, async (session) => {
+      outcome = await work(session);
+      if (!outcome.ok) throw rollback;
+      return outcome;
+    });
+  } catch (error) {
+    if (error === rollback && outcome !== undefined) return outcome;
+    throw error;
+  }
+}

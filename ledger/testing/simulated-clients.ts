@@ -1,0 +1,116 @@
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { deliverWithRetry } from "../delivery/deliver.ts";
+import { getSubjectKey } from "../delivery/event.ts";
+import { recordEvent } from "../delivery/record.ts";
+import { DEFAULT_RETRY_MS, relayRound } from "../delivery/relay.ts";
+import { createIdsAndClock } from "../journal/ids-and-clock.ts";
+import type { RandomBits } from "../journal/uuidv7.ts";
+import type { Database } from "../store/database.ts";
+import type { Fault } from "./fault.ts";
+import { isInjectedFailure } from "./fault.ts";
+
+/** Counts of the failures that clients saw. */
+export type ClientFailureCounts = {
+  /** Calls that failed without a response. */
+  failed: number;
+  /** Retried facts whose first attempt had been committed. */
+  unheard: number;
+  /** Events that were delivered too early or more than once. */
+  untimely: number;
+};
+
+/** A clock that tests advance by hand, in milliseconds since 1970. */
+export type ManualClock = { at: number };
+
+type ClientOptions = {
+  readonly facts: readonly Event[];
+  readonly random: RandomBits;
+  readonly clock: ManualClock;
+  readonly fault: Fault;
+};
+
+/**
+ * Runs the simulated clients under a fault until all facts are recorded. Two writers record events and retry when they
+ * get no response, messengers deliver events early, late and twice, and a relay delivers the outbox.
+ */
+export async function runSimulatedClients(
+  ledger: Database,
+  { facts, random, clock, fault }: ClientOptions,
+): Promise<ClientFailureCounts> {
+  const counts: ClientFailureCounts = { failed: 0, unheard: 0, untimely: 0 };
+  const idsAndClock = createIdsAndClock(() => clock.at, random);
+  const faultyLedger = fault.inject(ledger, random);
+  const ignoreInjectedFailure = async <Result>(
+    work: () => Promise<Result>,
+  ): Promise<Result | undefined> => {
+    try {
+      return await work();
+    } catch (error) {
+      if (!isInjectedFailure(error)) throw error;
+      counts.failed += 1;
+      return undefined;
+    }
+  };
+  const recorded: Event[] = [];
+  let nextRecorded = Promise.withResolvers<void>();
+  const publish = (event: Event) => {
+    recorded.push(event);
+    nextRecorded.resolve();
+    nextRecorded = Promise.withResolvers();
+  };
+  /** Retries until the ledger answers. */
+  const recordWithRetry = async (event: Event) => {
+    for (let tries = 1; ; tries += 1) {
+      const outcome = await ignoreInjectedFailure(() => recordOrThrow(faultyLedger, event));
+      if (outcome === undefined) continue;
+      if (tries > 1 && outcome === "replayed") counts.unheard += 1;
+      return;
+    }
+  };
+  const writer = async (assignedEvents: readonly Event[]) => {
+    for (const event of assignedEvents) {
+      await recordWithRetry(event);
+      publish(event);
+      // Submit it twice, as after a double click. Under another id it is still the same fact.
+      if (random(2) === 0n) await ignoreInjectedFailure(() => recordOrThrow(faultyLedger, event));
+    }
+  };
+  const messenger = async () => {
+    while (recorded.length < facts.length) {
+      await nextRecorded.promise;
+      // Pick any recorded event: some are delivered again, some before the event that they correct, and some never.
+      const event = recorded[Number(random(16)) % recorded.length];
+      if (event === undefined) continue;
+      const delivery = await ignoreInjectedFailure(() =>
+        deliverWithRetry(faultyLedger, event, idsAndClock, DEFAULT_RETRY_MS),
+      );
+      if (delivery === undefined) continue;
+      const isFirstDelivery =
+        delivery.tag === "applied" && delivery.journals.some((it) => !it.replayed);
+      if (!isFirstDelivery) counts.untimely += 1;
+    }
+  };
+  const relay = async () => {
+    for (let round = 0; round < 4; round += 1) {
+      await ignoreInjectedFailure(() =>
+        relayRound(faultyLedger, { stamps: idsAndClock, size: 1 + Number(random(2)) }),
+      );
+      clock.at += fault.clockStepMs?.(random) ?? Number(random(16));
+    }
+  };
+  const subjects = [...Map.groupBy(facts, getSubjectKey).values()];
+  const half = Math.ceil(subjects.length / 2);
+  await Promise.all([
+    writer(subjects.slice(0, half).flat()),
+    writer(subjects.slice(half).flat()),
+    relay(),
+    ...Array.from({ length: fault.messengers ?? 2 }, messenger),
+  ]);
+  return counts;
+}
+
+async function recordOrThrow(database: Database, event: Event): Promise<"recorded" | "replayed"> {
+  const outcome = await recordEvent(database, event);
+  if (!outcome.ok) throw new Error(`${event.type} ${event.id} is refused: ${outcome.problem.code}`);
+  return outcome.value;
+}

@@ -1,0 +1,37 @@
+import type { Command, Flag, Operands, Program } from "./command-table.ts";
+
+// Formats the flags and operands of a command table as they are typed on a command line.
+
+/** Turns `searchBound` into `--search-bound`. A name that starts with `--` is kept as it is. */
+export function toFlagName(name: string): string {
+  if (name.startsWith("--")) return name;
+  return `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+}
+
+/** Returns a flag as help shows it: `--batch <file>`. */
+export function formatFlag(name: string, { valueName, many }: Flag): string {
+  if (valueName === undefined) return toFlagName(name);
+  return `${toFlagName(name)} <${valueName}${many === "in a row" ? "..." : ""}>`;
+}
+
+/** Returns operands as help shows them: `<value> <path...>`. */
+export function formatOperands(operands: Operands): string {
+  return Object.entries(operands)
+    .map(([name, { valueName = name, isMany, isOptional }]) => {
+      const text = isMany === true ? `${valueName}...` : valueName;
+      return isOptional === true ? `[${text}]` : `<${text}>`;
+    })
+    .join(" ");
+}
+
+/** Returns the program itself as the group of its commands. */
+export function toRootCommand<Extra extends object>(program: Program<Extra>): Command<Extra> {
+  return { operands: {}, flags: {}, ...program };
+}
+
+/** The flags that every program has. */
+export const builtInFlags = {
+  help: { names: ["-h", "--help"], description: "print this help" },
+  version: { names: ["-V", "--version"], description: "print the version" },
+  manual: { names: ["--manual"], description: "print the man page (pipe it to `man -l -`)" },
+} as const;

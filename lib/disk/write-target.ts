@@ -1,0 +1,89 @@
+import type { BigIntStats, PathLike } from "node:fs";
+import {
+  existsSync,
+  lstatSync,
+  mkdtempSync,
+  readlinkSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { basename, dirname, isAbsolute, join } from "node:path";
+
+/** The destination of a path after all symbolic links are resolved. */
+export type WriteTarget =
+  | { readonly kind: "file"; readonly path: string; readonly stat: BigIntStats }
+  /** The file does not exist, and can be created. */
+  | { readonly kind: "nothing"; readonly path: string; readonly parentStat: BigIntStats }
+  /** A terminal, a pipe or a similar device. Writing to it overwrites no data. */
+  | { readonly kind: "device"; readonly path: string };
+
+const linksMax = 40;
+
+/** Resolves the destination of a write to `path`. Throws the system's error. */
+export function resolveWriteTarget(path: string, linkDepth = 0): WriteTarget {
+  const stat = statIfExists(path);
+  if (stat?.isDirectory() === true) throw createSystemError("EISDIR");
+  if (stat?.isFile() === true) return { kind: "file", path: realpathSync.native(path), stat };
+  if (stat !== undefined) return { kind: "device", path };
+  if (basename(path) === "" || path.endsWith("/")) throw createSystemError("ENOENT");
+  // Node's own `realpath` resolves `link/..` to the directory that contains the link; the operating system does not.
+  const parent = realpathSync.native(dirname(path));
+  const resolvedPath = join(parent, basename(path));
+  if (lstatSync(resolvedPath, { throwIfNoEntry: false })?.isSymbolicLink() === true) {
+    if (linkDepth === linksMax) throw createSystemError("ELOOP");
+    const target = readlinkSync(resolvedPath);
+    return resolveWriteTarget(isAbsolute(target) ? target : `${parent}/${target}`, linkDepth + 1);
+  }
+  const parentStat = statSync(parent, { bigint: true });
+  if (!parentStat.isDirectory()) throw createSystemError("ENOTDIR");
+  return { kind: "nothing", path: resolvedPath, parentStat };
+}
+
+/** Tells whether two targets are the same file, whatever links and spellings led to them. */
+export function isSameTarget(one: WriteTarget, other: WriteTarget): boolean {
+  if (one.kind === "file" && other.kind === "file") return isSameFile(one.stat, other.stat);
+  if (one.kind !== "nothing" || other.kind !== "nothing") return false;
+  if (!isSameFile(one.parentStat, other.parentStat)) return false;
+  const [name, otherName] = [basename(one.path), basename(other.path)];
+  if (name === otherName) return true;
+  return (
+    foldName(name) === foldName(otherName) && areNamesEquivalent(dirname(one.path), name, otherName)
+  );
+}
+
+export function isSameFile(one: BigIntStats, other: BigIntStats): boolean {
+  return one.dev === other.dev && one.ino === other.ino;
+}
+
+/** Returns the status of a path after following links, or undefined if nothing is there. */
+export function statIfExists(path: PathLike): BigIntStats | undefined {
+  try {
+    return statSync(path, { bigint: true, throwIfNoEntry: false });
+  } catch (error) {
+    // `resolveWriteTarget` reports a loop of links when it follows them.
+    if (error instanceof Error && "code" in error && error.code === "ELOOP") return undefined;
+    throw error;
+  }
+}
+
+/** Normalizes a name the way a file system that ignores case and Unicode normalization does. */
+function foldName(name: string): string {
+  return name.normalize("NFD").toUpperCase();
+}
+
+/** Returns whether a directory treats two names as the same. Creates a test file, since directories can differ. */
+function areNamesEquivalent(directory: string, name: string, otherName: string): boolean {
+  const probeDirectory = mkdtempSync(join(directory, ".unfinished-"));
+  try {
+    writeFileSync(join(probeDirectory, name), "");
+    return existsSync(join(probeDirectory, otherName));
+  } finally {
+    rmSync(probeDirectory, { recursive: true });
+  }
+}
+
+function createSystemError(code: string): Error {
+  return Object.assign(new Error(code), { code });
+}

@@ -1,0 +1,26 @@
+/**
+ * Returns the decimal digits of an integer in any notation, such as `30.0` or `1e2`. Returns undefined for a fraction,
+ * a non-number, or more than `maxDigits` digits.
+ */
+export function toIntegerDigits(text: string): string | undefined {
+  const [, sign = "", integerPart = "", fractionPart = "", exponent = "0"] =
+    /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d{1,4}))?$/.exec(text) ?? [];
+  if (integerPart === "") return undefined;
+  const shift = Number(exponent);
+  const digits = `${integerPart}${fractionPart}`;
+  const pointIndex = integerPart.length + shift;
+  if (
+    pointIndex > digitsMax ||
+    (pointIndex < digits.length && /[1-9]/.test(digits.slice(Math.max(0, pointIndex))))
+  ) {
+    return undefined;
+  }
+  const integer = digits
+    .slice(0, Math.max(0, pointIndex))
+    .padEnd(pointIndex, "0")
+    .replace(/^0+(?=\d)/, "");
+  return integer === "" || integer === "0" ? "0" : `${sign}${integer}`;
+}
+
+/** The most digits that a double has before its point. */
+const digitsMax = 309;

@@ -1,0 +1,35 @@
+import type { BenchmarkFigure, BenchmarkTarget } from "./benchmark.ts";
+
+/** Formats a measurement to three significant digits, without an exponent and independent of locale. */
+export function formatMeasurement(amount: number): string {
+  const [integerPart = "", fraction] = roundToSignificant(amount).split(".");
+  const grouped = integerPart.replaceAll(/\B(?=(\d{3})+$)/g, ",");
+  return fraction === undefined ? grouped : `${grouped}.${fraction}`;
+}
+
+/** Formats an amount as in `128 ms`. */
+export function formatWithUnit(unit: string, amount: number): string {
+  return `${formatMeasurement(amount)} ${unit}`;
+}
+
+/** Formats a ratio as in `0.57×`. */
+export function formatRatio(ratio: number): string {
+  return `${formatMeasurement(ratio)}×`;
+}
+
+/** Formats a target as in `≤ 150 ms`, `≥ 0.8×`, or `≤ +150 ms` for an excess over the reference. */
+export function formatTarget(
+  { of, limit }: BenchmarkTarget,
+  { better, unit }: { readonly better: BenchmarkFigure["better"]; readonly unit: string },
+): string {
+  const sign = better === "less" ? "≤" : "≥";
+  const amount = of === "ratio" ? formatRatio(limit) : formatWithUnit(unit, limit);
+  return `${sign} ${of === "excess" ? "+" : ""}${amount}`;
+}
+
+/** Rounds to three significant digits, but keeps all digits before the point. */
+function roundToSignificant(amount: number): string {
+  if (Number.isInteger(amount) || amount >= 100) return amount.toFixed(0);
+  const digits = amount < 1e-4 ? amount.toFixed(6) : amount.toPrecision(3);
+  return digits.replace(/(\.\d*?)0+$/, "$1").replace(/\.$/, "");
+}

@@ -1,0 +1,83 @@
+import * as z from "zod";
+import { encodeWith } from "../json/encode-with.ts";
+
+// Counts from fuzzing, fault injection and mutation testing. They are checked in rather than produced by
+// the manifest, because they depend on clocks, machines or chance.
+
+const count = z.int().nonnegative();
+
+/** The outcomes of giving almost valid inputs to each parser. */
+const fuzzSchema = z.strictObject({
+  /** Equal seeds give equal inputs. */
+  seed: z.int(),
+  readers: z.array(
+    z.strictObject({
+      name: z.string(),
+      /** Inputs that were parsed successfully. */
+      taken: count,
+      /** Inputs that were rejected with one clear error. */
+      refused: count,
+      slowestMs: count,
+      /** The smallest input with any other outcome, and that outcome. */
+      failure: z.string().nullable(),
+    }),
+  ),
+});
+
+/** The outcomes of simulated groups under injected faults. */
+const faultsSchema = z.strictObject({
+  server: z.string(),
+  faults: z.array(
+    z.strictObject({
+      fault: z.string(),
+      groups: count,
+      events: count,
+      /** How often the fault was injected. */
+      struck: count,
+      /** Calls that ended in an error. */
+      failed: count,
+      /** Calls that ended in an error although their work was committed. */
+      unheard: count,
+      untimely: count,
+      /** Lost events, duplicated events, verification findings, and balances that a rebuild changes. */
+      lost: count,
+      doubled: count,
+      verify: count,
+      rebuild: count,
+      /** Groups that had any of these problems, or that did not finish. */
+      failing: count,
+    }),
+  ),
+});
+
+/**
+ * The outcomes of mutation testing, by target. The JSON key `kernel` names the target, and `faults` counts its
+ * mutants.
+ */
+const mutationSchema = z.array(
+  z.strictObject({
+    kernel: z.string(),
+    faults: count,
+    /** Some test failed. */
+    killed: count,
+    /** Timed out; counts as detected. */
+    endless: count,
+    /** No test failed; `survivors.json` gives a reason for each. */
+    survived: count,
+  }),
+);
+
+export type FuzzCounts = z.infer<typeof fuzzSchema>;
+export type FaultCounts = z.infer<typeof faultsSchema>;
+export type MutationCounts = z.infer<typeof mutationSchema>;
+
+export const encodeFuzz = (counts: FuzzCounts): string => encodeWith(fuzzSchema, counts);
+export const encodeFaults = (counts: FaultCounts): string => encodeWith(faultsSchema, counts);
+export const encodeMutation = (counts: MutationCounts): string =>
+  encodeWith(mutationSchema, counts);
+
+/** The decoders throw an error that names an invalid field. */
+export const decodeFuzz = (text: string): FuzzCounts => fuzzSchema.parse(JSON.parse(text));
+export const decodeFaults = (text: string): FaultCounts => faultsSchema.parse(JSON.parse(text));
+export const decodeMutation = (text: string): MutationCounts =>
+  mutationSchema.parse(JSON.parse(text));

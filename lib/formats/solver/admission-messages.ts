@@ -1,0 +1,293 @@
+import { formatScaledNumber } from "../tables/scaled-number.ts";
+import type {
+  Admission,
+  AdmissionKey,
+  AdmissionOperation,
+  AdmissionReplay,
+  AdmittedIff,
+  BoundWhyTrace,
+  ModelDrift,
+  PropertyWhyTrace,
+} from "./admission.ts";
+import type { LazyAdmission } from "./encode-admission.ts";
+import { withoutRepeatedRange } from "./repeated-range.ts";
+
+/**
+ * Formats an admission result as messages for terminals and pages. Names from the user are not escaped; a caller that
+ * shows them as markup must do that.
+ */
+
+/** The decimal places that a result's whole units are shown with. */
+type Scale = Admission["scale"];
+
+/** Formats whole units as the user writes amounts. */
+export function formatUnits(units: string, scale: Scale): string {
+  return scale === undefined ? units : formatScaledNumber(BigInt(units), { scale });
+}
+
+/** Returns a line such as `5 admitted, 3 deferred, 0 inconclusive`. */
+export function formatVerdictCounts(
+  operations: Iterable<Pick<AdmissionOperation, "verdict">>,
+): string {
+  const counts = { admitted: 0, deferred: 0, inconclusive: 0, refused: 0 };
+  for (const { verdict } of operations) counts[verdict] += 1;
+  const refused = counts.refused === 0 ? "" : `, ${counts.refused} refused`;
+  return `${counts.admitted} admitted, ${counts.deferred} deferred, ${counts.inconclusive} inconclusive${refused}`;
+}
+
+/** Returns the messages that explain why the operation was not admitted, or none if it was. */
+export function explainOperation(
+  operation: AdmissionOperation,
+  admission: Pick<Admission, "replay" | "scale">,
+): readonly string[] {
+  const { scale } = admission;
+  switch (operation.verdict) {
+    case "admitted":
+      return [];
+    case "deferred":
+      return [
+        ...operation.why.flatMap((why) =>
+          "bound" in why
+            ? explainBound(operation.id, why, scale)
+            : explainProperty(operation.id, why),
+        ),
+        ...(withoutRepeatedRange(operation) === operation ? explainRange(operation, scale) : []),
+        ...(operation.fitsAfterWrite === true
+          ? [`${operation.id} would fit on its own after this write.`]
+          : []),
+      ];
+    case "refused":
+      return [
+        `${operation.id} is refused regardless of balances: it fails the requirement "${operation.rule}".`,
+      ];
+    case "inconclusive":
+      return [`${operation.id} is inconclusive: ${explainInconclusive(operation, admission)}.`];
+  }
+}
+
+function explainBound(id: string, why: BoundWhyTrace, scale: Scale): readonly string[] {
+  const { bound, key, limit, initial, headroom, need, shortfall, heldBy } = why;
+  const format = (units: string): string => formatUnits(units, scale);
+  const isFloor = heldBy.side === "debits";
+  const rule = `${bound} (${key} ${isFloor ? "at least" : "at most"} ${format(limit)})`;
+  const direction = isFloor ? "takes" : "adds";
+  const capacity = isFloor ? subtract(initial, limit) : subtract(limit, initial);
+  const reserved = `${format(heldBy.total)} of ${format(capacity)} is reserved by ${formatHolders(heldBy)}`;
+  const reservedNote = heldBy.upTo === 0 ? "" : ` (${reserved})`;
+  return [
+    `${id} is deferred by ${rule}: it ${direction} ${format(need)}, but the headroom is ${format(headroom)}${reservedNote}, so it is ${format(shortfall)} short.`,
+    ...explainSmallestSet(why),
+    ...explainRepair(id, why),
+    `It would fit ${formatNeededChange(why, scale)}${formatSmallerChange(why, scale)}.`,
+  ];
+}
+
+function explainSmallestSet({ smallest, heldBy }: BoundWhyTrace): readonly string[] {
+  if (smallest.count === 0) return ["It would not fit even if nothing else were admitted."];
+  if (smallest.count === heldBy.upTo) return [];
+  return [
+    `${formatHolders({ ...smallest, upTo: smallest.count })} alone ${smallest.count === 1 ? "leaves" : "leave"} too little.`,
+  ];
+}
+
+function explainRepair(id: string, { repair }: BoundWhyTrace): readonly string[] {
+  if (repair === null || repair.count === 0) return [];
+  return [`Without ${formatHolders({ ...repair, upTo: repair.count })}, ${id} would fit.`];
+}
+
+function formatNeededChange({ key, admissibleIf }: BoundWhyTrace, scale: Scale): string {
+  return admissibleIf.depositAtLeast === undefined
+    ? `with ${formatUnits(admissibleIf.withdrawalAtLeast ?? "0", scale)} less on ${key} at the start`
+    : `with ${formatUnits(admissibleIf.depositAtLeast, scale)} more on ${key} at the start`;
+}
+
+/** Suggests a smaller change of the key. That change need not be a number in the input. */
+function formatSmallerChange({ heldBy, admissibleIf }: BoundWhyTrace, scale: Scale): string {
+  const maxAmount = admissibleIf.amountAtMost;
+  if (BigInt(maxAmount) <= 0n) return "";
+  return `, or if it ${heldBy.side === "debits" ? "took" : "added"} at most ${formatUnits(maxAmount, scale)}`;
+}
+
+function explainProperty(
+  id: string,
+  { property, with: others, smallest, repair }: PropertyWhyTrace,
+): readonly string[] {
+  const broken =
+    others.length === 0
+      ? "it violates the property on its own"
+      : `every order with ${formatList(others)} violates the property`;
+  const smallestCount = smallest?.count ?? others.length;
+  const aloneMessage = smallestCount === 0 ? "It violates the property even on its own." : "";
+  const subsetMessage =
+    smallestCount === 0
+      ? aloneMessage
+      : `There is no safe order even with only ${formatList(smallest?.ids ?? [])}.`;
+  return [
+    `${id} is deferred by ${property}: ${broken}.`,
+    ...(smallestCount < others.length ? [subsetMessage] : []),
+    ...(repair == null || repair.count === 0
+      ? []
+      : [`Without ${formatList(repair.ids ?? [])}, ${id} would have a safe order.`]),
+  ];
+}
+
+/** Returns a sentence such as `t4 is admitted only if it takes at most 50 from A.` */
+function explainRange(
+  {
+    id,
+    effects,
+    admittedIff: range,
+  }: Extract<AdmissionOperation, { readonly verdict: "deferred" }>,
+  scale: Scale,
+): readonly string[] {
+  if (range === undefined) return [];
+  const change = describeEffects(effects);
+  const where = change.key === undefined ? "" : ` ${change.preposition} ${change.key}`;
+  const limits = formatRangeLimits(range, scale);
+  const limitClause =
+    limits === undefined
+      ? `only if it ${change.verb} nothing`
+      : `only if it ${change.verb} ${formatList(limits)}`;
+  const rest = range.given === "the batch" ? "" : ", given the other admitted operations";
+  const condition = limits?.length === 0 ? `however much it ${change.verb}` : limitClause;
+  return [`${id} is admitted ${condition}${where}${rest}.`];
+}
+
+/**
+ * Returns the range's limits as phrases, or undefined if no positive amount fits. Negative amounts move
+ * the other way and are never suggested.
+ */
+export function formatRangeLimits(
+  { amountAtLeast, amountAtMost }: AdmittedIff,
+  scale?: Scale,
+): readonly string[] | undefined {
+  if (amountAtMost !== null && BigInt(amountAtMost) <= 0n) return undefined;
+  return [
+    ...(amountAtLeast === null || BigInt(amountAtLeast) <= 0n
+      ? []
+      : [`at least ${formatUnits(amountAtLeast, scale)}`]),
+    ...(amountAtMost === null ? [] : [`at most ${formatUnits(amountAtMost, scale)}`]),
+  ];
+}
+
+type EffectDescription = {
+  readonly verb: "takes" | "adds" | "moves";
+  readonly preposition: "from" | "to";
+  /** Undefined when an amount moves between keys. */
+  readonly key: string | undefined;
+};
+
+/** Describes an operation by its effects. The first effect is on a real key, since sums come last. */
+export function describeEffects(effects: AdmissionOperation["effects"]): EffectDescription {
+  const [first] = effects;
+  const isDebit = first?.delta.startsWith("-") === true;
+  if (effects.some(({ delta }) => delta.startsWith("-") !== isDebit)) {
+    return { verb: "moves", preposition: "from", key: undefined };
+  }
+  return isDebit
+    ? { verb: "takes", preposition: "from", key: first?.key }
+    : { verb: "adds", preposition: "to", key: first?.key };
+}
+
+/** Returns a message for each key that makes the batch depend on its order. */
+export function explainOrderDependence({
+  keys,
+  scale,
+}: Pick<LazyAdmission, "keys" | "scale">): readonly string[] {
+  return findOrderDependences(keys).map(({ key, initial, initialAtLeast, initialAtMost }) => {
+    const limits = [
+      ...(initialAtLeast === null ? [] : [`at least ${formatUnits(initialAtLeast, scale)}`]),
+      ...(initialAtMost === null ? [] : [`at most ${formatUnits(initialAtMost, scale)}`]),
+    ];
+    const start = `starts with ${formatList(limits)}; it starts with ${formatUnits(initial, scale)}`;
+    return `The whole batch stays within ${key}'s bounds in every order only if ${key} ${start}.`;
+  });
+}
+
+/** A key that starts with too much or too little for the whole batch to be safe in every order. */
+export type OrderDependence = NonNullable<AdmissionKey["independentIff"]> &
+  Pick<AdmissionKey, "key" | "initial">;
+
+/** Returns the keys that make the batch depend on its order, with the initial balances that would not. */
+export function findOrderDependences(keys: Iterable<AdmissionKey>): readonly OrderDependence[] {
+  const results: OrderDependence[] = [];
+  for (const { key, initial, independentIff } of keys) {
+    if (independentIff === undefined) continue;
+    const { initialAtLeast, initialAtMost } = independentIff;
+    const meetsMinimum = initialAtLeast === null || BigInt(initial) >= BigInt(initialAtLeast);
+    const meetsMaximum = initialAtMost === null || BigInt(initial) <= BigInt(initialAtMost);
+    if (!meetsMinimum || !meetsMaximum)
+      results.push({ key, initial, initialAtLeast, initialAtMost });
+  }
+  return results;
+}
+
+function explainInconclusive(
+  { reason, about }: Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>,
+  { replay }: Pick<Admission, "replay">,
+): string {
+  switch (reason) {
+    case "unclassified write":
+      return `the handler ${about.operation} can write the state, but the specification has no row for it, so no operation on that state can be decided`;
+    case "no implementing write":
+      return `the specification has rows for ${about.operation}, but its handler writes nothing`;
+    case "unknown key":
+      return `there is no key ${formatList(about.keys ?? [])}${formatNearKeys(about.near)}`;
+    case "search bound exhausted":
+      return `${about.size} operations must be searched together, but the search bound is ${about.bound}`;
+    case "model drift":
+      return replay.drift === null ? reason : "the handlers do not match the specification";
+    default:
+      return `the ${reason} on ${about.key}, before any operation runs`;
+  }
+}
+
+function formatNearKeys(near: readonly string[] | undefined): string {
+  return near === undefined ? "" : `; the state has ${formatList(near)}`;
+}
+
+/** Returns what the replay found, in one sentence. */
+export function formatReplay({ status, orders, steps, subsets, drift }: AdmissionReplay): string {
+  if (drift !== null) return formatDrift(drift);
+  if (status === "not run") return "Nothing was replayed.";
+  const ordersText = `${orders} orders with ${steps} steps`;
+  const parts =
+    subsets.groups === 0
+      ? ""
+      : `, and ${subsets.groups} of ${subsets.of} groups over all subsets with ${subsets.steps} steps`;
+  return `Replayed through the handlers: ${ordersText}${parts}; every balance matched the specification.`;
+}
+
+export function formatDrift(drift: ModelDrift): string {
+  const { order, step, id, operation, key, expected, got, position } = drift;
+  const sourceHint =
+    position === null ? "" : ` See ${position.path}:${position.line}:${position.column}.`;
+  const refused = `although the specification refuses ${id} (${operation})`;
+  const ran = `at step ${step} of the ${order} order, ${id} (${operation})`;
+  const during = order === "refused" ? refused : ran;
+  const where = id === null ? "before the first operation" : during;
+  return `Model drift ${where}: ${key} ${formatBalanceClause("should be", expected, "should not exist")} and ${formatBalanceClause("is", got, "is missing")}.${sourceHint}`;
+}
+
+function formatBalanceClause(verb: string, value: string | null, none: string): string {
+  return value === null ? none : `${verb} ${value}`;
+}
+
+function formatHolders({
+  upTo,
+  ids,
+}: {
+  upTo: number;
+  ids?: readonly string[] | undefined;
+}): string {
+  return ids === undefined ? `${upTo} operations` : formatList(ids);
+}
+
+function formatList(names: readonly string[]): string {
+  if (names.length < 2) return names.join();
+  return `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+}
+
+function subtract(left: string, right: string): string {
+  return String(BigInt(left) - BigInt(right));
+}

@@ -1,0 +1,108 @@
+/** The decimal separator. */
+export type DecimalMark = "." | ",";
+
+/**
+ * Infers the decimal separator of numbers from one source. Returns undefined if all are ambiguous, like
+ * `1,200`, and "both" if they disagree.
+ */
+export function inferDecimalMark(texts: Iterable<string>): DecimalMark | "both" | undefined {
+  let decimalMark: DecimalMark | undefined;
+  for (const text of texts) {
+    const detected = detectDecimalMark(stripSign(text).digits);
+    if (detected === undefined || detected === decimalMark) continue;
+    if (decimalMark !== undefined) return "both";
+    decimalMark = detected;
+  }
+  return decimalMark;
+}
+
+/**
+ * Normalizes a number to the form `-1200.50`. Returns undefined if the text is not a number, or is ambiguous without
+ * `decimalMark`.
+ */
+export function normalizeNumber(text: string, decimalMark?: DecimalMark): string | undefined {
+  const scientific = /^(.*\d)e([-+]?\d{1,2})$/i.exec(text.slice(0, lengthMax).trim());
+  if (scientific !== null) {
+    const [, number = "", exponent] = scientific;
+    return shiftDecimalPoint(
+      normalizeNumber(number, number.includes(",") ? "," : "."),
+      Number(exponent),
+    );
+  }
+  const { isNegative, digits } = stripSign(text);
+  const resolvedMark = detectDecimalMark(digits) ?? decimalMark;
+  const normalized = /^\d+$/.test(digits) ? digits : parseWithDecimalMark(digits, resolvedMark);
+  if (normalized === undefined) return undefined;
+  return isNegative ? `-${normalized}` : normalized;
+}
+
+/** Longer texts are not amounts; the limit keeps the regular expressions fast. */
+const lengthMax = 100;
+
+/** Strips signs, accounting brackets and currency symbols. */
+function stripSign(text: string): { readonly isNegative: boolean; readonly digits: string } {
+  // Normalization would turn 10² into 102.
+  if (text.length > lengthMax || /\p{No}/u.test(text)) return { isNegative: false, digits: "" };
+  const typed = text.normalize("NFKC").replaceAll(/[−‐–]/g, "-").trim();
+  const inBrackets = /^\((.*)\)$/.exec(typed)?.[1];
+  const bare = (inBrackets ?? typed).replaceAll(/\p{Sc}/gu, "").trim();
+  const signed = /^([-+]?) *([^-+]*?) *(-?)$/.exec(bare);
+  const [, before = "", digits = "", after = ""] = signed ?? [];
+  const minus = [inBrackets === undefined ? "" : "-", before === "+" ? "" : before, after];
+  const count = minus.filter((sign) => sign === "-").length;
+  return count > 1 ? { isNegative: false, digits: "" } : { isNegative: count === 1, digits };
+}
+
+/** Returns the decimal separator if the number itself makes it clear. */
+function detectDecimalMark(digits: string): DecimalMark | undefined {
+  const separators = digits.replaceAll(/[^.,]/g, "");
+  const last = separators.at(-1);
+  if (last !== "." && last !== ",") return undefined;
+  const other = last === "." ? "," : ".";
+  if (separators.length > 1) return separators.startsWith(last) ? other : last;
+  const [before = "", after = ""] = digits.split(last);
+  const couldBeThousands = /^[1-9]\d{0,2}$/.test(before) && /^\d{3}$/.test(after);
+  return couldBeThousands ? undefined : last;
+}
+
+/** Digits are grouped in threes; Indian notation uses twos after the last three. */
+const integerPatterns = {
+  ".": /^\d+$|^\d{1,3}(?=([, '’]))(?:\1\d{2,3})*\1\d{3}$/,
+  ",": /^\d+$|^\d{1,3}(?=([. '’]))(?:\1\d{2,3})*\1\d{3}$/,
+} as const;
+
+function parseWithDecimalMark(
+  digits: string,
+  decimalMark: DecimalMark | undefined,
+): string | undefined {
+  if (decimalMark === undefined) {
+    // With an unknown decimal separator, only spaces and apostrophes can group digits.
+    return /^[\d '’]+$/.test(digits) ? parseWithDecimalMark(digits, ".") : undefined;
+  }
+  const [before = "", after, ...more] = digits.split(decimalMark);
+  if (more.length > 0 || !integerPatterns[decimalMark].test(before === "" ? "0" : before))
+    return undefined;
+  const integerDigits = before.replaceAll(/\D/g, "") || "0";
+  if (after === undefined) return before === "" ? undefined : integerDigits;
+  return /^\d+$/.test(after) ? `${integerDigits}.${after}` : undefined;
+}
+
+/**
+ * Moves the decimal point. Returns undefined for a number like `1.23457E+11`, whose last digits a
+ * spreadsheet has dropped.
+ */
+function shiftDecimalPoint(normalized: string | undefined, exponent: number): string | undefined {
+  const [, sign = "", before = "", after = ""] = /^(-?)(\d+)\.?(\d*)$/.exec(normalized ?? "") ?? [];
+  const digits = `${before}${after}`;
+  const isTruncated = exponent > after.length && digits.replace(/^0+/, "").length >= 6;
+  if (normalized === undefined || isTruncated) return undefined;
+  const pointIndex = before.length + exponent;
+  const padded =
+    pointIndex > 0
+      ? digits.padEnd(pointIndex, "0")
+      : digits.padStart(digits.length - pointIndex + 1, "0");
+  const splitIndex = Math.max(pointIndex, 1);
+  const integerPart = padded.slice(0, splitIndex).replace(/^0+(?=\d)/, "");
+  const rest = padded.slice(splitIndex);
+  return rest === "" ? `${sign}${integerPart}` : `${sign}${integerPart}.${rest}`;
+}

@@ -1,0 +1,72 @@
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import semver from "semver";
+import * as z from "zod";
+import { inRoot } from "../paths.ts";
+import { lockSchema } from "./direct.ts";
+
+// Finds dependencies that are requested by a tag such as `latest`. npm resolves tags on every install
+// and refuses a lock file that no longer agrees, so one of them can break `npm ci` on any day.
+
+type Overrides = { readonly [name: string]: string | Overrides };
+const overridesSchema: z.ZodType<Overrides> = z.lazy(() =>
+  z.record(z.string(), z.union([z.string(), overridesSchema])),
+);
+const manifestSchema = z.object({ overrides: overridesSchema.optional() });
+
+/** Returns the floating versions of every lock file in this repository, prefixed with the file's name. */
+export function findFloatingVersionsInRepository(): readonly string[] {
+  const names = ["*package-lock.json", "*npm-shrinkwrap.json"];
+  const files = execFileSync("git", ["ls-files", ...names], { cwd: inRoot(), encoding: "utf8" });
+  const json = (file: string): unknown => JSON.parse(readFileSync(inRoot(file), "utf8"));
+  return files
+    .trimEnd()
+    .split("\n")
+    .flatMap((file) =>
+      findFloatingVersions(json(file), json(path.join(path.dirname(file), "package.json"))).map(
+        (message) => `${file}: ${message}`,
+      ),
+    );
+}
+
+/** Returns a message for each dependency requested by a registry tag, or by a git branch or tag. */
+export function findFloatingVersions(lock: unknown, manifest: unknown): readonly string[] {
+  const { overrides = {} } = manifestSchema.parse(manifest);
+  const inPackages = Object.entries(lockSchema.parse(lock).packages).flatMap(([location, each]) =>
+    [each.dependencies, each.devDependencies, each.optionalDependencies, each.peerDependencies]
+      .flatMap((group) => Object.entries(group ?? {}))
+      .map(([name, request]) => {
+        const override = overrides[name];
+        return [
+          location || "package.json",
+          name,
+          typeof override === "string" ? override : request,
+        ] as const;
+      }),
+  );
+  return [...inPackages, ...flattenOverrides(overrides)]
+    .filter(([, , request]) => isFloating(request))
+    .map(
+      ([requester, name, request]) => `${requester} requests ${name} as ${JSON.stringify(request)}`,
+    );
+}
+
+function flattenOverrides(overrides: Overrides): readonly (readonly [string, string, string])[] {
+  return Object.entries(overrides).flatMap(([name, override]) =>
+    typeof override === "string"
+      ? [["overrides", name, override] as const]
+      : flattenOverrides(override),
+  );
+}
+
+function isFloating(request: string): boolean {
+  const alias = /^npm:@?[^@]+(?:@(.*))?$/.exec(request);
+  if (alias) return isFloating(alias[1] ?? "");
+  // `$name` in an override repeats what package.json asks for; a folder or an archive has no registry.
+  if (/^(?:\$|(?:file|link|workspace|https?):)/.test(request)) return false;
+  const isGit = /^(?:git[+:@]|github:|gitlab:|bitbucket:|gist:|ssh:)|^[\w.-]+\/[\w.-]+(?:#|$)/.test(
+    request,
+  );
+  return isGit ? !/#[0-9a-f]{40}$/.test(request) : semver.validRange(request) === null;
+}

@@ -1,0 +1,52 @@
+import { createReadStream, existsSync } from "node:fs";
+import { artifactsFolder, inRoot } from "receipts/project.ts";
+import type { Plugin, ViteDevServer } from "vite";
+
+/** The development server's interface for reporting run results to open pages. */
+export type LivePages = {
+  readonly plugin: Plugin;
+  readonly reload: () => void;
+  /** Shows an error overlay on the open pages. The next reload removes it. */
+  readonly showError: (message: string) => void;
+  /** Returns the site's base path, with a trailing slash. */
+  readonly base: () => string;
+};
+
+/** Reloads pages when results change, and serves results and sources where a built site has them. */
+export function createLivePages(): LivePages {
+  let server: ViteDevServer | undefined;
+  const base = () => (server?.config.base ?? "/").replace(/\/*$/, "/");
+  return {
+    base,
+    plugin: {
+      name: "receipts-live-pages",
+      configureServer(started) {
+        server = started;
+        started.middlewares.use((request, response, next) => {
+          const file = resolvePublishedFile(decodeURIComponent(request.url ?? ""), base());
+          if (file === undefined) return next();
+          const type = file.endsWith(".json") ? "application/json" : "text/plain";
+          response.setHeader("content-type", `${type}; charset=utf-8`);
+          createReadStream(file).pipe(response);
+        });
+      },
+    },
+    reload: () => server?.ws.send({ type: "full-reload" }),
+    showError: (message) =>
+      server?.ws.send({ type: "error", err: { message, stack: "", plugin: "receipts" } }),
+  };
+}
+
+/** Returns the file that a built site would serve below `artifacts/` or `sources/`. */
+function resolvePublishedFile(url: string, base: string): string | undefined {
+  const name = url.replace(/[?#].*$/, "");
+  const relativePath = name.startsWith(base) ? name.slice(base.length) : name.slice(1);
+  const parts = relativePath.split("/");
+  if (parts.includes("..") || !/\.\w+$/.test(relativePath)) return undefined;
+  const [directory, ...rest] = parts;
+  const file = directory === "artifacts" ? inRoot(artifactsFolder, ...rest) : inRoot(...rest);
+  const isPublished =
+    directory === "artifacts" ||
+    (directory === "sources" && /^(content|accepted)$/.test(rest[0] ?? ""));
+  return isPublished && existsSync(file) ? file : undefined;
+}

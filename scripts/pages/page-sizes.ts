@@ -1,0 +1,151 @@
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { gzipSync } from "node:zlib";
+import { type BuiltPage, listBuiltFiles } from "./built-pages.ts";
+
+/** The size budget of a page, in transferred bytes: gzipped for text, unchanged for fonts. */
+const budget = {
+  /** The HTML and style sheets needed to read the page. */
+  reading: 60 * 1024,
+  /** Scripts that load before any interaction. */
+  scripts: 25 * 1024,
+  fonts: 60 * 1024,
+  fontFiles: 2,
+};
+
+/** The features that load on demand, identified by a substring of their file names. */
+const parts = [
+  { part: "solver", script: "solver.worker", bytesMax: 150_000 },
+  { part: "language for the editor", script: "editor.worker", bytesMax: 152_000 },
+  { part: "editor", script: "open-editor", bytesMax: 115_000 },
+  { part: "names in the editor", script: "_astro/names.", bytesMax: 130_000 },
+  { part: "race", script: "play-race", bytesMax: 40_000 },
+  { part: "database", script: "live-ledger.worker", folder: "database/", bytesMax: 10_000_000 },
+];
+
+type PageSize = {
+  /** The URL path, without the base. */
+  readonly page: string;
+  /** The number of requests for the page and everything that it loads automatically. */
+  readonly requests: number;
+  readonly reading: number;
+  readonly scripts: number;
+  readonly fonts: number;
+  readonly fontFiles: number;
+};
+
+type FeatureSize = { readonly part: string; readonly bytes: number; readonly bytesMax: number };
+
+/** The format of `evidence/weights.json`, which each build computes from its files, separately from the runs. */
+export type PageSizeReport = {
+  readonly schema: "receipts.weights/1";
+  readonly budget: typeof budget;
+  readonly pages: readonly PageSize[];
+  readonly parts: readonly FeatureSize[];
+};
+
+/** Measures the pages of a built site as they load, before any interaction. `base` has a leading and a trailing slash. */
+export function measurePageSizes(
+  directory: string,
+  base: string,
+  pages: readonly BuiltPage[],
+): PageSizeReport {
+  const names = listBuiltFiles(directory);
+  const files = openSiteFiles(directory);
+  return {
+    schema: "receipts.weights/1",
+    budget,
+    pages: pages.map((page) => measurePage(page, base, files)),
+    parts: parts.map(({ part, script, folder: dataDirectory, bytesMax }) => {
+      const scripts = names.filter((name) => name.includes(script) && name.endsWith(".js"));
+      const rest =
+        dataDirectory === undefined ? [] : names.filter((name) => name.startsWith(dataDirectory));
+      if (scripts.length !== 1) throw new Error(`${scripts.length} scripts are called ${script}`);
+      // The files in the data directory are already compressed.
+      const bytes = files.gzipBytes(files.listImportsOnDemand(scripts)) + files.bytes(rest);
+      return { part, bytes, bytesMax };
+    }),
+  };
+}
+
+/** Returns a message for each exceeded budget. */
+export function findExceededBudgets({ pages, parts }: PageSizeReport): readonly string[] {
+  const kinds = ["reading", "scripts", "fonts", "fontFiles"] as const;
+  return [
+    ...pages.flatMap((page) =>
+      kinds.flatMap((kind) =>
+        page[kind] > budget[kind]
+          ? [`${page.page}: ${kind} ${page[kind]} exceeds the budget of ${budget[kind]}`]
+          : [],
+      ),
+    ),
+    ...parts.flatMap(({ part, bytes, bytesMax }) =>
+      bytes > bytesMax ? [`${part}: ${bytes} bytes exceeds the budget of ${bytesMax}`] : [],
+    ),
+  ];
+}
+
+function measurePage(
+  { url, html, references }: BuiltPage,
+  base: string,
+  files: SiteFiles,
+): PageSize {
+  const loaded = references.map((it) => it.replace(/[?#].*/, "").slice(base.length));
+  const withExtension = (extension: string) => [
+    ...new Set(loaded.filter((name) => name.endsWith(extension))),
+  ];
+  const styles = withExtension(".css");
+  const scripts = files.listStaticImports(withExtension(".js"));
+  const fonts = withExtension(".woff2");
+  return {
+    page: url.slice(base.length),
+    requests: 1 + styles.length + scripts.length + fonts.length,
+    reading: gzipSync(html).length + files.gzipBytes(styles),
+    scripts: files.gzipBytes(scripts),
+    fonts: files.bytes(fonts),
+    fontFiles: fonts.length,
+  };
+}
+
+type SiteFiles = ReturnType<typeof openSiteFiles>;
+
+/** Opens a built site. Each file is compressed only once, since pages share them. */
+function openSiteFiles(directory: string) {
+  const sizes = new Map<string, number>();
+  const read = (name: string) => readFileSync(path.join(directory, name));
+  const getGzipSize = (name: string): number => {
+    const size = sizes.get(name) ?? gzipSync(read(name)).length;
+    sizes.set(name, size);
+    return size;
+  };
+  const sum = (names: readonly string[], size: (name: string) => number) =>
+    names.reduce((total, name) => total + size(name), 0);
+  const findImports = (name: string, pattern: RegExp): readonly string[] =>
+    [...read(name).toString().matchAll(pattern)].map(([, file = ""]) =>
+      path.posix.join(path.posix.dirname(name), file),
+    );
+  /** Returns the scripts and everything that they import statically. */
+  const listStaticImports = (scripts: readonly string[]): readonly string[] => {
+    const scriptSet = new Set(scripts);
+    // The loop also visits the entries that it adds.
+    for (const script of scriptSet) {
+      const imported = findImports(script, /\b(?:import|from)\s*["'`]\.\/([^"'`]+)["'`]/g);
+      for (const name of imported) scriptSet.add(name);
+    }
+    return [...scriptSet];
+  };
+  return {
+    bytes: (names: readonly string[]) => sum(names, (name) => read(name).length),
+    gzipBytes: (names: readonly string[]) => sum(names, getGzipSize),
+    listStaticImports,
+    /** Also includes the largest dynamic import, with its own static imports. */
+    listImportsOnDemand: (scripts: readonly string[]): readonly string[] => {
+      const eagerScripts = listStaticImports(scripts);
+      const choices = eagerScripts
+        .flatMap((name) => findImports(name, /\bimport\(\s*["'`]\.\/([^"'`]+\.js)["'`]/g))
+        .map((name) => listStaticImports([...eagerScripts, name]))
+        .sort((a, b) => sum(b, getGzipSize) - sum(a, getGzipSize));
+      return choices[0] ?? eagerScripts;
+    },
+  };
+}

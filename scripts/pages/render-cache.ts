@@ -1,0 +1,72 @@
+import { createHash } from "node:crypto";
+import {
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from "node:fs";
+import path from "node:path";
+
+type RenderOptions = {
+  /** The repository root and the output directory. Both are absolute. */
+  readonly root: string;
+  readonly out: string;
+  readonly environment: NodeJS.ProcessEnv;
+  /** Renders the pages into `out`, and returns the exit status. */
+  readonly render: () => Promise<number>;
+};
+
+/** Paths that pages never read. The lock file stands in for the packages. */
+const ignoredPaths =
+  /^(?:\.git|\.astro|dist|build\/(?!deploy\b).*|artifacts\/(?:reuse\.json|\..*))$|\bnode_modules$/;
+
+/**
+ * Renders the pages, or restores the previous rendering into the same directory if no repository file, result or
+ * setting has changed. Returns the exit code.
+ */
+export async function renderUnlessUnchanged(options: RenderOptions): Promise<number> {
+  const { root, out, render } = options;
+  const cacheDirectory = path.join(root, "build", "last-rendering");
+  const digest = hashInputs(options);
+  const cachedSite = path.join(cacheDirectory, digest);
+  if (existsSync(cachedSite)) {
+    // Remove everything from an earlier build, except a git repository that the pages are published from.
+    for (const name of existsSync(out) ? readdirSync(out) : []) {
+      if (name !== ".git") rmSync(path.join(out, name), { recursive: true });
+    }
+    cpSync(cachedSite, out, { recursive: true });
+    return 0;
+  }
+  const status = await render();
+  // A file that changed during rendering may or may not be reflected in the pages.
+  if (status !== 0 || hashInputs(options) !== digest) return status;
+  rmSync(cacheDirectory, { recursive: true, force: true });
+  cpSync(out, `${cachedSite}.new`, {
+    recursive: true,
+    filter: (file) => path.basename(file) !== ".git",
+  });
+  renameSync(`${cachedSite}.new`, cachedSite);
+  return 0;
+}
+
+function hashInputs({ root, out, environment }: RenderOptions): string {
+  const settings = Object.entries(environment).filter(([name]) =>
+    /^(?:RECEIPTS_|GITHUB_|PUBLIC_|NODE_ENV)/.test(name),
+  );
+  const digest = createHash("sha256").update(
+    JSON.stringify([process.version, out, settings.sort()]),
+  );
+  const add = (name: string): void => {
+    const file = path.join(root, name);
+    if (ignoredPaths.test(name) || file === out) return;
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (stats?.isFile()) digest.update(`\n${name}\n${stats.size}\n`).update(readFileSync(file));
+    if (!stats?.isDirectory()) return;
+    for (const entry of readdirSync(file).sort()) add(path.posix.join(name, entry));
+  };
+  add(".");
+  return digest.digest("hex");
+}

@@ -1,0 +1,105 @@
+import { createHash, randomUUID } from "node:crypto";
+import { realpathSync } from "node:fs";
+import { mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { deserialize, serialize } from "node:v8";
+import { cacheWithStableInputs, readSources } from "../cache.ts";
+import { inRoot, root } from "../paths.ts";
+import { type BundledProgram, bundleDirectory, bundleProgram } from "./bundle.ts";
+import { prepareBytecode } from "./prepare-bytecode.ts";
+
+type Bundle = {
+  /** One digest of all the program's source files. It does not depend on where the packages are installed. */
+  readonly identity: string;
+  readonly files: ReadonlyMap<string, Uint8Array>;
+};
+
+const common = ["lib", "scripts/programs"];
+
+/** The source directories of each program. The lock file stands in for the packages. */
+const madeFrom: Readonly<Record<BundledProgram, readonly string[]>> = {
+  yichus: [...common, "solver"],
+  evenly: [...common, "ledger"],
+  "race-ledger": [...common, "solver", "ledger", "examples/ledger-races"],
+};
+
+const extensions = ["ts", "mjs", "json"];
+
+/** Puts the named programs into `build/programs/` and returns where each one is. */
+export async function bundlePrograms(
+  programs: Iterable<BundledProgram>,
+): Promise<ReadonlyMap<BundledProgram, string>> {
+  const uniquePrograms = [...new Set(programs)];
+  await Promise.all(uniquePrograms.map((program) => writeBundle(program, bundleDirectory)));
+  return new Map(
+    uniquePrograms.map((program) => [program, path.join(bundleDirectory, `${program}.mjs`)]),
+  );
+}
+
+/**
+ * Writes a program's bundle into `directory`, overwriting existing files, and returns its identity. Bundles only if
+ * there is no cached bundle for the current sources.
+ */
+export async function writeBundle(program: BundledProgram, directory: string): Promise<string> {
+  const createSerializedBundle = async () => serialize(await createBundle(program));
+  const { identity, files }: Bundle = deserialize(
+    await cacheWithStableInputs(() => readCacheInputs(program), createSerializedBundle),
+  );
+  await mkdir(directory, { recursive: true });
+  // Another build may be running the program, so each file is written atomically, and the entry point last.
+  const isEntry = ([name]: readonly [string, unknown]) => Number(name === `${program}.mjs`);
+  for (const [name, bytes] of [...files].sort((left, right) => isEntry(left) - isEntry(right))) {
+    const temporaryFile = path.join(directory, `.${randomUUID()}`);
+    await writeFile(temporaryFile, bytes);
+    await rename(temporaryFile, path.join(directory, name));
+  }
+  return identity;
+}
+
+function readCacheInputs(program: BundledProgram): readonly (string | Buffer)[] {
+  // A bundle contains the relative paths of its packages, which may be symlinks.
+  const packages = path.relative(root, realpathSync(inRoot("node_modules", "zod")));
+  const sourcePattern = `{${madeFrom[program].join()}}/**/*.{${extensions.join()}}`;
+  return [program, packages, ...readSources("{package-lock,tsconfig}.json", sourcePattern)];
+}
+
+async function createBundle(program: BundledProgram): Promise<Bundle> {
+  const directory = await mkdtemp(path.join(tmpdir(), "receipts-bundle-"));
+  try {
+    const inputs = await bundleProgram(program, directory);
+    const unlisted = inputs.filter((file) => !isListed(program, file));
+    if (unlisted.length > 0) throw new Error(`madeFrom.${program} lacks ${unlisted.join(", ")}`);
+    if (program === "yichus") await prepareBytecode(directory);
+    const files = new Map<string, Uint8Array>();
+    for (const name of await readdir(directory)) {
+      files.set(name, await readFile(path.join(directory, name)));
+    }
+    return { identity: await hashInputs(inputs), files };
+  } finally {
+    await rm(directory, { recursive: true, force: true });
+  }
+}
+
+/** Returns whether a change to this input of a program invalidates its cached bundle. */
+function isListed(program: BundledProgram, file: string): boolean {
+  if (file.includes("node_modules/")) return true;
+  const isInside = madeFrom[program].some((directory) => file.startsWith(`${directory}/`));
+  return isInside && extensions.some((extension) => file.endsWith(`.${extension}`));
+}
+
+/** Returns one digest of these files and of PGlite, which is not bundled. */
+async function hashInputs(inputs: readonly string[]): Promise<string> {
+  const engine = "node_modules/@electric-sql/pglite/package.json";
+  const digest = createHash("sha256");
+  const namedFiles = [...inputs, engine].map((file) => [
+    file.replace(/^.*node_modules\//, ""),
+    file,
+  ]);
+  for (const [name = "", file = ""] of namedFiles.sort(([left = ""], [right = ""]) =>
+    left < right ? -1 : 1,
+  )) {
+    digest.update(`${name}\n`).update(await readFile(inRoot(file)));
+  }
+  return digest.digest("hex");
+}

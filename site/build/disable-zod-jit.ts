@@ -1,0 +1,17 @@
+import type { Plugin } from "vite";
+
+/**
+ * Disables Zod's JIT in the browser. Zod would probe whether it may generate code, and the browser reports each probe
+ * as a violation of the content security policy. The option must be set before the first schema is created, which none
+ * of our own imports can guarantee.
+ */
+export function disableZodJit(): Plugin {
+  return {
+    name: "no-evaluation",
+    applyToEnvironment: ({ name }) => name === "client",
+    transform: {
+      filter: { id: /\/zod\/v4\/core\/core\.js$/ },
+      handler: (code) => `${code}\nglobalConfig.jitless = true;\n`,
+    },
+  };
+}

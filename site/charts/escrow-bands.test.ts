@@ -1,0 +1,125 @@
+import type { Admission, AdmissionKey, BoundWhyTrace } from "@receipts/formats/solver/admission.ts";
+import { expect, test } from "vitest";
+import { type BandFrame, layOutEscrowBands } from "./escrow-bands.ts";
+import { createLinearScale, findRange } from "./scale.ts";
+
+// The amounts 0 to 200 span 100 units, between a gutter of 10 for the name and a margin of 8.
+const frame: BandFrame = { width: 118, gutter: 10, nameWidth: 12, compact: false };
+
+const key: AdmissionKey = {
+  key: "A",
+  initial: "100",
+  final: "80",
+  interval: { low: "60", high: "120" },
+  bounds: [
+    { name: "floor", kind: "at_least", limit: "0" },
+    { name: "cap", kind: "at_most", limit: "200" },
+  ],
+  debits: [
+    { id: "t1", amount: "30" },
+    { id: "t2", amount: "10" },
+  ],
+  credits: [{ id: "t3", amount: "20" }],
+};
+
+const trace: BoundWhyTrace = {
+  bound: "floor",
+  key: "A",
+  limit: "0",
+  initial: "100",
+  headroom: "60",
+  need: "60",
+  shortfall: "0",
+  heldBy: { side: "debits", upTo: 2, total: "40" },
+  smallest: { count: 2 },
+  repair: null,
+  admissibleIf: { amountAtMost: "60" },
+};
+
+function layOut(...keys: readonly AdmissionKey[]) {
+  return layOutEscrowBands(admission(keys, []), frame);
+}
+
+function admission(
+  keys: readonly AdmissionKey[],
+  deferrals: readonly (readonly [string, BoundWhyTrace])[],
+): Pick<Admission, "keys" | "operations"> {
+  return {
+    keys: [...keys],
+    operations: deferrals.map(([id, reason]) => ({
+      id,
+      operation: "transfer",
+      input: {},
+      footprint: ["A"],
+      effects: [],
+      path: "escrow",
+      verdict: "deferred",
+      why: [reason],
+    })),
+  };
+}
+
+test("lays out debits to the left of the initial balance and credits to the right, end to end", () => {
+  const [row] = layOut(key).rows;
+  const actual = row?.pieces.map(
+    ({ id, x, width, showsName }) => `${id} ${x}+${width} ${showsName}`,
+  );
+  expect(actual).toEqual(["t1 45+15 true", "t2 40+5 false", "t3 60+10 false"]);
+  expect(row?.start.x).toBe(60);
+  expect(row?.limits.map(({ x }) => x)).toEqual([10, 110]);
+});
+
+test("draws a deferred withdrawal from the remaining headroom to beyond the floor", () => {
+  const short = { ...trace, need: "80", shortfall: "20" };
+  const [row] = layOutEscrowBands(admission([key], [["t4", short]]), frame).rows;
+  const [excess] = row?.excesses ?? [];
+  expect(excess).toMatchObject({ id: "t4", kind: "short", shortfall: "20" });
+  // The scale now begins at -20, so 220 amounts share the 100 units.
+  expect([excess?.from, excess?.limit, excess?.to]).toEqual([46.36, 19.09, 10]);
+});
+
+test("draws a deferred deposit extending beyond the cap", () => {
+  const over: BoundWhyTrace = {
+    ...trace,
+    limit: "200",
+    headroom: "80",
+    need: "90",
+    shortfall: "10",
+    heldBy: { side: "credits", upTo: 1, total: "20" },
+  };
+  const [row] = layOutEscrowBands(admission([key], [["t4", over]]), frame).rows;
+  const [excess] = row?.excesses ?? [];
+  expect(excess?.kind).toBe("over");
+  expect((excess?.from ?? 0) < (excess?.limit ?? 0)).toBe(true);
+  expect((excess?.limit ?? 0) < (excess?.to ?? 0)).toBe(true);
+});
+
+test("draws the first eight deferrals, counts the rest, and puts the list below them", () => {
+  const deferrals = Array.from({ length: 11 }, (_, index) => [`t${index}`, trace] as const);
+  const [row] = layOutEscrowBands(admission([key], deferrals), { ...frame, compact: true }).rows;
+  expect(row?.excesses.map(({ id }) => id)).toEqual(deferrals.slice(0, 8).map(([id]) => id));
+  expect(row?.moreExcesses?.count).toBe(3);
+  const lowest = row?.excesses.at(-1)?.y ?? 0;
+  expect(row?.moreExcesses?.y).toBeGreaterThan(lowest);
+  expect(row?.listY).toBeGreaterThan(row?.moreExcesses?.y ?? 0);
+});
+
+test("stacks rows without overlap, and makes the chart tall enough for the last", () => {
+  const { rows, height } = layOutEscrowBands(admission([key, key, key], [["t4", trace]]), frame);
+  const tops = rows.map(({ y }) => y);
+  expect(tops).toEqual(tops.toSorted((a, b) => a - b));
+  expect(new Set(tops).size).toBe(3);
+  expect(height).toBeGreaterThan((tops.at(-1) ?? 0) + 42);
+});
+
+test("scales amounts beyond 2^53 accurately", () => {
+  const huge = 10n ** 30n;
+  const scale = createLinearScale(0n, huge, { left: 0, width: 100 });
+  expect([scale(0n), scale(huge / 4n), scale(huge)]).toEqual([0, 25, 100]);
+});
+
+test("the scale handles an empty range without dividing by zero, and rejects an empty list of amounts", () => {
+  expect(createLinearScale(5n, 5n, { left: 1, width: 10 })(5n)).toBe(1);
+  expect(findRange([3n, -2n, 8n])).toEqual({ low: -2n, high: 8n });
+  expect(() => findRange([])).toThrow("no amounts");
+});

@@ -1,0 +1,210 @@
+import type { Admission, AdmissionKey, BoundWhyTrace } from "@receipts/formats/solver/admission.ts";
+import { createLinearScale, findRange, type Scale } from "./scale.ts";
+
+/** The dimensions of a chart, in the units of its view box. */
+export type BandFrame = {
+  readonly width: number;
+  /** The space at the left for the key's name. */
+  readonly gutter: number;
+  /** The minimum width of a band piece that can show its name. */
+  readonly nameWidth: number;
+  /**
+   * For small charts. Limits are written as symbols, and a band's pieces are listed below it, because their names and
+   * amounts would not fit inside.
+   */
+  readonly compact: boolean;
+};
+
+export const wideFrame: BandFrame = { width: 880, gutter: 44, nameWidth: 30, compact: false };
+export const narrowFrame: BandFrame = { width: 340, gutter: 26, nameWidth: 26, compact: true };
+
+/** A piece of a band: one admitted operation that may lower or raise the balance. */
+type BandPiece = {
+  readonly id: string;
+  readonly amount: string;
+  readonly side: "debits" | "credits";
+  readonly x: number;
+  readonly width: number;
+  readonly showsName: boolean;
+};
+
+/** How far a deferred operation would have gone, and the limit that it would have crossed. */
+export type BandExcess = {
+  readonly id: string;
+  readonly kind: "short" | "over";
+  readonly shortfall: string;
+  readonly from: number;
+  readonly to: number;
+  readonly limit: number;
+  readonly y: number;
+};
+
+/** A limit's line, with its label to the left or the right. */
+export type BandLimit = {
+  readonly kind: "at_least" | "at_most";
+  readonly limit: string;
+  readonly x: number;
+  readonly labelSide: "left" | "right";
+};
+
+export type BandRow = {
+  readonly key: AdmissionKey;
+  /** The top of the row; everything else in it is relative to the row. */
+  readonly y: number;
+  readonly start: { readonly x: number; readonly text: string };
+  readonly pieces: readonly BandPiece[];
+  readonly limits: readonly BandLimit[];
+  readonly excesses: readonly BandExcess[];
+  /** The number of further deferrals that are not drawn, and the position of that note. */
+  readonly moreExcesses: { readonly count: number; readonly y: number } | undefined;
+  /** The y coordinate of the first line of the list below the band. */
+  readonly listY: number;
+};
+
+export type BandLayout = {
+  readonly width: number;
+  readonly height: number;
+  readonly left: number;
+  readonly right: number;
+  readonly rows: readonly BandRow[];
+};
+
+export const bandTop = 22;
+export const bandHeight = 20;
+export const listLine = 17;
+const belowBand = bandTop + bandHeight;
+const excessHeight = 18;
+/** The maximum number of deferred operations drawn for one key. */
+const excessesMax = 8;
+const rowGap = 16;
+/** Half the width of the initial balance's label, and the approximate widths of a limit's label, in chart units. */
+const startWidth = 16;
+const limitWidths = { wide: 62, terse: 40 };
+
+/** The part of an admission that the bands show, one band for each key. */
+type BandData = Pick<Admission, "keys" | "operations">;
+
+export function layOutEscrowBands(admission: BandData, frame: BandFrame): BandLayout {
+  const deferrals = groupDeferralsByKey(admission);
+  const edge = 8;
+  const line = { left: frame.gutter, width: frame.width - frame.gutter - edge };
+  const scale = createScale(admission, deferrals, line);
+  const rows: BandRow[] = [];
+  let y = 0;
+  for (const key of admission.keys) {
+    const row = layOutRow(key, deferrals.get(key.key) ?? [], { y, scale, frame });
+    rows.push(row);
+    y = row.y + getRowHeight(row, frame) + rowGap;
+  }
+  return { width: frame.width, height: y, left: line.left, right: line.left + line.width, rows };
+}
+
+type Deferral = { readonly id: string; readonly why: BoundWhyTrace };
+
+function groupDeferralsByKey(admission: BandData): ReadonlyMap<string, readonly Deferral[]> {
+  const deferrals = admission.operations.flatMap((operation) =>
+    operation.verdict === "deferred"
+      ? operation.why.flatMap((trace) =>
+          "bound" in trace ? [{ id: operation.id, why: trace }] : [],
+        )
+      : [],
+  );
+  return Map.groupBy(deferrals, ({ why: trace }) => trace.key);
+}
+
+/** Returns the balances at which a deferred operation would start and end. */
+function getExtent({ why: trace }: Deferral): { readonly from: bigint; readonly to: bigint } {
+  const limit = BigInt(trace.limit);
+  const direction = trace.heldBy.side === "debits" ? 1n : -1n;
+  return {
+    from: limit + direction * BigInt(trace.headroom),
+    to: limit - direction * BigInt(trace.shortfall),
+  };
+}
+
+function createScale(
+  admission: BandData,
+  deferrals: ReadonlyMap<string, readonly Deferral[]>,
+  line: { readonly left: number; readonly width: number },
+): Scale {
+  const drawn = [...deferrals.values()].flatMap((list) => list.slice(0, excessesMax));
+  const ends = drawn.flatMap((deferral) => {
+    const { from, to } = getExtent(deferral);
+    return [from, to];
+  });
+  const balances = admission.keys.flatMap(({ interval, initial, bounds }) =>
+    [interval.low, interval.high, initial, ...bounds.map(({ limit }) => limit)].map(BigInt),
+  );
+  const { low, high } = findRange([0n, ...balances, ...ends]);
+  return createLinearScale(low, high, line);
+}
+
+type RowContext = { readonly y: number; readonly scale: Scale; readonly frame: BandFrame };
+
+function layOutRow(
+  key: AdmissionKey,
+  deferrals: readonly Deferral[],
+  context: RowContext,
+): BandRow {
+  const { y, scale, frame } = context;
+  const start = { x: scale(BigInt(key.initial)), text: key.initial };
+  const drawn = deferrals.slice(0, excessesMax);
+  const more = deferrals.length - drawn.length;
+  const lines = drawn.length + (more > 0 ? 1 : 0);
+  return {
+    key,
+    y,
+    start,
+    pieces: [...layOutPieces(key, "debits", context), ...layOutPieces(key, "credits", context)],
+    limits: key.bounds.map(({ kind, limit }) => {
+      const x = scale(BigInt(limit));
+      return { kind, limit, x, labelSide: chooseLabelSide(x, start.x, frame) };
+    }),
+    excesses: drawn.map((deferral, index) => {
+      const { from, to } = getExtent(deferral);
+      return {
+        id: deferral.id,
+        kind: deferral.why.heldBy.side === "debits" ? "short" : "over",
+        shortfall: deferral.why.shortfall,
+        from: scale(from),
+        to: scale(to),
+        limit: scale(BigInt(deferral.why.limit)),
+        y: belowBand + 10 + index * excessHeight,
+      };
+    }),
+    moreExcesses:
+      more > 0 ? { count: more, y: belowBand + 14 + drawn.length * excessHeight } : undefined,
+    listY: belowBand + lines * excessHeight + (frame.compact ? listLine : 0),
+  };
+}
+
+/** Returns the side of a limit on which its label avoids the edge and the start's label. */
+function chooseLabelSide(x: number, start: number, frame: BandFrame): "left" | "right" {
+  const width = frame.compact ? limitWidths.terse : limitWidths.wide;
+  const leavesFrame = x + width > frame.width;
+  const meetsStart = start + startWidth > x && start - startWidth < x + width;
+  return leavesFrame || meetsStart ? "left" : "right";
+}
+
+/** Lays out a band's pieces in arrival order: debits leftwards from the start, credits rightwards. */
+function layOutPieces(
+  key: AdmissionKey,
+  side: "debits" | "credits",
+  { scale, frame }: RowContext,
+): readonly BandPiece[] {
+  const direction = side === "debits" ? -1n : 1n;
+  let balance = BigInt(key.initial);
+  return key[side].map(({ id, amount }) => {
+    const from = scale(balance);
+    balance += direction * BigInt(amount);
+    const to = scale(balance);
+    const width = Math.round(Math.abs(to - from) * 100) / 100;
+    return { id, amount, side, x: Math.min(from, to), width, showsName: width >= frame.nameWidth };
+  });
+}
+
+function getRowHeight(row: BandRow, frame: BandFrame): number {
+  if (!frame.compact) return row.listY + 4;
+  const lines = (row.key.debits.length > 0 ? 1 : 0) + (row.key.credits.length > 0 ? 1 : 0);
+  return row.listY + Math.max(0, lines - 1) * listLine + 4;
+}

@@ -1,0 +1,129 @@
+import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
+import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
+
+/** The dimensions of a chart, in the units of its view box. */
+export type GrowthFrame = {
+  readonly width: number;
+  /** The height of the plot area. */
+  readonly field: number;
+  /** The space at the left for the value labels. */
+  readonly gutter: number;
+};
+
+export const wideGrowthFrame: GrowthFrame = { width: 720, field: 250, gutter: 76 };
+export const narrowGrowthFrame: GrowthFrame = { width: 340, field: 220, gutter: 76 };
+
+/** A tick at a round value. */
+type GrowthTick = { readonly at: number; readonly text: string };
+
+export type GrowthPoint = {
+  readonly x: number;
+  readonly y: number;
+  /** The y coordinates of the lower and upper quartiles. */
+  readonly low: number;
+  readonly high: number;
+};
+
+export type GrowthLayout = {
+  readonly width: number;
+  readonly height: number;
+  readonly field: { readonly left: number; readonly right: number; readonly bottom: number };
+  readonly sizes: readonly GrowthTick[];
+  readonly amounts: readonly GrowthTick[];
+  readonly lines: readonly (readonly GrowthPoint[])[];
+  /** The y coordinate of each legend entry, below the plot area. */
+  readonly legendYs: readonly number[];
+};
+
+const top = 12;
+const margin = 14;
+/** Offsets below the plot area of the tick labels, axis title and legend, and the legend's line height. */
+const offsetsBelowPlot = { sizes: 18, along: 38, names: 64, name: 20 };
+
+/** Returns the y coordinate of the horizontal axis title. */
+export function getAxisTitleY({ field }: Pick<GrowthLayout, "field">): number {
+  return field.bottom + offsetsBelowPlot.along;
+}
+
+/** Lays out a curve on logarithmic axes, where a power of the size is a straight line. */
+export function layOutGrowthChart(
+  { series }: Pick<BenchmarkCurve, "series">,
+  { width, field, gutter }: GrowthFrame,
+): GrowthLayout {
+  const points = series.flatMap((line) => line.points);
+  const bottom = top + field;
+  const xScale = createLogScale(
+    points.map(({ at }) => at),
+    { from: gutter + margin, to: width - margin * 2 },
+  );
+  const yScale = createLogScale(
+    points.flatMap(({ value }) => [value.low, value.high]),
+    { from: bottom - margin, to: top + margin },
+  );
+  const ticks = ({ toCoordinate, low, high }: LogScale) =>
+    chooseTickValues(low, high).map((amount) => ({
+      at: toCoordinate(amount),
+      text: formatMeasurement(amount),
+    }));
+  return {
+    width,
+    height: bottom + offsetsBelowPlot.names + series.length * offsetsBelowPlot.name,
+    field: { left: gutter, right: width, bottom },
+    sizes: ticks(xScale),
+    amounts: ticks(yScale),
+    lines: series.map((line) =>
+      line.points.map(({ at, value }) => ({
+        x: xScale.toCoordinate(at),
+        y: yScale.toCoordinate(value.median),
+        low: yScale.toCoordinate(value.low),
+        high: yScale.toCoordinate(value.high),
+      })),
+    ),
+    legendYs: series.map(
+      (_, index) => bottom + offsetsBelowPlot.names + index * offsetsBelowPlot.name,
+    ),
+  };
+}
+
+/** Returns the y coordinate of the horizontal axis labels. */
+export function getTickLabelY({ field }: Pick<GrowthLayout, "field">): number {
+  return field.bottom + offsetsBelowPlot.sizes;
+}
+
+type LogScale = {
+  readonly toCoordinate: (amount: number) => number;
+  readonly low: number;
+  readonly high: number;
+};
+
+/** Returns a logarithmic scale that maps the lowest amount to `from` and the highest to `to`. */
+function createLogScale(
+  amounts: readonly number[],
+  { from, to }: { readonly from: number; readonly to: number },
+): LogScale {
+  const [low, high] = [Math.min(...amounts), Math.max(...amounts)];
+  const span = Math.log(high / low);
+  return {
+    low,
+    high,
+    toCoordinate: (amount) => {
+      const share = span === 0 ? 0.5 : Math.log(amount / low) / span;
+      return Math.round((from + share * (to - from)) * 100) / 100;
+    },
+  };
+}
+
+/** Returns the powers of ten from `low` to `high`. If there are few, adds their multiples of two and five. */
+export function chooseTickValues(low: number, high: number): readonly number[] {
+  const first = Math.floor(Math.log10(low));
+  const last = Math.ceil(Math.log10(high));
+  const powers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  const within = (amounts: readonly number[]) =>
+    amounts.filter((amount) => amount >= low && amount <= high);
+  // Divide for negative powers: multiplying by 0.1 adds rounding errors.
+  const scaled = (power: number, digit: number) =>
+    power < 0 ? digit / 10 ** -power : digit * 10 ** power;
+  const tens = within(powers.map((power) => scaled(power, 1)));
+  if (tens.length > 2) return tens;
+  return within(powers.flatMap((power) => [1, 2, 5].map((digit) => scaled(power, digit))));
+}

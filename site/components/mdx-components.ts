@@ -1,0 +1,67 @@
+import BalanceTable from "./balance-table.astro";
+import Command from "./command.astro";
+import Correction from "./correction.astro";
+import EscrowBands from "./escrow-bands.astro";
+import Excerpt from "./excerpt.astro";
+import Figure from "./figure.astro";
+import InterleavingWidget from "./interleaving-widget.astro";
+import JournalTable from "./journal-table.astro";
+import LegacyAnchors from "./legacy-anchors.astro";
+import LiveLedger from "./live-ledger.astro";
+import Origins from "./origins.astro";
+import Race from "./race.astro";
+import RaceCase from "./race-case.astro";
+import RaceQuickStart from "./race-quick-start.astro";
+import RaceTable from "./race-table.astro";
+import RebuildReport from "./rebuild-report.astro";
+import Receipt from "./receipt.astro";
+import RejectedAttempt from "./rejected-attempt.astro";
+import RepositoryLink from "./repository-link.astro";
+import RerunWidget from "./rerun-widget.astro";
+import Schedule from "./schedule.astro";
+import Source from "./source.astro";
+import TakeHome from "./take-home.astro";
+import TestTable from "./test-table.astro";
+import Transcript from "./transcript.astro";
+import Verdicts from "./verdicts.astro";
+import VerifyReport from "./verify-report.astro";
+import Witness from "./witness.astro";
+import Workbench from "./workbench.astro";
+import WriteRounds from "./write-rounds.astro";
+
+/**
+ * The components that pages in `content/` can use without an import. If its run or file lacks the data, a component
+ * fails the build and reports the line in the MDX file.
+ */
+export const mdxComponents = {
+  Attempt: RejectedAttempt,
+  BalanceTable,
+  Command,
+  Correction,
+  EscrowBands,
+  Excerpt,
+  Figure,
+  Formerly: LegacyAnchors,
+  InterleaveHere: InterleavingWidget,
+  JournalTable,
+  Origins,
+  LedgerLive: LiveLedger,
+  RebuildReport,
+  Race,
+  RaceCase,
+  RaceTable,
+  RaceYourself: RaceQuickStart,
+  Receipt,
+  RepositoryLink,
+  RerunHere: RerunWidget,
+  Rounds: WriteRounds,
+  Schedule,
+  Source,
+  TakeHome,
+  TestTable,
+  Transcript,
+  Verdicts,
+  VerifyReport,
+  Witness,
+  Workbench,
+};

@@ -1,0 +1,55 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { parseJsonForDisplay } from "@receipts/formats/json/display-json.ts";
+import type { Language } from "../i18n/language.ts";
+import { runLink } from "../i18n/links.ts";
+import { element } from "../markup/markup.ts";
+import type { FigureRenderer } from "../views/admission-figures.ts";
+import { failBuild } from "./fail-build.ts";
+import { type FigureKind, formatFigure } from "./figure.ts";
+import { memoize } from "./memoize.ts";
+import { loadJsonOutput, readArtifactText } from "./outputs.ts";
+
+const parseExactJson = memoize((text) => parseJsonForDisplay(text));
+
+/** The formatted value from a run's output, with a link to its location on the run's page. */
+export type FigureView = { readonly text: string; readonly link: string; readonly title: string };
+
+type FigureRequest = {
+  readonly at: string;
+  readonly kind?: FigureKind | undefined;
+  readonly product?: string | undefined;
+};
+
+/** Reads one value. Fails the build if the pointer matches nothing or a value of another type. */
+export function loadFigure(
+  run: Run,
+  { at, kind = "number", product: name }: FigureRequest,
+  { language, where }: { readonly language: Language; readonly where: string | undefined },
+): FigureView {
+  const { product, document } = loadJsonOutput(run, name, where);
+  const figure = formatFigure(document, at, kind, () =>
+    parseExactJson(readArtifactText(run, product.name, where)),
+  );
+  if (!figure.ok) {
+    return failBuild(
+      where,
+      `<Figure run="${run.id}" at="${at}">: ${figure.problem} in ${product.name}`,
+    );
+  }
+  return {
+    text: figure.text,
+    link: runLink(language, run.id, `${product.name}${at}`),
+    title: `${run.id} · ${product.name} · ${at}`,
+  };
+}
+
+/** Creates a function that renders a value of the run's only output as a link to its origin. */
+export function createFigureRenderer(
+  run: Run,
+  context: { readonly language: Language; readonly where: string | undefined },
+): FigureRenderer {
+  return (at, kind) => {
+    const { text, link, title } = loadFigure(run, { at, kind }, context);
+    return element("a", { class: "figure", href: link, title }, text);
+  };
+}

@@ -1,0 +1,36 @@
+import {
+  decodeFaults,
+  decodeFuzz,
+  decodeMutation,
+  type FaultCounts,
+  type FuzzCounts,
+  type MutationCounts,
+} from "@receipts/formats/site/stress-tests.ts";
+import { failBuild } from "./fail-build.ts";
+import { readRepositoryFile } from "./repository.ts";
+
+/** The result files in the repository. Each is written by a command and checked in. */
+const files = {
+  fuzz: "tests/results/fuzz.json",
+  faults: "tests/results/faults.json",
+  mutation: "scripts/mutation/results.json",
+} as const;
+
+export type StressTestKind = keyof typeof files;
+
+/** The tables of the page, in its order. */
+export const stressTestKinds: readonly StressTestKind[] = ["fuzz", "faults", "mutation"];
+
+/** Returns the path under which the site publishes the counts. */
+export function getStressTestPath(kind: StressTestKind): string {
+  return `hard-use/${kind}.json`;
+}
+
+export function readStressTestText(kind: StressTestKind): string {
+  return readRepositoryFile(files[kind]) ?? failBuild(files[kind], "is missing: `--out` writes it");
+}
+
+export const loadFuzzCounts = (): FuzzCounts => decodeFuzz(readStressTestText("fuzz"));
+export const loadFaultCounts = (): FaultCounts => decodeFaults(readStressTestText("faults"));
+export const loadMutationCounts = (): MutationCounts =>
+  decodeMutation(readStressTestText("mutation"));

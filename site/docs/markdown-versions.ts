@@ -1,0 +1,48 @@
+import { site } from "astro:config/server";
+import { getNotePath, listNotes, type Note } from "../data/articles.ts";
+import { extractExcerpt } from "../data/excerpt.ts";
+import { readRepositoryFile } from "../data/repository.ts";
+import { getRun } from "../data/runs.ts";
+import type { Language } from "../i18n/language.ts";
+import { pageLink, runLink } from "../i18n/links.ts";
+import { runMessages } from "../i18n/run-words.ts";
+import { conceptToMarkdown } from "./concept-twin.ts";
+import { getDocsPages, renderDocsPage, toMarkdownVersion } from "./pages.ts";
+
+/** A documentation page as plain Markdown. */
+type MarkdownVersion = {
+  readonly path: string;
+  readonly description: string;
+  readonly text: string;
+};
+
+/** Returns the Markdown version of every documentation page that is written in a language. */
+export async function listMarkdownVersions(
+  language: Language,
+): Promise<readonly MarkdownVersion[]> {
+  const pagesInLanguage = getDocsPages(language).filter((page) => page.language === language);
+  const pages = pagesInLanguage.map(async (page) => ({
+    path: page.path,
+    description: (await renderDocsPage(page)).description,
+    text: toMarkdownVersion(page),
+  }));
+  const concepts = await listNotes(language, "design");
+  return [...(await Promise.all(pages)), ...concepts.map((note) => convertConcept(note, language))];
+}
+
+function convertConcept(note: Note, language: Language): MarkdownVersion {
+  const path = getNotePath(note);
+  const { title, description, standfirst } = note.data;
+  const resolve = (url: string) => new URL(url, new URL(pageLink(language, path), site)).href;
+  const body = conceptToMarkdown(note.body ?? "", {
+    resolve,
+    runLink: (id) =>
+      `${runMessages[language].receipt}: [${getRun(id, note.id).run.title[language]}](${resolve(runLink(language, id))})`,
+    excerpt: (file, from, to) => {
+      const result = extractExcerpt(readRepositoryFile(file) ?? "", from, to);
+      if (!result.ok) throw new Error(`${note.id}.mdx: ${file}: ${result.problem}`);
+      return result.excerpt.text;
+    },
+  });
+  return { path, description, text: `# ${title}\n\n${standfirst}\n\n${body}\n` };
+}

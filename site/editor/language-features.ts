@@ -1,0 +1,122 @@
+import {
+  autocompletion,
+  type Completion,
+  type CompletionContext,
+  type CompletionResult,
+  insertCompletionText,
+  pickedCompletion,
+} from "@codemirror/autocomplete";
+import type { Extension } from "@codemirror/state";
+import { type Command, EditorView, keymap } from "@codemirror/view";
+import { promptPanel, showPrompt } from "./prompt-panel.ts";
+
+type CompletionList = {
+  readonly replaces: { readonly start: number; readonly end: number };
+  readonly items: readonly {
+    readonly name: string;
+    readonly type: string;
+    readonly from: string | null;
+    readonly importing: { readonly at: number; readonly text: string } | undefined;
+  }[];
+};
+
+/** The language commands for one file. Each applies its own result to the editor. */
+export type LanguageCommands = {
+  readonly complete: (offset: number) => Promise<CompletionList | undefined>;
+  /** Jumps to the definition of the name at an offset. Returns a message if it cannot. */
+  readonly goToDefinition: (offset: number) => Promise<string | undefined>;
+  readonly rename: (offset: number, name: string) => Promise<string | undefined>;
+  readonly format: () => Promise<string | undefined>;
+};
+
+export type LanguageFeatureMessages = {
+  readonly newName: string;
+  readonly rename: string;
+  readonly noName: string;
+  readonly close: string;
+};
+
+/** Adds completion, go-to-definition and renaming, on the usual keys. */
+export function languageFeatures(
+  commands: LanguageCommands,
+  messages: LanguageFeatureMessages,
+): Extension {
+  const toCommand =
+    (action: (view: EditorView) => Promise<string | undefined>): Command =>
+    (view) => {
+      void action(view).then(
+        (errorMessage) => {
+          if (errorMessage !== undefined)
+            void showPrompt(view, { label: errorMessage, button: messages.close });
+        },
+        // The worker was terminated in the meantime, so there is no result and the text is unchanged.
+        () => undefined,
+      );
+      return true;
+    };
+  const createJumpCommand = (offset: number) => toCommand(() => commands.goToDefinition(offset));
+  return [
+    autocompletion({ override: [(context) => getCompletions(context, commands)], icons: false }),
+    promptPanel,
+    keymap.of([
+      { key: "F12", run: (view) => createJumpCommand(view.state.selection.main.head)(view) },
+      { key: "F2", run: toCommand((view) => promptRename(view, commands, messages)) },
+      { key: "Shift-Alt-f", run: toCommand(() => commands.format()) },
+    ]),
+    EditorView.domEventHandlers({
+      mousedown: (event, view) => {
+        const isModifiedClick = event.button === 0 && (event.ctrlKey || event.metaKey);
+        const offset = isModifiedClick ? view.posAtCoords(event) : null;
+        return offset !== null && createJumpCommand(offset)(view);
+      },
+    }),
+  ];
+}
+
+async function getCompletions(
+  context: CompletionContext,
+  commands: LanguageCommands,
+): Promise<CompletionResult | null> {
+  if (context.matchBefore(/\w+/) === null && !context.explicit) return null;
+  const completions = await commands.complete(context.pos);
+  if (completions === undefined || context.aborted) return null;
+  return {
+    from: completions.replaces.start,
+    validFor: /^\w*$/,
+    options: completions.items.map(({ name, type, from, importing: importEdit }, index) => ({
+      label: name,
+      detail: from ?? type,
+      sortText: String(index).padStart(5, "0"),
+      ...(importEdit === undefined ? {} : { apply: withImport(importEdit) }),
+    })),
+  };
+}
+
+/** Inserts a completion and its import as one undo step. */
+function withImport(importEdit: { readonly at: number; readonly text: string }) {
+  return (view: EditorView, picked: Completion, from: number, to: number): void => {
+    const inserted = insertCompletionText(view.state, picked.label, from, to);
+    view.dispatch(
+      { ...inserted, annotations: pickedCompletion.of(picked), userEvent: "input.complete" },
+      { changes: { from: importEdit.at, insert: importEdit.text }, sequential: true },
+    );
+  };
+}
+
+/** Prompts for a new name and renames the name at the cursor. Returns a message if it cannot. */
+async function promptRename(
+  view: EditorView,
+  commands: LanguageCommands,
+  messages: LanguageFeatureMessages,
+): Promise<string | undefined> {
+  const { state } = view;
+  const offset = state.selection.main.head;
+  const word = state.wordAt(offset);
+  if (word === null) return messages.noName;
+  const name = await showPrompt(view, {
+    label: messages.newName,
+    value: state.sliceDoc(word.from, word.to),
+    button: messages.rename,
+  });
+  return name === undefined ? undefined : commands.rename(offset, name);
+}

@@ -1,0 +1,164 @@
+import { auditMessages } from "../../i18n/audit-words.ts";
+import { tamperMessages } from "../../i18n/forge-words.ts";
+import { createCommandRunner } from "../rerun/run-in-worker.ts";
+import { defineWidget, pageLanguage } from "../widget/define.ts";
+import {
+  button,
+  buttonRow,
+  element,
+  setContent,
+  showStatus,
+  statusArea,
+  verdictLine,
+} from "../widget/elements.ts";
+import { getErrorMessage } from "../widget/failure.ts";
+import { getInsecureContextMessage } from "../widget/secure-origin.ts";
+import { createProgressMeter, createTask } from "../widget/task.ts";
+import type { AuditModule } from "./audit-module.ts";
+import { createInputEditor, type InputEditor } from "./input-editor.ts";
+import { createOptionsForm } from "./options-form.ts";
+import { createReportFooter } from "./report-footer.ts";
+import { type BrowserAuditOptions, checkAll } from "./run-checks.ts";
+import { summarizeAudit } from "./summary.ts";
+import { createAuditTable } from "./table.ts";
+import { getUnavailableVerdict, isSkipped } from "./verdicts.ts";
+
+const messages = auditMessages[pageLanguage];
+
+/** The time limit of each rerun. */
+const limitMilliseconds = 120_000;
+
+/**
+ * `<audit-here data-base="…" data-titles="…">` checks every published file and repeats every run that a
+ * browser can repeat.
+ */
+defineWidget("audit-here", (host) => {
+  const base = new URL(host.dataset["base"] ?? "/", location.href).href;
+  const state: AuditState = {
+    base,
+    titles: JSON.parse(host.dataset["titles"] ?? "{}"),
+    status: statusArea(),
+    meter: createProgressMeter(),
+    resultsArea: element("div", "found"),
+  };
+  const form = createOptionsForm(createSourceEditor(base));
+  const { startButton, stopButton, run } = createTask(messages.start, async (signal) => {
+    const options = form.read();
+    if (options === undefined) return;
+    runSkippedButton.hidden = true;
+    const hasSkipped = await runAudit(options, signal, state);
+    runSkippedButton.hidden = !hasSkipped;
+    state.meter.host.hidden = true;
+    startButton.textContent = messages.runAgain;
+  });
+  const runSkippedButton = button(
+    messages.runSkipped(form.databaseSize),
+    { class: "skipped", hidden: true },
+    () => {
+      form.includeDatabase();
+      startButton.focus();
+      void run();
+    },
+  );
+  const notice = element("p", "soft", messages.durationNotice);
+  setContent(
+    host,
+    buttonRow(startButton, stopButton),
+    notice,
+    state.meter.host,
+    state.status,
+    runSkippedButton,
+    form.host,
+    state.resultsArea,
+  );
+});
+
+type AuditState = {
+  /** The absolute URL of the site, with a trailing slash. */
+  readonly base: string;
+  /** The titles of the runs, by id. */
+  readonly titles: Readonly<Record<string, string>>;
+  readonly status: HTMLElement;
+  readonly meter: ReturnType<typeof createProgressMeter>;
+  readonly resultsArea: HTMLElement;
+};
+
+/** Runs the audit and shows its report. Returns whether it skipped runs that need the database. */
+async function runAudit(
+  options: BrowserAuditOptions,
+  signal: AbortSignal,
+  state: AuditState,
+): Promise<boolean> {
+  const { base, titles, status, meter, resultsArea } = state;
+  setContent(resultsArea);
+  const insecureMessage = getInsecureContextMessage();
+  showStatus(status, insecureMessage ?? messages.starting);
+  if (insecureMessage !== undefined) return false;
+  const { run, end } = createCommandRunner();
+  try {
+    const module = await loadAudit(base);
+    const results = createAuditTable(titles);
+    const auditResult = await checkAll(options, {
+      module,
+      base,
+      stopped: signal,
+      limitMilliseconds,
+      run,
+      onManifest(manifestRuns, groups) {
+        setContent(resultsArea, results.start(manifestRuns, groups));
+        showStatus(status, messages.readingFiles);
+      },
+      onProgress: (kind, done, total) => meter.show(done, total, messages[kind](done, total)),
+      onFiles(files) {
+        results.showFiles(files);
+        showStatus(status, messages.running);
+      },
+      onRun: results.showRun,
+    });
+    const { mark, sentences: reasons } = summarizeAudit(auditResult, signal.aborted, messages);
+    const { tampered } = options;
+    const tamperNotes = tampered
+      ? [tamperMessages[pageLanguage].changedByReader(tampered.name)]
+      : [];
+    const text = [messages.done(mark), ...reasons, ...tamperNotes].join(messages.sentenceSeparator);
+    setContent(status, verdictLine(mark, messages.marks[mark], text));
+    resultsArea.append(...createReportFooter(auditResult, module));
+    return [...auditResult.runs.values()].some(isSkipped);
+  } catch (error) {
+    setContent(
+      status,
+      verdictLine("unknown", messages.marks.unknown, messages.noProgram(getErrorMessage(error))),
+    );
+    return false;
+  } finally {
+    end();
+  }
+}
+
+/** Creates the editor for the inputs of the runs that this page can repeat. */
+function createSourceEditor(base: string): InputEditor {
+  const signal = new AbortController().signal;
+  const readText = async (name: string) => {
+    const { addressPlace } = await loadAudit(base);
+    const bytes = await addressPlace(base, signal).read(name);
+    if (bytes === undefined) throw new Error(`${name} is missing`);
+    return new TextDecoder().decode(bytes);
+  };
+  const listInputs = async () => {
+    const { manifestRows } = await loadAudit(base);
+    const manifest = new TextEncoder().encode(await readText("deploy-manifest.json"));
+    const manifestRuns = manifestRows(manifest).filter(
+      (manifestRun) => getUnavailableVerdict(manifestRun, false) === undefined,
+    );
+    return [
+      ...new Set(manifestRuns.flatMap(({ materials }) => materials.map(({ name }) => name))),
+    ].sort();
+  };
+  return createInputEditor(listInputs, (path) => readText(`sources/${path}`));
+}
+
+/** Imports the published audit program, which has the same bytes as the downloadable `audit.mjs`. */
+async function loadAudit(base: string): Promise<AuditModule> {
+  const url = `${base}audit.js`;
+  return import(/* @vite-ignore */ url);
+}

@@ -1,0 +1,63 @@
+import { auditMessages } from "../../i18n/audit-words.ts";
+import { pageLanguage } from "../widget/define.ts";
+import { element } from "../widget/elements.ts";
+
+const messages = auditMessages[pageLanguage];
+
+/** The reader's replacement for a published source file. */
+export type InputEdit = { readonly path: string; readonly text: string };
+
+export type InputEditor = {
+  readonly element: HTMLElement;
+  /** Returns the reader's text if it differs from the published one. */
+  readonly getEdit: () => InputEdit | undefined;
+};
+
+/** Creates a collapsed editor for one run input. Calls `list` and `read` only after the reader expands it. */
+export function createInputEditor(
+  list: () => Promise<readonly string[]>,
+  read: (path: string) => Promise<string>,
+): InputEditor {
+  const fileSelect = element("select", { "aria-label": messages.editWhich });
+  const field = element("textarea", { rows: 12, "aria-label": messages.editText });
+  const status = element("p", { role: "status" });
+  let published = { path: "", text: "" };
+  const loadSelectedFile = async () => {
+    const path = fileSelect.value;
+    try {
+      const text = await read(path);
+      // Another file may have been chosen meanwhile.
+      if (path !== fileSelect.value) return;
+      status.textContent = "";
+      // A file that was chosen twice arrives twice. The second copy must not replace the reader's edit.
+      if (path === published.path) return;
+      published = { path, text };
+      field.value = published.text;
+    } catch {
+      status.textContent = messages.editUnreachable;
+    }
+  };
+  fileSelect.addEventListener("change", () => void loadSelectedFile());
+  const details = element(
+    "details",
+    "edit",
+    element("summary", "", messages.edit),
+    element("p", "", messages.editHelp),
+    fileSelect,
+    field,
+    status,
+  );
+  details.addEventListener("toggle", async () => {
+    if (!details.open || fileSelect.options.length > 0) return;
+    const paths = await list().catch(() => []);
+    fileSelect.append(...paths.map((path) => new Option(path, path)));
+    await loadSelectedFile();
+  });
+  return {
+    element: details,
+    getEdit: () =>
+      published.path === "" || field.value === published.text
+        ? undefined
+        : { path: published.path, text: field.value },
+  };
+}

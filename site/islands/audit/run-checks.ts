@@ -1,0 +1,141 @@
+import { rerun } from "../rerun/rerun.ts";
+import { createRerunPlan } from "../rerun/rerun-plan.ts";
+import type { runInWorker } from "../rerun/run-in-worker.ts";
+import type { AuditedRun, AuditModule, AuditModuleReport, PublishedSite } from "./audit-module.ts";
+import type { InputEdit } from "./input-editor.ts";
+import type { TamperedFile } from "./tampered-file.ts";
+import {
+  checkRerun,
+  checkServedFiles,
+  type FileGroup,
+  fileGroups,
+  getUnavailableVerdict,
+  isPageFile,
+  type RerunVerdict,
+  type ServedFilesResult,
+} from "./verdicts.ts";
+
+/** The result of an audit. `files` is keyed by file group and run id, and `runs` by run id in manifest order. */
+export type BrowserAuditResult = {
+  readonly report: AuditModuleReport;
+  readonly manifestRuns: readonly AuditedRun[];
+  readonly files: ReadonlyMap<string, ServedFilesResult>;
+  readonly runs: ReadonlyMap<string, RerunVerdict>;
+};
+
+export type BrowserAuditOptions = {
+  /** Whether to also check the pages and their scripts and styles. */
+  readonly withPages: boolean;
+  /** Whether to include the runs that need the database, which the page then has to load. */
+  readonly withDatabase: boolean;
+  /** The expected digest of the manifest, if the reader supplied one. */
+  readonly manifest: string | undefined;
+  /** The expected digest of `execution.json`, if the reader supplied one. */
+  readonly execution: string | undefined;
+  /** The reader's replacement for one input. */
+  readonly edit: InputEdit | undefined;
+  /** A published file that the reader changed on the page, to see the audit detect it. */
+  readonly tampered: TamperedFile | undefined;
+};
+
+export type BrowserAuditContext = {
+  readonly module: AuditModule;
+  /** The absolute URL of the site, with a trailing slash. */
+  readonly base: string;
+  readonly limitMilliseconds: number;
+  readonly stopped: AbortSignal;
+  readonly run: typeof runInWorker;
+  readonly onManifest: (manifestRuns: readonly AuditedRun[], groups: readonly FileGroup[]) => void;
+  readonly onProgress: (kind: "fileProgress" | "runProgress", done: number, total: number) => void;
+  readonly onFiles: (files: ReadonlyMap<string, ServedFilesResult>) => void;
+  readonly onRun: (manifestRun: AuditedRun, verdict: RerunVerdict) => void;
+};
+
+const meterSteps = 50;
+
+/**
+ * Checks every published file against the checksum lists, then repeats every run that a browser can repeat. Reports
+ * unreachable files as problems instead of rejecting.
+ */
+export async function checkAll(
+  options: BrowserAuditOptions,
+  context: BrowserAuditContext,
+): Promise<BrowserAuditResult> {
+  const { module, base, stopped } = context;
+  const site = withTamperedFile(module.addressPlace(base, stopped), options.tampered);
+  const manifest = await site.read("deploy-manifest.json").catch(() => undefined);
+  const manifestRuns = manifest === undefined ? [] : module.manifestRows(manifest);
+  const groups = fileGroups.filter((group) => options.withPages || group !== "pages");
+  context.onManifest(manifestRuns, groups);
+  const ids = manifestRuns.map(({ id }) => id);
+  const filesRead: string[] = [];
+  const report = await module.audit(site, {
+    ...(options.manifest === undefined ? {} : { manifest: options.manifest }),
+    ...(options.execution === undefined ? {} : { execution: options.execution }),
+    ...(options.withPages ? {} : { skip: isPageFile }),
+    onFile: (name, total) => {
+      filesRead.push(name);
+      // Redrawing the progress bar for each of a thousand files would slow down the audit.
+      const shouldReport =
+        filesRead.length % Math.ceil(total / meterSteps) === 0 || filesRead.length === total;
+      if (shouldReport) context.onProgress("fileProgress", filesRead.length, total);
+    },
+  });
+  const files = checkServedFiles(
+    report,
+    [...filesRead, ...getUnreportedFiles(report, filesRead)],
+    ids,
+  );
+  context.onFiles(files);
+  const runs = new Map<string, RerunVerdict>();
+  for (const manifestRun of manifestRuns) {
+    context.onProgress("runProgress", runs.size, manifestRuns.length);
+    const verdict =
+      getUnavailableVerdict(manifestRun, options.withDatabase) ??
+      (await rerunAndCompare(manifestRun, options.edit, context));
+    runs.set(manifestRun.id, verdict);
+    context.onRun(manifestRun, verdict);
+  }
+  return { report, manifestRuns, files, runs };
+}
+
+/** Wraps a site so that it returns the reader's modified text for one file. */
+function withTamperedFile(site: PublishedSite, tampered: TamperedFile | undefined): PublishedSite {
+  if (tampered === undefined) return site;
+  const bytes = new TextEncoder().encode(tampered.text);
+  return { ...site, read: async (name) => (name === tampered.name ? bytes : site.read(name)) };
+}
+
+/** Returns the list files that the audit reads first and does not report through `onFile`. */
+function getUnreportedFiles(
+  report: AuditModuleReport,
+  filesRead: readonly string[],
+): readonly string[] {
+  if (report.manifest === null) return [];
+  return ["deploy-manifest.json", "SHA256SUMS", "execution.json"].filter(
+    (name) => !filesRead.includes(name),
+  );
+}
+
+async function rerunAndCompare(
+  manifestRun: AuditedRun,
+  edit: InputEdit | undefined,
+  context: BrowserAuditContext,
+): Promise<RerunVerdict> {
+  const plan = createRerunPlan(manifestRun, context.base);
+  const editedIndex = manifestRun.materials.findIndex(({ name }) => name === edit?.path);
+  const editedName = plan.inputs[editedIndex]?.name;
+  const result = await rerun(plan, {
+    limitMilliseconds: context.limitMilliseconds,
+    onStage: () => {},
+    run: context.run,
+    stopped: context.stopped,
+    ...(editedName === undefined || edit === undefined
+      ? {}
+      : { instead: new Map([[editedName, edit.text]]) }),
+  });
+  const verdict = checkRerun(plan, result);
+  return editedName === undefined || verdict.mark === "unknown" || edit === undefined
+    ? verdict
+    : { mark: "edited", result, path: edit.path, isSame: verdict.mark === "good" };
+}

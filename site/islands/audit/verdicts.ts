@@ -1,0 +1,133 @@
+import type { RerunResult } from "../rerun/rerun.ts";
+import type { RerunPlan } from "../rerun/rerun-plan.ts";
+import type { AuditedRun, AuditModuleReport, AuditProblem } from "./audit-module.ts";
+
+/** The verdict on the files or the rerun in one row of the audit table. */
+export type AuditMark = "good" | "bad" | "unknown" | "unavailable" | "edited";
+
+/** The categories of files that belong to no single run. */
+export const fileGroups = ["lists", "sources", "schemas", "pages"] as const;
+
+export type FileGroup = (typeof fileGroups)[number];
+
+/** The result of checking the served files of one table row. */
+export type ServedFilesResult = {
+  readonly mark: AuditMark;
+  readonly read: number;
+  readonly problems: readonly AuditProblem[];
+};
+
+/** Whether a rerun in the browser produced the outputs that the manifest records. */
+export type RerunVerdict =
+  | { readonly mark: "good" }
+  | { readonly mark: "bad"; readonly result: RerunResult }
+  | {
+      /** The reader changed an input, so the comparison says nothing about the published result. */
+      readonly mark: "edited";
+      readonly result: RerunResult;
+      readonly path: string;
+      readonly isSame: boolean;
+    }
+  | {
+      readonly mark: "unknown";
+      readonly result: RerunResult;
+      /** The inputs whose served content differs from the manifest. */
+      readonly mismatchedInputs: readonly string[];
+    }
+  | { readonly mark: "unavailable"; readonly needs: "server" | "program" | "database" };
+
+/** Returns the verdict on the files of each group and run. `read` names the files that the audit read. */
+export function checkServedFiles(
+  report: AuditModuleReport,
+  read: readonly string[],
+  ids: readonly string[],
+): ReadonlyMap<string, ServedFilesResult> {
+  const keys: readonly string[] = [...fileGroups, ...ids];
+  const byRow = Map.groupBy(read, (name) => getRowKey(name, ids));
+  return new Map(
+    keys.map((key) => {
+      const problems = report.problems.filter(({ name }) => getRowKey(name, ids) === key);
+      const count = byRow.get(key)?.length ?? 0;
+      return [key, { mark: getFilesMark(problems, count), read: count, problems }];
+    }),
+  );
+}
+
+/** Returns the row that a published file belongs to: a run's id, or a group. */
+function getRowKey(name: string, ids: readonly string[]): string {
+  if (name.startsWith("sources/")) return "sources";
+  if (name.startsWith("schemas/")) return "schemas";
+  if (name.startsWith("artifacts/")) {
+    const [owner] = ids
+      .filter((id) => name.startsWith(`artifacts/${id}/`))
+      .toSorted((left, right) => right.length - left.length);
+    return owner ?? "lists";
+  }
+  return isPageFile(name) ? "pages" : "lists";
+}
+
+/** Returns whether a file is a page or one of its assets. */
+export function isPageFile(name: string): boolean {
+  if (name === "audit.js") return false;
+  return (
+    (name.includes("/") || /\.(html|css|js|svg|png|ico|xml|txt|woff2|webmanifest)$/.test(name)) &&
+    !/^(artifacts|sources|schemas|attestations)\//.test(name)
+  );
+}
+
+/** Problems that leave open whether a file was changed. */
+const inconclusiveKinds: ReadonlySet<string> = new Set(["missing", "could not check"]);
+
+function getFilesMark(problems: readonly AuditProblem[], read: number): AuditMark {
+  if (problems.some(({ kind }) => !inconclusiveKinds.has(kind))) return "bad";
+  return problems.length > 0 || read === 0 ? "unknown" : "good";
+}
+
+/**
+ * Returns why the browser will not repeat a run, or undefined if it will. `withDatabase` means that the
+ * reader agreed to download PostgreSQL.
+ */
+export function getUnavailableVerdict(
+  run: AuditedRun,
+  withDatabase: boolean,
+): RerunVerdict | undefined {
+  if (run.requires.length > 0) return { mark: "unavailable", needs: "server" };
+  if (run.worker === undefined) return { mark: "unavailable", needs: "program" };
+  if (run.worker === "ledger" && !withDatabase) return { mark: "unavailable", needs: "database" };
+  return undefined;
+}
+
+/**
+ * Compares a rerun with the manifest's digests, not with the served artifacts, which the file check covers. Returns
+ * "unknown" if the served inputs differ from the manifest.
+ */
+export function checkRerun(plan: RerunPlan, result: RerunResult): RerunVerdict {
+  if (result.tag === "unknown") return { mark: "unknown", result, mismatchedInputs: [] };
+  const { report } = result;
+  const inputs = new Set(plan.inputs.map(({ name }) => name));
+  const mismatchedInputs = report.servedOtherwise
+    .map(({ file }) => file.name)
+    .filter((name) => inputs.has(name));
+  if (mismatchedInputs.length > 0) return { mark: "unknown", result, mismatchedInputs };
+  const expected = new Map(plan.products.map(({ name, sha256 }) => [name, sha256]));
+  const isAsExpected =
+    report.exitCode === plan.exitCode &&
+    report.missing.length === 0 &&
+    report.comparisons.every(
+      (comparison) =>
+        (comparison.verdict === "good" ? comparison.sha256 : comparison.here) ===
+        expected.get(comparison.name),
+    );
+  return isAsExpected ? { mark: "good" } : { mark: "bad", result };
+}
+
+/** Returns whether a run could be rerun in the browser, but the reader has not included the database. */
+export function isSkipped(verdict: RerunVerdict): boolean {
+  return verdict.mark === "unavailable" && verdict.needs === "database";
+}
+
+/** Returns the most severe of the marks. */
+export function getWorstMark(marks: readonly AuditMark[]): AuditMark {
+  const bySeverity: readonly AuditMark[] = ["bad", "unknown", "edited", "good", "unavailable"];
+  return bySeverity.find((mark) => marks.includes(mark)) ?? "unknown";
+}

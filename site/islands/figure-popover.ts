@@ -1,0 +1,53 @@
+import { artifactLink } from "../i18n/links.ts";
+import { outputLineMessages } from "../i18n/said-line-words.ts";
+import { findOutputLine, renderOutputLine } from "../views/output-line.ts";
+import { pageLanguage } from "./widget/define.ts";
+import { button, element } from "./widget/elements.ts";
+import { fetchText } from "./widget/load.ts";
+
+/** Opens a popover with the line of output that contains a number. Throws if it cannot get the line. */
+export async function showFigurePopover(figure: HTMLAnchorElement): Promise<void> {
+  const origin = getFigureOrigin(figure);
+  const [text, stdout] = await Promise.all([
+    fetchText(artifactLink(origin.run, origin.file)),
+    fetchText(artifactLink(origin.run, "stdout.txt")),
+  ]);
+  const line = findOutputLine({ name: origin.file, text, printed: stdout }, origin.pointer);
+  if (line === undefined) throw new Error(`nothing is at ${origin.pointer}`);
+  const messages = outputLineMessages[pageLanguage];
+  const isFromStdout = line.file === "stdout.txt";
+  const close = button(messages.close, "quiet", () => popover.hidePopover());
+  const popover: HTMLElement = element(
+    "div",
+    { class: "said-line", popover: "auto", role: "dialog", "aria-label": messages.title },
+    element("p", "", isFromStdout ? messages.printed : messages.wrote(line.file)),
+    element("pre", "", renderOutputLine(line)),
+    line.value === "" ? element("p", "", messages.entries(figure.textContent)) : undefined,
+    element("p", "links", element("a", { href: origin.href }, messages.run), close),
+  );
+  popover.tabIndex = -1;
+  popover.autofocus = true;
+  popover.addEventListener("toggle", ({ newState }) => {
+    if (newState === "closed") popover.remove();
+  });
+  // Insert it after the number, to keep the tab order.
+  figure.after(popover);
+  figure.focus({ preventScroll: true });
+  // Position it before it opens, because the browser scrolls to the focused element.
+  const { left, bottom } = figure.getBoundingClientRect();
+  popover.style.setProperty("--top", `${bottom + scrollY + 6}px`);
+  popover.showPopover();
+  const maxLeft = document.documentElement.clientWidth - popover.offsetWidth - 16;
+  popover.style.setProperty("--left", `${Math.max(16, Math.min(left, maxLeft)) + scrollX}px`);
+}
+
+/** Returns a number's run, file and pointer from its link, which may go through the page's list of origins. */
+function getFigureOrigin(figure: HTMLAnchorElement) {
+  const link = figure.getAttribute("href")?.startsWith("#")
+    ? document.querySelector<HTMLAnchorElement>(`${figure.hash} a`)
+    : figure;
+  const { href = "", pathname = "", hash = "" } = link ?? {};
+  const run = /\/runs\/(.+?)\/?$/.exec(pathname)?.[1] ?? "";
+  const [, file = "", pointer = ""] = /^#([^/]+)(.*)$/.exec(decodeURI(hash)) ?? [];
+  return { href, run, file, pointer };
+}

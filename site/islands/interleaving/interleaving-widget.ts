@@ -1,0 +1,44 @@
+import { interleavingWidgetMessages } from "../../i18n/interleave-here-words.ts";
+import { defineWidget, pageLanguage } from "../widget/define.ts";
+import {
+  button,
+  buttonRow,
+  element,
+  setContent,
+  showStatus,
+  statusArea,
+} from "../widget/elements.ts";
+import { getErrorMessage } from "../widget/failure.ts";
+import { lazy } from "../widget/load.ts";
+import type { InterleavingDemo } from "./demo.ts";
+import type { Lab } from "./lab.ts";
+
+/**
+ * `<interleave-here data-demos="…">` offers scenarios to edit and run. It loads the lab when the reader asks
+ * for the sources or follows a share link.
+ */
+defineWidget("interleave-here", (host) => {
+  const demos: readonly InterleavingDemo[] = JSON.parse(host.dataset["demos"] ?? "[]");
+  const messages = interleavingWidgetMessages[pageLanguage];
+  const options = demos.map(({ id, title }) => new Option(title, id));
+  const demoSelect = element("select", { "aria-label": messages.demo }, options);
+  const status = statusArea();
+  const container = element("div", "lab", status);
+  const page = { host: container, status, demos, chooser: demoSelect };
+  const load = lazy(async () => (await import("./lab.ts")).mountLab(page));
+  const runLabAction = (action: keyof Lab) =>
+    load()
+      .then((lab) => lab[action]())
+      .catch((error: unknown) => showStatus(status, messages.broken(getErrorMessage(error))));
+  const followHash = (): void => {
+    if (/^#i\d+:/.test(location.hash)) void runLabAction("followLink");
+  };
+  const edit = button(messages.edit, "edit", () => runLabAction("openChosen"));
+  setContent(
+    host,
+    buttonRow(element("label", "", `${messages.demo} `, demoSelect), edit),
+    container,
+  );
+  addEventListener("hashchange", followHash);
+  followHash();
+});

@@ -1,0 +1,132 @@
+import {
+  decodeExecutedSchedules,
+  type ExecutedSchedules,
+} from "@receipts/formats/ledger/executed-schedules.ts";
+import {
+  decodeInterleaving,
+  type InterleavingResult,
+  type InterleavingSchedule,
+} from "@receipts/formats/solver/interleaving.ts";
+import { findConnectionConflict } from "@receipts/formats/solver/open-transactions.ts";
+import { parseScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
+import type { InterleavingWidgetMessages } from "../../i18n/interleave-here-words.ts";
+import { type InterleavingMessages, interleavingMessages } from "../../i18n/interleaving-words.ts";
+import { element as markup } from "../../markup/markup.ts";
+import { renderPropertyTable } from "../../views/property-table.ts";
+import { getServerExecutions, renderSchedule } from "../../views/schedule.ts";
+import { pageLanguage } from "../widget/define.ts";
+import { element, line, setContent, verdictLine } from "../widget/elements.ts";
+import { getErrorMessage } from "../widget/failure.ts";
+import { type Drafts, getDraftText, type InterleavingDemo, isScenario } from "./demo.ts";
+import type { DraftsResult } from "./run-drafts.ts";
+import { createSchedulePanel } from "./schedule-panel.ts";
+
+/** The elements, inputs and messages needed to show a result. */
+export type ResultTarget = {
+  readonly messages: InterleavingWidgetMessages;
+  readonly status: HTMLElement;
+  readonly result: HTMLElement;
+  readonly demo: InterleavingDemo;
+  readonly drafts: Drafts;
+};
+
+/** Shows the verdicts and the first schedule, using the same views as the build. */
+export async function renderDraftsResult(
+  response: DraftsResult,
+  target: ResultTarget,
+): Promise<void> {
+  const { messages, status, result, drafts } = target;
+  if (response.result === undefined) {
+    status.replaceChildren(
+      element("p", "", messages.refused),
+      element("pre", "", response.problems),
+    );
+    result.replaceChildren();
+    return;
+  }
+  const interleaving = decodeInterleaving(response.result);
+  const scheduleMessages = interleavingMessages[pageLanguage];
+  const [schedule] = interleaving.schedules;
+  const executed = response.isDeployed ? await fetchExecuted(target.demo) : undefined;
+  setContent(
+    result,
+    renderPropertyTable(interleaving, scheduleMessages),
+    schedule &&
+      renderSchedule({
+        interleaving,
+        schedule,
+        messages: scheduleMessages,
+        name: figureName,
+        executions: getServerExecutions(schedule, executed, scheduleMessages.server),
+        controls: markup("schedule-scrub", { hidden: true }),
+      }),
+    schedule &&
+      createDatabasePanel({ interleaving, schedule, executed, drafts, messages: scheduleMessages }),
+  );
+  status.replaceChildren(
+    createComparisonLine(response, drafts.edited.size > 0, messages),
+    element("p", "", formatVerdict(interleaving, messages)),
+    ...(response.problems === "" ? [] : [element("pre", "", response.problems)]),
+  );
+}
+
+const figureName = "schedule-here";
+
+/** Fetches the result of running the published schedules on a server, if there is one. */
+async function fetchExecuted({
+  executed,
+}: InterleavingDemo): Promise<ExecutedSchedules | undefined> {
+  const response = executed === undefined ? undefined : await fetch(executed);
+  return response?.ok === true ? decodeExecutedSchedules(await response.text()) : undefined;
+}
+
+type RenderedSchedule = {
+  readonly interleaving: InterleavingResult;
+  readonly schedule: InterleavingSchedule;
+  readonly executed: ExecutedSchedules | undefined;
+  readonly drafts: Drafts;
+  readonly messages: InterleavingMessages;
+};
+
+/** Returns a button that runs the schedule on PostgreSQL in this tab, or the reason why it cannot run. */
+function createDatabasePanel({ drafts, messages, ...rendered }: RenderedSchedule): HTMLElement {
+  const scenario = [...drafts.deployed.keys()].find(isScenario) ?? "";
+  try {
+    const database = parseScenarioDatabase(getDraftText(drafts, scenario));
+    if (database === undefined) return line(messages.withoutServer);
+    const secondConnectionNeed = findConnectionConflict(rendered.schedule.steps, database);
+    if (secondConnectionNeed !== undefined)
+      return line(messages.needsTwoConnections(secondConnectionNeed));
+    return createSchedulePanel(async () => ({
+      ...rendered,
+      database,
+      figure: figureName,
+      handlers: {},
+    }));
+  } catch (error) {
+    // The checker ignores the SQL of a scenario, so mistakes in it first show up here.
+    return line(`${scenario}: ${getErrorMessage(error)}`);
+  }
+}
+
+function createComparisonLine(
+  { isDeployed }: DraftsResult,
+  isEdited: boolean,
+  messages: InterleavingWidgetMessages,
+): HTMLElement {
+  if (isEdited) return verdictLine("unknown", messages.edited, messages.editedDetail);
+  return isDeployed
+    ? verdictLine("good", messages.good, messages.same)
+    : verdictLine("bad", messages.bad, messages.other);
+}
+
+function formatVerdict(
+  { properties }: InterleavingResult,
+  messages: InterleavingWidgetMessages,
+): string {
+  const violated = properties.filter(({ verdict }) => verdict === "violated");
+  if (violated.length > 0) return messages.violated(violated.map(({ name }) => name));
+  return properties.every(({ verdict }) => verdict === "holds")
+    ? messages.holds
+    : messages.undecided;
+}

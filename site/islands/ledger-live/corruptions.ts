@@ -1,0 +1,214 @@
+import type { DeepFindings, Verification } from "@receipts/formats/ledger/verification.ts";
+
+/** The name of a check in a verification report. */
+type VerificationCheck =
+  | keyof Omit<Verification, "schema" | "deep" | "scanned">
+  | keyof DeepFindings;
+
+export const corruptionNames = [
+  "balance",
+  "balances",
+  "amount",
+  "posting",
+  "forged",
+  "middle",
+  "moved",
+  "chain",
+  "guard",
+  "grant",
+] as const;
+
+export type CorruptionName = (typeof corruptionNames)[number];
+
+export type Corruption = {
+  readonly sql: string;
+  /** The checks that fail in a previously clean ledger, in the order of the verification report. */
+  readonly failingChecks: readonly VerificationCheck[];
+  /** Whether rebuilding the balances is enough to repair the damage. */
+  readonly isFixedByRebuild: boolean;
+};
+
+const withoutAppendOnlyGuard = (
+  table: string,
+  sql: string,
+) => `alter table ${table} disable trigger ${table}_append_only;
+${sql}
+alter table ${table} enable always trigger ${table}_append_only;`;
+
+/** Selects the newest unreversed expense. Changing a reversed one would also break its reversal. */
+const newestExpense = `select journal_id from journals as j
+  where kind = 'EXPENSE' and not exists (select from journals where reverses = j.journal_id)
+  order by sequence desc limit 1`;
+
+/** Returns SQL that inserts a journal whose two lines do not cancel out, with made-up digests. */
+const unbalancedJournal = (digestInput: string) => `insert into journals (
+  journal_id, group_id, sequence, kind, idempotency_key, event_id, event_date, recorded_at,
+  line_count, payload_digest, chain_digest
+)
+select
+  gen_random_uuid(), group_id, max(sequence) + 1, 'SETTLEMENT',
+  'settlement:' || gen_random_uuid(), gen_random_uuid(), '2026-10-25', now(),
+  2, sha256('${digestInput}'), sha256('${digestInput}')
+from journals group by group_id;
+insert into postings (
+  journal_id, line, line_count, group_id, member_id, currency, posting_kind, amount_minor
+)
+select
+  j.journal_id, m.line, 2, j.group_id, m.member_id, 'JPY',
+  case m.line when 1 then 'SETTLE_PAY' else 'SETTLE_RECEIVE' end,
+  case m.line when 1 then 5000 else -500 end
+from (select * from journals order by sequence desc limit 1) as j
+join (
+  select group_id, member_id, row_number() over (partition by group_id order by member_id)::integer as line
+  from members
+) as m on m.group_id = j.group_id and m.line <= 2;`;
+
+/**
+ * Damage that the database owner can do to any ledger. Each script disables the guards in its way and enables
+ * them again, unless the disabled guard is the damage.
+ */
+export const corruptions: Readonly<Record<CorruptionName, Corruption>> = {
+  balance: {
+    sql: `update balances set amount_minor = amount_minor + 100000
+where (group_id, member_id, currency) = (
+  select group_id, member_id, currency from balances order by member_id, currency limit 1
+);`,
+    failingChecks: ["driftedBalances"],
+    isFixedByRebuild: true,
+  },
+  balances: {
+    sql: "truncate balances;",
+    failingChecks: ["driftedBalances"],
+    isFixedByRebuild: true,
+  },
+  amount: {
+    sql: withoutAppendOnlyGuard(
+      "postings",
+      `update postings set amount_minor = amount_minor * 2
+where line = 1 and journal_id = (${newestExpense});`,
+    ),
+    failingChecks: ["unbalancedJournals", "unbalancedGroups", "driftedBalances", "brokenChains"],
+    isFixedByRebuild: false,
+  },
+  posting: {
+    sql: withoutAppendOnlyGuard(
+      "postings",
+      `delete from postings where line = line_count and journal_id = (${newestExpense});`,
+    ),
+    failingChecks: [
+      "unbalancedJournals",
+      "unbalancedGroups",
+      "driftedBalances",
+      "unsealedJournals",
+      "brokenChains",
+    ],
+    isFixedByRebuild: false,
+  },
+  forged: {
+    sql: `alter table journals disable trigger journals_sealed;
+${unbalancedJournal("forged")}
+alter table journals enable always trigger journals_sealed;`,
+    failingChecks: [
+      "unbalancedJournals",
+      "unbalancedGroups",
+      "driftedBalances",
+      "brokenChains",
+      "eventlessJournals",
+    ],
+    isFixedByRebuild: false,
+  },
+  middle: {
+    sql: withoutAppendOnlyGuard(
+      "postings",
+      withoutAppendOnlyGuard(
+        "journals",
+        `delete from postings where journal_id = (select journal_id from journals where sequence = 2);
+delete from journals where sequence = 2;`,
+      ),
+    ),
+    failingChecks: ["driftedBalances", "brokenChains"],
+    isFixedByRebuild: false,
+  },
+  moved: {
+    sql: withoutAppendOnlyGuard(
+      "postings",
+      `with share as (
+  select journal_id, group_id, currency, min(line) as one, max(line) as other
+  from postings
+  where posting_kind = 'EXPENSE_SHARE' and journal_id = (${newestExpense})
+  group by journal_id, group_id, currency
+), moved as (
+  update postings as p
+  set amount_minor = p.amount_minor + case when p.line = s.one then -100 else 100 end
+  from share as s
+  where p.journal_id = s.journal_id and p.line in (s.one, s.other)
+  returning p.group_id, p.member_id, p.currency, case when p.line = s.one then -100 else 100 end as by
+)
+update balances as b set amount_minor = b.amount_minor + m.by
+from moved as m
+where (b.group_id, b.member_id, b.currency) = (m.group_id, m.member_id, m.currency);`,
+    ),
+    failingChecks: ["brokenChains"],
+    isFixedByRebuild: false,
+  },
+  chain: {
+    sql: withoutAppendOnlyGuard(
+      "journals",
+      "update journals set chain_digest = sha256('cut') where sequence = 3;",
+    ),
+    failingChecks: ["brokenChains"],
+    isFixedByRebuild: false,
+  },
+  guard: {
+    sql: "alter table journals disable trigger journals_append_only;",
+    failingChecks: ["weakGuards"],
+    isFixedByRebuild: false,
+  },
+  grant: {
+    sql: "grant update, delete on postings to ledger_app;",
+    failingChecks: ["weakGuards"],
+    isFixedByRebuild: false,
+  },
+};
+
+export const tamperingNames = [
+  "update",
+  "delete",
+  "truncate",
+  "unguard",
+  "unbalanced",
+  "late",
+  "owner",
+] as const;
+
+export type TamperingName = (typeof tamperingNames)[number];
+
+/** Statements that are rejected by a guard or for a missing privilege, with the expected SQLSTATE. */
+export const tamperingStatements: Readonly<
+  Record<
+    TamperingName,
+    { readonly as: "application" | "owner"; readonly sql: string; readonly state: string }
+  >
+> = {
+  update: { as: "application", sql: "update postings set amount_minor = 1;", state: "42501" },
+  delete: { as: "application", sql: "delete from journals where sequence = 1;", state: "42501" },
+  truncate: { as: "application", sql: "truncate outbox;", state: "42501" },
+  unguard: {
+    as: "application",
+    sql: "alter table postings disable trigger postings_append_only;",
+    state: "42501",
+  },
+  unbalanced: {
+    as: "application",
+    sql: unbalancedJournal("x"),
+    state: "23514",
+  },
+  late: {
+    as: "application",
+    sql: `insert into postings
+select journal_id, line_count + 1, line_count, group_id, member_id, currency, posting_kind, 1000
+from postings order by journal_id, line limit 1;`,
+    state: "23514",
+  },
+  owner: { as: "owner", sql: "update postings set amount_minor = 1;", state: "LG001" },
+};

@@ -1,0 +1,191 @@
+import type { JournalKind } from "@receipts/formats/ledger/ledger-values.ts";
+import type { SnapshotJournal } from "@receipts/formats/ledger/snapshot.ts";
+import { verdictBadge } from "../../markup/markup.ts";
+import { type Content, element, line } from "../widget/elements.ts";
+import {
+  type CorruptionName,
+  corruptions,
+  type TamperingName,
+  tamperingStatements,
+} from "./corruptions.ts";
+import { newId } from "./events.ts";
+import { messages } from "./messages.ts";
+import { createActionArea, type LedgerState, type RecordResult } from "./state.ts";
+import { createSqlBox, renderStatementResult } from "./statement-result.ts";
+import { type TourStepName, tourStepNames } from "./steps.ts";
+import { rebuildBalances, verifyLedger } from "./verification.ts";
+
+/** The outcome of a step, and whether it matches the prediction. */
+type StepOutcome = { readonly lines: Content; readonly asPredicted: boolean };
+
+type TourStep = (page: LedgerState) => Promise<StepOutcome>;
+
+/** Creates the guided steps. Each predicts its outcome and then checks the prediction. */
+export function createTourSection(page: LedgerState): HTMLElement {
+  const steps = tourStepNames.map((name) => {
+    const { title, action: label, prediction } = messages.steps[name];
+    const { result, action } = createActionArea(page);
+    const perform = async () => {
+      const { lines, asPredicted } = await tourSteps[name](page);
+      const verdict = asPredicted
+        ? verdictBadge("good", messages.yes)
+        : verdictBadge("bad", messages.no);
+      return [element("p", "verdict", verdict), lines];
+    };
+    const text = [line(element("b", "", title)), element("p", "soft", prediction)];
+    return element("li", "", text, action(label, perform, { "data-step": name }), result);
+  });
+  const heading = element("h3", "", messages.tourTitle);
+  return element("section", "story", heading, line(messages.tourIntro), element("ol", "", steps));
+}
+
+const tourSteps: Readonly<Record<TourStepName, TourStep>> = {
+  spend: (page) => recordDinner(page, { type: "expense.created", version: 1 }, "7000"),
+  amend: (page) => recordDinner(page, { type: "expense.amended", version: 2 }, "7600"),
+  remove: async (page) => {
+    const expense = findDinner(page, 2);
+    if (expense === undefined) return reportMissingStep("amend");
+    const recorded = await page.record({ type: "expense.deleted", expense, version: 2 });
+    return expectJournals(recorded, ["EXPENSE_REVERSAL"]);
+  },
+  settle: async (page) => {
+    const { jonas, mika } = getMemberIds(page);
+    const recorded = await page.record({
+      type: "settlement.recorded",
+      settlement: newId(),
+      from: jonas,
+      to: mika,
+      ...yen("1000"),
+    });
+    return expectJournals(recorded, ["SETTLEMENT"]);
+  },
+  unsettle: async (page) => {
+    const { jonas, mika } = getMemberIds(page);
+    const payment = page
+      .view()
+      .present.settlements.find(
+        (entry) => entry.from === jonas && entry.to === mika && !entry.reversed,
+      );
+    if (payment === undefined) return reportMissingStep("settle");
+    const { settlement } = payment;
+    return expectJournals(await page.record({ type: "settlement.reversed", settlement }), [
+      "SETTLEMENT_REVERSAL",
+    ]);
+  },
+  forgive: async (page) => {
+    const { jonas: debtor, mika: creditor } = getMemberIds(page);
+    const recorded = await page.record({
+      type: "write_off.recorded",
+      writeOff: newId(),
+      debtor,
+      creditor,
+      ...yen("500"),
+    });
+    return expectJournals(recorded, ["WRITE_OFF"]);
+  },
+  rewrite: (page) => expectRejection(page, "update"),
+  force: (page) => expectRejection(page, "owner"),
+  drift: (page) => expectCorruptionDetected(page, "balance"),
+  heal: async (page) => {
+    const { lines, changed, isClean } = await rebuildBalances(page);
+    return { lines, asPredicted: changed > 0 && isClean };
+  },
+  forge: (page) => expectCorruptionDetected(page, "moved"),
+  remains: async (page) => {
+    const { lines, changed, isClean } = await rebuildBalances(page);
+    return { lines, asPredicted: changed === 0 && !isClean };
+  },
+};
+
+const dinnerTitle = "Dinner at the station";
+const day = "2026-10-22";
+
+const yen = (minor: string) => ({ date: day, amount: { currency: "JPY", minor } });
+
+/** Returns the ids of the group's first three members. */
+function getMemberIds(page: LedgerState) {
+  const [asha = "", jonas = "", mika = ""] = page.group().members.map(({ member }) => member);
+  return { asha, jonas, mika };
+}
+
+function findDinner(page: LedgerState, version: number): string | undefined {
+  return page
+    .view()
+    .present.expenses.find((entry) => entry.title === dinnerTitle && entry.version === version)
+    ?.expense;
+}
+
+/** Records or amends a dinner with two payers, shared 1:1:2. */
+async function recordDinner(
+  page: LedgerState,
+  eventHeader: { readonly type: string; readonly version: number },
+  paidByAsha: string,
+): Promise<StepOutcome> {
+  const isFirst = eventHeader.version === 1;
+  const expense = isFirst ? newId() : findDinner(page, eventHeader.version - 1);
+  if (expense === undefined) return reportMissingStep("spend");
+  const { asha, jonas, mika } = getMemberIds(page);
+  const total = (BigInt(paidByAsha) + 5000n).toString();
+  const recorded = await page.record({
+    ...eventHeader,
+    expense,
+    date: day,
+    title: dinnerTitle,
+    total: { currency: "JPY", minor: total },
+    paidBy: [
+      { member: asha, minor: paidByAsha },
+      { member: jonas, minor: "5000" },
+    ],
+    split: {
+      mode: "shares",
+      shares: [
+        { member: asha, weight: "1" },
+        { member: jonas, weight: "1" },
+        { member: mika, weight: "2" },
+      ],
+    },
+  });
+  return expectJournals(recorded, isFirst ? ["EXPENSE"] : ["EXPENSE_REVERSAL", "EXPENSE"]);
+}
+
+function expectJournals(
+  { lines, journals }: RecordResult,
+  kinds: readonly JournalKind[],
+): StepOutcome {
+  const actualKinds = journals.map(({ kind }) => kind);
+  return { lines, asPredicted: actualKinds.join() === kinds.join() && journals.every(isBalanced) };
+}
+
+function isBalanced({ postings }: SnapshotJournal): boolean {
+  return postings.reduce((sum, { minor }) => sum + minor, 0n) === 0n;
+}
+
+async function reportMissingStep(requiredStep: TourStepName): Promise<StepOutcome> {
+  return {
+    lines: [line(messages.runStepFirst(tourStepNames.indexOf(requiredStep) + 1))],
+    asPredicted: false,
+  };
+}
+
+async function expectRejection(page: LedgerState, name: TamperingName): Promise<StepOutcome> {
+  const { as, sql, state } = tamperingStatements[name];
+  const response = await page.session.ask({ tag: "statements", as, sql });
+  return {
+    lines: [...renderStatementResult(response), createSqlBox(sql)],
+    asPredicted: !response.ok && response.sqlstate === state,
+  };
+}
+
+async function expectCorruptionDetected(
+  page: LedgerState,
+  name: CorruptionName,
+): Promise<StepOutcome> {
+  const { sql, failingChecks } = corruptions[name];
+  await page.session.perform({ tag: "statements", as: "owner", sql });
+  await page.refresh();
+  const { lines, failedChecks } = await verifyLedger(page);
+  return {
+    lines: [lines, createSqlBox(sql)],
+    asPredicted: failedChecks.join() === failingChecks.join(),
+  };
+}

@@ -1,0 +1,37 @@
+import { ledgerFiles } from "receipts:database-files";
+import { openDatabaseMessages } from "../../i18n/open-words.ts";
+import { createOpenPanel } from "../database/open-panel.ts";
+import { defineWidget, pageLanguage } from "../widget/define.ts";
+import { element, line, setContent } from "../widget/elements.ts";
+import { fetchText } from "../widget/load.ts";
+import { loadActions } from "./actions.ts";
+
+/**
+ * `<ledger-live data-book="…">` opens the ledger of that snapshot on PostgreSQL in this tab. It loads nothing until
+ * the reader presses the button, and shows the published snapshot while it loads.
+ */
+defineWidget("ledger-live", (host) => {
+  const messages = openDatabaseMessages[pageLanguage];
+  const published = element("div", "");
+  const showSnapshot = async (deployed: Promise<string | undefined>) => {
+    const { renderPublishedSnapshot } = await import("./published-snapshot.ts");
+    const text = await deployed;
+    if (text !== undefined) setContent(published, renderPublishedSnapshot(text));
+  };
+  const panel = createOpenPanel(ledgerFiles, messages.open, async (options) => {
+    const deployed = fetchText(host.dataset["book"] ?? "").catch(() => undefined);
+    const { openSession } = await import("./session.ts");
+    // The snapshot is only a placeholder, so a failure to show it must not stop the ledger from opening.
+    void showSnapshot(deployed).catch(() => undefined);
+    const session = await openSession(deployed, options);
+    const { openLedgerPage } = await import("./open-ledger-page.ts");
+    await openLedgerPage(session, host);
+  });
+  const savedCount = loadActions().length;
+  setContent(
+    host,
+    savedCount === 0 ? undefined : line(messages.savedSteps(savedCount)),
+    panel,
+    published,
+  );
+});

@@ -1,0 +1,67 @@
+import type { LedgerSnapshot, SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
+import { element, type Markup } from "../../markup/markup.ts";
+import { renderJournalTable } from "../../views/journal-table.ts";
+import { formatLedgerAmount } from "../../views/ledger-text.ts";
+import { columnHead, numberCell, numberHead, row, rowHead, table } from "../../views/table.ts";
+import { pageLanguage } from "../widget/define.ts";
+import { ledgerTerms, messages } from "./messages.ts";
+
+/** Returns each member's balance by currency, with the sums, which should be zero. */
+export function renderBalanceTable(
+  snapshot: LedgerSnapshot,
+  { members, balances }: SnapshotGroup,
+): Markup {
+  const currencies = [...new Set(balances.map(({ currency }) => currency))].sort();
+  const rows = members.map(({ member, name }) => {
+    const amounts = currencies.map((currency) => {
+      const balance = balances.find(
+        (entry) => entry.member === member && entry.currency === currency,
+      );
+      return numberCell(balance && formatLedgerAmount(snapshot, currency, balance.minor));
+    });
+    return row(rowHead(name), amounts);
+  });
+  const sums = currencies.map((currency) => {
+    const inCurrency = balances.filter((entry) => entry.currency === currency);
+    const sum = inCurrency.reduce((total, { minor }) => total + minor, 0n);
+    const text = formatLedgerAmount(snapshot, currency, sum);
+    return element("td", { class: sum === 0n ? "number" : "number off" }, text);
+  });
+  const head = [columnHead(ledgerTerms.member), currencies.map(numberHead)];
+  const foot = row(rowHead(messages.sum), sums);
+  return table({ class: "balances", label: messages.balances, head, rows, foot });
+}
+
+/** Renders all journals, with links between each reversal and its original. Highlights those in `newJournals`. */
+export function renderLinkedJournals(
+  snapshot: LedgerSnapshot,
+  group: SnapshotGroup,
+  newJournals?: ReadonlySet<string>,
+): Markup {
+  return renderJournalTable(group.journals, {
+    book: snapshot,
+    group,
+    language: pageLanguage,
+    caption: element("caption", { class: "visually-hidden" }, messages.journals),
+    attributes: (entry) => ({
+      id: journalId(entry.sequence),
+      class: newJournals?.has(entry.journal) && "fresh",
+    }),
+    remarks: (current) =>
+      group.journals.flatMap(({ journal, reverses, sequence }) => {
+        if (journal === current.reverses)
+          return [renderJournalLink(sequence, ledgerTerms.reverses(sequence))];
+        return reverses === current.journal
+          ? [renderJournalLink(sequence, messages.reversedBy(sequence))]
+          : [];
+      }),
+  });
+}
+
+export function renderJournalLink(sequence: number, text: string): Markup {
+  return element("a", { href: `#${journalId(sequence)}` }, text);
+}
+
+function journalId(sequence: number): string {
+  return `live-journal-${sequence}`;
+}

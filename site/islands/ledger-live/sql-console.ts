@@ -1,0 +1,93 @@
+import { type Markup, element as markup } from "../../markup/markup.ts";
+import { cell, columnHead, row, table } from "../../views/table.ts";
+import type { LedgerResponses } from "../../workers/live-ledger.messages.ts";
+import { buttonRow, element, line, setContent, statusArea } from "../widget/elements.ts";
+import { field, select } from "../widget/fields.ts";
+import { createTask } from "../widget/task.ts";
+import { collapsibleSection, fieldRow, scrollBox } from "./layout.ts";
+import { messages } from "./messages.ts";
+import { QUERY_TIMEOUT_MS } from "./session.ts";
+import type { LedgerState } from "./state.ts";
+import { renderStatementResult } from "./statement-result.ts";
+
+/** The maximum number of result rows to display. */
+const MAX_ROWS = 200;
+
+/** The maximum number of characters to display of one value. */
+const MAX_VALUE_LENGTH = 2000;
+
+const examples = [
+  "select * from journals order by sequence",
+  "select member_id, currency, sum(amount_minor) from postings group by 1, 2 order by 1, 2",
+  "select event_type, inserted_xid, payload from outbox",
+  "select tgname, tgrelid::regclass, tgenabled from pg_trigger where not tgisinternal order by 1",
+  "reset role",
+  "set session authorization postgres",
+  "select 1; delete from balances",
+  "with gone as (delete from balances returning *) select * from gone",
+  "copy balances to '/tmp/balances'",
+  "select pg_sleep(3600)",
+] as const;
+
+/** Creates the SQL console. A statement that runs too long is stopped by restarting the database. */
+export function createConsoleSection(page: LedgerState): HTMLElement {
+  const { session } = page;
+  const sql = element("textarea", { rows: 3, spellcheck: "false" }, examples[0]);
+  const example = select(examples.map((text) => ({ value: text, text })));
+  example.addEventListener("change", () => {
+    sql.value = example.value;
+  });
+  const result = statusArea();
+  const rows = element("div", "");
+  const query = async () => {
+    const call = { tag: "query", sql: sql.value } as const;
+    const response = await session.ask<"query">(call, { limitMilliseconds: QUERY_TIMEOUT_MS });
+    if (!response.ok) return renderStatementResult(response);
+    const visibleRows = response.rows.slice(0, MAX_ROWS);
+    if (visibleRows.length === 0) return line(messages.noRows);
+    setContent(rows, scrollBox(messages.statement, "", renderRows(visibleRows)));
+    return line(messages.rows(visibleRows.length, response.rows.length));
+  };
+  const { startButton, stopButton, run } = createTask(messages.runQuery, (signal) => {
+    setContent(rows);
+    signal.addEventListener("abort", session.interrupt);
+    return page.act(result, query);
+  });
+  stopButton.textContent = messages.stop;
+  sql.addEventListener("keydown", (event) => {
+    if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) {
+      event.preventDefault();
+      void run();
+    }
+  });
+
+  return collapsibleSection(
+    messages.console,
+    line(messages.consoleIntro(QUERY_TIMEOUT_MS / 1000)),
+    fieldRow(field(messages.examples, example)),
+    field(messages.statement, sql),
+    buttonRow(startButton, stopButton),
+    result,
+    rows,
+  );
+}
+
+type Rows = Extract<LedgerResponses["query"], { readonly ok: true }>["rows"];
+
+function renderRows(records: Rows): Markup {
+  const names = Object.keys(records[0] ?? {});
+  const rows = records.map((record) =>
+    row(names.map((name) => renderValueCell(record[name] ?? null))),
+  );
+  return table({ class: "rows", head: names.map(columnHead), rows });
+}
+
+function renderValueCell(value: string | null): Markup {
+  if (value === null) return markup("td", { class: "soft" }, messages.nullValue);
+  const { length } = value;
+  return cell(
+    length <= MAX_VALUE_LENGTH
+      ? value
+      : messages.truncated(value.slice(0, MAX_VALUE_LENGTH), length),
+  );
+}

@@ -1,0 +1,62 @@
+import { countFindings, type Verification } from "@receipts/formats/ledger/verification.ts";
+import { buildVerificationRows, type VerificationRow } from "../../data/verification-rows.ts";
+import { formatLedgerAmount, getMemberName } from "../../views/ledger-text.ts";
+import { element, line, verdictLine } from "../widget/elements.ts";
+import { ledgerTerms, messages } from "./messages.ts";
+import type { LedgerState } from "./state.ts";
+
+/** Verifies the ledger. Returns the lines to show, and the names of the checks that failed. */
+export async function verifyLedger({ session, view }: LedgerState) {
+  const { verification } = await session.ask({ tag: "verify" });
+  const { journals, postings, balances } = verification.scanned;
+  const rows = buildVerificationRows(verification, ledgerTerms, view().book).filter(
+    (item) => item.findings.length > 0,
+  );
+  const isClean = countFindings(verification) === 0;
+  const verdict = isClean
+    ? verdictLine("good", messages.good, messages.clean)
+    : verdictLine("bad", messages.bad, messages.failedChecks(rows.length));
+  const lines = [
+    verdict,
+    rows.map(renderFindings),
+    line(ledgerTerms.scanned(journals, postings, balances)),
+  ];
+  return { lines, isClean, failedChecks: getFailedChecks(verification) };
+}
+
+/** Rebuilds the balances, then verifies. Returns the lines to show and how many balances changed. */
+export async function rebuildBalances(page: LedgerState) {
+  const { groups, rows, changed } = (await page.session.perform({ tag: "rebuild" })).rebuilt;
+  await page.refresh();
+  const { lines, isClean } = await verifyLedger(page);
+  const items = changed.map(({ member, currency, before, after }) => {
+    const amounts = [before, after].map((minor) =>
+      minor === null
+        ? ledgerTerms.noRow
+        : `${formatLedgerAmount(page.view().book, currency, minor)} ${currency}`,
+    );
+    return element("li", "", `${getMemberName(page.group(), member)}: ${amounts.join(" → ")}`);
+  });
+  const report = [
+    line(ledgerTerms.rebuilt(groups, rows, changed.length)),
+    element("ul", "", items),
+  ];
+  const outcome = line(isClean ? messages.repaired : messages.notRepaired);
+  return { lines: [report, outcome, lines], isClean, changed: changed.length };
+}
+
+function renderFindings({ label, findings }: VerificationRow): HTMLElement {
+  const items = findings.map((finding) => {
+    const fields = finding.map(({ name, text }) => [element("span", "soft", name), ` ${text}`]);
+    return element("li", "", ...fields.map((item, index) => (index === 0 ? item : [", ", item])));
+  });
+  return element("div", "finding", line(element("b", "", label)), element("ul", "", items));
+}
+
+function getFailedChecks({ deep, ...verification }: Verification): readonly string[] {
+  const { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents } = verification;
+  const main = { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents };
+  return Object.entries({ ...main, ...deep })
+    .filter(([, findings]) => findings.length > 0)
+    .map(([name]) => name);
+}

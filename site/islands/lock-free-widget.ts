@@ -1,0 +1,46 @@
+import type { Transfer } from "../views/escrow/decide.ts";
+import {
+  type EscrowFigureState,
+  renderEscrowChart,
+  renderEscrowStatus,
+  renderTransferVerdict,
+} from "../views/escrow/lock-free-figure.ts";
+import { defineWidget, pageLanguage, queryRequired } from "./widget/define.ts";
+import { setContent } from "./widget/elements.ts";
+
+/** `<no-lock>` lets the reader change the transfer amounts, and force a deferred transfer into the batch. */
+defineWidget("no-lock", (host) => {
+  const transfers: readonly Transfer[] = JSON.parse(host.dataset["transfers"] ?? "[]");
+  let batch: EscrowFigureState = {
+    language: pageLanguage,
+    accounts: JSON.parse(host.dataset["accounts"] ?? "[]"),
+    transfers,
+    forced: undefined,
+  };
+  host.addEventListener("input", ({ target }) => {
+    if (!(target instanceof HTMLInputElement)) return;
+    const amount = Number(target.value);
+    target.nextElementSibling?.replaceChildren(String(amount));
+    const changed = batch.transfers.map((transfer) =>
+      transfer.id === target.dataset["id"] ? { ...transfer, amount } : transfer,
+    );
+    batch = { ...batch, transfers: changed, forced: undefined };
+    draw(host, batch);
+  });
+  host.addEventListener("click", ({ target }) => {
+    const button = target instanceof Element ? target.closest("button") : null;
+    const id = button?.dataset["force"];
+    if (id === undefined) return;
+    batch = { ...batch, forced: batch.forced === id ? undefined : id };
+    draw(host, batch);
+    host.querySelector<HTMLElement>(`[data-force="${id}"]`)?.focus();
+  });
+});
+
+function draw(host: HTMLElement, batch: EscrowFigureState): void {
+  setContent(queryRequired(host, "[data-part=picture]"), renderEscrowChart(batch));
+  setContent(queryRequired(host, "[data-part=says]"), renderEscrowStatus(batch));
+  for (const cell of host.querySelectorAll<HTMLElement>("[data-verdict]")) {
+    setContent(cell, renderTransferVerdict(batch, cell.dataset["verdict"] ?? ""));
+  }
+}

@@ -1,0 +1,11 @@
+/** Calls `dispatch` with the `data-does` command of each control that the reader uses. An input appends its value. */
+export function listenToControls(host: HTMLElement, dispatch: (command: string) => void): void {
+  host.addEventListener("click", ({ target }) => {
+    const pressed = target instanceof Element ? target.closest<HTMLElement>("[data-does]") : null;
+    if (pressed === null || pressed instanceof HTMLInputElement) return;
+    dispatch(pressed.dataset["does"] ?? "");
+  });
+  host.addEventListener("input", ({ target }) => {
+    if (target instanceof HTMLInputElement) dispatch(`${target.dataset["does"]} ${target.value}`);
+  });
+}

@@ -1,0 +1,81 @@
+// The script of the page that `yichus race --report` writes. `scripts/race-player.ts` bundles it for the solver.
+import type { RaceReport } from "@receipts/formats/solver/race-report.ts";
+import type { StepChoices } from "../../views/race/interleavings.ts";
+import {
+  getExampleInterleaving,
+  getRemainingCounts,
+  type PlayerState,
+} from "../../views/race/race-view.ts";
+import { renderReportFrame, renderReportParts } from "../../views/race/report/report-parts.ts";
+import { createReportRaceView } from "../../views/race/report/reported-race.ts";
+import { queryRequired } from "../widget/define.ts";
+import { setContent } from "../widget/elements.ts";
+import { listenToControls } from "./control-events.ts";
+import { type CommandHandlers, createPlayer, dispatchCommand } from "./player.ts";
+
+playReport(
+  queryRequired(document, "#player"),
+  JSON.parse(queryRequired(document, "#report").textContent),
+);
+
+function playReport(host: HTMLElement, report: RaceReport): void {
+  const { race, passes, opening: initialLevel } = report;
+  const view = createReportRaceView(race);
+  setContent(host, renderReportFrame(report));
+  host.hidden = false;
+  host.classList.toggle("unwatched", view.watched.length === 0);
+  const board = queryRequired(host, ".board");
+  board.classList.toggle("crowded", race.transactions.length > 2);
+  board.style.setProperty("--lanes", String(race.transactions.length));
+
+  const player = createPlayer(host, { view, level: initialLevel }, (playerState) => {
+    const pass = passes[playerState.state.level];
+    return pass === undefined ? [] : renderReportParts(playerState, pass);
+  });
+  const getExample = (level: number) =>
+    passes[level]?.failure ?? getExampleInterleaving(view, level);
+  /** The interleaving that "Next step" follows. Stepping back does not shorten it. */
+  let route: StepChoices = [];
+  const handlers: CommandHandlers = {
+    ...player.handlers,
+    level: (index) => {
+      const level = Number(index);
+      route = getExample(level);
+      player.open(view, level, route);
+    },
+    clearest: () => player.show({ choices: getExample(player.getState().state.level) }),
+    step: (count) => player.show({ choices: route.slice(0, Number(count)) }),
+    next: () => {
+      const playerState = player.getState();
+      const participantIndex =
+        route[playerState.steps.length] ?? pickFailingParticipant(playerState);
+      if (participantIndex !== undefined) dispatchCommand(handlers, `go ${participantIndex}`);
+    },
+  };
+  const dispatch = (command: string): void => {
+    dispatchCommand(handlers, command);
+    const { choices } = player.getState().state;
+    if (choices.some((participantIndex, step) => route[step] !== participantIndex)) route = choices;
+    for (const [index, step] of board.querySelectorAll(".turn:not(.ahead)").entries()) {
+      step.setAttribute("data-does", `step ${index + 1}`);
+    }
+    scrollToLastStep(queryRequired(board, ".turns"));
+  };
+  listenToControls(host, dispatch);
+  dispatch("reveal");
+  dispatch(`level ${initialLevel}`);
+}
+
+/** Returns a transaction whose next step can still lead to a failure, or else any that can take a step. */
+function pickFailingParticipant({ view, next }: PlayerState): number | undefined {
+  return (next.find((step) => getRemainingCounts(view, step.next).broken > 0n) ?? next[0])?.who;
+}
+
+/** Scrolls a long board, and not the page, so that the last step is centred. */
+function scrollToLastStep(turns: HTMLElement): void {
+  turns.tabIndex = 0;
+  const last = turns.querySelector<HTMLElement>(".now");
+  if (last === null) return;
+  turns.scrollLeft = last.offsetLeft + (last.offsetWidth - turns.clientWidth) / 2;
+  turns.scrollTop = last.offsetTop + (last.offsetHeight - turns.clientHeight) / 2;
+}

@@ -1,0 +1,31 @@
+import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
+import type { Language } from "../../i18n/language.ts";
+import type { RaceView } from "../../views/race/race-view.ts";
+import { createRaceView } from "../../views/race/site-race.ts";
+import { fetchText } from "../widget/load.ts";
+
+/** The race and isolation level that one radio button selects. */
+export type RaceVariant = {
+  readonly radio: HTMLInputElement;
+  readonly run: string;
+  readonly view: RaceView;
+  readonly level: number;
+};
+
+/** Loads the variant of each radio button. Fetches each race once, even if several of its levels are offered. */
+export async function loadRaceVariants(
+  host: HTMLElement,
+  language: Language,
+): Promise<readonly RaceVariant[]> {
+  const races = new Map<string, Promise<Race>>();
+  const radios = [...host.querySelectorAll<HTMLInputElement>("input[type=radio]")];
+  return Promise.all(
+    radios.map(async (radio) => {
+      const { run = "", artifact = "", document: documentUrl = "", level } = radio.dataset;
+      const race = races.get(artifact) ?? fetchText(artifact).then(decodeRace);
+      races.set(artifact, race);
+      const view = createRaceView(await race, { language, run, document: documentUrl });
+      return { radio, run, view, level: Number(level) };
+    }),
+  );
+}

@@ -1,0 +1,33 @@
+import { rerunMessages } from "../../i18n/rerun-words.ts";
+import { defineWidget, pageLanguage } from "../widget/define.ts";
+import {
+  buttonRow,
+  line,
+  setContent,
+  showStatus,
+  statusArea,
+  verdictLine,
+} from "../widget/elements.ts";
+import { createTask } from "../widget/task.ts";
+import { rerun } from "./rerun.ts";
+import type { RerunPlan } from "./rerun-plan.ts";
+import { describeRerunResult } from "./result-lines.ts";
+
+const messages = rerunMessages[pageLanguage];
+const limitMilliseconds = 60_000;
+
+/** `<rerun-here data-plan="…">` repeats a run in this browser and compares the result with the published bytes. */
+defineWidget("rerun-here", (host) => {
+  const plan: RerunPlan = JSON.parse(host.dataset["plan"] ?? "");
+  const status = statusArea();
+  const onStage = (stage: string) => showStatus(status, messages.stage[stage] ?? messages.running);
+  const { startButton, stopButton } = createTask(messages.run, async (signal) => {
+    const result = await rerun(plan, { limitMilliseconds, onStage, stopped: signal });
+    const lines = describeRerunResult(plan, result).map(({ verdict, content }) =>
+      verdict === undefined ? line(content) : verdictLine(verdict, messages[verdict], content),
+    );
+    startButton.textContent = messages.runAgain;
+    setContent(status, lines);
+  });
+  setContent(host, buttonRow(startButton, stopButton), status);
+});

@@ -1,0 +1,141 @@
+import type {
+  RequestMessage,
+  ResponseMessage,
+  WorkerCall,
+  WorkerProtocol,
+} from "../../workers/protocol.ts";
+import { WorkerCallError } from "./failure.ts";
+
+/** The progress callback and timeouts of a call. */
+export type CallOptions<Stage> = {
+  readonly onStage?: (stage: Stage) => void;
+  /** The time limit of the whole call. */
+  readonly limitMilliseconds?: number;
+  /** Returns how long to wait for the next message after a stage, or before the first. */
+  readonly idleTimeoutMs?: (lastStage: Stage | undefined) => number;
+};
+
+export type WorkerClient<WorkerMessages extends WorkerProtocol> = {
+  /**
+   * Calls the worker. Rejects with `WorkerCallError`. A timeout terminates the worker, which is the only way to
+   * interrupt it, so all pending calls reject too.
+   */
+  readonly ask: <Tag extends keyof WorkerMessages["answers"]>(
+    call: WorkerCall<WorkerMessages, Tag>,
+    options?: CallOptions<WorkerMessages["stage"]>,
+  ) => Promise<WorkerMessages["answers"][Tag]>;
+  /** Terminates the worker, even in the middle of a call. */
+  readonly end: () => void;
+  /** Returns whether the worker has ended, for any reason. */
+  readonly hasEnded: () => boolean;
+};
+
+/** Creates a client for the worker. Aborting `abortSignal` terminates the worker, after which every call rejects. */
+export function createWorkerClient<WorkerMessages extends WorkerProtocol>(
+  worker: Worker,
+  abortSignal?: AbortSignal,
+): WorkerClient<WorkerMessages> {
+  const lifetime = new AbortController();
+  const end = (error: WorkerCallError): void => {
+    worker.terminate();
+    lifetime.abort(error);
+  };
+  const stop = () => end(new WorkerCallError({ tag: "stopped" }));
+  // The reader may have pressed Stop while the code was loading.
+  if (abortSignal?.aborted === true) stop();
+  abortSignal?.addEventListener("abort", stop);
+  worker.addEventListener("error", (event) => {
+    event.preventDefault();
+    end(
+      new WorkerCallError({
+        tag: "broken",
+        message: event.message || "its script could not be loaded",
+      }),
+    );
+  });
+  worker.addEventListener("messageerror", () =>
+    end(new WorkerCallError({ tag: "broken", message: "its answer could not be read" })),
+  );
+  return {
+    ask: createCaller(worker, end, lifetime.signal),
+    end: stop,
+    hasEnded: () => lifetime.signal.aborted,
+  };
+}
+
+/** Returns a client that starts its worker on the first call, and again after the worker has ended. */
+export function createRestartingClient<WorkerMessages extends WorkerProtocol>(
+  start: () => Worker,
+): Pick<WorkerClient<WorkerMessages>, "ask" | "end"> {
+  let client: WorkerClient<WorkerMessages> | undefined;
+  return {
+    ask: (call, options) => {
+      if (client === undefined || client.hasEnded())
+        client = createWorkerClient<WorkerMessages>(start());
+      return client.ask(call, options);
+    },
+    end: () => client?.end(),
+  };
+}
+
+function createCaller<WorkerMessages extends WorkerProtocol>(
+  worker: Worker,
+  end: (error: WorkerCallError) => void,
+  ended: AbortSignal,
+): WorkerClient<WorkerMessages>["ask"] {
+  let lastId = 0;
+  return async <Tag extends keyof WorkerMessages["answers"]>(
+    call: WorkerCall<WorkerMessages, Tag>,
+    options: CallOptions<WorkerMessages["stage"]> = {},
+  ) => {
+    ended.throwIfAborted();
+    lastId += 1;
+    const id = lastId;
+    const { promise, resolve, reject } = Promise.withResolvers<WorkerMessages["answers"][Tag]>();
+    const timeouts = startTimeouts(options, end);
+    const done = new AbortController();
+    const { signal } = done;
+    const onMessage = ({ data }: MessageEvent<ResponseMessage<WorkerMessages, Tag>>): void => {
+      if (data.id !== id) return;
+      if (data.tag === "answer") resolve(data.answer);
+      if (data.tag === "broken")
+        reject(new WorkerCallError({ tag: "broken", message: data.message }));
+      if (data.tag !== "stage") return;
+      timeouts.renew(data.stage);
+      options.onStage?.(data.stage);
+    };
+    worker.addEventListener("message", onMessage, { signal });
+    ended.addEventListener("abort", () => reject(ended.reason), { signal });
+    worker.postMessage({ id, call } satisfies RequestMessage<WorkerMessages>);
+    return promise.finally(() => {
+      done.abort();
+      timeouts.stop();
+    });
+  };
+}
+
+/** Starts the timers that terminate the worker when a time limit is exceeded. */
+function startTimeouts<Stage>(
+  { limitMilliseconds, idleTimeoutMs }: CallOptions<Stage>,
+  end: (error: WorkerCallError) => void,
+) {
+  const startTimer = (milliseconds: number | undefined) =>
+    milliseconds === undefined
+      ? undefined
+      : setTimeout(
+          () => end(new WorkerCallError({ tag: "time", seconds: milliseconds / 1000 })),
+          milliseconds,
+        );
+  const totalTimer = startTimer(limitMilliseconds);
+  let idleTimer = startTimer(idleTimeoutMs?.(undefined));
+  return {
+    renew: (lastStage: Stage) => {
+      clearTimeout(idleTimer);
+      idleTimer = startTimer(idleTimeoutMs?.(lastStage));
+    },
+    stop: () => {
+      clearTimeout(totalTimer);
+      clearTimeout(idleTimer);
+    },
+  };
+}

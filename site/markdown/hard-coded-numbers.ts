@@ -1,0 +1,39 @@
+import { formatLocation, type TreeFile, type TreeNode, walk } from "./tree.ts";
+
+/**
+ * Digits that prose may contain because no run could produce them: the names and dates of other people's work. Every
+ * other number must come from a run through `<Figure>`.
+ */
+const allowedNumberPatterns = [
+  /\b(?:19|20)\d\d\b/g, // a year
+  /(?:19|20)\d\d年/g,
+  // Where English has "one", "both" and "a third", Japanese has a digit and its counter.
+  /(?<!\d)[1-3](?=つ|人|枚|件|回|行|度|か所|分|桁)/g,
+  /\bISO \d+/g,
+  /\bRFC \d+/g,
+  /\bSHA-256\b/g,
+  /\bUTF-8\b/g,
+  /\bint64\b/g,
+  /\bUUIDv7\b/g,
+];
+
+/**
+ * Returns a remark plugin that rejects digits in prose. A hard-coded number can drift from the programs' output
+ * unnoticed. Code, URLs and components are not checked.
+ */
+export function rejectHardCodedNumbers(): (tree: TreeNode, file: TreeFile) => void {
+  return (tree, file) => {
+    walk(tree, (node) => {
+      if (node.type !== "text") return undefined;
+      const digits = /\d+/.exec(stripAllowedNumbers(node.value ?? ""))?.[0];
+      if (digits === undefined) return undefined;
+      throw new Error(
+        `${formatLocation(file, node)}: the number ${digits} is typed into the text. Take it from a run with <Figure run="…" at="…" />, or write it as code if it is quoted.`,
+      );
+    });
+  };
+}
+
+function stripAllowedNumbers(text: string): string {
+  return allowedNumberPatterns.reduce((rest, pattern) => rest.replaceAll(pattern, ""), text);
+}

@@ -1,0 +1,147 @@
+import type { Admission } from "@receipts/formats/solver/admission.ts";
+import {
+  type BandExcess,
+  type BandFrame,
+  type BandLayout,
+  type BandLimit,
+  type BandRow,
+  bandHeight,
+  bandTop,
+  layOutEscrowBands,
+  listLine,
+} from "../charts/escrow-bands.ts";
+import type { AdmissionMessages } from "../i18n/admission-words.ts";
+import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
+
+type BandMessages = AdmissionMessages["bands"];
+
+type ChartOptions = {
+  readonly frame: BandFrame;
+  readonly messages: BandMessages;
+  /** The prefix of the chart's ids, unique on the page. */
+  readonly name: string;
+};
+
+const middle = bandTop + bandHeight / 2;
+
+/** Renders the chart as SVG. The style sheet supplies the colours for both themes. */
+export function renderBandChart(
+  admission: Pick<Admission, "keys" | "operations">,
+  options: ChartOptions,
+): MarkupElement {
+  const { frame, messages, name } = options;
+  const layout = layOutEscrowBands(admission, frame);
+  const descriptions = layout.rows.map(({ key: { key, initial, interval } }) =>
+    messages.describe(key, interval.low, interval.high, initial),
+  );
+  return element(
+    "svg",
+    {
+      class: "band-picture",
+      viewBox: `0 0 ${layout.width} ${layout.height}`,
+      role: "img",
+      "aria-labelledby": `${name}-title ${name}-description`,
+    },
+    element("title", { id: `${name}-title` }, messages.title),
+    element("desc", { id: `${name}-description` }, descriptions.join(" ")),
+    layout.rows.map((row) => renderBandRow(row, layout, options)),
+  );
+}
+
+function renderBandRow(
+  row: BandRow,
+  { left, right }: BandLayout,
+  { frame, messages }: ChartOptions,
+): Markup {
+  const { key, y, start, pieces, limits, excesses, moreExcesses } = row;
+  const anchor = start.x > right - 20 ? "end" : "middle";
+  return element(
+    "g",
+    { transform: `translate(0 ${y})` },
+    element("text", { class: "name", x: 0, y: middle + 5 }, key.key),
+    element("line", { class: "base", x1: left, x2: right, y1: middle, y2: middle }),
+    pieces.map((piece) => [
+      element("rect", {
+        class: piece.side,
+        x: piece.x,
+        y: bandTop,
+        width: piece.width,
+        height: bandHeight,
+      }),
+      piece.showsName
+        ? renderLabel(
+            "piece",
+            { x: piece.x + piece.width / 2, y: middle + 4.5, anchor: "middle" },
+            piece.id,
+          )
+        : undefined,
+    ]),
+    limits.map((limit) => [
+      renderTick("limit", limit.x),
+      renderLabel("soft", getLimitLabelPosition(limit), formatLimit(limit, frame, messages)),
+    ]),
+    renderTick("start", start.x),
+    renderLabel("value", { x: start.x, y: 12, anchor }, start.text),
+    excesses.map((excess) => renderExcess(excess, messages)),
+    moreExcesses === undefined
+      ? undefined
+      : renderLabel("soft", { x: left, y: moreExcesses.y }, messages.more(moreExcesses.count)),
+    frame.compact ? renderOperationLists(row, left, messages) : undefined,
+  );
+}
+
+function renderExcess(
+  { id, kind, shortfall, from, to, limit, y }: BandExcess,
+  messages: BandMessages,
+): Markup {
+  const position =
+    kind === "over"
+      ? { x: from - 8, y: y + 4, anchor: "end" }
+      : { x: from + 8, y: y + 4, anchor: "start" };
+  return [
+    element("line", { class: "excess within", x1: from, x2: limit, y1: y, y2: y }),
+    element("line", { class: "excess beyond", x1: limit, x2: to, y1: y, y2: y }),
+    element("line", { class: "limit", x1: limit, x2: limit, y1: y - 6, y2: y + 6 }),
+    renderLabel("refusal", position, messages[kind](id, shortfall)),
+  ];
+}
+
+/** Lists the operations below a band that is too small for their names. */
+function renderOperationLists(
+  { key, listY }: BandRow,
+  left: number,
+  messages: BandMessages,
+): Markup {
+  const items = (list: readonly { id: string; amount: string }[]) =>
+    list.map(({ id, amount }) => `${id} ${amount}`);
+  const creditsY = listY + (key.debits.length > 0 ? listLine : 0);
+  return [
+    key.debits.length > 0
+      ? renderLabel("soft", { x: left, y: listY }, messages.debits(items(key.debits)))
+      : undefined,
+    key.credits.length > 0
+      ? renderLabel("soft", { x: left, y: creditsY }, messages.credits(items(key.credits)))
+      : undefined,
+  ];
+}
+
+function formatLimit({ kind, limit }: BandLimit, frame: BandFrame, messages: BandMessages): string {
+  if (frame.compact) return `${kind === "at_least" ? "≥" : "≤"} ${limit}`;
+  return kind === "at_least" ? messages.floor(limit) : messages.cap(limit);
+}
+
+function getLimitLabelPosition({ x, labelSide: side }: BandLimit): LabelPosition {
+  return side === "left" ? { x: x - 5, y: 12, anchor: "end" } : { x, y: 12, anchor: "start" };
+}
+
+type LabelPosition = { readonly x: number; readonly y: number; readonly anchor?: string };
+
+function renderLabel(name: string, { x, y, anchor }: LabelPosition, text: string): MarkupElement {
+  return element("text", { class: name, x, y, "text-anchor": anchor }, text);
+}
+
+/** Draws a line across a band. */
+function renderTick(name: string, x: number): MarkupElement {
+  const y2 = bandTop + bandHeight + 6;
+  return element("line", { class: name, x1: x, x2: x, y1: bandTop - 6, y2 });
+}

@@ -1,0 +1,196 @@
+import type { Language } from "../../i18n/language.ts";
+import { type LockFreeMessages, lockFreeMessages } from "../../i18n/no-lock-words.ts";
+import { element, type Markup, verdictBadge } from "../../markup/markup.ts";
+import {
+  decideTransfers,
+  type EscrowAccount,
+  findViolatingOrder,
+  type Transfer,
+  type TransferDecision,
+} from "./decide.ts";
+
+/** The transfers with the reader's amounts, and the deferred transfer that the reader has forced in, if any. */
+export type EscrowFigureState = {
+  readonly language: Language;
+  readonly accounts: readonly EscrowAccount[];
+  readonly transfers: readonly Transfer[];
+  readonly forced: string | undefined;
+};
+
+/** Renders "any order" for an admitted transfer, or a button that forces a deferred one in. */
+export function renderTransferVerdict(batch: EscrowFigureState, id: string): Markup {
+  const messages = lockFreeMessages[batch.language];
+  const decisions = decideTransfers(batch.accounts, batch.transfers).find(
+    (transfer) => transfer.id === id,
+  );
+  if (decisions?.violation === undefined) return verdictBadge("good", messages.anyOrder);
+  const isForced = batch.forced === id;
+  return element(
+    "button",
+    {
+      type: "button",
+      "data-force": id,
+      "aria-label": isForced ? undefined : messages.forceLabel(id),
+    },
+    isForced ? messages.undo : messages.force,
+  );
+}
+
+const [width, rowHeight, left] = [560, 52, 26];
+const [lowest, highest] = [-40, 240];
+
+/**
+ * Renders a row for each account. The range from its worst-case to its best-case balance is shaded, and a dot marks
+ * its current balance.
+ */
+export function renderEscrowChart(batch: EscrowFigureState): Markup {
+  const messages = lockFreeMessages[batch.language];
+  const decisions = decideTransfers(batch.accounts, batch.transfers);
+  const balances = computeBalances(batch, decisions);
+  return element(
+    "svg",
+    {
+      viewBox: `0 0 ${width} ${rowHeight * batch.accounts.length}`,
+      role: "img",
+      "aria-label": messages.chartLabel,
+    },
+    batch.accounts.map((account, row) =>
+      renderAccountRow(account, {
+        decisions,
+        balance: balances.get(account.name) ?? account.initial,
+        row,
+        messages,
+      }),
+    ),
+  );
+}
+
+type AccountRowOptions = {
+  readonly decisions: readonly TransferDecision[];
+  readonly balance: number;
+  readonly row: number;
+  readonly messages: LockFreeMessages;
+};
+
+function renderAccountRow(
+  account: EscrowAccount,
+  { decisions, balance, row, messages }: AccountRowOptions,
+): Markup {
+  const { name, initial, most } = account;
+  const admitted = decisions.filter(({ violation }) => violation === undefined);
+  const sum = (side: "from" | "to") =>
+    admitted
+      .filter((transfer) => transfer[side] === name)
+      .reduce((total, { amount }) => total + amount, 0);
+  const [low, high] = [initial - sum("from"), initial + sum("to")];
+  const y = row * rowHeight + 32;
+  const isBroken = balance < account.least || balance > (most ?? highest * 9);
+  const deferred = decisions.find(({ violation }) => violation?.account === name);
+  const limit = (value: number, text: string, anchor: string) => [
+    element("path", { class: "limit", d: `M${toX(value)} ${y - 15}v30` }),
+    element(
+      "text",
+      {
+        class: "soft",
+        x: toX(value) + (anchor === "start" ? 4 : -4),
+        y: y - 12,
+        "text-anchor": anchor,
+      },
+      text,
+    ),
+  ];
+  const overrun = deferred?.violation;
+  return element(
+    "g",
+    {},
+    element("text", { class: "name", x: 0, y: y + 5 }, name),
+    element("path", { class: "base", d: `M${left} ${y}H${width}` }),
+    element("rect", {
+      class: "band",
+      x: toX(low),
+      y: y - 9,
+      width: toX(high) - toX(low),
+      height: 18,
+    }),
+    overrun === undefined
+      ? undefined
+      : element("path", {
+          class: "beyond",
+          d:
+            overrun.side === "low"
+              ? `M${toX(low)} ${y}H${toX(account.least - overrun.by)}`
+              : `M${toX(high)} ${y}H${toX((most ?? 0) + overrun.by)}`,
+        }),
+    limit(account.least, messages.floorLabel, "start"),
+    most === undefined ? undefined : limit(most, messages.capLabel(most), "start"),
+    element("circle", { class: isBroken ? "now bad" : "now", cx: toX(balance), cy: y, r: 7 }),
+    element(
+      "text",
+      {
+        class: isBroken ? "value bad" : "value",
+        x: toX(balance),
+        y: y - 12,
+        "text-anchor": "middle",
+      },
+      String(balance).replace("-", "\u2212"),
+    ),
+  );
+}
+
+function toX(value: number): number {
+  const clamped = Math.max(lowest, Math.min(highest, value));
+  return Math.round(left + ((clamped - lowest) / (highest - lowest)) * (width - left - 10));
+}
+
+/** Returns the balances after the forced transfer has broken its limit, or the initial ones if none is forced. */
+function computeBalances(
+  batch: EscrowFigureState,
+  decisions: readonly TransferDecision[],
+): ReadonlyMap<string, number> {
+  const balances = new Map(batch.accounts.map(({ name, initial }) => [name, initial]));
+  for (const { from, to, amount } of getForcedOrder(batch, decisions)) {
+    balances.set(from, (balances.get(from) ?? 0) - amount);
+    balances.set(to, (balances.get(to) ?? 0) + amount);
+  }
+  return balances;
+}
+
+function getForcedOrder(
+  { forced }: EscrowFigureState,
+  decisions: readonly TransferDecision[],
+): readonly Transfer[] {
+  const transfer = decisions.find(({ id, violation }) => id === forced && violation !== undefined);
+  return transfer === undefined ? [] : findViolatingOrder(decisions, transfer);
+}
+
+/** Renders how many transfers need no lock and why the first deferred one does, or which order violated a limit. */
+export function renderEscrowStatus(batch: EscrowFigureState): Markup {
+  const messages = lockFreeMessages[batch.language];
+  const decisions = decideTransfers(batch.accounts, batch.transfers);
+  const order = getForcedOrder(batch, decisions);
+  const forcedViolation = decisions.find(({ id }) => id === order.at(-1)?.id)?.violation;
+  if (forcedViolation !== undefined) {
+    const balance = computeBalances(batch, decisions).get(forcedViolation.account);
+    const [headline, explanation] = messages.violation(
+      order.map(({ id }) => id).join(" → "),
+      forcedViolation.account,
+      String(balance).replace("-", "\u2212"),
+    );
+    return [element("strong", { class: "mark bad" }, headline), " ", explanation];
+  }
+  const admitted = decisions.filter(({ violation }) => violation === undefined).length;
+  const deferred = decisions.find(({ violation }) => violation !== undefined);
+  const violation = deferred?.violation;
+  return [
+    element("strong", { class: "mark good" }, messages.count(admitted, decisions.length)),
+    " ",
+    deferred === undefined || violation === undefined
+      ? undefined
+      : messages[violation.side](
+          deferred.id,
+          violation.account,
+          violation.by,
+          deferred.amount - violation.by,
+        ),
+  ];
+}

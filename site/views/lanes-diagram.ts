@@ -1,0 +1,190 @@
+import type { CellValue } from "@receipts/formats/solver/interleaving.ts";
+import type {
+  LaneMark,
+  LaneValue,
+  ScheduleLanes,
+} from "@receipts/formats/solver/interleaving-lanes.ts";
+import type { InterleavingMessages } from "../i18n/interleaving-words.ts";
+import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import { row } from "./table.ts";
+import { formatCellValue } from "./value-text.ts";
+
+/** Another execution of the same schedule. `same` says, for each column, whether its cells matched the model's. */
+export type ComparisonLane = {
+  readonly name: string;
+  readonly same: readonly (boolean | undefined)[];
+};
+
+export type LanesDiagramOptions = {
+  readonly messages: InterleavingMessages;
+  /** A description of each step. */
+  readonly stepDescriptions: readonly string[];
+  readonly comparisons: readonly ComparisonLane[];
+  /** The columns after which an invariant breaks. */
+  readonly breaks: ReadonlySet<number>;
+};
+
+/** With more steps than this, the labels do not fit side by side. */
+const horizontalStepsMax = 8;
+
+/**
+ * Renders a schedule with a lane for each operation, and a box for each step that shows what it reads or changes. Time
+ * runs to the right on a wide screen, and downwards on a phone. The style sheet shows one of the two layouts.
+ */
+export function renderLanesDiagram(
+  lanes: ScheduleLanes,
+  options: LanesDiagramOptions,
+): MarkupElement {
+  const steps = lanes.states.length - 1;
+  const horizontal =
+    steps > horizontalStepsMax ? undefined : renderHorizontal(lanes, options, steps);
+  return element(
+    "div",
+    {
+      class: "turns",
+      role: "img",
+      "aria-label": `${options.messages.lanes}. ${options.stepDescriptions.join(" ")}`,
+    },
+    horizontal && element("div", { class: "only-wide" }, horizontal),
+    element(
+      "div",
+      horizontal === undefined ? {} : { class: "only-narrow" },
+      renderVertical(lanes, options, steps),
+    ),
+  );
+}
+
+function renderHorizontal(
+  lanes: ScheduleLanes,
+  options: LanesDiagramOptions,
+  steps: number,
+): MarkupElement {
+  const columns = Array.from({ length: steps }, (_, column) => column);
+  return element(
+    "table",
+    {},
+    row(
+      element("td", {}),
+      columns.map((column) => renderStepNumber(options, column)),
+    ),
+    lanes.lanes.map(({ operation, marks }) =>
+      row(
+        element("th", {}, options.messages.translateName(operation)),
+        columns.map((column) => renderStepCell(lanes, options, { column, marks })),
+      ),
+    ),
+    options.comparisons.map(({ name, same }) =>
+      row(
+        element("th", {}, name),
+        columns.map((column) => renderComparisonCell(column, same[column])),
+      ),
+    ),
+  );
+}
+
+function renderVertical(
+  lanes: ScheduleLanes,
+  options: LanesDiagramOptions,
+  steps: number,
+): MarkupElement {
+  const names = [
+    ...lanes.lanes.map(({ operation }) => options.messages.translateName(operation)),
+    ...options.comparisons.map(({ name }) => name),
+  ];
+  return element(
+    "table",
+    { class: "down" },
+    row(
+      element("td", {}),
+      names.map((name) => element("th", {}, name)),
+    ),
+    Array.from({ length: steps }, (_, column) =>
+      row(
+        renderStepNumber(options, column),
+        lanes.lanes.map(({ marks }) => renderStepCell(lanes, options, { column, marks })),
+        options.comparisons.map(({ same }) => renderComparisonCell(column, same[column])),
+      ),
+    ),
+  );
+}
+
+function renderStepNumber({ breaks }: LanesDiagramOptions, column: number): MarkupElement {
+  const kind = breaks.has(column) ? "column breaks" : "column";
+  return element("th", { class: kind, "data-column": column + 1 }, String(column + 1));
+}
+
+type LaneCell = { readonly column: number; readonly marks: readonly LaneMark[] };
+
+function renderStepCell(
+  { states }: ScheduleLanes,
+  { messages, breaks }: LanesDiagramOptions,
+  { column, marks }: LaneCell,
+): MarkupElement {
+  const mark = marks.find((candidate) => candidate.column === column);
+  const box =
+    mark && renderStepBox(mark, states[column] ?? [], { messages, isBreak: breaks.has(column) });
+  return element("td", { "data-column": column + 1 }, box);
+}
+
+function renderStepBox(
+  mark: LaneMark,
+  before: readonly LaneValue[],
+  { messages, isBreak }: { readonly messages: InterleavingMessages; readonly isBreak: boolean },
+): MarkupElement {
+  if (mark.what === "waits") return element("span", { class: "box waits" }, messages.box.waits);
+  const changes = mark.writes.flatMap((entry) => describeWrite(entry, before, messages));
+  const kind = `${changes.length > 0 ? " writes" : ""}${isBreak ? " breaks" : ""}`;
+  const read = mark.reads.map(({ cell, value }) =>
+    messages.box.reads(cell, formatCellValue(value)),
+  );
+  const lines = changes.length > 0 ? changes : read;
+  return element(
+    "span",
+    { class: `box${kind}` },
+    lines.length > 0 ? lines.map((line) => element("span", {}, line)) : messages.noSharedState,
+  );
+}
+
+/** Describes a write: the items added to and removed from a list, or else the old and new value. */
+function describeWrite(
+  { cell, value }: CellValue,
+  before: readonly CellValue[],
+  { box }: InterleavingMessages,
+): readonly string[] {
+  const oldValue = before.find((entry) => entry.cell === cell)?.value;
+  if (JSON.stringify(oldValue) === JSON.stringify(value)) return [];
+  if (!Array.isArray(value) || !Array.isArray(oldValue)) {
+    return [
+      box.changes(
+        cell,
+        oldValue === undefined ? "" : formatCellValue(oldValue),
+        formatCellValue(value),
+      ),
+    ];
+  }
+  const added = listMissingItems(oldValue, value);
+  const removed = listMissingItems(value, oldValue);
+  return [
+    ...(added === "" ? [] : [box.adds(cell, added)]),
+    ...(removed === "" ? [] : [box.removes(cell, removed)]),
+  ];
+}
+
+type Value = CellValue["value"];
+
+/** Lists the items that are not in `existing`, counting duplicates. */
+function listMissingItems(existing: readonly Value[], items: readonly Value[]): string {
+  const remaining = existing.map((item) => JSON.stringify(item));
+  const missing = items.filter((item) => {
+    const index = remaining.indexOf(JSON.stringify(item));
+    if (index >= 0) remaining.splice(index, 1);
+    return index < 0;
+  });
+  return missing.map(formatCellValue).join(", ");
+}
+
+function renderComparisonCell(column: number, same: boolean | undefined): MarkupElement {
+  const mark: Markup =
+    same === undefined ? undefined : element("span", { class: same ? "mark good" : "mark bad" });
+  return element("td", { class: "further", "data-column": column + 1 }, mark);
+}

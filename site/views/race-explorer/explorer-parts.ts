@@ -1,0 +1,187 @@
+import type { Language } from "../../i18n/language.ts";
+import {
+  type ExplorerLabels,
+  explorerMessages,
+  getExplorerLabels,
+} from "../../i18n/order-words.ts";
+import { element, type Markup } from "../../markup/markup.ts";
+import type { CompletedInterleaving, CompletedStep } from "./completed-interleavings.ts";
+
+/** All interleavings of a race, and the index of the selected one. */
+export type InterleavingView = {
+  readonly language: Language;
+  readonly run: string;
+  readonly interleavings: readonly CompletedInterleaving[];
+  readonly selectedIndex: number;
+};
+
+/** The parts that change while the reader browses the interleavings. */
+export const explorerPartNames = ["board", "says", "place", "strip"] as const;
+
+export function renderExplorerPart(
+  part: (typeof explorerPartNames)[number],
+  view: InterleavingView,
+): Markup {
+  const { language, interleavings, selectedIndex } = view;
+  switch (part) {
+    case "board":
+      return renderBoard(view);
+    case "says":
+      return renderStatus(view);
+    case "place":
+      return explorerMessages[language].position(selectedIndex + 1, interleavings.length);
+    case "strip":
+      return renderStrip(interleavings, selectedIndex);
+  }
+}
+
+function getSelected({ interleavings, selectedIndex }: InterleavingView): CompletedInterleaving {
+  const interleaving = interleavings[selectedIndex];
+  if (interleaving === undefined)
+    throw new Error(`there is no order ${selectedIndex} among ${interleavings.length}`);
+  return interleaving;
+}
+
+/** Renders a lane for each transaction and a column for each statement, in order of completion. */
+function renderBoard(view: InterleavingView): Markup {
+  const { language, run } = view;
+  const messages = explorerMessages[language];
+  const labels = getExplorerLabels(language, run);
+  const { steps, isBroken } = getSelected(view);
+  const faultyStep = isBroken ? findFaultyStep(labels, steps) : undefined;
+  const counts = labels.names.map(() => 0);
+  return [
+    element(
+      "p",
+      { class: "names", "aria-hidden": "true" },
+      labels.names.map((name) => element("b", {}, name)),
+    ),
+    element(
+      "ol",
+      { class: "steps", "aria-label": messages.steps },
+      steps.map((step) => {
+        const count = counts[step.who] ?? 0;
+        counts[step.who] = count + 1;
+        const kind = step === faultyStep ? "wrong" : getStepKind(step);
+        const text =
+          step === faultyStep && labels.missed !== undefined
+            ? labels.missed(getDrawnIds(labels, steps)[step.who] ?? "")
+            : describeStep(labels, step, messages.next);
+        const box = element(
+          "span",
+          { class: `box ${kind}`, "data-step": `${step.who}-${count}` },
+          element("span", { class: "visually-hidden" }, `${labels.names[step.who]}: `),
+          text,
+        );
+        const waits = element(
+          "span",
+          { class: "box waits", "aria-hidden": "true" },
+          messages.blocked,
+        );
+        return element(
+          "li",
+          {},
+          labels.names.map((_, lane) => {
+            const isWaiting = lane !== step.who && step.waiting.includes(lane);
+            return element(
+              "span",
+              { class: "lane" },
+              lane === step.who ? box : undefined,
+              isWaiting ? waits : undefined,
+            );
+          }),
+        );
+      }),
+    ),
+  ];
+}
+
+/** Returns the step to highlight in a failing interleaving: the relay's delivery, or the commit that it misses. */
+function findFaultyStep(
+  labels: ExplorerLabels,
+  steps: readonly CompletedStep[],
+): CompletedStep | undefined {
+  const isCommit = ({ statement }: CompletedStep) => /^commit/i.test(statement.text);
+  return steps.findLast((step) => isCommit(step) === (labels.missed !== undefined));
+}
+
+function getStepKind({ statement: { text } }: CompletedStep): string {
+  if (/^commit/i.test(text)) return "writes";
+  return /^insert into delivered/i.test(text) ? "ends" : "plain";
+}
+
+function describeStep(labels: ExplorerLabels, step: CompletedStep, separator: string): string {
+  const label = labels.statements.find(({ prefix }) => step.statement.text.startsWith(prefix));
+  if (label === undefined) throw new Error(`no words for ${step.statement.text}`);
+  const values = getResultValues(step).map((value) => labels.values?.[value] ?? value);
+  const isEmptyResult =
+    label.done.includes("#") || label.done !== label.noRows ? values.length === 0 : false;
+  return isEmptyResult ? label.noRows : label.done.replace("#", values.join(separator));
+}
+
+function getResultValues(step: CompletedStep): readonly string[] {
+  const answer = step.answers.find(
+    ({ who: participantIndex }) => participantIndex === step.who,
+  )?.answer;
+  const rows = answer !== undefined && "done" in answer ? (answer.rows ?? []) : [];
+  return rows.flat().filter((value) => typeof value === "string");
+}
+
+/** Returns the serial ID that each transaction drew. */
+function getDrawnIds(labels: ExplorerLabels, steps: readonly CompletedStep[]): readonly string[] {
+  return labels.names.map((_, lane) => {
+    const values = steps
+      .filter(({ who: participantIndex }) => participantIndex === lane)
+      .flatMap(getResultValues);
+    return values.find((value) => /^\d+$/.test(value)) ?? "";
+  });
+}
+
+function renderStatus(view: InterleavingView): Markup {
+  const { language, run } = view;
+  const messages = explorerMessages[language];
+  const labels = getExplorerLabels(language, run);
+  const { steps, isBroken } = getSelected(view);
+  const space = language === "ja" ? "" : " ";
+  if (isBroken) {
+    // Omit the relay's number: only the writers' numbers explain the failure.
+    const numbers = getDrawnIds(labels, steps).slice(0, -1);
+    return [
+      element("strong", { class: "mark bad" }, labels.broken),
+      space,
+      labels.explainFailure(numbers),
+    ];
+  }
+  const delivered = steps.at(-1)?.committed.find(({ name }) => name.endsWith("delivered"));
+  const count = Math.min(2, delivered?.rows.length ?? 0);
+  return [
+    element("strong", { class: "mark good" }, messages.correct),
+    space,
+    messages.passed[count],
+  ];
+}
+
+/** Renders a square for each interleaving. Failing ones are red, and the selected one is outlined. */
+function renderStrip(
+  interleavings: readonly CompletedInterleaving[],
+  selectedIndex: number,
+): Markup {
+  const squares = (isBroken: boolean) =>
+    interleavings.flatMap((interleaving, index) =>
+      interleaving.isBroken === isBroken ? [`M${index * 10 + 1} 3h8v14h-8z`] : [],
+    );
+  return element(
+    "svg",
+    {
+      viewBox: `0 0 ${interleavings.length * 10} 20`,
+      preserveAspectRatio: "none",
+      "aria-hidden": "true",
+    },
+    element("path", { class: "all", d: squares(false).join("") }),
+    element("path", { class: "bad", d: squares(true).join("") }),
+    element("path", {
+      class: interleavings[selectedIndex]?.isBroken === true ? "now bad" : "now",
+      d: `M${selectedIndex * 10 + 1} 0h8v20h-8z`,
+    }),
+  );
+}

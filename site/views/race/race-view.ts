@@ -1,0 +1,138 @@
+import type { Race } from "@receipts/formats/solver/race.ts";
+import {
+  getStepsAt,
+  type InterleavingCounts,
+  type ResolvedStep,
+} from "@receipts/formats/solver/race-walk.ts";
+import type { RaceLabels, WatchedColumn } from "../../i18n/race-stories.ts";
+import type { RaceMessages } from "../../i18n/race-words.ts";
+import {
+  type InterleavingIndex,
+  indexInterleavings,
+  resolveSteps,
+  type StepChoices,
+} from "./interleavings.ts";
+
+/** A race with its texts and precomputed counts. */
+export type RaceView = {
+  readonly race: Race;
+  readonly messages: RaceMessages;
+  readonly labels: RaceLabels;
+  /** The display names of the transactions. */
+  readonly names: readonly string[];
+  readonly watched: readonly WatchedColumn[];
+  readonly remaining: readonly InterleavingCounts[];
+  /** The URL of the result on the run's page. Append a JSON pointer to link to a value. */
+  readonly documentUrl: string;
+};
+
+/** The reader's selections: the isolation level, the steps so far, and the interleavings already tried. */
+export type RaceState = {
+  /** An index into the race's list of levels. */
+  readonly level: number;
+  readonly choices: StepChoices;
+  /** The numbers of the complete interleavings that the reader has tried at this level. */
+  readonly tried: ReadonlySet<bigint>;
+  /** Whether to show the outcomes of untried interleavings. */
+  readonly isRevealed: boolean;
+};
+
+/** Returns the columns that are not the same in all states of the committed tables. */
+export function findChangingColumns({
+  tables,
+  committed,
+  contents,
+}: Race): readonly WatchedColumn[] {
+  return tables.flatMap(({ name, columns }, table) =>
+    columns.flatMap((column, index) => {
+      const seen = committed.map((state) =>
+        JSON.stringify(contents[state[table] ?? -1]?.map((row) => row[index])),
+      );
+      return new Set(seen).size > 1 ? [{ column: `${name}.${column}`, label: column }] : [];
+    }),
+  );
+}
+
+/** Everything that the player renders for one `RaceState`. */
+export type PlayerState = {
+  readonly view: RaceView;
+  readonly state: RaceState;
+  readonly steps: readonly ResolvedStep[];
+  /** The node that the steps lead to. */
+  readonly node: number;
+  /** The steps that are possible now. Empty at the end. */
+  readonly next: readonly ResolvedStep[];
+  readonly start: number;
+  readonly interleavings: InterleavingIndex;
+};
+
+/** Derives the player's state. Throws on impossible choices, which callers can detect with `resolveSteps`. */
+export function getPlayerState(view: RaceView, state: RaceState): PlayerState {
+  const { race, remaining } = view;
+  const start = getLevel(race, state.level).start;
+  const steps = resolveSteps(race, start, state.choices);
+  if (steps === undefined) throw new Error(`no order begins with ${state.choices.join(" ")}`);
+  const node = steps.at(-1)?.next ?? start;
+  const interleavings = indexInterleavings(race, start, remaining);
+  return { view, state, steps, node, next: getStepsAt(race, node), start, interleavings };
+}
+
+export function getLevel(race: Race, index: number): Race["levels"][number] {
+  const level = race.levels[index];
+  if (level === undefined) throw new Error(`a race has no level ${index}`);
+  return level;
+}
+
+/** Returns how many interleavings continue from a node, and how many of them break a rule. */
+export function getRemainingCounts({ remaining }: RaceView, node: number): InterleavingCounts {
+  const counts = remaining[node];
+  if (counts === undefined) throw new Error(`a race has no node ${node}`);
+  return counts;
+}
+
+/** Returns the number of steps in the longest interleaving that continues from a node. */
+export function getMaxStepsFrom({ race }: RaceView, start: number): number {
+  const cache = new Map<number, number>();
+  const countSteps = (index: number): number => {
+    const cached = cache.get(index);
+    if (cached !== undefined) return cached;
+    const node = race.nodes[index];
+    const steps = Array.isArray(node) ? node.map(([, , , , next]) => 1 + countSteps(next)) : [];
+    const longest = Math.max(0, ...steps);
+    cache.set(index, longest);
+    return longest;
+  };
+  return countSteps(start);
+}
+
+/** Returns the best example: an interleaving that breaks a rule, else one with an error, else one with a wait. */
+export function getExampleInterleaving({ race }: RaceView, level: number): StepChoices {
+  const { outcomes, start } = getLevel(race, level);
+  const [first] = outcomes;
+  if (first === undefined || first.broken.length > 0) return first?.clearest ?? [];
+  const withError = outcomes.find(({ ends }) => ends.some((end) => end !== "ok"));
+  return withError?.clearest ?? findWaitingInterleaving(race, start) ?? first.clearest;
+}
+
+/** Returns the interleaving in which a transaction blocks earliest, or `undefined` if none ever blocks. */
+function findWaitingInterleaving(race: Race, start: number): StepChoices | undefined {
+  const visited = new Set([start]);
+  const paths: { readonly node: number; readonly choices: StepChoices }[] = [
+    { node: start, choices: [] },
+  ];
+  for (const { node, choices } of paths) {
+    for (const { who: participantIndex, answers, next } of getStepsAt(race, node)) {
+      const path = [...choices, participantIndex];
+      if (answers.every((response) => response.who !== participantIndex))
+        return [...path, ...getFirstInterleaving(race, next)];
+      if (!visited.has(next)) paths.push({ node: next, choices: path });
+      visited.add(next);
+    }
+  }
+  return undefined;
+}
+
+function getFirstInterleaving(race: Race, from: number): StepChoices {
+  const [step] = getStepsAt(race, from);
+  return step === undefined ? [] : [step.who, ...getFirstInterleaving(race, step.next)];
+}

@@ -1,7 +1,0 @@
-import type { Sentence } from "../i18n/sentence.ts";
-import { element, type Markup } from "../markup/markup.ts";
-
-/** Renders a sentence with its emphasised parts in bold. */
-export function sentence(of: Sentence): Markup {
-  return of.map((part) => (typeof part === "string" ? part : element("b", {}, part.strong)));
-}

@@ -1,0 +1,111 @@
+import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
+import { formatFigure } from "../data/figure.ts";
+
+/** The most operations that a page lists. Larger batches also get totals by account. */
+const operationsMax = 100;
+/** The maximum numbers of keys to draw, and of ids to name in a list. */
+const keysMax = 40;
+const namesMax = 40;
+
+/** The part of an admission result that a page renders. It stays small however large the batch is. */
+export type AdmissionView = {
+  /** The result, truncated to its first operations, keys and names. */
+  readonly admission: Admission;
+  readonly counts: Counts;
+  /** The totals by key if the batch is truncated. Otherwise empty. */
+  readonly accounts: readonly AccountCounts[];
+  /** Values from the complete result, by JSON pointer. */
+  readonly figures: ReadonlyMap<string, string>;
+};
+
+type Counts = {
+  readonly operations: number;
+  readonly keys: number;
+  readonly admitted: number;
+  readonly deferred: number;
+  readonly inconclusive: number;
+  readonly refused: number;
+};
+
+type AccountCounts = {
+  readonly key: string;
+  readonly operations: number;
+  readonly admitted: number;
+  readonly deferred: number;
+  readonly inconclusive: number;
+  readonly refused: number;
+  /** The number of deferred operations that a bound on this key deferred. */
+  readonly turnedAway: number;
+};
+
+/** Reduces an admission to what the page shows. */
+export function toAdmissionView(admission: Admission): AdmissionView {
+  const { operations, keys, components } = admission;
+  const counts = { admitted: 0, deferred: 0, inconclusive: 0, refused: 0 };
+  for (const { verdict } of operations) counts[verdict] += 1;
+  const isComplete = operations.length <= operationsMax;
+  return {
+    admission: {
+      ...admission,
+      keys: keys.slice(0, keysMax),
+      operations: operations.slice(0, operationsMax),
+      components: components.map((component) => ({
+        ...component,
+        candidates: truncateIds(component.candidates),
+        admitted: truncateIds(component.admitted),
+      })),
+      admitted: [],
+      order: "any",
+    },
+    counts: { operations: operations.length, keys: keys.length, ...counts },
+    accounts: isComplete ? [] : countByAccount(admission).slice(0, keysMax),
+    figures: collectFigures(admission),
+  };
+}
+
+function truncateIds(ids: readonly string[]): string[] {
+  return ids.length <= namesMax ? [...ids] : [...ids.slice(0, namesMax), "…"];
+}
+
+function countByAccount({ keys, operations }: Admission): readonly AccountCounts[] {
+  const verdicts = { admitted: 0, deferred: 0, inconclusive: 0, refused: 0 };
+  const zeroCounts = { operations: 0, ...verdicts, turnedAway: 0 };
+  const sums = new Map(keys.map(({ key }) => [key, { key, ...zeroCounts }]));
+  for (const operation of operations) {
+    for (const key of new Set(operation.footprint)) {
+      const sum = sums.get(key);
+      if (sum === undefined) continue;
+      sum.operations += 1;
+      sum[operation.verdict] += 1;
+      if (isDeferredByKey(key, operation)) sum.turnedAway += 1;
+    }
+  }
+  return [...sums.values()];
+}
+
+function isDeferredByKey(key: string, operation: AdmissionOperation): boolean {
+  if (operation.verdict !== "deferred") return false;
+  return operation.why.some((reason) => "bound" in reason && reason.key === key);
+}
+
+/** Returns the values that the views need, by pointer. */
+function collectFigures(admission: Admission): ReadonlyMap<string, string> {
+  const numbers = [
+    "/rounds/serial",
+    "/rounds/escrow",
+    "/price/admitted",
+    "/price/bestAnyOrder/size",
+    "/price/arrivalSerial",
+    "/price/bestFixedOrder/size",
+    "/searchBound",
+  ].map((pointer) => [pointer, "number"] as const);
+  const lists = admission.components.map(
+    (_, index) => [`/components/${index}/candidates`, "count"] as const,
+  );
+  return new Map(
+    [...numbers, ...lists].flatMap(([pointer, kind]): [string, string][] => {
+      const figure = formatFigure(admission, pointer, kind);
+      return figure.ok ? [[pointer, figure.text]] : [];
+    }),
+  );
+}

@@ -1,0 +1,124 @@
+import type { Compilation } from "../bosatsu/compile.ts";
+import type { MeterOptions } from "../bosatsu/evaluate/meter.ts";
+import type { Source } from "../bosatsu/tree/source.ts";
+import { type AdmissionDecision, type AdmissionMode, decide } from "./decide/decide.ts";
+import type { AdmissionProblem } from "./decide/question.ts";
+import type { ProblemBuilder, ProblemSource, StartState } from "./program/build-problem.ts";
+import { type AdmissionProgram, loadProgram } from "./program/program.ts";
+import {
+  type BatchReader,
+  type DeferredQueue,
+  type ParsedBatch,
+  readRequests,
+} from "./program/requests.ts";
+import { createSparseProblemBuilder } from "./program/sparse-problem.ts";
+import type { ReplayMode } from "./replay/orders.ts";
+import { type ReplayResult, replayDecision } from "./replay/replay.ts";
+
+export type DecideOptions = MeterOptions & {
+  /** Components with more operations than this are not searched. */
+  readonly searchBound: number;
+  /** Defaults to `greedy`, which admits in arrival order. */
+  readonly mode?: AdmissionMode;
+  /** The orders to replay; `all` by default. */
+  readonly replay?: ReplayMode;
+  /** Called as each stage begins, to show progress. */
+  readonly onStage?: ((stage: Stage) => void) | undefined;
+  readonly carried?: DeferredQueue | undefined;
+  /** Returns the reader for a batch that is not a JSON array. */
+  readonly createReader?: ((program: AdmissionProgram) => BatchReader) | undefined;
+  /** Replaces `createSparseProblemBuilder` when the caller reads or writes a state. */
+  readonly createProblemSource?: ((program: AdmissionProgram) => ProblemSource) | undefined;
+};
+
+/** A batch with its decision and replay: everything that a result is built from. */
+export type BatchDecision = ParsedBatch & {
+  readonly problem: AdmissionProblem;
+  readonly decision: AdmissionDecision;
+  readonly replay: ReplayResult;
+  /** Source texts by path, for positions. */
+  readonly texts: ReadonlyMap<string, string>;
+  readonly startState?: StartState | undefined;
+};
+
+type Stage = "compile" | "read" | "decide" | "replay" | "result";
+
+/** Compiled packages, including the library. `userPackages` excludes the library. */
+export type CompiledSources = Pick<Compilation, "packages" | "texts"> & {
+  readonly userPackages: Compilation["packages"];
+};
+
+export function withUserPackages(
+  compilation: Compilation,
+  sources: readonly Source[],
+): CompiledSources {
+  const paths = new Set(sources.map(({ path }) => path));
+  const userPackages = compilation.packages.filter(({ resolved }) => paths.has(resolved.path));
+  return { ...compilation, userPackages };
+}
+
+/** Loads the program and decides one batch. Throws if the batch does not match the program. */
+export function decideBatch(
+  compiled: CompiledSources,
+  batch: string,
+  options: DecideOptions,
+): BatchDecision {
+  return decidePreparedBatch(prepareProgram(compiled, options), batch, options);
+}
+
+/** Loads a program once, for callers that decide many batches with it. */
+export function prepareProgram(
+  compiled: CompiledSources,
+  options: Partial<DecideOptions> = {},
+): PreparedProgram {
+  const program = loadProgram(compiled.packages, compiled.userPackages, options);
+  const { buildProblem, startState } = options.createProblemSource?.(program) ?? {
+    buildProblem: createSparseProblemBuilder(program),
+    startState: undefined,
+  };
+  return { program, buildProblem, texts: compiled.texts, startState };
+}
+
+/** Returns the position of each key. Sums come after the keys and are left out. */
+export function indexKeys({ keys }: AdmissionProblem): ReadonlyMap<string, number> {
+  const keyIndices = new Map<string, number>();
+  for (const { key, sumOf } of keys) if (sumOf === undefined) keyIndices.set(key, keyIndices.size);
+  return keyIndices;
+}
+
+/** A program that is ready to decide batches. */
+export type PreparedProgram = {
+  readonly program: AdmissionProgram;
+  readonly buildProblem: ProblemBuilder;
+  readonly texts: CompiledSources["texts"];
+  readonly startState?: StartState | undefined;
+};
+
+/** Reads the batch, reduces it to numbers, decides it, and replays the decision through the handlers. */
+export function decidePreparedBatch(
+  { program, buildProblem, texts, startState }: PreparedProgram,
+  batch: string,
+  {
+    searchBound,
+    mode = "greedy",
+    replay: replayMode = "all",
+    carried,
+    createReader,
+    onStage,
+  }: DecideOptions,
+): BatchDecision {
+  onStage?.("read");
+  const parsedBatch = readRequests(batch, program, carried, createReader?.(program));
+  const { requests } = parsedBatch;
+  const problem = buildProblem(requests, searchBound);
+  onStage?.("decide");
+  const decision = decide(problem, mode);
+  const keyIndices = indexKeys(problem);
+  onStage?.("replay");
+  const replayed = replayDecision(
+    { program, problem, requests, keyIndices, startState },
+    decision,
+    replayMode,
+  );
+  return { ...parsedBatch, problem, decision, replay: replayed, texts, startState };
+}

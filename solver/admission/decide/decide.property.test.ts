@@ -1,0 +1,342 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { add, fromBigInt, type Int, modulo } from "../../bosatsu/evaluate/int.ts";
+import { assertProperty } from "../../property.testing.ts";
+import { type AdmissionDecision, decide } from "./decide.ts";
+import { type BoundViolation, createExplainer, type Deferral } from "./explain.ts";
+import { type HolderIndex, indexHolders } from "./holders.ts";
+import type {
+  AdmissionProblem,
+  BalanceProperty,
+  BalanceSide,
+  KeyLimit,
+  ProblemOperation,
+} from "./question.ts";
+
+/**
+ * Returns every order of the items. The oracle in this file walks these orders balance by balance, and knows nothing
+ * about headroom, tables or components.
+ */
+function permutations<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
+  if (items.length === 0) return [[]];
+  return items.flatMap((first, index) =>
+    permutations(items.toSpliced(index, 1)).map((rest) => [first, ...rest]),
+  );
+}
+
+/** Returns the balances before the first operation and after each one. */
+function getStates(
+  problem: AdmissionProblem,
+  order: readonly number[],
+): readonly (readonly Int[])[] {
+  const balances = problem.keys.map(({ initial }) => initial);
+  const history = [[...balances]];
+  for (const index of order) {
+    for (const { key, delta } of problem.operations[index]?.effects ?? []) {
+      balances[key] = add(balances[key] ?? 0, delta);
+    }
+    history.push([...balances]);
+  }
+  return history;
+}
+
+const satisfiesLimit = ({ kind, limit }: KeyLimit, balance: Int): boolean =>
+  kind === "at_least" ? balance >= limit : balance <= limit;
+
+/** Checks the bounds of the keys that `operations` change. Other bounds are irrelevant to this set. */
+function boundsHold(
+  problem: AdmissionProblem,
+  operations: readonly number[],
+  balances: readonly Int[],
+): boolean {
+  const changed = new Set(
+    operations.flatMap((index) => problem.operations[index]?.effects.map(({ key }) => key) ?? []),
+  );
+  return problem.keys.every(
+    ({ limits }, key) =>
+      !changed.has(key) || limits.every((limit) => satisfiesLimit(limit, balances[key] ?? 0)),
+  );
+}
+
+function boundsHoldInEveryOrder(problem: AdmissionProblem, operations: readonly number[]): boolean {
+  return permutations(operations).every((order) =>
+    getStates(problem, order).every((balances) => boundsHold(problem, operations, balances)),
+  );
+}
+
+/** Returns whether some order preserves the properties that hold initially. */
+function hasSafeOrder(problem: AdmissionProblem, operations: readonly number[]): boolean {
+  return permutations(operations).some((order) => satisfiesProperties(problem, order));
+}
+
+function satisfiesProperties(problem: AdmissionProblem, order: readonly number[]): boolean {
+  const history = getStates(problem, order);
+  const holds = ({ keys, holds: predicate }: BalanceProperty, balances: readonly Int[]): boolean =>
+    predicate(keys.map((key) => balances[key] ?? 0));
+  return problem.properties.every((property) => {
+    const first = history[0] ?? [];
+    if (!holds(property, first)) return true;
+    const checkedStates = property.scope === "step" ? history : history.slice(-1);
+    return checkedStates.every((balances) => holds(property, balances));
+  });
+}
+
+const amount = fc.integer({ min: -3, max: 7 });
+
+const limits = fc
+  .record({
+    floor: fc.option(fc.integer({ min: -9, max: 4 })),
+    cap: fc.option(fc.integer({ min: 14, max: 30 })),
+  })
+  .map(({ floor, cap }): readonly KeyLimit[] => [
+    ...(floor === null ? [] : [{ name: "floor", kind: "at_least" as const, limit: floor }]),
+    ...(cap === null ? [] : [{ name: "cap", kind: "at_most" as const, limit: cap }]),
+  ]);
+
+const property = fc
+  .record({
+    scope: fc.constantFrom("step" as const, "step" as const, "commit" as const),
+    keys: fc.constantFrom([0], [1], [2], [0, 1], [1, 2]),
+    modulus: fc.integer({ min: 3, max: 5 }),
+    avoided: fc.integer({ min: 0, max: 5 }),
+  })
+  .map(
+    ({ scope, keys, modulus, avoided }): BalanceProperty => ({
+      name: `${scope} ${keys.join()} mod ${modulus} not ${avoided}`,
+      scope,
+      keys,
+      holds: (balances) => modulo(balances.reduce(add, 0), modulus) !== avoided % modulus,
+    }),
+  );
+
+const transfer = fc.record({ source: fc.nat({ max: 2 }), target: fc.nat({ max: 2 }), amount });
+
+const problemArbitrary = fc
+  .record({
+    keys: fc.tuple(
+      ...Array.from({ length: 3 }, () =>
+        fc.record({ initial: fc.integer({ min: 3, max: 16 }), limits }),
+      ),
+    ),
+    properties: fc.array(property, { minLength: 1, maxLength: 2 }),
+    transfers: fc.array(transfer, { minLength: 3, maxLength: 6 }),
+    searchBound: fc.constantFrom(8, 8, 8, 2),
+  })
+  .map(
+    ({ keys, properties, transfers, searchBound }): AdmissionProblem => ({
+      keys: keys.map((state, index) => ({ key: `K${index}`, ...state })),
+      properties,
+      searchBound,
+      operations: transfers.map((move, index) => createOperation(`t${index}`, move)),
+    }),
+  );
+
+function createOperation(
+  id: string,
+  move: { source: number; target: number; amount: number },
+): ProblemOperation {
+  const touches = [...new Set([move.source, move.target])];
+  const effects =
+    move.source === move.target || move.amount === 0
+      ? []
+      : [
+          { key: move.source, delta: -move.amount },
+          { key: move.target, delta: move.amount },
+        ];
+  return { id, footprint: touches.map((key) => `K${key}`), touches, effects, blockedBy: undefined };
+}
+
+function getAdmittedIndices(decision: AdmissionDecision): readonly number[] {
+  return decision.admitted.flatMap((isAdmitted, index) => (isAdmitted ? [index] : []));
+}
+
+const runs = { numRuns: 400 };
+
+test("property: the admitted set satisfies every bound at every step of every order", () => {
+  assertProperty(
+    fc.property(problemArbitrary, (problem) => {
+      expect(boundsHoldInEveryOrder(problem, getAdmittedIndices(decide(problem)))).toBe(true);
+    }),
+    runs,
+  );
+});
+
+test("property: the witness order satisfies each component's properties, whatever else is admitted", () => {
+  assertProperty(
+    fc.property(problemArbitrary, (problem) => {
+      const decision = decide(problem);
+      const searched = new Set(decision.components.flatMap(({ operations }) => operations));
+      const order = [
+        ...decision.components.flatMap(({ witness }) => witness?.order ?? []),
+        ...getAdmittedIndices(decision).filter((index) => !searched.has(index)),
+      ];
+      expect(new Set(order)).toEqual(new Set(getAdmittedIndices(decision)));
+      expect(satisfiesProperties(problem, order)).toBe(true);
+    }),
+    runs,
+  );
+});
+
+test("property: no deferred operation can be added to the admitted set on its own", () => {
+  assertProperty(
+    fc.property(problemArbitrary, (problem) => {
+      const decision = decide(problem);
+      const admitted = getAdmittedIndices(decision);
+      for (const index of problem.operations.keys()) {
+        if (decision.admitted[index] === true || decision.reasons[index] !== undefined) continue;
+        const joined = [...admitted, index];
+        const component = decision.components[decision.componentOf.get(index) ?? -1];
+        const together = [...(component?.admitted ?? []), index];
+        expect(boundsHoldInEveryOrder(problem, joined) && hasSafeOrder(problem, together)).toBe(
+          false,
+        );
+      }
+    }),
+    runs,
+  );
+});
+
+/** Returns each deferred operation with its explanation. */
+function explainDeferrals(
+  problem: AdmissionProblem,
+): readonly { readonly index: number; readonly deferral: Deferral }[] {
+  const decision = decide(problem);
+  const holders = indexHolders(problem, decision.admitted);
+  return [...problem.operations.keys()]
+    .filter((index) => decision.admitted[index] === false && decision.reasons[index] === undefined)
+    .map((index) => ({ index, deferral: createExplainer(problem, decision, holders)(index) }));
+}
+
+/** Returns whether some order of the operations violates the bound. */
+function violatesBound(
+  problem: AdmissionProblem,
+  failing: BoundViolation,
+  operations: readonly number[],
+): boolean {
+  return permutations(operations).some((order) =>
+    getStates(problem, order).some(
+      (balances) => !satisfiesLimit(failing.limit, balances[failing.key] ?? 0),
+    ),
+  );
+}
+
+test("property: the explanation of a deferral names only admitted operations", () => {
+  assertProperty(
+    fc.property(problemArbitrary, (problem) => {
+      const { admitted } = decide(problem);
+      const holders = indexHolders(problem, admitted);
+      for (const { deferral } of explainDeferrals(problem)) {
+        const named =
+          deferral.tag === "property"
+            ? deferral.with
+            : deferral.failing.flatMap(({ side, key, upTo }) =>
+                getBlamedOperations(holders, side, key, upTo),
+              );
+        expect(named.every((index) => admitted[index] === true)).toBe(true);
+      }
+    }),
+    runs,
+  );
+});
+
+function getBlamedOperations(
+  holders: HolderIndex,
+  side: BalanceSide,
+  key: number,
+  upTo: number,
+): readonly number[] {
+  const list = holders[side][key]?.slice(0, upTo) ?? [];
+  return list.map(({ operation }) => operation);
+}
+
+test("property: for a deferral by a bound, the blamed set violates the bound and the repair restores it", () => {
+  assertProperty(
+    fc.property(problemArbitrary, (problem) => {
+      const holders = indexHolders(problem, decide(problem).admitted);
+      for (const { index, deferral } of explainDeferrals(problem)) {
+        if (deferral.tag === "property") continue;
+        for (const failing of deferral.failing) {
+          const all = getBlamedOperations(holders, failing.side, failing.key, failing.upTo);
+          const smallest = failing.smallest.members?.map((member) => all[member] ?? -1) ?? [];
+          expect(add(failing.headroom, failing.shortfall)).toBe(failing.need);
+          expect(violatesBound(problem, failing, [...smallest, index])).toBe(true);
+          if (failing.repair === undefined) {
+            expect(violatesBound(problem, failing, [index])).toBe(true);
+            continue;
+          }
+          const removed = new Set(failing.repair.members?.map((member) => all[member]));
+          expect(
+            violatesBound(problem, failing, [...all.filter((other) => !removed.has(other)), index]),
+          ).toBe(false);
+        }
+      }
+    }),
+    runs,
+  );
+});
+
+/** Raises all balances and bounds by the same amount. */
+function shiftBalances({ keys, ...rest }: AdmissionProblem, offset: Int): AdmissionProblem {
+  return {
+    ...rest,
+    keys: keys.map((state) => ({
+      ...state,
+      initial: add(state.initial, offset),
+      limits: state.limits.map((limit) => ({ ...limit, limit: add(limit.limit, offset) })),
+    })),
+    properties: [],
+  };
+}
+
+test("property: shifting balances and bounds beyond the safe integers changes no decision or explanation", () => {
+  const edges = [2n ** 53n, -(2n ** 53n), 2n ** 64n].map((edge) =>
+    fc.bigInt({ min: edge - 12n, max: edge + 12n }),
+  );
+  assertProperty(
+    fc.property(problemArbitrary, fc.oneof(...edges), (problem, offset) => {
+      const [near, far] = [shiftBalances(problem, 0), shiftBalances(problem, fromBigInt(offset))];
+      expect(decide(far)).toEqual(decide(near));
+      const nearDeferrals = explainDeferrals(near);
+      for (const [position, { deferral }] of explainDeferrals(far).entries()) {
+        const other = nearDeferrals[position]?.deferral;
+        if (deferral.tag !== "bounds" || other?.tag !== "bounds") throw new Error("not by bounds");
+        const withoutLimit = ({ limit, ...failing }: BoundViolation): object => ({
+          ...failing,
+          bound: limit.name,
+        });
+        expect(deferral.failing.map(withoutLimit)).toEqual(other.failing.map(withoutLimit));
+      }
+    }),
+    runs,
+  );
+});
+
+/** Lists the kinds of outcome in a decision, with one label per occurrence. */
+function listOutcomes(problem: AdmissionProblem): readonly string[] {
+  const decision = decide(problem);
+  const reordered = decision.components.filter(({ witness }) =>
+    witness?.order.some((index, position) => index < (witness.order[position - 1] ?? -1)),
+  );
+  return [
+    ...getAdmittedIndices(decision).map(() => "admitted"),
+    ...explainDeferrals(problem).map(({ deferral }) => deferral.tag),
+    ...decision.reasons.flatMap((reason) => reason?.reason ?? []),
+    ...reordered.map(() => "an order other than that of arrival"),
+  ];
+}
+
+test("the generated problems produce each kind of outcome at least 20 times", () => {
+  const problems = fc.sample(problemArbitrary, { numRuns: 1000, seed: 1986 });
+  const counts = Map.groupBy(problems.flatMap(listOutcomes), (outcome) => outcome);
+  const frequent = [...counts]
+    .filter(([, times]) => times.length >= 20)
+    .map(([outcome]) => outcome);
+  expect(frequent.toSorted()).toEqual([
+    "admitted",
+    "an order other than that of arrival",
+    "bounds",
+    "initial state violates",
+    "property",
+    "search bound exhausted",
+  ]);
+});

@@ -1,0 +1,225 @@
+import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
+import {
+  countElements,
+  findLargestSubset,
+  type SubsetTable,
+  type SubsetTracker,
+  tabulate,
+  tabulateReachable,
+} from "../../orders/subset-table.ts";
+import type { AdmissionDecision } from "./decide.ts";
+import { createReservations, getHeadroom, getReserved, reserveEffect } from "./escrow.ts";
+import {
+  countExcludedBySearch,
+  countSmallestFitting,
+  findMaximumSet,
+  type MaximumProof,
+  tableOperationsMax,
+} from "./maximum.ts";
+import {
+  type AdmissionProblem,
+  type BalanceProperty,
+  type BalanceSide,
+  getMagnitude,
+  getOppositeSide,
+  getSide,
+  type KeyEffect,
+  type ProblemOperation,
+} from "./question.ts";
+
+/** A maximum size and its proof. With the proof `bound`, the size is only an upper bound. */
+type BestSize = { readonly size: number; readonly proof: MaximumProof };
+
+/** What the guarantees cost, in operations. Only those that could be decided are counted. */
+export type GuaranteeCost = {
+  readonly admitted: number;
+  /** The largest set with the same guarantees. */
+  readonly bestAnyOrder: BestSize;
+  /** Applied one by one in arrival order, each kept if the state after it is allowed. */
+  readonly arrivalSerial: number;
+  /** The largest set that has one order with every state allowed. */
+  readonly bestFixedOrder: BestSize;
+};
+
+export function computeGuaranteeCost(
+  problem: AdmissionProblem,
+  decision: AdmissionDecision,
+): GuaranteeCost {
+  const operations = problem.operations.filter((_, index) => decision.reasons[index] === undefined);
+  const admitted = decision.admitted.filter((isAdmitted) => isAdmitted).length;
+  const all = operations.length;
+  if (admitted === all && decision.components.length === 0) {
+    // Everything was admitted in any order, so no other strategy can admit more.
+    const bestFixedOrder = {
+      size: all,
+      proof: all > tableOperationsMax ? "bound" : "table",
+    } as const;
+    return {
+      admitted,
+      bestAnyOrder: { size: all, proof: "table" },
+      arrivalSerial: all,
+      bestFixedOrder,
+    };
+  }
+  const { atMost, proof } = findMaximumSet(problem, decision);
+  return {
+    admitted,
+    bestAnyOrder: { size: atMost, proof },
+    arrivalSerial: countSerial(problem, operations),
+    bestFixedOrder:
+      operations.length > tableOperationsMax
+        ? { size: computeFixedOrderBound(problem, decision, operations), proof: "bound" }
+        : {
+            size: getLargestSize(operations.length, tabulateOrderableSubsets(problem, operations)),
+            proof: "table",
+          },
+  };
+}
+
+function getLargestSize(elementCount: number, table: SubsetTable): number {
+  const best = findLargestSubset(2 ** elementCount - 1, table);
+  return best === undefined ? 0 : countElements(best);
+}
+
+/** Marks the subsets that have an order which keeps all bounds and properties. */
+function tabulateOrderableSubsets(
+  problem: AdmissionProblem,
+  operations: readonly ProblemOperation[],
+): SubsetTable {
+  const table = tabulateReachable(
+    operations.length,
+    tabulate(operations.length, trackState(problem, operations, "step")),
+  );
+  if (!problem.properties.some(({ scope }) => scope === "commit")) return table;
+  const validAtCommit = tabulate(operations.length, trackState(problem, operations, "commit"));
+  return table.map((reached, subset) => (validAtCommit[subset] === 1 ? reached : 0));
+}
+
+/**
+ * Tracks all balances. A state is checked only against invariants that some decidable operation can affect, because
+ * operations that touch an initially violated one are already inconclusive.
+ */
+function trackState(
+  problem: AdmissionProblem,
+  operations: readonly ProblemOperation[],
+  scope: BalanceProperty["scope"],
+): SubsetTracker {
+  const balances = problem.keys.map(({ initial }) => initial);
+  const properties = getRelevantProperties(problem, operations, scope);
+  const isOutOfBounds = createOutOfBoundsCheck(problem);
+  let violations = 0;
+  const change = (key: number, delta: Int): void => {
+    const before = balances[key] ?? 0;
+    const after = add(before, delta);
+    balances[key] = after;
+    if (isOutOfBounds(key, before)) violations -= 1;
+    if (isOutOfBounds(key, after)) violations += 1;
+  };
+  return {
+    add: (element) => {
+      for (const { key, delta } of operations[element]?.effects ?? []) change(key, delta);
+    },
+    remove: (element) => {
+      for (const { key, delta } of operations[element]?.effects ?? [])
+        change(key, subtract(0, delta));
+    },
+    allowed: () =>
+      (scope === "commit" || violations === 0) &&
+      properties.every(({ keys, holds }) => holds(keys.map((key) => balances[key] ?? 0))),
+  };
+}
+
+/** Returns the properties of the scope whose value these operations can change. */
+function getRelevantProperties(
+  problem: AdmissionProblem,
+  operations: readonly ProblemOperation[],
+  scope: BalanceProperty["scope"],
+): readonly BalanceProperty[] {
+  if (problem.properties.length === 0) return [];
+  const changed = new Set(operations.flatMap(({ effects }) => effects.map(({ key }) => key)));
+  return problem.properties.filter(
+    (property) => property.scope === scope && property.keys.some((key) => changed.has(key)),
+  );
+}
+
+function createOutOfBoundsCheck({
+  keys,
+}: AdmissionProblem): (key: number, balance: Int) => boolean {
+  const headroom = getHeadroom(keys);
+  const ends = keys.map(({ initial }, key) => {
+    const [below, above] = [headroom.debits[key], headroom.credits[key]];
+    return {
+      low: below === undefined ? undefined : subtract(initial, below),
+      high: above === undefined ? undefined : add(initial, above),
+    };
+  });
+  return (key, balance) => {
+    const { low, high } = ends[key] ?? {};
+    return (low !== undefined && balance < low) || (high !== undefined && balance > high);
+  };
+}
+
+function countSerial(problem: AdmissionProblem, operations: readonly ProblemOperation[]): number {
+  // The second tracker is needed only for commit properties.
+  const scopes = ["step", "commit"] as const;
+  const scopeCount = problem.properties.some(({ scope }) => scope === "commit") ? 2 : 1;
+  const trackers = scopes
+    .slice(0, scopeCount)
+    .map((scope) => trackState(problem, operations, scope));
+  let count = 0;
+  for (const element of operations.keys()) {
+    for (const tracker of trackers) tracker.add(element);
+    if (trackers.every((tracker) => tracker.allowed())) count += 1;
+    else for (const tracker of trackers) tracker.remove(element);
+  }
+  return count;
+}
+
+/**
+ * Returns an upper bound: the tightest of three. On each key, no more debits fit than the smallest ones,
+ * even if every credit comes first. The same holds for credits. A component admits no more than its
+ * largest admissible subset.
+ */
+function computeFixedOrderBound(
+  problem: AdmissionProblem,
+  decision: AdmissionDecision,
+  operations: readonly ProblemOperation[],
+): number {
+  const excluded = [
+    countExcludedOnSide(problem, operations, "debits"),
+    countExcludedOnSide(problem, operations, "credits"),
+    countExcludedBySearch(decision.components),
+  ];
+  return operations.length - Math.max(...excluded);
+}
+
+/** Counts the operations that cannot fit. Each counts only at its first key on this side, so never twice. */
+function countExcludedOnSide(
+  problem: AdmissionProblem,
+  operations: readonly ProblemOperation[],
+  side: BalanceSide,
+): number {
+  const isCounted = ({ delta }: KeyEffect): boolean => getSide(delta) === side;
+  const counted = operations.flatMap(({ effects }) => effects.find(isCounted) ?? []);
+  const requested = createReservations(problem.keys.length);
+  for (const effect of counted) reserveEffect(requested, effect);
+  for (const { effects } of operations) {
+    for (const effect of effects) if (!isCounted(effect)) reserveEffect(requested, effect);
+  }
+  const headroom = getHeadroom(problem.keys)[side];
+  // Amounts need sorting only on keys where some do not fit.
+  const contended = new Map<number, { readonly capacity: Int; readonly sizes: Int[] }>();
+  for (const [key, total] of requested[side].entries()) {
+    const capacity = add(
+      headroom[key] ?? total,
+      getReserved(requested, getOppositeSide(side), key),
+    );
+    if (total > capacity) contended.set(key, { capacity, sizes: [] });
+  }
+  for (const { key, delta } of counted) contended.get(key)?.sizes.push(getMagnitude(delta));
+  let excluded = 0;
+  for (const { capacity, sizes } of contended.values()) {
+    excluded += sizes.length - countSmallestFitting(sizes, capacity);
+  }
+  return excluded;
+}

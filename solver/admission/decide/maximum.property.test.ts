@@ -1,0 +1,156 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { assertProperty } from "../../property.testing.ts";
+import { decide } from "./decide.ts";
+import { findMaximumSet, tableOperationsMax } from "./maximum.ts";
+import { createMoveProblem, evenProperty, type TransferMove } from "./moves.testing.ts";
+import type { AdmissionProblem } from "./question.ts";
+
+const move = (amount: fc.Arbitrary<number>): fc.Arbitrary<TransferMove> =>
+  fc.record({ from: fc.nat({ max: 2 }), to: fc.nat({ max: 2 }), amount });
+
+const balances = fc
+  .array(fc.integer({ min: 0, max: 9 }), { minLength: 3, maxLength: 3 })
+  .map((all) => all.map((balance) => balance * 2));
+
+/** Returns the largest set of operations that the solver admits in full, with ties broken by arrival. */
+function findLargestByBruteForce(problem: AdmissionProblem): readonly number[] {
+  const all = Array.from(problem.operations.keys());
+  let best: readonly number[] = [];
+  for (let subset = 0; subset < 2 ** all.length; subset += 1) {
+    const members = all.filter((index) => (subset & (1 << index)) !== 0);
+    const firstDifference = members.findIndex((index, position) => index !== best[position]);
+    const isFirst =
+      firstDifference >= 0 && (members[firstDifference] ?? 0) < (best[firstDifference] ?? 0);
+    if (members.length < best.length || (members.length === best.length && !isFirst)) continue;
+    const operations = members.flatMap((index) => problem.operations[index] ?? []);
+    if (decide({ ...problem, operations }).admitted.every((isAdmitted) => isAdmitted))
+      best = members;
+  }
+  return best;
+}
+
+/** Most moves debit the same key, so one early move may block several later ones. */
+const contendedMove: fc.Arbitrary<TransferMove> = fc
+  .record({
+    from: fc.constantFrom(0, 0, 0, 1),
+    by: fc.constantFrom(1, 2),
+    amount: fc.constantFrom(2, 4, 4, 5, 6, 10, 12),
+  })
+  .map(({ from, by: offset, amount }) => ({ from, to: (from + offset) % 3, amount }));
+
+test("property: maximum mode admits the largest admissible set, with ties broken by arrival", () => {
+  let larger = 0;
+  assertProperty(
+    fc.property(
+      balances,
+      fc.option(fc.integer({ min: 18, max: 26 })),
+      fc.array(contendedMove, { minLength: 4, maxLength: 7, size: "max" }),
+      fc.constantFrom([], [evenProperty]),
+      (initial, cap, moves, properties) => {
+        const problem = createMoveProblem(initial, cap, moves, properties);
+        const decision = decide(problem, "maximum");
+        const chosen = findLargestByBruteForce(problem);
+        const size = chosen.length;
+        expect(decision.admitted.flatMap((isAdmitted, index) => (isAdmitted ? index : []))).toEqual(
+          chosen,
+        );
+        const { atMost, proof } = findMaximumSet(problem, decision);
+        expect(atMost).toBe(size);
+        expect(proof).not.toBe("bound");
+        const byArrival = decide(problem).admitted.filter((isAdmitted) => isAdmitted).length;
+        expect(size).toBeGreaterThanOrEqual(byArrival);
+        if (size > byArrival) larger += 1;
+      },
+    ),
+    { numRuns: 150, reached: () => expect(larger).toBeGreaterThan(3) },
+  );
+});
+
+test("property: for large batches with only lower bounds, maximum mode takes each key's smallest debits and is exact", () => {
+  assertProperty(
+    fc.property(
+      balances,
+      fc.array(move(fc.integer({ min: 1, max: 6 })), { minLength: 40, maxLength: 80 }),
+      (initial, moves) => {
+        const problem = createMoveProblem(initial, null, moves, []);
+        const decision = decide(problem, "maximum");
+        const { atMost, proof } = findMaximumSet(problem, decision);
+        let expectedSize = 0;
+        for (const [key, balance] of initial.entries()) {
+          const debits = moves.filter(({ from, to }) => from === key && to !== key);
+          let remaining = balance;
+          for (const { amount } of debits.toSorted((a, b) => Number(a.amount - b.amount))) {
+            remaining -= amount;
+            if (remaining >= 0) expectedSize += 1;
+          }
+        }
+        expectedSize += moves.filter(({ from, to }) => from === to).length;
+        expect(proof).not.toBe("bound");
+        expect(atMost).toBe(expectedSize);
+        expect(decision.admitted.filter((isAdmitted) => isAdmitted)).toHaveLength(expectedSize);
+      },
+    ),
+    { numRuns: 30 },
+  );
+});
+
+test("property: for large batches with lower and upper bounds, the admitted count never exceeds the reported maximum", () => {
+  assertProperty(
+    fc.property(
+      balances,
+      fc.array(move(fc.integer({ min: 1, max: 6 })), {
+        minLength: tableOperationsMax + 1,
+        maxLength: 60,
+      }),
+      (initial, moves) => {
+        const problem = createMoveProblem(initial, 22, moves, []);
+        const decision = decide(problem, "maximum");
+        const { atMost } = findMaximumSet(problem, decision);
+        const size = decision.admitted.filter((isAdmitted) => isAdmitted).length;
+        expect(size).toBeLessThanOrEqual(atMost);
+        expect(
+          decide(problem).admitted.filter((isAdmitted) => isAdmitted).length,
+        ).toBeLessThanOrEqual(atMost);
+        expect(decision.admitted).not.toContain(undefined);
+      },
+    ),
+    { numRuns: 60 },
+  );
+});
+
+test("property: for large batches, the operations chosen from a searched component have a safe order", () => {
+  let runsWithDeferrals = 0;
+  const moveTo = (to: number, amount: fc.Arbitrary<number>): fc.Arbitrary<TransferMove> =>
+    amount.map((size) => ({ from: 0, to, amount: size }));
+  assertProperty(
+    fc.property(
+      balances,
+      fc.array(moveTo(1, fc.integer({ min: 1, max: 6 })), {
+        minLength: tableOperationsMax,
+        maxLength: 24,
+      }),
+      fc.array(moveTo(2, fc.integer({ min: 1, max: 3 })), { minLength: 2, maxLength: 5 }),
+      (initial, escrowMoves, searchMoves) => {
+        const problem = createMoveProblem(
+          initial,
+          null,
+          [...escrowMoves, ...searchMoves],
+          [{ ...evenProperty, keys: [2] }],
+        );
+        const decision = decide(problem, "maximum");
+        const { chosen, atMost } = findMaximumSet(problem, decision);
+        const chosenOperations = chosen.flatMap((index) => problem.operations[index] ?? []);
+        expect(
+          decide({ ...problem, operations: chosenOperations }).admitted.every(
+            (isAdmitted) => isAdmitted,
+          ),
+        ).toBe(true);
+        expect(chosen.length).toBeLessThanOrEqual(atMost);
+        if (searchMoves.length > chosen.filter((index) => index >= escrowMoves.length).length)
+          runsWithDeferrals += 1;
+      },
+    ),
+    { numRuns: 150, reached: () => expect(runsWithDeferrals).toBeGreaterThan(30) },
+  );
+});

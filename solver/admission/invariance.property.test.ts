@@ -1,0 +1,164 @@
+import type { Admission } from "@receipts/formats/solver/admission.ts";
+import { encodeAdmission } from "@receipts/formats/solver/encode-admission.ts";
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { assertProperty } from "../property.testing.ts";
+import {
+  compileFiles,
+  type DemoFiles,
+  domainFileName,
+  encodeDecision,
+  miniLedger,
+  parityLedger,
+  readDemoFile,
+  withFile,
+} from "./cases/demo.testing.ts";
+import { decidePreparedBatch, type PreparedProgram, prepareProgram } from "./decide-batch.ts";
+
+/** Loads the demo with every balance and limit multiplied by `factor`. */
+function loadScaled(files: DemoFiles, factor = 1n): PreparedProgram {
+  const ledger = readDemoFile(domainFileName);
+  const text = ledger.text.replaceAll(/\b(200|60|40|150)\b/g, (n) => String(BigInt(n) * factor));
+  return prepareProgram(compileFiles(withFile(files, domainFileName, text)));
+}
+
+function admitBatch(program: PreparedProgram, batch: string): Admission {
+  return JSON.parse(encodeDecision(decidePreparedBatch(program, batch, { searchBound: 8 })));
+}
+
+type Transfer = { readonly source: string; readonly target: string; readonly amount: bigint };
+
+const transfers = fc.array(
+  fc.record({
+    source: fc.constantFrom("A", "B", "C", "D", "D", "Z"),
+    target: fc.constantFrom("A", "B", "C", "D", "D"),
+    amount: fc.bigInt({ min: -5n, max: 120n }),
+  }),
+  { minLength: 1, maxLength: 8 },
+);
+
+/** Ids that a JavaScript object would reorder or hide, or that careless string handling would split. */
+const ids = fc.uniqueArray(
+  fc.constantFrom(
+    "10",
+    "9",
+    "1",
+    "__proto__",
+    "constructor",
+    "é",
+    "e\u0301",
+    "👋",
+    '"',
+    "\\",
+    "\n",
+  ),
+  { minLength: 8, maxLength: 8 },
+);
+
+/** How a batch is encoded: the order of the fields, and whether integers are JSON numbers. */
+type JsonStyle = { readonly fieldOrder: readonly number[]; readonly usesNumbers: boolean };
+
+const jsonStyles: fc.Arbitrary<JsonStyle> = fc.record({
+  fieldOrder: fc.shuffledSubarray([0, 1, 2], { minLength: 3 }),
+  usesNumbers: fc.boolean(),
+});
+
+const defaultStyle: JsonStyle = { fieldOrder: [0, 1, 2], usesNumbers: false };
+
+function encodeBatch(
+  batchTransfers: readonly Transfer[],
+  names: readonly string[],
+  { fieldOrder, usesNumbers }: JsonStyle = defaultStyle,
+): string {
+  const object = (fields: readonly string[]): string =>
+    `{${fieldOrder.map((fieldIndex) => fields[fieldIndex]).join()}}`;
+  const operations = batchTransfers.map(({ source, target, amount }, index) =>
+    object([
+      `"id": ${JSON.stringify(names[index])}`,
+      '"operation": "transfer"',
+      `"input": ${object([
+        `"source": ${JSON.stringify(source)}`,
+        `"target": ${JSON.stringify(target)}`,
+        `"amount": ${usesNumbers ? amount : `"${amount}"`}`,
+      ])}`,
+    ]),
+  );
+  return `[${operations.join(",\n")}]`;
+}
+
+const parity = loadScaled(parityLedger);
+
+test("property: the result is byte-identical regardless of field order and integer notation, even with unusual ids", () => {
+  assertProperty(
+    fc.property(transfers, ids, jsonStyles, (batchTransfers, names, style) => {
+      const baseline = encodeAdmission(admitBatch(parity, encodeBatch(batchTransfers, names)));
+      expect(encodeAdmission(admitBatch(parity, encodeBatch(batchTransfers, names, style)))).toBe(
+        baseline,
+      );
+      expect(encodeAdmission(admitBatch(loadedAgain, encodeBatch(batchTransfers, names)))).toBe(
+        baseline,
+      );
+    }),
+  );
+});
+
+const loadedAgain = loadScaled(parityLedger);
+
+test("property: renaming operation ids changes no verdict or order", () => {
+  const baseline = Array.from({ length: 8 }, (_, index) => `t${index}`);
+  assertProperty(
+    fc.property(transfers, ids, (batchTransfers, names) => {
+      const {
+        operations,
+        admitted: set,
+        order,
+      } = admitBatch(parity, encodeBatch(batchTransfers, names));
+      const other = admitBatch(parity, encodeBatch(batchTransfers, baseline));
+      const renamed = (id: string): string => names[baseline.indexOf(id)] ?? id;
+      expect(set).toEqual(other.admitted.map(renamed));
+      expect(order).toEqual(other.order === "any" ? "any" : other.order.map(renamed));
+      expect(operations.map(({ id, verdict }) => [id, verdict])).toEqual(
+        other.operations.map(({ id, verdict }) => [renamed(id), verdict]),
+      );
+    }),
+  );
+});
+
+const small = loadScaled(miniLedger);
+/** A prime above 2^64, so that any loss of precision in a product shows. */
+const factor = 18446744073709551629n;
+const large = loadScaled(miniLedger, factor);
+
+test("property: scaling all amounts beyond 2^53 scales the result exactly", () => {
+  const names = Array.from({ length: 8 }, (_, index) => `t${index}`);
+  assertProperty(
+    fc.property(transfers, (batchTransfers) => {
+      const scaled = batchTransfers.map((each) => ({ ...each, amount: each.amount * factor }));
+      const { keys, operations, order, price } = admitBatch(large, encodeBatch(scaled, names));
+      const before = admitBatch(small, encodeBatch(batchTransfers, names));
+      const {
+        keys: smallKeys,
+        operations: smallOperations,
+        order: smallOrder,
+        price: smallPrice,
+      } = before;
+      const expected = {
+        keys: smallKeys,
+        operations: smallOperations,
+        order: smallOrder,
+        price: smallPrice,
+      };
+      expect({ keys, operations, order, price }).toEqual(scaleIntegers(expected));
+    }),
+  );
+});
+
+/** Multiplies every integer string by the factor. Counts are JSON numbers and stay unchanged. */
+function scaleIntegers(json: unknown): unknown {
+  if (typeof json === "string" && /^-?\d+$/.test(json)) return String(BigInt(json) * factor);
+  if (Array.isArray(json)) return json.map(scaleIntegers);
+  if (typeof json !== "object" || json === null) return json;
+  return Object.fromEntries(
+    Object.entries(json).map(([name, value]) => [name, scaleIntegers(value)]),
+  );
+}

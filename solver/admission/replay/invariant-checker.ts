@@ -1,0 +1,51 @@
+import type { Int } from "../../bosatsu/evaluate/int.ts";
+import { indexPropertiesByKey } from "../decide/components.ts";
+import { getLimitHeadroom } from "../decide/escrow.ts";
+import type { AdmissionProblem, KeyEffect } from "../decide/question.ts";
+
+/** Checks replayed balances against the invariants, independently of how the admitted set was chosen. */
+export type InvariantChecker = {
+  /** Returns the name of a bound or step property that the state after these effects violates. */
+  readonly findStepViolation: (
+    effects: readonly KeyEffect[],
+    balances: readonly Int[],
+  ) => string | undefined;
+  /** Returns the name of a commit property that the final state violates, if these operations could affect it. */
+  readonly findCommitViolation: (
+    operations: readonly number[],
+    balances: readonly Int[],
+  ) => string | undefined;
+};
+
+export function createInvariantChecker(problem: AdmissionProblem): InvariantChecker {
+  const readers = indexPropertiesByKey(problem);
+  const findViolatedProperty = (
+    scope: "step" | "commit",
+    effects: readonly KeyEffect[],
+    balances: readonly Int[],
+  ): string | undefined => {
+    if (problem.properties.length === 0) return undefined;
+    const affected = new Set(effects.flatMap(({ key }) => readers[key] ?? []));
+    for (const index of affected) {
+      const property = problem.properties[index];
+      if (property === undefined || property.scope !== scope) continue;
+      if (!property.holds(property.keys.map((key) => balances[key] ?? 0))) return property.name;
+    }
+    return undefined;
+  };
+  return {
+    findStepViolation: (effects, balances) => {
+      for (const { key } of effects) {
+        for (const limit of problem.keys[key]?.limits ?? []) {
+          if (getLimitHeadroom(balances[key] ?? 0, limit) < 0) return limit.name;
+        }
+      }
+      return findViolatedProperty("step", effects, balances);
+    },
+    findCommitViolation: (operations, balances) => {
+      if (!problem.properties.some(({ scope }) => scope === "commit")) return undefined;
+      const effects = operations.flatMap((index) => problem.operations[index]?.effects ?? []);
+      return findViolatedProperty("commit", effects, balances);
+    },
+  };
+}

@@ -1,0 +1,135 @@
+import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
+import {
+  explainOperation,
+  explainOrderDependence,
+  formatReplay,
+  formatUnits,
+  formatVerdictCounts,
+} from "@receipts/formats/solver/admission-messages.ts";
+import type { LazyAdmission } from "@receipts/formats/solver/encode-admission.ts";
+
+/** Yields the report: one line per operation, then the totals, then any explanations. */
+export function* formatAdmissionLines(
+  admission: LazyAdmission,
+  explain: boolean,
+): Generator<string> {
+  // Iterate only once, because each pass rebuilds the operations.
+  const rows = Array.from(admission.operations, (each) => toRow(each, admission.scale));
+  yield* formatTable(rows);
+  yield "\n";
+  for (const line of formatTotals(admission, rows)) yield `${line}\n`;
+  if (!explain) return;
+  let isFirst = true;
+  for (const message of formatExplanations(admission)) {
+    yield isFirst ? `\n${message}\n` : `${message}\n`;
+    isFirst = false;
+  }
+}
+
+/**
+ * A terminal lists up to `maxListedOperations`. For a larger batch, it explains the first `maxExplainedOperations`
+ * that were not admitted.
+ */
+const listedOperationsMax = 40;
+const explainedOperationsMax = 10;
+
+/**
+ * Yields the report for a terminal, which shows only totals and the first explanations of a large batch.
+ * `result` is the path of the file that has the rest.
+ */
+export function* formatSummaryLines(
+  admission: LazyAdmission,
+  explain: boolean,
+  result: string | undefined,
+): Generator<string> {
+  const verdicts = Array.from(admission.operations, ({ verdict }) => ({ verdict }));
+  if (verdicts.length <= listedOperationsMax)
+    return yield* formatAdmissionLines(admission, explain);
+  for (const line of formatTotals(admission, verdicts)) yield `${line}\n`;
+  const notAdmitted = verdicts.filter(({ verdict }) => verdict !== "admitted").length;
+  if (notAdmitted > 0) yield "\n";
+  let remaining = Math.min(notAdmitted, explainedOperationsMax);
+  for (const operation of admission.operations) {
+    if (remaining === 0) break;
+    if (operation.verdict === "admitted") continue;
+    remaining -= 1;
+    for (const message of explainOperation(operation, admission)) yield `${message}\n`;
+  }
+  if (notAdmitted <= explainedOperationsMax) return;
+  const hint =
+    result === undefined
+      ? "pass --result FILE to save them"
+      : `run yichus explain ${result} ID to explain one`;
+  yield `\n${notAdmitted - explainedOperationsMax} more were not admitted: ${hint}.\n`;
+}
+
+function* formatExplanations(admission: LazyAdmission): Generator<string> {
+  for (const operation of admission.operations) yield* explainOperation(operation, admission);
+  yield* explainOrderDependence(admission);
+}
+
+function formatRemark(operation: AdmissionOperation, scale: number | undefined): string {
+  switch (operation.verdict) {
+    case "admitted":
+      return operation.path === "search" ? "in the order found" : "in any order";
+    case "deferred":
+      return operation.why
+        .map((why) =>
+          "bound" in why
+            ? `${why.bound} on ${why.key}, ${formatUnits(why.shortfall, scale)} short`
+            : why.property,
+        )
+        .join("; ");
+    case "refused":
+      return operation.rule;
+    case "inconclusive":
+      return operation.reason;
+  }
+}
+
+function formatTotals(admission: LazyAdmission, operations: Iterable<Verdict>): readonly string[] {
+  const { order, price, replay, starving } = admission;
+  const lines = [`${formatVerdictCounts(operations)}.`];
+  if (starving !== undefined && starving.length > 0) {
+    lines.push(`Repeatedly deferred: ${starving.join(" ")}`);
+  }
+  if (order !== "any") lines.push(`Write order: ${order.join(" ")}`);
+  if (price !== null) {
+    const formatBest = ({ size, proof }: { size: number; proof: string }): string =>
+      proof === "bound" ? `at most ${size}` : String(size);
+    lines.push(
+      `Admitted ${price.admitted}; best in any order ${formatBest(price.bestAnyOrder)}; one by one in arrival order ${price.arrivalSerial}; best in one fixed order ${formatBest(price.bestFixedOrder)}.`,
+    );
+  }
+  lines.push(
+    admission.handlers === "none"
+      ? "No handlers were replayed: the operations come from JSON rules."
+      : formatReplay(replay),
+  );
+  return lines;
+}
+
+/** Yields aligned columns without trailing spaces. */
+function* formatTable(rows: readonly Row[]): Generator<string> {
+  const widths = columnTitles.map((title, column) =>
+    rows.reduce((width, { cells }) => Math.max(width, cells[column]?.length ?? 0), title.length),
+  );
+  yield formatRow(columnTitles, widths);
+  for (const { cells } of rows) yield formatRow(cells, widths);
+}
+
+const columnTitles = ["id", "operation", "verdict", ""];
+
+type Verdict = Pick<AdmissionOperation, "verdict">;
+
+type Row = Verdict & { readonly cells: readonly string[] };
+
+function toRow(operation: AdmissionOperation, scale: number | undefined): Row {
+  const { id, operation: handler, verdict } = operation;
+  return { verdict, cells: [id, handler, verdict, formatRemark(operation, scale)] };
+}
+
+function formatRow(row: readonly string[], widths: readonly number[]): string {
+  const padded = row.map((cell, column) => cell.padEnd(widths[column] ?? 0));
+  return `${padded.join("  ").trimEnd()}\n`;
+}

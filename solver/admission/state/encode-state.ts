@@ -1,0 +1,177 @@
+import {
+  type ExactJson,
+  readExactJson,
+  stringifyExactJson,
+} from "@receipts/formats/json/exact-json.ts";
+import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
+import { formatScaledNumber, type NumberFormat } from "@receipts/formats/tables/scaled-number.ts";
+import type { CellSeparator } from "@receipts/formats/tables/split-rows.ts";
+import { getSortedEntries, isEntries } from "../../bosatsu/evaluate/dict-entries.ts";
+import { valueToJson } from "../../bosatsu/evaluate/value-json.ts";
+import type { ValueTypes } from "../../bosatsu/evaluate/value-types.ts";
+import type { Type } from "../../bosatsu/tree/type.ts";
+import type { Value } from "../../bosatsu/tree/value.ts";
+import { createInputError } from "../../program/input-error.ts";
+import { expectData, getDataField } from "../../program/values.ts";
+import { type AmountFields, mapAmounts } from "../layout/amounts.ts";
+import type { FileLayout } from "../layout/layout.ts";
+import { getStruct } from "../program/flat-input.ts";
+import { getDefaultColumns, getUnreadColumns, type StateColumns } from "./columns.ts";
+
+type Rows = {
+  readonly columns: StateColumns;
+  /** Each key's original row, if the table has columns that are not read. */
+  readonly others: ReadonlyMap<string, readonly ExactJson[]>;
+};
+
+/** The format of a state file. */
+export type StateFileFormat =
+  /** The JSON encoding of the state's value. */
+  | { readonly tag: "object" }
+  /** An array of objects with a field for each column. */
+  | (Rows & { readonly tag: "records" })
+  | (Rows & {
+      readonly tag: "table";
+      readonly separator: CellSeparator;
+      readonly mark: () => DecimalMark;
+    });
+
+export type StateType = {
+  readonly type: Type;
+  readonly types: ValueTypes;
+  /** The type of the values, if the state is a dictionary with string keys. */
+  readonly entry: Type | undefined;
+  readonly amounts: AmountFields;
+  readonly layout: FileLayout;
+};
+
+type WriteContext = StateType & {
+  /** The format of the input state. */
+  readonly form: StateFileFormat;
+  /** The output path, whose extension chooses the format. */
+  readonly path: string;
+};
+
+/** Encodes a state, in key order, as the file that the next batch starts from. */
+export function encodeState(state: Value, context: WriteContext): string {
+  const { entry, form, path, layout } = context;
+  const extension = /\.(?:csv|tsv|json)$/i.exec(path)?.[0].toLowerCase();
+  const isTable = extension === undefined ? form.tag === "table" : extension !== ".json";
+  // The object format cannot hold extra columns.
+  const isRecords = form.tag === "records" || (form.tag === "table" && form.others.size > 0);
+  if (!isTable && !isRecords) return `${encodeObject(state, context)}\n`;
+  if (entry === undefined) {
+    throw createInputError(
+      `${path}: this program's state is not a dictionary with string keys, so it cannot be written as a table.`,
+      "Use a file name that ends in .json.",
+    );
+  }
+  const rows: Rows =
+    form.tag === "object"
+      ? { columns: getDefaultColumns({ ...context, entry }), others: new Map() }
+      : form;
+  const { scale = 0 } = layout;
+  const tableMark = () => (form.tag === "table" ? form.mark() : layout.decimalMark);
+  const format = { scale, point: isTable && scale > 0 ? tableMark() : undefined };
+  const cells = generateRows(state, { ...context, ...rows, entry, format });
+  if (!isTable) return encodeRecords(cells, rows.columns);
+  const defaultSeparator = extension === ".tsv" ? "\t" : ",";
+  const separator = form.tag === "table" ? form.separator : defaultSeparator;
+  return encodeTable(cells, rows.columns, separator);
+}
+
+function encodeObject(state: Value, { type, types, amounts, layout }: WriteContext): string {
+  const text = encodeValue(state, type, types);
+  const { scale = 0 } = layout;
+  const parsed = scale === 0 ? undefined : readExactJson(text);
+  if (parsed?.ok !== true || !(parsed.value instanceof Map)) return text;
+  const entries = Array.from(parsed.value, ([key, value]): [string, ExactJson] => [
+    key,
+    mapAmounts(value, amounts, (units) => toDecimal(units, { scale })),
+  ]);
+  return stringifyExactJson(new Map(entries));
+}
+
+function encodeValue(value: Value, type: Type, types: ValueTypes): string {
+  const encoded = valueToJson(value, type, types);
+  if (encoded.ok) return encoded.text;
+  throw createInputError(`The state cannot be written: ${encoded.problem.message}.`);
+}
+
+/** Converts an Int in JSON, a string of digits, to a decimal amount. */
+function toDecimal(units: ExactJson, format: NumberFormat): ExactJson {
+  return typeof units === "string" ? formatScaledNumber(BigInt(units), format) : units;
+}
+
+/** Yields each key's row, with the cells as JSON text. */
+function* generateRows(
+  state: Value,
+  table: StateType & Rows & { readonly entry: Type; readonly format: NumberFormat },
+): Generator<readonly string[]> {
+  const { columns, others, entry, types, amounts, format } = table;
+  const copied = getUnreadColumns(columns);
+  const fields = (getStruct(entry, types)?.fields ?? []).flatMap(({ name, type }, index) => {
+    const column = typeof columns.entry === "number" ? undefined : columns.entry[index];
+    const isAmount = amounts !== "itself" && amounts.has(name);
+    return column === undefined ? [] : [{ index, column, type, isAmount }];
+  });
+  const encodeCell = (value: Value, type: Type, isAmount: boolean): string => {
+    const json = encodeValue(value, type, types);
+    return isAmount ? JSON.stringify(toDecimal(JSON.parse(json), format)) : json;
+  };
+  const contents = getDataField(expectData(state), 2);
+  for (const [key, value] of isEntries(contents)
+    ? getSortedEntries(contents)
+    : types.entriesOf(state)) {
+    const cells = columns.heading.map(() => "");
+    cells[columns.key] = JSON.stringify(key);
+    for (const index of copied)
+      cells[index] = stringifyExactJson(others.get(String(key))?.[index] ?? null);
+    if (typeof columns.entry === "number") {
+      cells[columns.entry] = encodeCell(value, entry, amounts === "itself");
+    }
+    for (const { index, column, type, isAmount } of fields) {
+      cells[column] = encodeCell(getDataField(expectData(value), index + 1), type, isAmount);
+    }
+    yield cells;
+  }
+}
+
+function encodeRecords(rows: Iterable<readonly string[]>, { heading }: StateColumns): string {
+  const names = heading.map((name) => JSON.stringify(name));
+  const objects: string[] = [];
+  for (const cells of rows) {
+    objects.push(
+      `  {${cells.map((cell, index) => `${names[index]}: ${joinLines(cell)}`).join(", ")}}`,
+    );
+  }
+  return objects.length === 0 ? "[]\n" : `[\n${objects.join(",\n")}\n]\n`;
+}
+
+function encodeTable(
+  rows: Iterable<readonly string[]>,
+  { heading }: StateColumns,
+  separator: CellSeparator,
+): string {
+  const line = (cells: readonly string[]): string =>
+    `${cells.map((cell) => quoteCell(cell, separator)).join(separator)}\n`;
+  const lines = [line(heading)];
+  for (const cells of rows) lines.push(line(cells.map(jsonToCell)));
+  return lines.join("");
+}
+
+/** Converts JSON to a cell: strings lose their quotes, and null becomes empty. */
+function jsonToCell(json: string): string {
+  if (json === "null") return "";
+  return json.startsWith('"') ? String(JSON.parse(json)) : joinLines(json);
+}
+
+/** Joins the lines of JSON text. This is safe because strings escape their line breaks. */
+function joinLines(json: string): string {
+  return json.replaceAll(/\n */g, " ");
+}
+
+function quoteCell(text: string, separator: CellSeparator): string {
+  const needsQuotes = text.includes(separator) || /["\r\n]|^\s|\s$/.test(text);
+  return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
+}

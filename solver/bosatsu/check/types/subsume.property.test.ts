@@ -1,0 +1,236 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { assertProperty } from "../../../property.testing.ts";
+import { formatType } from "../../report/type-text.ts";
+import type { BoundVariable, Type } from "../../tree/type.ts";
+import {
+  applyType,
+  constant,
+  functionType,
+  intType,
+  prune,
+  quantify,
+  star,
+  stringType,
+  tupleType,
+} from "../../tree/type.ts";
+import { freeVariables } from "../../tree/type-leaves.ts";
+import { sameType } from "./same-type.ts";
+import { attempt, createSolver, inScope, newMeta } from "./solver.ts";
+import { subsume, unify } from "./subsume.ts";
+import { substitute } from "./type-walk.ts";
+import { createKindLookup } from "./typed.testing.ts";
+
+const invariant = "struct Inv[a: *](get: a)";
+const kinds = createKindLookup(invariant);
+
+function isSubtype(actual: Type, wanted: Type): boolean {
+  const solver = createSolver(kinds);
+  return (
+    inScope(solver, () => attempt(solver, () => subsume(solver, actual, wanted))) === undefined
+  );
+}
+
+const variable = (name: string): Type => ({ tag: "variable", name });
+const bound = (name: string): BoundVariable => ({ name, kind: star });
+const inv = (type: Type): Type => applyType(constant("Inv", "T"), type);
+const list = (type: Type): Type => applyType(constant("List"), type);
+
+/** Types of a few constructors of each variance, closed by quantifiers where variables are free. */
+function types(depth: number, scope: readonly string[]): fc.Arbitrary<Type> {
+  const leaves: fc.Arbitrary<Type>[] = [fc.constantFrom(intType, stringType)];
+  if (scope.length > 0) leaves.push(fc.constantFrom(...scope).map(variable));
+  if (depth === 0) return fc.oneof(...leaves);
+  const inner = types(depth - 1, scope);
+  const name = `v${scope.length}`;
+  const under = types(depth - 1, [...scope, name]);
+  return fc.oneof(
+    ...leaves,
+    inner.map(list),
+    inner.map(inv),
+    fc.tuple(inner, inner).map((items) => tupleType(items)),
+    fc.tuple(inner, inner).map(([param, result]) => functionType([param], result)),
+    under.map((body) => quantifyUsed("forall", name, body)),
+    under.map((body) => quantifyUsed("exists", name, body)),
+  );
+}
+
+function quantifyUsed(tag: "forall" | "exists", name: string, body: Type): Type {
+  return freeVariables(body).has(name) ? quantify(tag, [bound(name)], body) : body;
+}
+
+/** Every bound variable under another name. */
+function renameBound(type: Type, suffix: string): Type {
+  switch (type.tag) {
+    case "apply":
+      return {
+        tag: "apply",
+        fn: renameBound(type.fn, suffix),
+        argument: renameBound(type.argument, suffix),
+      };
+    case "forall":
+    case "exists": {
+      const vars = type.vars.map(({ name, kind }) => ({ name: `${name}${suffix}`, kind }));
+      const names = type.vars.map(({ name }) => [name, variable(`${name}${suffix}`)] as const);
+      return {
+        tag: type.tag,
+        vars,
+        body: substitute(renameBound(type.body, suffix), new Map(names)),
+      };
+    }
+    default:
+      return type;
+  }
+}
+
+test("property: a type is a subtype of itself under any renaming of bound variables", () => {
+  fc.assert(
+    fc.property(types(4, []), (type) => {
+      expect(isSubtype(type, type)).toBe(true);
+      expect(isSubtype(type, renameBound(type, "x"))).toBe(true);
+      expect(sameType(type, renameBound(type, "x"))).toBe(true);
+    }),
+  );
+});
+
+test("property: renaming bound variables does not affect subtyping", () => {
+  fc.assert(
+    fc.property(types(3, []), types(3, []), (one, other) => {
+      expect(isSubtype(renameBound(one, "x"), renameBound(other, "y"))).toBe(isSubtype(one, other));
+    }),
+  );
+});
+
+/** Types without quantifiers, which a meta can be. */
+function plainTypes(depth: number, scope: readonly string[]): fc.Arbitrary<Type> {
+  const leaves = fc.constantFrom(intType, stringType, ...scope.map(variable));
+  if (depth === 0) return leaves;
+  const inner = plainTypes(depth - 1, scope);
+  return fc.oneof(
+    leaves,
+    inner.map(list),
+    inner.map(inv),
+    fc.tuple(inner, inner).map(([param, result]) => functionType([param], result)),
+  );
+}
+
+function checkInstanceProperty([body, choice]: readonly [Type, Type]): void {
+  const instance = substitute(body, new Map([["a", choice]]));
+  expect(isSubtype(quantifyUsed("forall", "a", body), instance)).toBe(true);
+  expect(isSubtype(instance, quantifyUsed("exists", "a", body))).toBe(true);
+}
+
+test("property: an instance is a supertype of its forall type and a subtype of its exists type", () => {
+  fc.assert(fc.property(fc.tuple(types(3, ["a"]), plainTypes(2, [])), checkInstanceProperty));
+  fc.assert(fc.property(fc.tuple(plainTypes(3, ["a"]), types(2, [])), checkInstanceProperty));
+});
+
+/** Decides subtyping without inner quantifiers by brute force, trying every choice. */
+function hasInstance(body: Type, wanted: Type, choices: readonly Type[]): boolean {
+  return choices.some((one) =>
+    choices.some((two) =>
+      sameType(
+        substitute(
+          body,
+          new Map([
+            ["a", one],
+            ["b", two],
+          ]),
+        ),
+        wanted,
+      ),
+    ),
+  );
+}
+
+/** A type and all its parts: a variable can stand for nothing else. */
+function parts(type: Type): readonly Type[] {
+  if (type.tag !== "apply") return [type];
+  return [type, ...parts(type.fn), ...parts(type.argument)];
+}
+
+test("property: a polymorphic type is a subtype of a monomorphic one if and only if that is an instance of it", () => {
+  let instances = 0;
+  assertProperty(
+    fc.property(plainTypes(2, ["a", "b"]), plainTypes(3, []), (body, wanted) => {
+      const expected = hasInstance(body, wanted, parts(wanted));
+      if (expected) instances += 1;
+      expect(isSubtype(quantify("forall", [bound("a"), bound("b")], body), wanted)).toBe(expected);
+    }),
+    { numRuns: 500, reached: () => expect(instances).toBeGreaterThan(20) },
+  );
+});
+
+test("property: unification either makes two types equal or leaves them unchanged", () => {
+  const outcomes = { equal: 0, apart: 0 };
+  assertProperty(
+    fc.property(plainTypes(3, ["a", "b", "c"]), plainTypes(3, ["a", "b", "c"]), (one, other) => {
+      const solver = createSolver(kinds);
+      const metas = new Map(["a", "b", "c"].map((name) => [name, newMeta(solver)]));
+      const [left, right] = [substitute(one, metas), substitute(other, metas)];
+      const error = attempt(solver, () => unify(solver, left, right));
+      outcomes[error === undefined ? "equal" : "apart"] += 1;
+      if (error === undefined) expect(sameType(left, right)).toBe(true);
+      else for (const meta of metas.values()) expect(prune(meta)).toBe(meta);
+    }),
+    {
+      numRuns: 300,
+      reached: () => expect(Math.min(outcomes.equal, outcomes.apart)).toBeGreaterThan(20),
+    },
+  );
+});
+
+/** All types up to this many constructors over `Int`, the variables and one constructor of each variance. */
+function allTypes(size: number, scope: readonly string[]): readonly Type[] {
+  if (size === 1) return [intType, ...scope.map(variable)];
+  const name = `v${scope.length}`;
+  const found: Type[] = [];
+  const smaller = allTypes(size - 1, scope);
+  found.push(...smaller.map(list), ...smaller.map(inv));
+  for (let left = 1; left < size - 1; left += 1) {
+    for (const param of allTypes(left, scope)) {
+      for (const result of allTypes(size - 1 - left, scope)) {
+        found.push(functionType([param], result));
+      }
+    }
+  }
+  if (scope.length < 2) {
+    for (const body of allTypes(size - 1, [...scope, name])) {
+      if (!freeVariables(body).has(name)) continue;
+      found.push(quantify("forall", [bound(name)], body), quantify("exists", [bound(name)], body));
+    }
+  }
+  return found;
+}
+
+/**
+ * Subtyping is undecidable in general once a variable may stand for a polymorphic type. These cases need a choice that
+ * the one-sided match does not find.
+ */
+const notFound = [
+  "List[exists a. List[a]] <: List[List[exists a. a]] <: exists a. List[List[a]]",
+  "Inv[forall a. List[a]] <: Inv[List[forall a. a]] <: exists a. Inv[List[a]]",
+  "forall a. Inv[List[a]] <: Inv[List[forall a. a]] <: Inv[forall a. List[a]]",
+];
+
+test("property: subtyping is transitive for all triples of small types", () => {
+  const all = [1, 2, 3, 4].flatMap((size) => allTypes(size, []));
+  const above = new Map(all.map((one) => [one, all.filter((other) => isSubtype(one, other))]));
+  const missing: string[] = [];
+  let triples = 0;
+  for (const [lower, uppers] of above) {
+    const known = new Set(uppers);
+    for (const middle of uppers) {
+      for (const upper of above.get(middle) ?? []) {
+        triples += 1;
+        if (!known.has(upper)) missing.push([lower, middle, upper].map(shortText).join(" <: "));
+      }
+    }
+  }
+  expect(missing).toEqual(notFound);
+  expect(triples).toBeGreaterThan(all.length * 10);
+});
+
+function shortText(type: Type): string {
+  return formatType(type).replaceAll("v0", "a");
+}

@@ -1,0 +1,199 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import type { Value } from "../tree/value.ts";
+import type { Code, Frame } from "./code.ts";
+import { listToArray, toList } from "./data.ts";
+import { matchCode } from "./match.ts";
+import { type SlotPattern, wildcardPattern } from "./pattern.ts";
+
+/**
+ * One part of a sequence pattern: a fixed item, any item, or a glob. Part i binds slot i, but for a
+ * fixed item, which binds nothing.
+ */
+type PatternPart<Item> = { readonly fixed: Item } | "item" | "glob";
+
+/** The items that each part matched. */
+type Captures<Item> = readonly (readonly Item[])[];
+
+/** Every way in which the items fit the parts, shorter globs first, the leftmost deciding most. */
+function findAllSolutions<Item>(
+  parts: readonly PatternPart<Item>[],
+  items: readonly Item[],
+): Captures<Item>[] {
+  const [part, ...rest] = parts;
+  if (part === undefined) return items.length === 0 ? [[]] : [];
+  if (part === "glob") {
+    return Array.from({ length: items.length + 1 }, (_, size) => size).flatMap((size) =>
+      findAllSolutions(rest, items.slice(size)).map((taken) => [items.slice(0, size), ...taken]),
+    );
+  }
+  const [first] = items;
+  if (first === undefined) return [];
+  if (part !== "item" && part.fixed !== first) return [];
+  return findAllSolutions(rest, items.slice(1)).map((taken) => [[first], ...taken]);
+}
+
+/** Returns the solution that a branch takes. Only the first glob is lengthened when the guard fails. */
+function getExpectedSolution<Item>(
+  parts: readonly PatternPart<Item>[],
+  items: readonly Item[],
+  guard: (taken: Captures<Item>) => boolean,
+): Captures<Item> | undefined {
+  const all = findAllSolutions(parts, items);
+  const [first] = all;
+  if (parts[0] !== "glob") return first && guard(first) ? first : undefined;
+  const firstOfEach = all.filter(
+    (taken, at) => all.findIndex((other) => other[0]?.length === taken[0]?.length) === at,
+  );
+  return firstOfEach.find(guard);
+}
+
+const partsArbitrary = <Item>(fixed: fc.Arbitrary<Item>) =>
+  fc
+    .array(
+      fc.oneof(
+        fixed.map((each): PatternPart<Item> => ({ fixed: each })),
+        fc.constant<PatternPart<Item>>("item"),
+        fc.constant<PatternPart<Item>>("glob"),
+      ),
+      { maxLength: 6 },
+    )
+    .map((parts) => parts.filter((part, at) => part !== "glob" || parts[at - 1] !== "glob"));
+
+/** A guard that passes occasionally, depending on how many items the parts matched. */
+const guards = fc.tuple(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 0, max: 2 }));
+
+function passesGuard<Item>(
+  taken: Captures<Item>,
+  [modulus, rest]: readonly [number, number],
+): boolean {
+  const weight = taken.reduce((sum, each, at) => sum + (at + 1) * each.length * each.length, 0);
+  return weight % modulus === rest % modulus;
+}
+
+/** Runs the pattern with a guard over the frame; the frame's slots, or `undefined`. */
+function runPattern(
+  pattern: SlotPattern,
+  subject: Value,
+  guard: ((frame: Frame) => boolean) | undefined,
+): Frame | undefined {
+  const yes: Code = { tag: "simple", run: () => true };
+  const guardCode: Code | undefined = guard && { tag: "simple", run: (frame) => guard(frame) };
+  let free = 20;
+  const code = matchCode(
+    { tag: "simple", run: () => subject },
+    [
+      { pattern, guard: guardCode, body: yes },
+      { pattern: wildcardPattern, guard: undefined, body: { tag: "simple", run: () => false } },
+    ],
+    () => {
+      free += 1;
+      return free;
+    },
+  );
+  const frame: Frame = [];
+  return code.run(frame, []) === true ? frame : undefined;
+}
+
+describe("list patterns", () => {
+  const item = fc.integer({ min: 0, max: 1 });
+
+  function toSequencePattern(parts: readonly PatternPart<number>[]): SlotPattern {
+    const head: SlotPattern[] = [];
+    const globs: { slot: number; run: SlotPattern[] }[] = [];
+    for (const [slot, part] of parts.entries()) {
+      const run = globs.at(-1)?.run ?? head;
+      if (part === "glob") globs.push({ slot, run: [] });
+      else if (part === "item") run.push({ tag: "bind", slot });
+      else run.push({ tag: "as", slot, pattern: { tag: "literal", value: part.fixed } });
+    }
+    return { tag: "list", parts: { head, globs } };
+  }
+
+  function read(parts: readonly PatternPart<number>[], frame: Frame): Captures<Value> {
+    return parts.map((part, at) => {
+      const value = frame[at] ?? -1;
+      return part === "glob" ? listToArray(value) : [value];
+    });
+  }
+
+  test("property: list matching agrees with trying every split", () => {
+    fc.assert(
+      fc.property(partsArbitrary(item), fc.array(item, { maxLength: 7 }), (parts, items) => {
+        const frame = runPattern(toSequencePattern(parts), toList(items), undefined);
+        expect(frame && read(parts, frame)).toEqual(findAllSolutions(parts, items)[0]);
+      }),
+      { numRuns: 3000 },
+    );
+  });
+
+  test("property: a failing guard lengthens only the first glob", () => {
+    fc.assert(
+      fc.property(
+        partsArbitrary(item),
+        fc.array(item, { maxLength: 7 }),
+        guards,
+        (parts, items, guard) => {
+          const holds = (frame: Frame) => passesGuard(read(parts, frame), guard);
+          const frame = runPattern(toSequencePattern(parts), toList(items), holds);
+          const oracle = getExpectedSolution(parts, items, (solution) =>
+            passesGuard(solution, guard),
+          );
+          expect(frame && read(parts, frame)).toEqual(oracle);
+        },
+      ),
+      { numRuns: 3000 },
+    );
+  });
+});
+
+describe("string patterns", () => {
+  const character = fc.constantFrom("a", "b", "\u{1f44b}");
+
+  /** Fixed characters that stand side by side make one text, as they do in source. */
+  function toSequencePattern(parts: readonly PatternPart<string>[]): SlotPattern {
+    type Piece = { tag: "text"; text: string } | { tag: "char"; slot: number };
+    const head: Piece[] = [];
+    const globs: { slot: number; run: Piece[] }[] = [];
+    for (const [slot, part] of parts.entries()) {
+      const run = globs.at(-1)?.run ?? head;
+      const last = run.at(-1);
+      if (part === "glob") globs.push({ slot, run: [] });
+      else if (part === "item") run.push({ tag: "char", slot });
+      else if (last?.tag === "text") last.text += part.fixed;
+      else run.push({ tag: "text", text: part.fixed });
+    }
+    return { tag: "text", parts: { head, globs } };
+  }
+
+  function read(parts: readonly PatternPart<string>[], frame: Frame): Captures<string> {
+    return parts.map((part, at) => {
+      if (part !== "glob" && part !== "item") return [part.fixed];
+      return [...String(frame[at])];
+    });
+  }
+
+  const aText = fc.array(character, { maxLength: 7 });
+
+  test("property: string matching agrees with trying every split", () => {
+    fc.assert(
+      fc.property(partsArbitrary(character), aText, (parts, text) => {
+        const frame = runPattern(toSequencePattern(parts), text.join(""), undefined);
+        expect(frame && read(parts, frame)).toEqual(findAllSolutions(parts, text)[0]);
+      }),
+      { numRuns: 3000 },
+    );
+  });
+
+  test("property: a failing guard lengthens only the first glob", () => {
+    fc.assert(
+      fc.property(partsArbitrary(character), aText, guards, (parts, text, guard) => {
+        const holds = (frame: Frame) => passesGuard(read(parts, frame), guard);
+        const frame = runPattern(toSequencePattern(parts), text.join(""), holds);
+        const oracle = getExpectedSolution(parts, text, (solution) => passesGuard(solution, guard));
+        expect(frame && read(parts, frame)).toEqual(oracle);
+      }),
+      { numRuns: 3000 },
+    );
+  });
+});

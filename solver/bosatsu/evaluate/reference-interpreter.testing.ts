@@ -1,0 +1,313 @@
+import type { CheckedPackage } from "../tree/checked.ts";
+import type {
+  ConstructorRef,
+  CoreBranch,
+  CoreListItem,
+  CorePattern,
+  CoreStringPart,
+  Expr,
+  Guard,
+  Local,
+  LocalId,
+} from "../tree/core.ts";
+import type { Externals, Value } from "../tree/value.ts";
+import { asFn } from "./code.ts";
+import { isData, listToArray, toList } from "./data.ts";
+import { fromBigInt } from "./int.ts";
+
+// A naive interpreter: the oracle with which tests compare the evaluator.
+
+/**
+ * Interprets the core tree directly: one environment per scope, every pattern match tried in order, and no preparation
+ * or caching except of top-level values. It shares only Predef's native functions with the evaluator under test.
+ */
+export function interpretNaively(
+  packages: readonly CheckedPackage[],
+  externals: Externals,
+): (packageName: string, name: string) => Value {
+  const known = new Map<string, Value>();
+  const global: Context["global"] = (packageName, name) => {
+    const key = `${packageName}::${name}`;
+    const value = known.get(key) ?? topLevel(packageName, name);
+    known.set(key, value);
+    return value;
+  };
+  const constructors = packages
+    .flatMap(({ resolved }) => resolved.types)
+    .flatMap(({ body }) => (body.tag === "data" ? body.constructors : []));
+  const context: Context = {
+    global,
+    constructor: (ref) =>
+      requireDefined(
+        constructors.find((each) => each.package === ref.package && each.name === ref.name),
+      ),
+  };
+  function topLevel(packageName: string, name: string): Value {
+    const external = externals.get(packageName)?.get(name);
+    if (external?.tag === "plain") return external.value;
+    const home = packages.find(({ resolved }) => resolved.name === packageName);
+    const declared = home?.resolved.values.find((each) => each.name === name);
+    if (declared?.tag !== "value") throw new Error(`no value ${packageName}::${name}`);
+    return evaluateExpr(declared.value, new Map(), context);
+  }
+  return global;
+}
+
+type Env = ReadonlyMap<LocalId, Value>;
+
+type Context = {
+  readonly global: (packageName: string, name: string) => Value;
+  readonly constructor: (ref: ConstructorRef) => {
+    readonly index: number;
+    readonly typeName: string;
+    readonly fields: readonly unknown[];
+  };
+};
+
+function evaluateExpr(expr: Expr, env: Env, context: Context): Value {
+  const of = (inner: Expr) => evaluateExpr(inner, env, context);
+  switch (expr.tag) {
+    case "local":
+      return requireDefined(env.get(expr.id));
+    case "global":
+      return context.global(expr.package, expr.name);
+    case "literal":
+      return expr.literal.tag === "int" ? fromBigInt(expr.literal.value) : expr.literal.value;
+    case "constructor": {
+      const { index, typeName, fields } = context.constructor(expr.ref);
+      if (typeName === "Bool") return index === 1;
+      return fields.length === 0 ? [index] : (...args) => [index, ...args];
+    }
+    case "lambda":
+      return (...args) => {
+        const inner = expr.params.map(
+          ({ local }, at) => [local.id, requireDefined(args[at])] as const,
+        );
+        return evaluateExpr(expr.body, new Map([...env, ...inner]), context);
+      };
+    case "apply":
+      return asFn(of(expr.fn))(...expr.args.map(of));
+    case "block": {
+      const inner = new Map(env);
+      for (const { local, value } of expr.bindings) {
+        inner.set(local.id, evaluateExpr(value, inner, context));
+      }
+      return evaluateExpr(expr.body, inner, context);
+    }
+    case "list":
+      return toList(
+        expr.items.flatMap(({ tag, value }) =>
+          tag === "item" ? [of(value)] : listToArray(of(value)),
+        ),
+      );
+    case "match":
+      return evaluateMatch(expr.branches, of(expr.scrutinee), { env, context });
+    case "annotate":
+      return of(expr.value);
+    case "generic":
+      return of(expr.body);
+  }
+}
+
+type MatchContext = { readonly env: Env; readonly context: Context };
+
+function evaluateMatch(
+  branches: readonly CoreBranch[],
+  value: Value,
+  matchContext: MatchContext,
+): Value {
+  const { context } = matchContext;
+  for (const { pattern, guard, body } of branches) {
+    const env = first(branchFits(pattern, guard, value, matchContext));
+    if (env !== undefined) return evaluateExpr(body, env, context);
+  }
+  throw new Error("no branch fits");
+}
+
+/** With a guard, every match is tried. A search has one match for each length of its first glob. */
+function* branchFits(
+  pattern: CorePattern,
+  guard: Guard | undefined,
+  value: Value,
+  matchContext: MatchContext,
+): Generator<Env> {
+  if (pattern.tag === "union") {
+    for (const each of pattern.alternatives) yield* branchFits(each, guard, value, matchContext);
+    return;
+  }
+  const ways = guard === undefined ? undefined : searchPattern(pattern, value, matchContext);
+  for (const env of ways ?? fits(pattern, value, matchContext)) {
+    yield* guarded(guard, { ...matchContext, env });
+  }
+}
+
+function* guarded(guard: Guard | undefined, matchContext: MatchContext): Generator<Env> {
+  const { env, context } = matchContext;
+  if (guard === undefined) yield env;
+  else if (guard.tag === "matches") {
+    const value = evaluateExpr(guard.value, env, context);
+    yield* branchFits(guard.pattern, guard.guard, value, matchContext);
+  } else if (evaluateExpr(guard.condition, env, context) === true) yield env;
+}
+
+function searchPattern(
+  pattern: CorePattern,
+  value: Value,
+  matchContext: MatchContext,
+): Env[] | undefined {
+  const [items, values] = sequence(pattern, value, matchContext);
+  const [glob, ...rest] = items;
+  if (glob?.glob !== true || !rest.some((each) => each.glob)) return undefined;
+  // What takes any one item may stand before a glob without a name: then an item comes first.
+  if (glob.local === undefined && rest[0]?.isAny === true && pattern.tag === "list")
+    return undefined;
+  return values.flatMap((_, size) => {
+    const after = {
+      ...matchContext,
+      env: withBinding(matchContext.env, glob.local, glob.join(values.slice(0, size))),
+    };
+    return first(fitParts(rest, values.slice(size), after)) ?? [];
+  });
+}
+
+/** Every way to fit: each alternative of a union, but of a sequence with globs only the first. */
+function* fits(pattern: CorePattern, value: Value, matchContext: MatchContext): Generator<Env> {
+  const { env, context } = matchContext;
+  switch (pattern.tag) {
+    case "wildcard":
+      yield env;
+      break;
+    case "bind":
+      yield withBinding(env, pattern.local, value);
+      break;
+    case "literal":
+      if (value === evaluateExpr(pattern, env, context)) yield env;
+      break;
+    case "constructor": {
+      const { index, typeName } = context.constructor(pattern.ref);
+      if (typeName === "Bool" ? value !== (index === 1) : !isData(value) || value[0] !== index)
+        break;
+      const fields = isData(value) ? value.slice(1) : [];
+      yield* fitParts(pattern.args.map(itemPart), fields, matchContext);
+      break;
+    }
+    case "list":
+    case "string":
+      yield* sequenceFits(pattern, value, matchContext);
+      break;
+    case "as":
+      yield* fits(pattern.pattern, value, {
+        ...matchContext,
+        env: withBinding(env, pattern.local, value),
+      });
+      break;
+    case "union":
+      for (const each of pattern.alternatives) yield* fits(each, value, matchContext);
+      break;
+    case "annotated":
+      yield* fits(pattern.pattern, value, matchContext);
+      break;
+  }
+}
+
+function* sequenceFits(
+  pattern: CorePattern,
+  value: Value,
+  matchContext: MatchContext,
+): Generator<Env> {
+  const [parts, values] = sequence(pattern, value, matchContext);
+  const ways = fitParts(parts, values, matchContext);
+  const glob = parts.findIndex((part) => part.glob);
+  if (glob === -1 || glob === parts.length - 1) {
+    yield* ways;
+  } else {
+    const way = first(ways);
+    if (way !== undefined) yield way;
+  }
+}
+
+type SequencePart = {
+  readonly glob: boolean;
+  readonly isAny: boolean;
+  readonly local: Local | undefined;
+  readonly join: (values: readonly Value[]) => Value;
+  readonly fits: (value: Value, matchContext: MatchContext) => Generator<Env>;
+};
+
+function* fitParts(
+  parts: readonly SequencePart[],
+  values: readonly Value[],
+  matchContext: MatchContext,
+): Generator<Env> {
+  const [part, ...rest] = parts;
+  const [value, ...others] = values;
+  if (part === undefined) {
+    if (value === undefined) yield matchContext.env;
+  } else if (part.glob) {
+    for (let size = 0; size <= values.length; size += 1) {
+      const env = withBinding(matchContext.env, part.local, part.join(values.slice(0, size)));
+      yield* fitParts(rest, values.slice(size), { ...matchContext, env });
+    }
+  } else if (value !== undefined) {
+    for (const env of part.fits(value, matchContext))
+      yield* fitParts(rest, others, { ...matchContext, env });
+  }
+}
+
+/** A list or a text as its items or characters, and the pattern as what each part does with them. */
+function sequence(
+  pattern: CorePattern,
+  value: Value,
+  matchContext: MatchContext,
+): [SequencePart[], Value[]] {
+  if (pattern.tag === "list") return [pattern.items.map(listPart), listToArray(value)];
+  if (pattern.tag === "string") return [pattern.parts.flatMap(textParts), [...String(value)]];
+  return pattern.tag === "annotated" ? sequence(pattern.pattern, value, matchContext) : [[], []];
+}
+
+function itemPart(pattern: CorePattern): SequencePart {
+  const isAny = pattern.tag === "wildcard";
+  const way: SequencePart["fits"] = (value, matchContext) => fits(pattern, value, matchContext);
+  return { glob: false, isAny, local: undefined, join: (values) => toList(values), fits: way };
+}
+
+function listPart(item: CoreListItem): SequencePart {
+  if (item.tag === "item") return itemPart(item.pattern);
+  return { ...anyPart(item.local), glob: true, join: (values) => toList(values) };
+}
+
+function textParts(part: CoreStringPart): SequencePart[] {
+  if (part.tag !== "text") return [{ ...anyPart(part.local), glob: part.tag === "glob" }];
+  return [...part.text].map((character) => ({
+    ...anyPart(undefined),
+    fits: function* (value, { env }) {
+      if (value === character) yield env;
+    },
+  }));
+}
+
+function anyPart(local: Local | undefined): SequencePart {
+  return {
+    glob: false,
+    isAny: local === undefined,
+    local,
+    join: (values) => values.join(""),
+    fits: function* (value, { env }) {
+      yield withBinding(env, local, value);
+    },
+  };
+}
+
+function withBinding(env: Env, local: Local | undefined, value: Value): Env {
+  return local === undefined ? env : new Map([...env, [local.id, value]]);
+}
+
+function first<Item>(items: Generator<Item>): Item | undefined {
+  for (const item of items) return item;
+  return undefined;
+}
+
+function requireDefined<Item>(item: Item | undefined): Item {
+  if (item === undefined) throw new Error("not found");
+  return item;
+}

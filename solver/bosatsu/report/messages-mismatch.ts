@@ -1,0 +1,121 @@
+import type { ExpectationReason, FormPart, TypeDetail, TypeProblem } from "../tree/problem-type.ts";
+import type { Type } from "../tree/type.ts";
+import type { ProblemMessage } from "./message.ts";
+import { quoteCode } from "./message.ts";
+import { mismatchHint } from "./mismatch-hint.ts";
+import { formatCount } from "./suggest.ts";
+import { createTypeFormatter } from "./type-text.ts";
+
+type Mismatch = Extract<TypeProblem, { readonly code: "NotUnifiable" | "ContextualTypeError" }>;
+
+/** Returns the message for a type mismatch: the actual type, the expected one, and why it is expected. */
+export function describeMismatch({ actual, expected, because, detail }: Mismatch): ProblemMessage {
+  const format = createTypeFormatter([
+    actual,
+    expected,
+    ...(detail === undefined ? [] : [detail.actual, detail.expected]),
+  ]);
+  const types = { actual: quoteCode(format(actual)), expected: quoteCode(format(expected)) };
+  const mainMessage = because.from === "branch" ? branchText(because, types) : text(because, types);
+  return {
+    message: `${mainMessage}${detailText(detail, format)}`,
+    hint: mismatchHint(actual, expected, because),
+  };
+}
+
+/** The types as text in backticks. */
+type Texts = { readonly actual: string; readonly expected: string };
+
+function text(
+  because: Exclude<ExpectationReason, { readonly from: "branch" }>,
+  types: Texts,
+): string {
+  const { actual, expected } = types;
+  switch (because.from) {
+    case "annotation":
+      return `Expected ${expected} because of the type annotation, but found ${actual}.`;
+    case "argument":
+      return `${argumentName(because)} must have type ${expected}, but found ${actual}.`;
+    case "form":
+      return `${formParts[because.part]} must have type ${expected}, but found ${actual}.`;
+    case "other-branch":
+      return `This branch has type ${actual}, but earlier branches have type ${expected}. All branches must have the same type.`;
+    case "condition":
+      return `A condition must have type ${expected}, but found ${actual}.`;
+    case "guard":
+      return `A guard must have type ${expected}, but found ${actual}.`;
+    case "item":
+      return `Item ${because.index + 1} of this list must have type ${expected}, but found ${actual}.`;
+    case "splice":
+      return `A value spliced into this list with \`*\` must have type ${expected}, but found ${actual}.`;
+    case "pattern":
+      return `This pattern has type ${actual}, but the matched value has type ${expected}.`;
+    case "pattern-annotation":
+      return `The matched value has type ${actual}, but the pattern is annotated as ${expected}.`;
+    case "alternative":
+      return `${quoteCode(because.name)} has type ${actual} in this alternative, but ${expected} in the first.`;
+    case "call":
+      return `This value is called with ${formatCount(because.count, "argument")}, but its type ${actual} is not a function type.`;
+    case "parameter":
+      return `${quoteCode(because.name)} is annotated as ${expected}, but its argument has type ${actual}.`;
+    case "recursion":
+      return `${quoteCode(because.name)} has type ${actual}, but its recursive call requires ${expected}.`;
+  }
+}
+
+const formParts: Readonly<Record<FormPart, string>> = {
+  text: "An interpolated value",
+  character: "A character interpolated with `$.{...}`",
+  key: "A key of this dict",
+  value: "A value of this dict",
+  source: "The source of a comprehension",
+  element: "An element of this comprehension",
+};
+
+function argumentName({
+  of,
+  index,
+  count,
+}: Extract<ExpectationReason, { readonly from: "argument" }>) {
+  const which = count === 1 ? "The argument" : `Argument ${index + 1}`;
+  return `${which} of ${of === undefined ? "this call" : quoteCode(of)}`;
+}
+
+function branchText(
+  { origin, why: because }: Extract<ExpectationReason, { readonly from: "branch" }>,
+  { actual, expected }: Texts,
+): string {
+  const keyword = origin === "if" || origin === "if-matches" ? "if" : "match";
+  return `This branch has type ${actual}, but the \`${keyword}\` must have type ${expected}${reason(because)}.`;
+}
+
+/** Continues a sentence about what a match has to be. */
+function reason(because: ExpectationReason): string {
+  switch (because.from) {
+    case "annotation":
+      return " because of its annotation";
+    case "argument":
+      return `, as ${lowerFirst(argumentName(because))}`;
+    case "form":
+      return `, as ${lowerFirst(formParts[because.part])}`;
+    case "condition":
+      return ", as a condition";
+    case "guard":
+      return ", as a guard";
+    case "item":
+      return `, as item ${because.index + 1} of a list`;
+    case "splice":
+      return ", as a list splice";
+    default:
+      return "";
+  }
+}
+
+function lowerFirst(text: string): string {
+  return text.slice(0, 1).toLowerCase() + text.slice(1);
+}
+
+function detailText(detail: TypeDetail | undefined, format: (type: Type) => string): string {
+  if (detail === undefined) return "";
+  return ` The mismatch is between ${quoteCode(format(detail.actual))} and ${quoteCode(format(detail.expected))}.`;
+}

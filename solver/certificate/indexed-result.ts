@@ -1,0 +1,128 @@
+import type {
+  Admission,
+  AdmissionKey,
+  AdmissionOperation,
+} from "@receipts/formats/solver/admission.ts";
+import { type ClaimCheck, valueIf } from "./claim.ts";
+
+/** An operation with a verdict. */
+export type DecidedOperation = Extract<
+  AdmissionOperation,
+  { readonly verdict: "admitted" | "deferred" }
+>;
+
+/** A result with indexes for the checks. */
+export type IndexedResult = {
+  readonly admission: Admission;
+  readonly keys: ReadonlyMap<string, AdmissionKey>;
+  /** The index of each operation by its id. */
+  readonly indexById: ReadonlyMap<string, number>;
+  /** The keys that are sums of other keys. */
+  readonly sums: readonly AdmissionKey[];
+  readonly decided: readonly DecidedOperation[];
+  /** False after a drift, and when a non-empty batch is entirely inconclusive. */
+  readonly isDecided: boolean;
+  /** Ids of admitted operations, in arrival order. */
+  readonly admitted: readonly string[];
+};
+
+/** One group of checks. */
+export type CheckGroup = (indexed: IndexedResult, check: ClaimCheck) => void;
+
+export type DeltaSide = "debits" | "credits";
+
+export function getDeltaSide(delta: string): DeltaSide {
+  return delta.startsWith("-") ? "debits" : "credits";
+}
+
+export function parseMagnitude(delta: string): bigint {
+  return BigInt(delta.replace("-", ""));
+}
+
+/** Returns the side that a bound restricts. */
+export function getBoundSide({ kind }: { readonly kind: string }): DeltaSide {
+  return kind === "at_least" ? "debits" : "credits";
+}
+
+/** Returns the distance between a balance and a bound. It is negative if the bound is violated. */
+export function getBoundHeadroom(
+  balance: string,
+  bound: { readonly kind: string; readonly limit: string },
+): bigint {
+  const headroom = BigInt(balance) - BigInt(bound.limit);
+  return getBoundSide(bound) === "debits" ? headroom : -headroom;
+}
+
+export function sumAmounts(holders: readonly { readonly amount: string }[]): bigint {
+  return holders.reduce((total, { amount }) => total + BigInt(amount), 0n);
+}
+
+/** Returns the minimum, or undefined for an empty list. */
+export function findMinimum(numbers: readonly bigint[]): bigint | undefined {
+  const [first, ...others] = numbers;
+  return others.reduce(
+    (least, each) => (least === undefined || each < least ? each : least),
+    first,
+  );
+}
+
+/** Returns the keys of a footprint and the sums that they are part of. */
+export function getTouchedKeys(
+  { sums }: Pick<IndexedResult, "sums">,
+  footprint: readonly string[],
+): readonly string[] {
+  const touched = sums.filter(({ sumOf }) => sumOf?.some((part) => footprint.includes(part)));
+  return [...footprint, ...touched.map(({ key }) => key)];
+}
+
+/** Indexes a result, and checks that names are unique and effects well formed, which all other checks assume. */
+export function indexResult(admission: Admission, check: ClaimCheck): IndexedResult {
+  const keys = new Map<string, AdmissionKey>();
+  for (const [index, key] of admission.keys.entries()) {
+    check(`/keys/${index}/key`, key.key, valueIf(key.key, !keys.has(key.key), "another name"));
+    keys.set(key.key, key);
+  }
+  const indexById = new Map<string, number>();
+  for (const [index, { id }] of admission.operations.entries()) {
+    check(`/operations/${index}/id`, id, valueIf(id, !indexById.has(id), "another id"));
+    indexById.set(id, index);
+  }
+  const sums = admission.keys.filter(({ sumOf }) => sumOf !== undefined);
+  const decided = admission.operations.flatMap((each) =>
+    each.verdict === "inconclusive" || each.verdict === "refused" ? [] : [each],
+  );
+  const hasVerdicts = admission.operations.some(({ verdict }) => verdict !== "inconclusive");
+  const admitted = decided.flatMap(({ id, verdict }) => (verdict === "admitted" ? [id] : []));
+  const isDecided =
+    admission.replay.drift === null && (hasVerdicts || admission.operations.length === 0);
+  const indexed = { admission, keys, indexById, sums, decided, isDecided, admitted };
+  for (const each of admission.operations) checkEffects(indexed, each, check);
+  return indexed;
+}
+
+/**
+ * Checks that footprint keys are unique and, if the operation is decided, exist; and that effects are
+ * non-zero changes of them.
+ */
+function checkEffects(
+  indexed: IndexedResult,
+  operation: AdmissionOperation,
+  check: ClaimCheck,
+): void {
+  const { id, footprint, effects, verdict } = operation;
+  const pointer = `/operations/${indexed.indexById.get(id)}`;
+  const isKey = (key: string): boolean => indexed.keys.has(key);
+  const allowsUnknownKeys = verdict === "inconclusive" || verdict === "refused";
+  const allowedKeys = allowsUnknownKeys ? footprint : footprint.filter(isKey);
+  check(`${pointer}/footprint`, footprint, [...new Set(allowedKeys)]);
+  const changeable = new Set(getTouchedKeys(indexed, footprint).filter(isKey));
+  for (const [effectIndex, { key, delta }] of effects.entries()) {
+    const effect = `${pointer}/effects/${effectIndex}`;
+    check(
+      `${effect}/key`,
+      key,
+      valueIf(key, changeable.delete(key), "another key of the footprint"),
+    );
+    check(`${effect}/delta`, delta, valueIf(delta, delta !== "0", "a change"));
+  }
+}

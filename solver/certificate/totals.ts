@@ -1,0 +1,113 @@
+import type { Admission, ModelDrift } from "@receipts/formats/solver/admission.ts";
+import { starvingAge } from "@receipts/formats/solver/batch.ts";
+import { type ClaimCheck, Expectation, valueIf, valueInRange } from "./claim.ts";
+import type { CheckGroup, IndexedResult } from "./indexed-result.ts";
+
+/** Checks the counts of rounds and replay, and the carried operations. */
+export const checkTotals: CheckGroup = (indexed, check) => {
+  const { admission, admitted } = indexed;
+  const size = admitted.length;
+  check("/rounds", admission.rounds, { serial: size, escrow: size === 0 ? 0 : 1 });
+  checkReplay(indexed, check);
+  checkCarried(admission, check);
+};
+
+/** The number of full orders that have started when a drift is found in each kind of order. */
+const ordersStartedAtDrift: Readonly<Record<ModelDrift["order"], number>> = {
+  start: 0,
+  refused: 0,
+  witness: 1,
+  reverse: 2,
+  "debits first": 3,
+  subset: 3,
+};
+
+/** A replayed group has at most 8 operations. From each of its 2^8 subsets, every operation outside the subset is run. */
+const maxStepsPerGroup = 8 * 2 ** 7;
+
+function checkReplay(indexed: IndexedResult, check: ClaimCheck): void {
+  const { operations, replay } = indexed.admission;
+  const { status, orders, steps, subsets, drift } = replay;
+  const size = indexed.admitted.length;
+  if (indexed.admission.handlers === "none") {
+    const notRun = { status: "not run", orders: 0, steps: 0, drift: null };
+    check("/replay", indexed.admission.replay, {
+      ...notRun,
+      subsets: { groups: 0, of: 0, steps: 0 },
+    });
+    return;
+  }
+  if (drift === null) {
+    check("/replay/status", status, indexed.isDecided ? "verified" : "not run");
+    // Either only the write order is replayed, or the two adversarial orders too.
+    const expectedOrders = orders === 1 ? 1 : 3;
+    check("/replay/orders", orders, size === 0 ? 0 : expectedOrders);
+    check("/replay/steps", steps, orders * size);
+  } else {
+    check("/replay/status", status, "drift");
+    check("/replay/orders", orders, ordersStartedAtDrift[drift.order]);
+    check("/replay/steps", steps, orders < 2 ? drift.step : steps);
+    checkDrift(indexed, drift, check);
+  }
+  const hasGroups = drift === null ? orders === 3 : drift.order === "subset";
+  const maxGroups = hasGroups ? operations.length : 0;
+  check(
+    "/replay/subsets/of",
+    subsets.of,
+    valueInRange(subsets.of, Math.min(1, maxGroups), maxGroups),
+  );
+  check("/replay/subsets/groups", subsets.groups, valueInRange(subsets.groups, 0, subsets.of));
+  const maxSteps = subsets.groups * maxStepsPerGroup;
+  check(
+    "/replay/subsets/steps",
+    subsets.steps,
+    valueInRange(subsets.steps, subsets.groups, maxSteps),
+  );
+}
+
+function checkDrift(
+  { admission, keys }: IndexedResult,
+  drift: ModelDrift,
+  check: ClaimCheck,
+): void {
+  const { order, after, step, id, key, expected, got } = drift;
+  const preceding = admission.operations.filter((each) => after.includes(each.id));
+  const drifted = admission.operations.find((each) => each.id === id);
+  const precedingIds = new Set(preceding.map((each) => each.id).filter((each) => each !== id));
+  const isStart = order === "start";
+  check(
+    "/replay/drift/after",
+    after,
+    isStart ? [] : [...new Set(after.filter((each) => precedingIds.has(each)))],
+  );
+  check("/replay/drift/step", step, isStart ? 0 : after.length + 1);
+  check(
+    "/replay/drift/id",
+    id,
+    isStart ? null : (drifted?.id ?? new Expectation("an operation of the batch")),
+  );
+  check("/replay/drift/operation", drift.operation, drifted?.operation ?? null);
+  const executed = drifted === undefined ? preceding : [...preceding, drifted];
+  const state = keys.get(key);
+  const balance = executed
+    .flatMap(({ effects }) => effects.filter((effect) => effect.key === key))
+    .reduce((total, { delta }) => total + BigInt(delta), BigInt(state?.initial ?? 0));
+  const isKey = state !== undefined && state.sumOf === undefined;
+  // With a given state, the result lists only the keys that the batch touches.
+  const isListed = isKey || admission.state === undefined;
+  const declared = isKey ? String(balance) : null;
+  check("/replay/drift/expected", expected, isListed ? declared : expected);
+  check("/replay/drift/got", got, valueIf(got, got !== expected, "another balance"));
+}
+
+/** Checks that carried operations come first and that starving ones are listed. */
+function checkCarried({ operations, carried, starving }: Admission, check: ClaimCheck): void {
+  let mayBeCarried = carried !== undefined;
+  const starved: string[] = [];
+  for (const [index, { id, age = 0, verdict }] of operations.entries()) {
+    mayBeCarried = mayBeCarried && age > 0;
+    check(`/operations/${index}/age`, operations[index]?.age, mayBeCarried ? age : undefined);
+    if (verdict === "deferred" && age + 1 >= starvingAge) starved.push(id);
+  }
+  check("/starving", starving, carried === undefined ? undefined : starved);
+}

@@ -1,0 +1,26 @@
+import { parsePlainJson } from "@receipts/formats/json/plain-json.ts";
+import { $ZodError } from "zod/v4/core";
+import { type CertificateResult, verifyCertificate } from "./certificate.ts";
+
+/** Checks a result, or returns a message if the text is not one. */
+export function tryVerifyCertificate(text: string): CertificateResult | string {
+  try {
+    return verifyCertificate(text);
+  } catch (error) {
+    if (error instanceof SyntaxError) return `invalid JSON: ${error.message}`;
+    if (error instanceof $ZodError) {
+      if (isCompact(text)) {
+        return "not a full admission result: --compact omits the claims to verify. Run yichus admit without --compact.";
+      }
+      const [issue] = error.issues;
+      return `not an admission result: ${issue?.message} at /${issue?.path.join("/")}`;
+    }
+    throw error;
+  }
+}
+
+function isCompact(text: string): boolean {
+  const json = parsePlainJson(text);
+  const schema = typeof json === "object" && json !== null && "schema" in json && json.schema;
+  return schema === "yichus.compact/1";
+}

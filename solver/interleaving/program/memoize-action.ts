@@ -1,0 +1,82 @@
+import { getInt } from "../../orders/int-array.ts";
+import { appendInt, createIntList } from "../../orders/int-list.ts";
+import {
+  createTrie,
+  getEntry,
+  getOrAddChild,
+  setEntry,
+  trieRoot,
+  unsetEntry,
+} from "../../orders/trie.ts";
+
+/** Reports an access to a cell, with the number of the value. */
+export type AccessListener = (cell: number, access: "read" | "write", value: number) => void;
+
+/** Runs the atomic action numbered `action`: changes `cells` and returns a number. */
+type ActionRunner = (action: number, cells: Int32Array, onAccess: AccessListener) => number;
+
+/**
+ * Memoizes `run` by the action and the values that it reads, which are all that it can depend on. Marks in
+ * `touched` every cell that a run reads or writes.
+ *
+ * The memo is a trie of integers, since millions of small objects would cost more than running again.
+ */
+export function memoizeAction(
+  run: ActionRunner,
+  touched: boolean[],
+): (action: number, cells: Int32Array) => number {
+  /** By action and values read: the cell that is read next, or `~offset` for the outcome at that offset. */
+  const trie = createTrie();
+  /** An outcome is the result, the number of writes, then the cell and value of each write. */
+  const outcomes = createIntList();
+  // Offset 0 stays unused, since ~0 is `unset`.
+  appendInt(outcomes, 0);
+
+  /** By cell: the offset of the last outcome whose run touched it, and of the last whose run wrote it. */
+  const lastTouchedBy = new Int32Array(touched.length);
+  const lastWrittenBy = new Int32Array(touched.length);
+
+  function runAndRecord(action: number, cells: Int32Array): number {
+    const offset = outcomes.size;
+    let node = getOrAddChild(trie, trieRoot, action);
+    const written: number[] = [];
+    const result = run(action, cells, (cell, access, value) => {
+      if (access === "write" && lastWrittenBy[cell] !== offset) {
+        lastWrittenBy[cell] = offset;
+        written.push(cell);
+      }
+      // The run's earlier reads determine the value of a cell that it has touched already.
+      if (access === "read" && lastTouchedBy[cell] !== offset) {
+        setEntry(trie, node, cell);
+        node = getOrAddChild(trie, node, value);
+      }
+      lastTouchedBy[cell] = offset;
+      touched[cell] = true;
+    });
+    setEntry(trie, node, ~offset);
+    appendInt(outcomes, result);
+    appendInt(outcomes, written.length);
+    for (const cell of written) {
+      appendInt(outcomes, cell);
+      appendInt(outcomes, getInt(cells, cell));
+    }
+    return result;
+  }
+
+  return (action, cells) => {
+    let node = getOrAddChild(trie, trieRoot, action);
+    for (let cell = getEntry(trie, node); cell !== unsetEntry; cell = getEntry(trie, node)) {
+      if (cell < 0) return replay(outcomes.values, ~cell, cells);
+      node = getOrAddChild(trie, node, getInt(cells, cell));
+    }
+    return runAndRecord(action, cells);
+  };
+}
+
+function replay(outcomes: Int32Array, offset: number, cells: Int32Array): number {
+  const end = offset + 2 + 2 * getInt(outcomes, offset + 1);
+  for (let write = offset + 2; write < end; write += 2) {
+    cells[getInt(outcomes, write)] = getInt(outcomes, write + 1);
+  }
+  return getInt(outcomes, offset);
+}

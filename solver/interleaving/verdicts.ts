@@ -1,0 +1,224 @@
+import type { PathCounts, TerminalPaths, TopologicalOrder } from "../orders/count-paths.ts";
+import {
+  countPaths,
+  countPathsByTerminal,
+  countTotal,
+  getTopologicalOrder,
+  interleaveCounts,
+  sumPathCounts,
+} from "../orders/count-paths.ts";
+import { findFewestPreemptions, type SchedulePath } from "../orders/fewest-preemptions.ts";
+import { allEnded, isTerminal } from "../orders/interleavings.ts";
+import { affectsProperty, type Exploration, type OperationGroup } from "./explore.ts";
+import type { InterleavingModel } from "./program/model.ts";
+import type { ModelProperty } from "./program/properties.ts";
+
+/** The verdict on a property, with its evidence. */
+export type PropertyVerdict = {
+  readonly property: Pick<ModelProperty, "name" | "expect" | "moment">;
+  readonly verdict: "holds" | "violated" | "inconclusive";
+  readonly reason: string | undefined;
+  /** The indexes of the cells that the property reads. */
+  readonly cells: readonly number[];
+  /** The number of complete interleavings that violate an `always` property or reach a `sometimes` property. */
+  readonly interleavings: bigint | undefined;
+  /** The simplest counterexample to an `always` property, or witness for a `sometimes` property. */
+  readonly example: ExampleSchedule | undefined;
+};
+
+type ExampleSchedule = {
+  readonly order: readonly number[];
+  readonly preemptions: number;
+  /** Whether everything was explored, so that nothing shorter was missed. */
+  readonly fewest: boolean;
+};
+
+export type ExplorationVerdicts = {
+  readonly verdicts: readonly PropertyVerdict[];
+  /** The number of all interleavings; `undefined` when the bound stopped the exploration. */
+  readonly interleavings: bigint | undefined;
+};
+
+/** Freedom from deadlock, which is checked whenever an operation may wait. */
+const deadlockFreedom = {
+  name: "every operation comes to its end",
+  expect: "always",
+  moment: "end",
+} as const;
+
+/** Decides every property within the group that affects it. */
+export function decideProperties(
+  model: InterleavingModel,
+  exploration: Exploration,
+): ExplorationVerdicts {
+  const { groups, complete } = exploration;
+  const counter = complete ? createCounter(groups) : undefined;
+  const verdicts = model.properties.map((property, index) => {
+    const group = groups.find((each) => affectsProperty(groups, index, each));
+    const cells = [...model.cells.keys()].filter((cell) =>
+      groups.some(({ properties }) => properties[index]?.reads[cell] === true),
+    );
+    if (group === undefined) return createUntouchedVerdict(property, cells, complete);
+    return decideProperty(group, property, { index, cells, exploration, counter });
+  });
+  if (model.mayWait) verdicts.push(checkDeadlocks(exploration, counter));
+  return { verdicts, interleavings: counter?.all };
+}
+
+function createUntouchedVerdict(
+  property: ModelProperty,
+  cells: readonly number[],
+  complete: boolean,
+): PropertyVerdict {
+  const reason = complete ? "vacuous: no operation touches its cells" : boundReason;
+  return {
+    property,
+    verdict: "inconclusive",
+    reason,
+    cells,
+    interleavings: undefined,
+    example: undefined,
+  };
+}
+
+const boundReason = "search bound exhausted";
+
+type PropertyContext = {
+  readonly index: number;
+  readonly cells: readonly number[];
+  readonly exploration: Exploration;
+  readonly counter: InterleavingCounter | undefined;
+};
+
+function decideProperty(
+  group: OperationGroup,
+  property: ModelProperty,
+  context: PropertyContext,
+): PropertyVerdict {
+  const { index, cells, exploration, counter } = context;
+  const values = group.properties[index]?.values;
+  const targetValue = property.expect === "sometimes" ? 1 : 0;
+  const isAtEnd = property.moment === "end";
+  // After an incomplete search, the group may still depend on others, so its end states are not final.
+  const isDecidable = !isAtEnd || exploration.complete || exploration.groups.length === 1;
+  const isTarget = (node: number): boolean =>
+    isDecidable && values?.[node] === targetValue && (!isAtEnd || allEnded(group.graph, node));
+  const path = findFewestPreemptions(group.graph, isTarget, group.ranks);
+  const example = path && toExampleSchedule(path, group, isAtEnd ? exploration : undefined);
+  return {
+    property,
+    ...toVerdict(property.expect, example !== undefined, exploration.complete),
+    cells,
+    interleavings: isAtEnd ? counter?.ending(group, isTarget) : counter?.passing(group, isTarget),
+    example,
+  };
+}
+
+function toVerdict(
+  expect: "always" | "sometimes",
+  hasExample: boolean,
+  complete: boolean,
+): Pick<PropertyVerdict, "verdict" | "reason"> {
+  if (hasExample) return { verdict: expect === "always" ? "violated" : "holds", reason: undefined };
+  if (!complete) return { verdict: "inconclusive", reason: boundReason };
+  if (expect === "always") return { verdict: "holds", reason: undefined };
+  return { verdict: "violated", reason: "no interleaving reaches it" };
+}
+
+function checkDeadlocks(
+  exploration: Exploration,
+  counter: InterleavingCounter | undefined,
+): PropertyVerdict {
+  const { groups, complete } = exploration;
+  const isStuck = ({ graph }: OperationGroup, node: number): boolean =>
+    node < graph.expanded && isTerminal(graph, node) && !allEnded(graph, node);
+  const deadlocks = groups.flatMap((group) => {
+    const path = findFewestPreemptions(group.graph, (node) => isStuck(group, node), group.ranks);
+    return path === undefined ? [] : [{ group, path }];
+  });
+  const [first] = deadlocks;
+  return {
+    property: deadlockFreedom,
+    ...toVerdict("always", first !== undefined, complete),
+    cells: [],
+    interleavings: counter && counter.all - counter.where((group, node) => !isStuck(group, node)),
+    example: first && toExampleSchedule(first.path, first.group, undefined),
+  };
+}
+
+/**
+ * Translates a path into an order of operations. With `toTheEnd`, appends a complete run of every other group,
+ * and returns `undefined` if one cannot finish.
+ */
+function toExampleSchedule(
+  path: SchedulePath,
+  group: OperationGroup,
+  toTheEnd: Exploration | undefined,
+): ExampleSchedule | undefined {
+  const order = (members: readonly number[], { threads }: SchedulePath): number[] =>
+    threads.flatMap((thread) => members[thread] ?? []);
+  const others: number[] = [];
+  for (const other of toTheEnd?.groups ?? []) {
+    if (other === group) continue;
+    const rest = findFewestPreemptions(
+      other.graph,
+      (node) => allEnded(other.graph, node),
+      other.ranks,
+    );
+    if (rest === undefined) return undefined;
+    others.push(...order(other.members, rest));
+  }
+  return {
+    order: [...order(group.members, path), ...others],
+    preemptions: path.preemptions,
+    fewest: group.graph.complete,
+  };
+}
+
+type InterleavingCounter = {
+  readonly all: bigint;
+  /** Counts the interleavings that pass through a target node of the group. */
+  readonly passing: (group: OperationGroup, isTarget: (node: number) => boolean) => bigint;
+  /** Counts the interleavings in which all operations finish and the group ends in a target node. */
+  readonly ending: (group: OperationGroup, isTarget: (node: number) => boolean) => bigint;
+  /** Counts the interleavings that visit only allowed nodes in every group. */
+  readonly where: (isAllowed: (group: OperationGroup, node: number) => boolean) => bigint;
+};
+
+/** All interleavings of a group. */
+type GroupPaths = {
+  readonly order: TopologicalOrder;
+  readonly endings: readonly TerminalPaths[];
+  readonly counts: PathCounts;
+};
+
+function countGroupPaths({ graph }: OperationGroup): GroupPaths {
+  const order = getTopologicalOrder(graph);
+  const endings = countPathsByTerminal(graph, order, () => true);
+  return { order, endings, counts: sumPathCounts(endings) };
+}
+
+function createCounter(groups: readonly OperationGroup[]): InterleavingCounter {
+  const pathsByGroup = new Map(groups.map((group) => [group, countGroupPaths(group)]));
+  const getPaths = (group: OperationGroup): GroupPaths =>
+    pathsByGroup.get(group) ?? countGroupPaths(group);
+  const counts = (group: OperationGroup, isAllowed: (node: number) => boolean): PathCounts =>
+    countPaths(group.graph, getPaths(group).order, isAllowed);
+  const countCombined = (getCounts: (group: OperationGroup) => PathCounts): bigint =>
+    countTotal(groups.map(getCounts).reduce(interleaveCounts, [1n]));
+  const getCachedCounts = (group: OperationGroup): PathCounts => getPaths(group).counts;
+  const all = countCombined(getCachedCounts);
+  return {
+    all,
+    passing: (group, isTarget) => {
+      const avoiding = counts(group, (node) => !isTarget(node));
+      return all - countCombined((other) => (other === group ? avoiding : getCachedCounts(other)));
+    },
+    ending: (group, isTarget) =>
+      countCombined((other) => {
+        const isWanted = other === group ? isTarget : (node: number) => allEnded(other.graph, node);
+        return sumPathCounts(getPaths(other).endings.filter(({ node }) => isWanted(node)));
+      }),
+    where: (isAllowed) => countCombined((group) => counts(group, (node) => isAllowed(group, node))),
+  };
+}

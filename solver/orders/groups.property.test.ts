@@ -1,0 +1,40 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { assertProperty } from "../property.testing.ts";
+import { findConnectedGroups } from "./groups.ts";
+
+test("property: two elements share a group exactly when a chain of links connects them", () => {
+  const count = 7;
+  const links = fc.array(fc.array(fc.nat({ max: count - 1 }), { maxLength: 3 }), { maxLength: 6 });
+  assertProperty(
+    fc.property(links, (linkSets) => {
+      const groups = findConnectedGroups(count, linkSets);
+      expect(groups.flat().toSorted()).toEqual([0, 1, 2, 3, 4, 5, 6]);
+      const linked = findReachable(count, linkSets);
+      for (const group of groups) {
+        expect(group).toEqual(group.toSorted());
+        for (const element of group) {
+          expect([...(linked[element] ?? [])].toSorted()).toEqual(group);
+        }
+      }
+    }),
+  );
+});
+
+/** Returns the elements reachable from each element, by following links until nothing is added. */
+function findReachable(
+  count: number,
+  links: readonly (readonly number[])[],
+): readonly Set<number>[] {
+  return Array.from({ length: count }, (_, start) => {
+    const seen = new Set([start]);
+    for (let size = 0; size !== seen.size; ) {
+      size = seen.size;
+      for (const link of links) {
+        if (link.some((element) => seen.has(element)))
+          for (const element of link) seen.add(element);
+      }
+    }
+    return seen;
+  });
+}

@@ -1,0 +1,248 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { assertProperty } from "../property.testing.ts";
+import {
+  countPaths,
+  countPathsByTerminal,
+  countTotal,
+  getTopologicalOrder,
+} from "./count-paths.ts";
+import { findFewestPreemptions } from "./fewest-preemptions.ts";
+import { allEnded, blocked, exploreStates, getCells, type ThreadModel } from "./interleavings.ts";
+
+/**
+ * These tests generate small random programs and enumerate all their interleavings by brute force. A thread's step
+ * reads a cell, writes one, waits for a value, or does all three at once. Threads may be identical, and different ones
+ * may reach the same position.
+ */
+
+type Instruction = {
+  readonly waitsFor: readonly [cell: number, value: number] | undefined;
+  readonly reads: number;
+  /** The number added to the value read. The sum, modulo 3, is stored in the cell `writes`. */
+  readonly adds: number;
+  readonly writes: number | undefined;
+};
+
+const instruction: fc.Arbitrary<Instruction> = fc.record({
+  waitsFor: fc.oneof(fc.constant(undefined), fc.tuple(fc.nat({ max: 1 }), fc.nat({ max: 2 }))),
+  reads: fc.nat({ max: 1 }),
+  adds: fc.nat({ max: 2 }),
+  writes: fc.option(fc.nat({ max: 1 }), { nil: undefined }),
+});
+
+/** Up to four threads; each runs one of up to three programs of up to three instructions, or its tail. */
+const model = fc
+  .array(fc.array(instruction, { maxLength: 3 }), { minLength: 1, maxLength: 3 })
+  .chain((programs) =>
+    fc.record({
+      programs: fc.constant(programs),
+      runs: fc.array(
+        fc.tuple(
+          fc.nat({ max: programs.length - 1 }),
+          fc.constantFrom(0, 0, 1),
+          fc.nat({ max: 1 }),
+        ),
+        { minLength: 1, maxLength: 4 },
+      ),
+    }),
+  );
+
+type Model = {
+  readonly programs: readonly (readonly Instruction[])[];
+  readonly runs: readonly (readonly [program: number, at: number, held: number])[];
+};
+
+/** Encodes a position: the program, the instruction index, and a register that every step adds to. */
+const encode = (program: number, index: number, register: number): number =>
+  (program * 8 + index) * 3 + register;
+
+function createThreads({ programs, runs }: Model): ThreadModel {
+  const instructionAt = (position: number): Instruction | undefined => {
+    const address = Math.floor(position / 3);
+    return programs[Math.floor(address / 8)]?.[address % 8];
+  };
+  return {
+    positions: runs.map((run) => encode(...run)),
+    cells: [0, 0],
+    hasEnded: (position) => instructionAt(position) === undefined,
+    step: (position, cells) => {
+      const current = instructionAt(position);
+      if (current === undefined) throw new Error("stepped after the end");
+      if (current.waitsFor !== undefined && cells[current.waitsFor[0]] !== current.waitsFor[1])
+        return blocked;
+      const register = ((position % 3) + (cells[current.reads] ?? 0) + current.adds) % 3;
+      if (current.writes !== undefined) cells[current.writes] = register;
+      const address = Math.floor(position / 3);
+      return encode(Math.floor(address / 8), (address % 8) + 1, register);
+    },
+  };
+}
+
+type WalkResult = {
+  total: bigint;
+  safe: bigint;
+  states: Set<string>;
+  /** Whether threads that started at different positions ever shared a position with a step to take. */
+  hasMet: boolean;
+  fewest: readonly [preemptions: number, steps: number] | undefined;
+};
+
+/** A state that distinguishes the threads, with the successor state for each thread that can step. */
+type State = { readonly isBad: boolean; readonly next: ReadonlyMap<number, State> };
+
+type WalkPosition = {
+  readonly last: number;
+  readonly preemptions: number;
+  readonly steps: number;
+  readonly safe: boolean;
+};
+
+/** Walks every interleaving, one after the other. */
+function walkAll(threads: ThreadModel, isBad: (cells: Int32Array) => boolean): WalkResult {
+  const walk: WalkResult = {
+    total: 0n,
+    safe: 0n,
+    states: new Set(),
+    hasMet: false,
+    fewest: undefined,
+  };
+  const stateCache = new Map<string, State>();
+  const getState = (positions: readonly number[], cells: Int32Array<ArrayBuffer>): State => {
+    const key = `${positions} ${cells}`;
+    const cached = stateCache.get(key);
+    if (cached !== undefined) return cached;
+    const state = { isBad: isBad(cells), next: new Map<number, State>() };
+    stateCache.set(key, state);
+    walk.states.add(`${positions.toSorted()} ${cells}`);
+    for (const [thread, position] of positions.entries()) {
+      const step = stepFrom(threads, position, cells);
+      if (step === undefined) continue;
+      walk.hasMet ||= threads.positions[positions.indexOf(position)] !== threads.positions[thread];
+      state.next.set(thread, getState(positions.with(thread, step.moved), step.after));
+    }
+    return state;
+  };
+  const visit = (state: State, progress: WalkPosition): void => {
+    if (state.isBad) recordViolation(walk, progress);
+    const safe = progress.safe && !state.isBad;
+    if (state.next.size === 0) countInterleaving(walk, safe);
+    for (const [thread, after] of state.next) {
+      const preemptions =
+        progress.preemptions + Number(thread !== progress.last && state.next.has(progress.last));
+      visit(after, { last: thread, preemptions, steps: progress.steps + 1, safe });
+    }
+  };
+  const start = getState(threads.positions, Int32Array.from(threads.cells));
+  visit(start, { last: -1, preemptions: 0, steps: 0, safe: true });
+  return walk;
+}
+
+function stepFrom(
+  threads: ThreadModel,
+  position: number,
+  cells: Int32Array<ArrayBuffer>,
+): { readonly moved: number; readonly after: Int32Array<ArrayBuffer> } | undefined {
+  if (threads.hasEnded(position)) return undefined;
+  const after = Int32Array.from(cells);
+  const moved = threads.step(position, after);
+  return moved === blocked ? undefined : { moved, after };
+}
+
+function countInterleaving(walk: WalkResult, safe: boolean): void {
+  walk.total += 1n;
+  if (safe) walk.safe += 1n;
+}
+
+function recordViolation(walk: WalkResult, { preemptions, steps }: WalkPosition): void {
+  const [bestPreemptions, length] = walk.fewest ?? [Number.POSITIVE_INFINITY, 0];
+  if (preemptions < bestPreemptions || (preemptions === bestPreemptions && steps < length)) {
+    walk.fewest = [preemptions, steps];
+  }
+}
+
+test("property: the state graph matches brute force in states, interleaving counts and fewest preemptions", () => {
+  let runsWithSharedPosition = 0;
+  assertProperty(
+    fc.property(model, fc.nat({ max: 2 }), fc.nat({ max: 2 }), (generated, first, second) => {
+      const threads = createThreads(generated);
+      const isBad = (cells: Int32Array): boolean => cells[0] === first && cells[1] === second;
+      const walk = walkAll(threads, isBad);
+      const graph = exploreStates(threads, Number.MAX_SAFE_INTEGER);
+      const order = getTopologicalOrder(graph);
+      const bad = (node: number): boolean => isBad(getCells(graph, node));
+      expect(graph.complete).toBe(true);
+      expect(graph.nodes).toBe(walk.states.size);
+      expect(countTotal(countPaths(graph, order, () => true))).toBe(walk.total);
+      expect(countTotal(countPaths(graph, order, (node) => !bad(node)))).toBe(walk.safe);
+      const general = { ...order, depths: undefined };
+      expect(countTotal(countPaths(graph, general, (node) => !bad(node)))).toBe(walk.safe);
+      if (walk.hasMet) runsWithSharedPosition += 1;
+      const path = findFewestPreemptions(graph, bad, threads.positions);
+      expect(path && [path.preemptions, path.threads.length]).toEqual(walk.fewest);
+      const end = runSchedule(threads, path?.threads ?? []);
+      if (path !== undefined)
+        expect([isBad(end.cells), end.preemptions]).toEqual([true, path.preemptions]);
+    }),
+    { numRuns: 900, reached: () => expect(runsWithSharedPosition).toBeGreaterThan(20) },
+  );
+});
+
+// Paths to the first bad state are mostly too short for threads to meet on them.
+test("property: the schedule to each last node reaches its cells with the reported preemptions", () => {
+  assertProperty(
+    fc.property(model, (generated) => {
+      const threads = createThreads(generated);
+      const graph = exploreStates(threads, Number.MAX_SAFE_INTEGER);
+      for (const { node } of countPathsByTerminal(graph, getTopologicalOrder(graph), () => true)) {
+        const path = findFewestPreemptions(graph, (each) => each === node, threads.positions);
+        expect(runSchedule(threads, path?.threads ?? [])).toEqual({
+          cells: getCells(graph, node),
+          preemptions: path?.preemptions,
+        });
+      }
+    }),
+    { numRuns: 900 },
+  );
+});
+
+/** Follows a schedule, and returns the cells at its end and its preemptions. */
+function runSchedule(threads: ThreadModel, schedule: readonly number[]) {
+  const positions = [...threads.positions];
+  const cells = Int32Array.from(threads.cells);
+  let preemptions = 0;
+  for (const [index, thread] of schedule.entries()) {
+    const last = schedule[index - 1] ?? thread;
+    if (last !== thread && stepFrom(threads, positions[last] ?? 0, cells)) preemptions += 1;
+    const moved = threads.step(positions[thread] ?? 0, cells);
+    if (moved === blocked) throw new Error(`thread ${thread} is blocked`);
+    positions[thread] = moved;
+  }
+  return { cells, preemptions };
+}
+
+test("property: exploration either reaches the step limit or builds the complete graph", () => {
+  assertProperty(
+    fc.property(model, fc.nat({ max: 40 }), (generated, stepsMax) => {
+      const full = exploreStates(createThreads(generated), Number.MAX_SAFE_INTEGER);
+      const partial = exploreStates(createThreads(generated), stepsMax);
+      expect(partial.complete).toBe(
+        partial.nodes === full.nodes && partial.expanded === full.nodes,
+      );
+      if (partial.complete) expect(partial.target).toEqual(full.target);
+      else expect(partial.target.length).toBeGreaterThanOrEqual(stepsMax);
+    }),
+  );
+});
+
+test("property: a node in which all threads have ended has no edge", () => {
+  assertProperty(
+    fc.property(model, (generated) => {
+      const graph = exploreStates(createThreads(generated), Number.MAX_SAFE_INTEGER);
+      for (let node = 0; node < graph.nodes; node += 1) {
+        const isLast = graph.first[node] === graph.first[node + 1];
+        if (allEnded(graph, node)) expect(isLast).toBe(true);
+      }
+    }),
+  );
+});

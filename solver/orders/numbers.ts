@@ -1,4 +1,0 @@
-/** Returns the integer at an index, or 0 past the end. */
-export function numberAt(numbers: Int32Array, index: number): number {
-  return numbers[index] ?? 0;
-}

@@ -1,0 +1,164 @@
+import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import { type AdmissionMode, decide } from "../admission/decide/decide.ts";
+import { type BatchDecision, indexKeys } from "../admission/decide-batch.ts";
+import type { BalanceView } from "../admission/program/balances.ts";
+import { createProblemBuilderFor, type StartState } from "../admission/program/build-problem.ts";
+import type { AdmissionProgram } from "../admission/program/program.ts";
+import { getDefaultBalance } from "../admission/program/sparse-problem.ts";
+import type { ReplayMode } from "../admission/replay/orders.ts";
+import { replayDecision } from "../admission/replay/replay.ts";
+import type { Int } from "../bosatsu/evaluate/int.ts";
+import { watchDict } from "../bosatsu/evaluate/native-dict.ts";
+import { findSimilarNames } from "../bosatsu/resolve/near-names.ts";
+import type { Value } from "../bosatsu/tree/value.ts";
+import { createSourceError } from "../program/input-error.ts";
+import type { BatchEntry, TableModel } from "./model.ts";
+import type { BatchScope } from "./scope.ts";
+
+export type DecisionSettings = {
+  readonly searchBound: number;
+  readonly mode: AdmissionMode;
+  readonly replay: ReplayMode;
+};
+
+/** The rows that a transaction has read. */
+export type RowSnapshot = {
+  readonly scope: BatchScope;
+  /** The balances of the rows that exist. */
+  readonly rows: ReadonlyMap<string, Int>;
+  /** Returns whether a row could be created for the key. */
+  readonly canStore: (key: string) => boolean;
+};
+
+export type DecidedRows = Pick<BatchDecision, "problem" | "decision"> & {
+  /** Replays the decision on a state that has only the rows that were read. */
+  readonly replay: () => ReplayedRows;
+};
+
+type ReplayedRows = {
+  readonly batchDecision: BatchDecision;
+  /** The keys that a handler looked up and the state lacked. The replay is valid only if they have no row. */
+  readonly missed: ReadonlySet<string>;
+};
+
+/** Decides a batch on the rows that were read. */
+export function decideRows(
+  model: TableModel,
+  entries: readonly BatchEntry[],
+  snapshot: RowSnapshot,
+  { searchBound, mode, replay: orders }: DecisionSettings,
+): DecidedRows {
+  const { scope, rows } = snapshot;
+  const requests = entries.map(({ request }) => request);
+  const problem = createProblemBuilderFor(
+    scope.program,
+    resolveBalances(snapshot),
+    true,
+  )(requests, searchBound);
+  const decision = decide(problem, mode);
+  const replayRows = (): ReplayedRows => {
+    const startState = buildInitialState(model, snapshot);
+    const { program, missed } = watchMissedKeys(scope.program, startState.state);
+    checkView(program, startState.state, rows);
+    const replayInput = { program, problem, requests, keyIndices: indexKeys(problem), startState };
+    // For generated handlers, one order still checks the decision against the bounds.
+    const replayed = replayDecision(replayInput, decision, model.isDeclared ? "witness" : orders);
+    const read = { requests, inputToJson: model.reader.inputToJson, operations: undefined };
+    const batchDecision = {
+      ...read,
+      problem,
+      decision,
+      replay: replayed,
+      texts: model.texts,
+      startState,
+    };
+    return { batchDecision, missed };
+  };
+  return { problem, decision, replay: replayRows };
+}
+
+/** Returns the balance of each key in scope, in order of first use. A key without a row gets its default, if any. */
+function resolveBalances({ scope, rows, canStore }: RowSnapshot): ReadonlyMap<string, Int> {
+  const findDefault = (key: string): Int | undefined =>
+    key.trim() !== "" && canStore(key) ? getDefaultBalance(scope.program, key) : undefined;
+  const balances = new Map<string, Int>();
+  for (const key of scope.keys) {
+    const balance = rows.get(key) ?? findDefault(key);
+    if (balance !== undefined) balances.set(key, balance);
+  }
+  return balances;
+}
+
+/** The maximum number of rows to search for a suggestion, since each unknown key needs a scan. */
+const suggestionRowsMax = 100;
+
+function buildInitialState({ types }: TableModel, { scope, rows }: RowSnapshot): StartState {
+  const { add, gathered } = types.gatherDict();
+  // The batch's own strings go in first, so that the handlers' lookups match by identity.
+  let added = 0;
+  for (const key of scope.keys) {
+    const balance = rows.get(key);
+    if (balance !== undefined && add(key, balance)) added += 1;
+  }
+  if (added < rows.size) for (const [key, balance] of rows) add(key, balance);
+  return {
+    state: gathered(),
+    size: rows.size,
+    getBalance: (key) => rows.get(key),
+    findSimilarKeys: (key) =>
+      rows.size > suggestionRowsMax ? [] : findSimilarNames(key, rows.keys()),
+  };
+}
+
+/** Returns a program that records the keys which its handlers miss in the state, and rejects listing it. */
+function watchMissedKeys(
+  program: AdmissionProgram,
+  state: Value,
+): { readonly program: AdmissionProgram; readonly missed: ReadonlySet<string> } {
+  const missed = new Set<string>();
+  let isInView = false;
+  watchDict(state, {
+    missed: (key) => {
+      if (!isInView) missed.add(String(key));
+    },
+    listed: () => {
+      if (isInView) return;
+      throw createSourceError(
+        program.cell.exported.location,
+        "A handler lists all balances, but only the rows that a batch names are read from the database.",
+        "Look up keys with get_key, and express totals as a SumOf bound or a property.",
+      );
+    },
+  });
+  const runInView = <Result>(view: () => Result): Result => {
+    isInView = true;
+    const result = view();
+    isInView = false;
+    return result;
+  };
+  const balances: BalanceView = {
+    all: (now) => runInView(() => program.balances.all(now)),
+    changed: (before, after) => runInView(() => program.balances.changed(before, after)),
+  };
+  const isListing = program.specification.view.tag === "balances";
+  return { program: isListing ? { ...program, balances } : program, missed };
+}
+
+/** Checks that the view shows each row as it is stored, since the view's deltas are added to the column. */
+function checkView(
+  { specification: { view, location }, evaluation, balances }: AdmissionProgram,
+  state: Value,
+  rows: RowSnapshot["rows"],
+): void {
+  const isDirect = view.tag === "entries" && evaluation.call(view.entries, state) === state;
+  const listed = isDirect ? undefined : balances.all(state).balances;
+  for (const [key, balance] of rows) {
+    const viewed = isDirect ? evaluation.call(view.balance, balance) : listed?.get(key);
+    if (viewed === balance) continue;
+    throw createSourceError(
+      location,
+      `The view does not show the stored balance ${balance} for the key ${quoteInput(key)}.`,
+      "With a database, use `Entries(all -> all, balance -> balance)`.",
+    );
+  }
+}

@@ -1,0 +1,46 @@
+import { getLimitHeadroom, getReserved } from "../admission/decide/escrow.ts";
+import type { AdmissionProblem, ProblemOperation } from "../admission/decide/question.ts";
+import type { BatchDecision } from "../admission/decide-batch.ts";
+import { add, type Int, subtract } from "../bosatsu/evaluate/int.ts";
+
+/**
+ * Returns the indexes of the deferred operations that the next batch could admit: those that fit within the balances
+ * after this write, alone or after earlier operations of this set.
+ */
+export function findRetryable({ problem, decision }: BatchDecision): ReadonlySet<number> {
+  const retried = new Set<number>();
+  if (!decision.admitted.includes(false)) return retried;
+  const { reserved } = decision;
+  const balancesAfterWrite = problem.keys.map(({ initial }, key) =>
+    add(
+      subtract(initial, getReserved(reserved, "debits", key)),
+      getReserved(reserved, "credits", key),
+    ),
+  );
+  const runningBalances = [...balancesAfterWrite];
+  for (const [index, operation] of problem.operations.entries()) {
+    if (decision.admitted[index] === true || decision.reasons[index] !== undefined) continue;
+    if (fitsWithin(problem, runningBalances, operation)) {
+      for (const { key, delta } of operation.effects)
+        runningBalances[key] = add(runningBalances[key] ?? 0, delta);
+      retried.add(index);
+    } else if (fitsWithin(problem, balancesAfterWrite, operation)) retried.add(index);
+  }
+  return retried;
+}
+
+function fitsWithin(
+  { keys, properties }: AdmissionProblem,
+  balances: readonly Int[],
+  { effects }: ProblemOperation,
+): boolean {
+  const getBalanceAfter = (key: number): Int =>
+    add(balances[key] ?? 0, effects.find((effect) => effect.key === key)?.delta ?? 0);
+  return effects.every(
+    ({ key }) =>
+      keys[key]?.limits.every((limit) => getLimitHeadroom(getBalanceAfter(key), limit) >= 0) &&
+      properties.every(
+        (each) => !each.keys.includes(key) || each.holds(each.keys.map(getBalanceAfter)),
+      ),
+  );
+}

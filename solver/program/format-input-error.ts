@@ -1,0 +1,31 @@
+import { formatSnippet } from "../bosatsu/report/snippet.ts";
+import { getLineAndColumn } from "../bosatsu/tree/source.ts";
+import type { InputErrorInfo } from "./input-error.ts";
+
+/** Renders an input error with its location. `getInputPath` is the file of the batch or scenario. */
+export function formatInputError(
+  { at, message, hint }: InputErrorInfo,
+  inputPath: string,
+  texts: ReadonlyMap<string, string>,
+): string {
+  const hintLines = hint === undefined ? [] : ["", `Hint: ${hint}`];
+  const joinLines = (head: readonly string[]): string =>
+    [...head, ...hintLines].map((line) => `${line}\n`).join("");
+  switch (at.tag) {
+    case "sources":
+      return joinLines([message]);
+    case "question":
+      return joinLines([
+        `${inputPath}: at ${at.pointer === "" ? "the top level" : at.pointer}: ${message}.`,
+      ]);
+    case "question text":
+      return joinLines([`${inputPath}:${at.line}:${at.column}: ${message}.`]);
+    case "source": {
+      const { path, region } = at.place;
+      const text = texts.get(path) ?? "";
+      const { line, column } = getLineAndColumn(text, region.start);
+      const frame = formatSnippet(text, region).map((row) => `  ${row}`);
+      return joinLines([`${path}:${line}:${column}`, message, "", ...frame]);
+    }
+  }
+}

@@ -1,0 +1,66 @@
+import type { RaceEnd } from "@receipts/formats/solver/race.ts";
+import { UndecidedError } from "../problem.ts";
+import type { ExecutedStep } from "../run/run-interleaving.ts";
+import type { ExplorationResult, InterleavingRunner, StepComparer, StepGraph } from "./graph.ts";
+
+type TreeNode = {
+  readonly steps: Map<number, { readonly step: ExecutedStep; readonly next: TreeNode }>;
+  end: RaceEnd | undefined;
+};
+
+/** Runs every interleaving. This is the slow, simple oracle whose result `exploreClasses` must match byte for byte. */
+export async function exploreExhaustively(
+  run: InterleavingRunner,
+  runsMax: number,
+  compareSteps: StepComparer["learn"],
+): Promise<ExplorationResult> {
+  const root: TreeNode = { steps: new Map(), end: undefined };
+  let plan: readonly number[] = [];
+  for (let runs = 1; ; runs += 1) {
+    const choices: (readonly number[])[] = [];
+    const executed = await run((index, enabled) => {
+      choices[index] = enabled;
+      return plan[index] ?? enabled[0] ?? -1;
+    }, []).catch((error: unknown) => {
+      if (error instanceof UndecidedError) return error.message;
+      throw error;
+    });
+    if (typeof executed === "string") return { graph: toGraph(root), undecided: executed, runs };
+    const { steps, end } = executed;
+    const reason = addInterleaving(root, steps, end, compareSteps);
+    if (reason !== undefined) return { graph: toGraph(root), undecided: reason, runs };
+    const chosen = steps.map(({ participantIndex }) => participantIndex);
+    const index = choices.findLastIndex((enabled, turn) => enabled.at(-1) !== chosen[turn]);
+    if (index < 0) return { graph: toGraph(root), undecided: undefined, runs };
+    if (runs >= runsMax)
+      return { graph: toGraph(root), undecided: `${runs} orders were run`, runs };
+    const enabled = choices[index] ?? [];
+    plan = [...chosen.slice(0, index), enabled[enabled.indexOf(chosen[index] ?? -1) + 1] ?? -1];
+  }
+}
+
+function addInterleaving(
+  root: TreeNode,
+  turns: readonly ExecutedStep[],
+  end: RaceEnd,
+  compareSteps: StepComparer["learn"],
+): string | undefined {
+  let node = root;
+  for (const step of turns) {
+    const edge = node.steps.get(step.participantIndex) ?? {
+      step,
+      next: { steps: new Map(), end: undefined },
+    };
+    node.steps.set(step.participantIndex, edge);
+    const reason = edge.step === step ? undefined : compareSteps(edge.step, step);
+    if (reason !== undefined) return reason;
+    node = edge.next;
+  }
+  node.end = end;
+  return undefined;
+}
+
+function toGraph({ steps, end }: TreeNode): StepGraph {
+  const edges = [...steps].sort(([one], [other]) => one - other);
+  return { end, steps: edges.map(([, { step, next }]) => ({ step, next: toGraph(next) })) };
+}

@@ -1,0 +1,24 @@
+export type Rows<Value = string | null> = readonly (readonly Value[])[];
+
+/** Returns the rows that a step removed from a table and those that it added. */
+export function diffRows<Value>(
+  before: Rows<Value> = [],
+  after: Rows<Value> = [],
+): { readonly removed: Rows<Value>; readonly added: Rows<Value> } {
+  return { removed: subtractRows(before, after), added: subtractRows(after, before) };
+}
+
+/** Returns `rows` minus `others`, as multisets. */
+export function subtractRows<Value>(rows: Rows<Value>, others: Rows<Value>): Rows<Value> {
+  const remaining = new Map<string, number>();
+  for (const row of others) {
+    const text = JSON.stringify(row);
+    remaining.set(text, (remaining.get(text) ?? 0) + 1);
+  }
+  return rows.filter((row) => {
+    const text = JSON.stringify(row);
+    const count = remaining.get(text) ?? 0;
+    remaining.set(text, count - 1);
+    return count <= 0;
+  });
+}

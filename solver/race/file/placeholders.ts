@@ -1,0 +1,88 @@
+/**
+ * A placeholder such as `/*stock*\/1`. It stands for the value of a column that was read earlier, and includes a
+ * sample value.
+ */
+export type Placeholder = {
+  /** The transaction that read the column. Only rules name one. */
+  readonly transactionName: string | undefined;
+  readonly column: string;
+  /** Whether the sample follows without a space. With a space, the placeholder may be a plain comment. */
+  readonly isTight: boolean;
+};
+
+const name = String.raw`[\p{L}_][\p{L}\p{N}_$]*`;
+const sample = String.raw`'(?:[^']|'')*'|-?\d+(?:\.\d+)?(?![\w.])|(?:true|false|null)\b`;
+const placeholderPattern = new RegExp(
+  String.raw`/\*\s*(?:(${name})\.)?(${name})\s*\*/(\s*)(?:${sample})`,
+  "giu",
+);
+
+export function findPlaceholders(text: string): readonly Placeholder[] {
+  return [...text.matchAll(placeholderPattern)].map(
+    ([, transactionName, column = "", whitespace]) => {
+      return { transactionName, column, isTight: whitespace === "" };
+    },
+  );
+}
+
+/** A value in the server's text format, with the name of its type if that is known. */
+export type TypedValue = { readonly text: string | null; readonly type: string | undefined };
+
+/** Replaces each placeholder and its sample with a value, unless `resolve` returns `undefined`. */
+export function fillPlaceholders(
+  text: string,
+  resolve: (placeholder: Placeholder) => TypedValue | undefined,
+): string {
+  let [filled, offset] = ["", 0];
+  for (const {
+    0: match,
+    1: transactionName,
+    2: column = "",
+    3: whitespace,
+    index,
+  } of text.matchAll(placeholderPattern)) {
+    const value = resolve({ transactionName, column, isTight: whitespace === "" });
+    if (value === undefined) continue;
+    filled += text.slice(offset, index);
+    offset = index + match.length;
+    const neighbors = `${filled.trimEnd().slice(-1)}${text.slice(offset).trimStart().slice(0, 1)}`;
+    // The comment may have been the only separator, as in `limit/*n*/1`.
+    filled += `${/[\w']$/.test(filled) ? " " : ""}${toSqlLiteral(value, neighbors)}`;
+  }
+  return `${filled}${text.slice(offset)}`;
+}
+
+/** Finds a name exactly, or else without regard to case, as SQL does for unquoted names. */
+export function findName(names: readonly string[], requested: string): string | undefined {
+  if (names.includes(requested)) return requested;
+  return names.find((each) => each.toLowerCase() === requested.toLowerCase());
+}
+
+/** A smaller `bigint` behaves like an `integer`, except in a product. */
+const smallMax = 2 ** 15;
+
+/** Returns a constant with a value's text and type. It omits the cast where that changes nothing. */
+function toSqlLiteral({ text, type }: TypedValue, neighbors: string): string {
+  if (text === null) {
+    return type !== undefined && /[-+*/%]/.test(neighbors) ? `null::${type}` : "null";
+  }
+  const quoted = `'${text.replaceAll("'", "''")}'`;
+  const numeral = text.startsWith("-") ? `(${text})` : text;
+  switch (type) {
+    case undefined:
+    case "text":
+    case "character varying":
+      return quoted;
+    case "boolean":
+      return text === "t" ? "true" : "false";
+    case "smallint":
+    case "integer":
+      return numeral;
+    case "bigint":
+      return Math.abs(Number(text)) < smallMax && !neighbors.includes("*")
+        ? numeral
+        : `${numeral}::bigint`;
+    default:
+      return type === "numeric" && text.includes(".") ? numeral : `${quoted}::${type}`;
+  }
+}

@@ -1,0 +1,116 @@
+import type pg from "pg";
+import { RaceProblem } from "../problem.ts";
+import { AbandonedError, type CallConnection, type RaceCall } from "../run/participant.ts";
+import { isServerError, type ObserverClient, textTypeParsers } from "../run/session.ts";
+import { fillPlaceholders, findName, type TypedValue } from "./placeholders.ts";
+import type { FileTransaction } from "./race-file.ts";
+import { getTransactionControl } from "./statements.ts";
+
+/** The values that a transaction has read: the first row of each result, by column. */
+export type ColumnValues = Readonly<Record<string, TypedValue>>;
+
+/** The names of types by oid, as a cast spells them. */
+export type TypeNames = ReadonlyMap<number, string>;
+
+/** The SQLSTATEs that allow a retry: serialization failure and deadlock. */
+const retryableCodes = ["40001", "40P01"];
+
+/** Reads the names of the types that a constant can have. */
+export async function readTypeNames(client: ObserverClient): Promise<TypeNames> {
+  // Without the modifier -1, `bpchar` would be named `character`, which means `character(1)`.
+  const { rows } = await client.query<{ oid: number; name: string }>(
+    "select oid, format_type(oid, -1) as name from pg_type where typtype <> 'p'",
+  );
+  return new Map(rows.map(({ oid, name }) => [oid, name]));
+}
+
+/**
+ * Creates a call that sends a transaction's statements, with its placeholders filled in. At the first error it rolls
+ * back and stops, as psql does with ON_ERROR_STOP, unless it may retry.
+ */
+export function createTransactionCall(transaction: FileTransaction, types: TypeNames): RaceCall {
+  const { name, retries } = transaction;
+  return {
+    name,
+    run: async (connect) => {
+      const connection = await connect();
+      for (let attempt = 0; ; attempt += 1) {
+        try {
+          return await attemptTransaction(transaction, connection, types);
+        } catch (error) {
+          if (!isServerError(error) || attempt >= retries || !retryableCodes.includes(error.code)) {
+            throw error;
+          }
+        }
+      }
+    },
+  };
+}
+
+/** Returns the value of a column that was read. Throws when there is no such column. */
+export function getColumnValue(
+  values: ColumnValues,
+  column: string,
+  reader: string,
+  line: number,
+): TypedValue {
+  const name = findName(Object.keys(values), column);
+  const value = name === undefined ? undefined : values[name];
+  if (value !== undefined) return value;
+  const columnList = Object.keys(values).join(", ") || "none";
+  throw new RaceProblem(`${reader} read a column ${column} (columns read: ${columnList})`, line);
+}
+
+async function attemptTransaction(
+  { name, statements }: FileTransaction,
+  connection: CallConnection,
+  types: TypeNames,
+): Promise<ColumnValues> {
+  let values: ColumnValues = {};
+  try {
+    for (const { text, line } of statements) {
+      const result = await connection
+        .query({ text: fillStatement(text, line, values), types: textTypeParsers })
+        .catch((error: unknown) => rethrowQueryError(error, line));
+      values = { ...values, ...getFirstRow(result, types) };
+    }
+    if (!connection.isInTransaction()) return values;
+    throw new RaceProblem(
+      `${name} leaves this transaction open; end it with commit or rollback`,
+      statements.findLast((statement) => getTransactionControl(statement) === "begin")?.line,
+    );
+  } catch (error) {
+    const isOver = error instanceof AbandonedError || error instanceof RaceProblem;
+    if (connection.isInTransaction() && !isOver) await connection.query({ text: "rollback" });
+    throw error;
+  }
+}
+
+/** Rethrows an error. One of SQLSTATE class 42, such as a syntax error, is reported as a mistake in the file. */
+function rethrowQueryError(error: unknown, line: number): never {
+  if (isServerError(error) && error.code.startsWith("42"))
+    throw new RaceProblem(error.message, line);
+  throw error;
+}
+
+function fillStatement(text: string, line: number, values: ColumnValues): string {
+  return fillPlaceholders(text, ({ column, isTight }) =>
+    isTight || Object.hasOwn(values, column)
+      ? getColumnValue(values, column, "no earlier statement", line)
+      : undefined,
+  );
+}
+
+/** Returns the first row of a result, or nulls when it has no rows. */
+function getFirstRow(result: unknown, types: TypeNames): ColumnValues {
+  const last: unknown = Array.isArray(result) ? result.at(-1) : result;
+  if (typeof last !== "object" || last === null || !("fields" in last) || !("rows" in last))
+    return {};
+  const { fields, rows } = last as pg.QueryResult<Record<string, string | null>>;
+  return Object.fromEntries(
+    fields.map(({ name, dataTypeID }) => [
+      name,
+      { text: rows[0]?.[name] ?? null, type: types.get(dataTypeID) },
+    ]),
+  );
+}

@@ -1,0 +1,56 @@
+import { stripVTControlCharacters } from "node:util";
+import type { RuleChecker } from "../race-level.ts";
+import type { ExecutedInterleaving } from "../run/run-interleaving.ts";
+
+/** What a call did in the executed interleavings. */
+type CallStats = {
+  isSilent: boolean;
+  hasSucceeded: boolean;
+  thrown: { readonly error: unknown } | undefined;
+};
+
+/**
+ * Detects calls that fail in every interleaving or send no statement. A test with such a call would pass without
+ * proving anything.
+ */
+export function trackParticipation(names: readonly string[]): {
+  readonly wrapChecker: (checkRules: RuleChecker) => RuleChecker;
+  /** Names a call that ended without a statement in every interleaving. */
+  readonly getSilentCallError: () => string | undefined;
+  /** Names a call that failed in every interleaving, and what it threw. */
+  readonly getFailingCallError: () => string | undefined;
+} {
+  const callStats = names.map(
+    (): CallStats => ({ isSilent: true, hasSucceeded: false, thrown: undefined }),
+  );
+  const record = (call: CallStats, { ended, steps }: ExecutedInterleaving, index: number): void => {
+    const outcome = ended[index];
+    // A call that waits forever is reported elsewhere.
+    if (outcome === undefined || steps.some(({ participantIndex }) => participantIndex === index))
+      call.isSilent = false;
+    if (outcome === undefined || outcome.ok) call.hasSucceeded = true;
+    else call.thrown ??= { error: outcome.thrown };
+  };
+  return {
+    wrapChecker: (checkRules) => (executed) => {
+      for (const [index, call] of callStats.entries()) record(call, executed, index);
+      return checkRules(executed);
+    },
+    getSilentCallError: () => {
+      const index = callStats.findIndex(({ isSilent, hasSucceeded }) => isSilent && hasSucceeded);
+      if (index === -1) return undefined;
+      return `"${names[index]}" sent no statements to the pool it was given, so nothing was tested. Check that it uses that pool and returns its promise.`;
+    },
+    getFailingCallError: () => {
+      const index = callStats.findIndex(
+        ({ hasSucceeded, thrown }) => !hasSucceeded && thrown !== undefined,
+      );
+      const error = callStats[index]?.thrown?.error;
+      if (index === -1) return undefined;
+      const message = stripVTControlCharacters(
+        error instanceof Error ? error.message : String(error),
+      );
+      return `"${names[index]}" fails in every interleaving, so nothing was tested: ${message}`;
+    },
+  };
+}

@@ -1,0 +1,106 @@
+import { performance } from "node:perf_hooks";
+import { setImmediate, setTimeout as sleep } from "node:timers/promises";
+import { idleMsMax } from "../limits.ts";
+import { RaceProblem } from "../problem.ts";
+import type { RaceDatabaseState } from "../run/database-state.ts";
+import { noTransaction } from "./channel.ts";
+import type { ProxyLink } from "./link.ts";
+import { isDraining, type ProxyState } from "./proxy-state.ts";
+import { resetSession } from "./session-state.ts";
+
+/**
+ * Forgets the calls of the last interleaving. If that ended early, their statements fail until they have finished.
+ * Returns the names of the calls that did not finish within `msMax`.
+ */
+export async function endInterleaving(
+  proxy: ProxyState,
+  msMax = idleMsMax,
+): Promise<readonly string[]> {
+  const unfinished = () => proxy.callers.filter(({ isFinished }) => !isFinished);
+  await resumeLinks(proxy);
+  if (isDraining(proxy)) {
+    await waitUntil(
+      () => unfinished().length === 0 && ![...proxy.links].some((it) => it.isServed()),
+      msMax,
+    );
+    await Promise.all([...proxy.links].filter(hasTakenSteps).map(rollBack));
+  }
+  const names = unfinished().map(({ name }) => name);
+  Object.assign(proxy, { callers: [], isDraining: false });
+  return names;
+}
+
+/**
+ * Prepares the application's connections for a reset of the database, and pauses them until `resumeLinks`. A
+ * poller's request would otherwise come between our commands, or deadlock with the reset.
+ */
+export async function resetSessions(proxy: ProxyState): Promise<void> {
+  if (!(await pauseLinks(proxy))) {
+    throw new RaceProblem(
+      "The application keeps a transaction open while no call is running, so the database cannot be reset. Commit or roll back after each use.",
+    );
+  }
+  await Promise.all([...proxy.links].map(({ channel }) => resetSession(channel)));
+}
+
+/** Stops connections from starting transactions, and returns whether those in progress, such as a poller's, have ended. */
+export function pauseLinks(proxy: ProxyState): Promise<boolean> {
+  const isUsed = ({ channel, isIdle }: ProxyLink) =>
+    (channel.transaction.isUsed || !isIdle()) && !channel.upstream.isClosed();
+  proxy.paused ??= [];
+  return waitUntil(() => ![...proxy.links].some(isUsed), idleMsMax);
+}
+
+/** Resumes the paused connections. Their requests have run when this resolves, so they are not attributed to a call. */
+export async function resumeLinks(proxy: ProxyState): Promise<void> {
+  const paused = proxy.paused ?? [];
+  proxy.paused = undefined;
+  if (paused.length === 0) return;
+  for (const resume of paused) resume();
+  await setImmediate();
+  await waitUntil(() => ![...proxy.links].some(({ isServed }) => isServed()), idleMsMax);
+}
+
+/** Resets the database outside an interleaving. */
+export async function resetDatabase(proxy: ProxyState, dbState: RaceDatabaseState): Promise<void> {
+  await resetSessions(proxy);
+  await dbState.reset(proxy.level);
+  await resumeLinks(proxy);
+}
+
+/** Throws the error that was recorded since the last call of this function, if any. */
+export function throwPendingError(proxy: ProxyState): void {
+  const { pendingError } = proxy;
+  proxy.pendingError = undefined;
+  if (pendingError !== undefined) throw pendingError;
+}
+
+/** Runs `work`, and lets the application's statements through in the meantime. */
+export async function runOutsideCalls<Result>(
+  proxy: ProxyState,
+  work: () => Result,
+  onStatement: (text: string) => void = () => undefined,
+): Promise<Awaited<Result>> {
+  const previous = proxy.onOutside;
+  proxy.onOutside = onStatement;
+  try {
+    return await work();
+  } finally {
+    proxy.onOutside = previous;
+  }
+}
+
+function hasTakenSteps({ channel }: ProxyLink): boolean {
+  return channel.transaction.hasTakenSteps;
+}
+
+async function rollBack({ channel }: ProxyLink): Promise<void> {
+  await channel.upstream.run("rollback");
+  channel.transaction = noTransaction;
+}
+
+async function waitUntil(isDone: () => boolean, msMax: number): Promise<boolean> {
+  const deadline = performance.now() + msMax;
+  while (!isDone() && performance.now() < deadline) await sleep(1);
+  return isDone();
+}

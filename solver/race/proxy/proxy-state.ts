@@ -1,0 +1,236 @@
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
+import { toStatementShape } from "../explore/varying.ts";
+import { UndecidedError } from "../problem.ts";
+import { findStatementHazards } from "../run/hazards.ts";
+import { createNotifier, type Notifier } from "../run/notifier.ts";
+import {
+  createAbandonedError,
+  type ScheduledStatement,
+  type SchedulerControls,
+} from "../run/participant.ts";
+import type { DatabaseAddress, DriverResult } from "../run/session.ts";
+import { getStatementKind, normalizeSql } from "../run/sql-text.ts";
+import type { ChannelRouter, ProxyChannel } from "./channel.ts";
+import { openLink, type ProxyLink } from "./link.ts";
+import { type AuthenticatedClient, listen, type ProxyPort } from "./listen.ts";
+import { errorResponse } from "./messages.ts";
+import { createClassifier, type VisibilityClassifier } from "./visibility.ts";
+
+/** A statement or an explicit step that a call has requested and that must be scheduled. */
+export type PendingRequest = {
+  readonly text: string;
+  /** The sort key for requests that arrive together. */
+  readonly rank: string;
+  /** Hands it to the scheduler. `onAnswer` is called before the application continues. */
+  readonly submit: (onAnswer: (delivery: DriverResult) => void) => void;
+};
+
+/** A call in the current interleaving. */
+export type ActiveCall = {
+  readonly name: string;
+  readonly controls: SchedulerControls;
+  readonly notifier: Notifier;
+  readonly pendingRequests: PendingRequest[];
+  /** The connections on which it has taken steps. */
+  readonly channels: Set<ProxyChannel>;
+  /** Whether it has started or received a response, and may therefore send statements. */
+  isRunning: boolean;
+  isFinished: boolean;
+};
+
+/** The connections of the proxy, and the calls that their statements belong to. */
+export type ProxyState = {
+  readonly address: DatabaseAddress;
+  readonly links: Set<ProxyLink>;
+  level: RaceLevel["level"];
+  classify: VisibilityClassifier;
+  /**
+   * Receives the visible statements that belong to no call, which then run at once. Without it, they are unattributed
+   * and end the interleaving.
+   */
+  onOutside: ((text: string) => void) | undefined;
+  /** The shapes of the queries that the application sends on its own. They take no step. */
+  readonly polled: Set<string>;
+  /** The isolation levels that the application has asked for itself. */
+  readonly ownLevels: Set<string>;
+  /** During a reset: the connections that wait for its end. */
+  paused: (() => void)[] | undefined;
+  callers: readonly ActiveCall[];
+  /** Whether the last interleaving ended before its calls did. Their further statements fail. */
+  isDraining: boolean;
+  /** Whether a call has used the port that all calls share. */
+  isShared: boolean;
+  /** Counts the requests of all connections. */
+  traffic: number;
+  /** The first error since `throwPendingError` was last called. */
+  pendingError: Error | undefined;
+};
+
+/** A statement that arrived while its call was not expected to send one. */
+export class UnattributedStatementError extends UndecidedError {
+  readonly text: string;
+
+  constructor(sender: string, text: string) {
+    super(
+      `${sender} sent a statement on its own, as from a timer, a poller or a background job: ${toStatementShape(text)}`,
+    );
+    this.text = text;
+  }
+}
+
+export function createProxyState(address: DatabaseAddress): ProxyState {
+  return {
+    address,
+    links: new Set(),
+    level: "read committed",
+    classify: createClassifier(),
+    onOutside: () => undefined,
+    polled: new Set(),
+    ownLevels: new Set(),
+    paused: undefined,
+    callers: [],
+    isDraining: false,
+    isShared: false,
+    traffic: 0,
+    pendingError: undefined,
+  };
+}
+
+export function createActiveCall(name: string, controls: SchedulerControls): ActiveCall {
+  const state = {
+    pendingRequests: [],
+    channels: new Set<ProxyChannel>(),
+    isRunning: false,
+    isFinished: false,
+  };
+  return { name, controls, notifier: createNotifier(), ...state };
+}
+
+/** Opens a port whose statements belong to one call. Without `owner`, they belong to the call that is running. */
+export function openPort(proxy: ProxyState, owner?: string): Promise<ProxyPort> {
+  const { host, database } = proxy.address;
+  const router = createRouter(proxy);
+  const accept = (client: AuthenticatedClient) => {
+    const requested = client.parameters.get("database") ?? client.parameters.get("user");
+    if (requested !== database) {
+      const reason = `yichus race serves only the database in DATABASE_URL and PGDATABASE, not "${requested}"`;
+      client.socket.end(errorResponse("FATAL", "3D000", reason));
+      return;
+    }
+    proxy.traffic += 1;
+    proxy.links.add(openLink(client, { folder: host, owner, router }));
+  };
+  const cancel = () =>
+    reportUndecided(proxy, owner, "cancelled a statement, and timeouts are not explored");
+  return listen(accept, cancel);
+}
+
+/** Ends the current interleaving with an error, or the next one if none is running. */
+export function failProxy(proxy: ProxyState, error: Error): void {
+  proxy.pendingError ??= error;
+  proxy.callers[0]?.controls.fail(proxy.pendingError);
+}
+
+/** Passes a request to a call. Returns false if the call is not expected to send anything. */
+export function deliverRequest(caller: ActiveCall | undefined, request: PendingRequest): boolean {
+  if (caller?.isRunning !== true) return false;
+  caller.pendingRequests.push(request);
+  caller.notifier.notify();
+  return true;
+}
+
+/** Returns whether the last interleaving ended before its calls did. */
+export function isDraining(proxy: ProxyState): boolean {
+  proxy.isDraining ||= proxy.callers.some((it) => it.controls.isOver() && !it.isFinished);
+  return proxy.isDraining;
+}
+
+function createRouter(proxy: ProxyState): ChannelRouter {
+  return {
+    level: () => proxy.level,
+    ownLevels: proxy.ownLevels,
+    classify: (text) => proxy.classify(text),
+    schedule: (channel, statement) => {
+      channel.isAside = true;
+      return schedule(proxy, channel, statement);
+    },
+    reportUndecided: ({ owner }, reason) => reportUndecided(proxy, owner, reason),
+    isPaused: () => proxy.paused !== undefined,
+    untilResumed: () => new Promise((resolve) => proxy.paused?.push(resolve)),
+    onActivity: (channel) => {
+      proxy.traffic += 1;
+      for (const link of proxy.links) {
+        if (link.channel === channel && channel.upstream.isClosed()) proxy.links.delete(link);
+      }
+      for (const { notifier } of proxy.callers) notifier.notify();
+    },
+  };
+}
+
+function findActiveCall(
+  { callers }: ProxyState,
+  owner: string | undefined,
+): ActiveCall | undefined {
+  return callers.find(({ name, isRunning }) => (owner === undefined ? isRunning : name === owner));
+}
+
+function reportUndecided(proxy: ProxyState, owner: string | undefined, reason: string): void {
+  if (isDraining(proxy) || proxy.callers.every(({ isFinished }) => isFinished)) return;
+  failProxy(
+    proxy,
+    new UndecidedError(`${findActiveCall(proxy, owner)?.name ?? "a call"} ${reason}`),
+  );
+}
+
+function schedule(
+  proxy: ProxyState,
+  channel: ProxyChannel,
+  statement: Omit<ScheduledStatement, "settle">,
+): Promise<DriverResult> | undefined {
+  const { text, values = [] } = statement.query;
+  const rejected = Promise.resolve<DriverResult>({ ok: false, error: createAbandonedError() });
+  const isPolled = proxy.polled.size > 0 && proxy.polled.has(toStatementShape(text));
+  if (isPolled && !channel.transaction.hasTakenSteps) return undefined;
+  if (isDraining(proxy)) return rejected;
+  if (proxy.onOutside !== undefined) return void proxy.onOutside(text);
+  const caller = findActiveCall(proxy, channel.owner);
+  if (caller?.isRunning !== true) {
+    failProxy(proxy, new UnattributedStatementError(channel.owner ?? "the application", text));
+    return rejected;
+  }
+  if (isDefinition(text)) {
+    failProxy(
+      proxy,
+      new UndecidedError(
+        `${caller.name} changes the schema, which cannot be undone while it stays connected: ${text}`,
+      ),
+    );
+    return rejected;
+  }
+  proxy.isShared ||= channel.owner === undefined;
+  caller.channels.add(channel);
+  return new Promise((resolve) => {
+    const submit: PendingRequest["submit"] = (onAnswer) => {
+      const settle = (delivery: DriverResult) => {
+        channel.isAside = false;
+        onAnswer(delivery);
+        resolve(delivery);
+      };
+      caller.controls.submit({ ...statement, settle });
+    };
+    deliverRequest(caller, {
+      text,
+      rank: JSON.stringify([toStatementShape(text), text, values]),
+      submit,
+    });
+  });
+}
+
+/**
+ * Returns whether a statement is DDL. Code in a DO block or a function may also change the schema; the reset detects
+ * that.
+ */
+function isDefinition(text: string): boolean {
+  if (getStatementKind(text) !== "other" || /^do\b/.test(normalizeSql(text))) return false;
+  return findStatementHazards({ text }, new Map()).has("catalog");
+}

@@ -1,0 +1,155 @@
+import fc from "fast-check";
+import { serialize } from "pg-protocol";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { createPersistentDatabase } from "../run/database.ts";
+import { runInterleaving } from "../run/run-interleaving.ts";
+import { connect } from "../run/session.ts";
+import { type Server, startServer } from "../server/start-server.ts";
+import { toConnectionUrl } from "./listen.ts";
+import { raceThroughProxy } from "./proxied-race.ts";
+import { createProxyState, openPort } from "./proxy-state.ts";
+import { getSocketPath } from "./upstream.ts";
+import { connectWire, encodeExtendedQuery, toTranscript, type WireClient } from "./wire.testing.ts";
+
+let server: Server;
+beforeAll(async () => {
+  server = await startServer();
+});
+afterAll(() => server.stop());
+
+const schema = `create table t (id int primary key, n int);
+  create table late (t int references t deferrable initially deferred);
+  insert into t values (1, 0), (2, 0)`;
+
+const queries = fc.constantFrom(
+  "select * from t order by id",
+  "update t set n = n + 1 returning n",
+  "insert into t values (3, 0)",
+  "insert into t values (1, 0)",
+  "insert into late values (1)",
+  "insert into late values (9)",
+  "select * from missing, t",
+  "select 1",
+  "select current_setting('app.buyer', true) = 'ana' is true from t",
+  "select set_config('app.buyer', 'ana', true)",
+);
+const controls = fc.constantFrom(
+  "begin",
+  "commit",
+  "rollback",
+  "savepoint s",
+  "release s",
+  "rollback to s",
+  "set local app.buyer = 'ana'",
+  "",
+);
+
+type Exchange = { readonly kind: string; readonly texts: readonly string[] };
+
+const exchanges = fc.oneof(
+  fc.record({
+    kind: fc.constantFrom("simple", "extended"),
+    texts: fc.tuple(fc.oneof(queries, controls)),
+  }),
+  fc.record({ kind: fc.constantFrom("prepared", "cursor"), texts: fc.tuple(queries) }),
+  fc.record({
+    kind: fc.constantFrom("pipeline", "compound"),
+    texts: fc.array(fc.oneof(queries, fc.constantFrom("begin", "commit")), {
+      minLength: 2,
+      maxLength: 3,
+    }),
+  }),
+);
+
+async function exchange(
+  { send }: WireClient,
+  { kind, texts }: Exchange,
+): Promise<readonly Buffer[]> {
+  const [text = ""] = texts;
+  const [sync, flush] = [serialize.sync(), serialize.flush()];
+  if (kind === "simple" || kind === "compound") return send([serialize.query(texts.join("; "))]);
+  if (kind === "prepared") {
+    const described = await send([
+      serialize.parse({ text }),
+      serialize.describe({ type: "S" }),
+      sync,
+    ]);
+    if (toTranscript(described).some((line) => line.startsWith("E"))) return described;
+    return [...described, ...(await send([serialize.bind(), serialize.execute(), sync]))];
+  }
+  if (kind !== "cursor") return send([...texts.flatMap((each) => encodeExtendedQuery(each)), sync]);
+  const first = await send([...encodeExtendedQuery(text, 1), flush], "sCE");
+  const isSuspended = toTranscript(first).at(-1)?.startsWith("s");
+  return [...first, ...(await send([...(isSuspended ? [serialize.execute()] : []), sync]))];
+}
+
+async function runScript(
+  client: WireClient,
+  script: readonly Exchange[],
+): Promise<readonly string[]> {
+  const replies: Buffer[] = [];
+  const end = ["commit", "select * from t, late order by 1, 3"].map((text) => ({
+    kind: "simple",
+    texts: [text],
+  }));
+  for (const each of [...script, ...end]) replies.push(...(await exchange(client, each)));
+  client.close();
+  return toTranscript(replies);
+}
+
+test("a client whose statements are scheduled receives the same replies as from the server itself", async () => {
+  const address = await createPersistentDatabase(server.directory);
+  const admin = await connect(address);
+  await admin.query(schema);
+  await admin.end();
+  const proxy = createProxyState(address);
+  const port = await openPort(proxy, "ana");
+  let script: readonly Exchange[] = [];
+  const start = async () =>
+    runScript(await connectWire(new URL(toConnectionUrl(port, address.database))), script);
+  const works = [{ name: "ana", start, isComputing: () => false, disconnects: true }];
+  const options = {
+    works,
+    watchMs: 0,
+    areSeparate: true,
+    before: () => undefined,
+    silent: () => "",
+    resetHint: "",
+  };
+  await raceThroughProxy(proxy, options, async ({ dbState, calls, before }) => {
+    const property = fc.asyncProperty(
+      fc.array(exchanges, { minLength: 1, maxLength: 6 }),
+      fc.boolean(),
+      fc.boolean(),
+      async (generated, splits, isIsolated) => {
+        const isolate = { kind: "extended", texts: ["begin isolation level repeatable read"] };
+        script = isIsolated ? [isolate, ...generated] : generated;
+        const level = "read committed" as const;
+        // A failed case must not leave its error to the next one.
+        proxy.pendingError = undefined;
+        const interleavingOptions = {
+          level,
+          choose: () => 0,
+          known: [],
+          connectionsMax: 1,
+          hasFootprints: true,
+          splits,
+          before,
+        };
+        const { ended } = await runInterleaving(dbState, calls, interleavingOptions);
+        await before();
+        await dbState.reset(level);
+        const direct = await connectWire({
+          path: getSocketPath(server.directory),
+          database: address.database,
+        });
+        const expected = await runScript({ ...direct, close: () => undefined }, script);
+        await direct.send([serialize.query("select pg_stat_force_next_flush()")]);
+        direct.close();
+        expect(ended).toEqual([{ ok: true, returned: expected }]);
+      },
+    );
+    await fc.assert(property, { numRuns: 40 * Number(process.env["RACE_PROGRAMS"] ?? 1) });
+  });
+  port.close();
+});

@@ -1,0 +1,26 @@
+import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { ExplorationResult } from "../explore/graph.ts";
+import type { VaryingValues } from "../explore/varying.ts";
+import type { ExploredLevel } from "../race-level.ts";
+import type { RaceDatabaseState } from "../run/database-state.ts";
+import { buildRaceTree, toCommittedState } from "./committed.ts";
+import { buildRaceDocument } from "./document.ts";
+
+/** Returns the result document for the explored levels. */
+export function buildRaceResult(
+  { schema, initial }: Pick<RaceDatabaseState, "schema" | "initial">,
+  head: Pick<Race, "source" | "title" | "transactions" | "rules">,
+  explored: readonly (ExploredLevel & { readonly level: RaceLevel["level"] })[],
+  varying: VaryingValues,
+): Race {
+  const masking = { tables: schema.tables, varying };
+  const tables = schema.tables.map(({ name, columns }) => ({ name, columns: [...columns] }));
+  const initialState = toCommittedState(initial, masking);
+  const buildPass = ({ graph, undecided, preemptions }: ExplorationResult) => {
+    return { root: buildRaceTree(graph, initialState, masking), undecided, preemptions };
+  };
+  const levelResults = explored.map(({ level, overlap, notes, ...pass }) => {
+    return { level, ...buildPass(pass), overlap: overlap && buildPass(overlap), notes };
+  });
+  return buildRaceDocument({ ...head, tables }, initialState, levelResults);
+}

@@ -1,0 +1,137 @@
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
+import type pg from "pg";
+import { createConnections, type RaceConnections } from "./connections.ts";
+import { findHazards } from "./hazards.ts";
+import type { ServerLock } from "./locks.ts";
+import { assertNoNewRows, readRemainingRows, readRows, type TableSnapshot } from "./read-tables.ts";
+import { type DatabaseRestorer, prepareRestore } from "./restore.ts";
+import { type RaceSchema, readSchema } from "./schema.ts";
+import { connect, type DatabaseAddress, type ObserverClient } from "./session.ts";
+import { publishCountsSql } from "./write-counts.ts";
+
+export type { TableSnapshot };
+
+/** A database with the setup in it, and the connections of each participant. */
+export type RaceDatabaseState = Pick<
+  RaceConnections,
+  "observer" | "sessions" | "dirtySessions" | "openSession" | "close"
+> &
+  Pick<DatabaseRestorer, "hasTemplate" | "saveTemplate" | "isCodeChanged" | "everWritten"> & {
+    readonly schema: RaceSchema;
+    /** The tables after the setup. */
+    readonly initial: TableSnapshot;
+    /** Restores the state after the setup, gives each participant a session, and sets the default isolation level. */
+    readonly reset: (level: RaceLevel["level"]) => Promise<void>;
+    /**
+     * Reads the committed tables. Takes a table that is locked against readers from `before`. Without arguments, it
+     * reads the tables at the end of an interleaving.
+     */
+    readonly readTables: (
+      before?: TableSnapshot,
+      locks?: readonly ServerLock[],
+    ) => Promise<TableSnapshot>;
+    /** Whether sessions must publish their counts after each transaction. */
+    readonly needsCounts: boolean;
+    /** Whether an application keeps its own connections, so that the database cannot be replaced. */
+    readonly hasApplicationConnections: boolean;
+    readonly flags: DatabaseFlags;
+  };
+
+type DatabaseFlags = {
+  /** Whether a transaction of this interleaving may have committed without publishing its counts. */
+  hasUncounted: boolean;
+  /** Whether a query of the observer, such as a rule, may have read transaction ids. */
+  areIdsObserved: boolean;
+};
+
+export type DatabaseStateOptions = {
+  readonly participantCount: number;
+  /** The tables whose row order does not matter. */
+  readonly logs?: readonly string[] | undefined;
+  /** The server processes of an application's own connections. They must have published their counts. */
+  readonly applicationPids?: readonly number[] | undefined;
+};
+
+/** Up to this number of tables, reading all of them is faster than asking which were written. */
+const fewTables = 8;
+
+/** Takes the current contents of a database as the state from which every interleaving starts. */
+export async function openDatabaseState(
+  address: DatabaseAddress,
+  { participantCount, logs = [], applicationPids }: DatabaseStateOptions,
+): Promise<RaceDatabaseState> {
+  const client = await connect(address);
+  const schema = await readSchema(client, logs);
+  const { tables, relations, code } = schema;
+  const connections = createConnections(address, client, participantCount);
+  const { observer, sessions, openSession } = connections;
+  const restorer = await prepareRestore(address, connections, schema, applicationPids);
+  const initialRows = await readRows(observer, tables);
+  const initial = tables.map((table) => initialRows.get(table) ?? []);
+  const hasViews = [...relations.values()].some(({ kind }) => kind === "m");
+  const hasApplicationConnections = applicationPids !== undefined;
+  if (!hasApplicationConnections && (hasViews || code.anywhere.has("catalog")))
+    await restorer.saveTemplate();
+  const areIdsObserved = [...code.onRead.values()].some((hazards) => hazards.has("ids"));
+  const flags: DatabaseFlags = { hasUncounted: false, areIdsObserved };
+  return {
+    ...connections,
+    ...restorer,
+    observer: trackIdReads(observer, schema, flags),
+    schema,
+    initial,
+    flags,
+    hasApplicationConnections,
+    needsCounts: tables.length > fewTables || schema.logs.size > 0,
+    reset: async (level) => {
+      // With application connections, the race's own sessions take only explicit steps, which leave nothing to clear.
+      await (hasApplicationConnections
+        ? observer.query(publishCountsSql)
+        : connections.clear(level));
+      await restorer.restore();
+      flags.hasUncounted = false;
+      await Promise.all(
+        sessions.flatMap((participantSessions, participantIndex) =>
+          participantSessions.length > 0 ? [] : openSession(participantIndex),
+        ),
+      );
+    },
+    readTables: async (before, locks = []) => {
+      const isCounted = tables.length > fewTables && !flags.hasUncounted;
+      const written = isCounted ? await restorer.written() : undefined;
+      const mayAllHaveChanged =
+        written === undefined || [...written].some((oid) => !relations.has(oid));
+      const locked = getExclusivelyLockedTables(locks, schema);
+      const tablesToRead = tables.filter(
+        ({ oid }) => !locked.has(oid) && (mayAllHaveChanged || written.has(oid)),
+      );
+      const mayBeAltered = mayAllHaveChanged && restorer.hasTemplate();
+      if (mayBeAltered && before === undefined) await assertNoNewRows(observer, schema);
+      const rows = await (mayBeAltered ? readRemainingRows : readRows)(observer, tablesToRead);
+      return tables.map((table, index) => rows.get(table) ?? (before ?? initial)[index] ?? []);
+    },
+  };
+}
+
+/** Returns the oids of the tables that a reader would have to wait for. */
+function getExclusivelyLockedTables(
+  locks: readonly ServerLock[],
+  { relations }: RaceSchema,
+): ReadonlySet<number> {
+  const exclusive = locks.filter(({ mode }) => mode === "AccessExclusiveLock");
+  return new Set(exclusive.flatMap(({ relation }) => relations.get(relation ?? 0)?.owner ?? []));
+}
+
+/** Returns an observer that records whether one of its queries reads transaction ids. */
+function trackIdReads(
+  observer: ObserverClient,
+  { code }: RaceSchema,
+  marks: DatabaseFlags,
+): ObserverClient {
+  const query = (...args: readonly [string | pg.QueryConfig, ...unknown[]]) => {
+    const text = typeof args[0] === "string" ? args[0] : args[0].text;
+    marks.areIdsObserved ||= findHazards(text, code.functions).has("ids");
+    return Reflect.apply(observer.query, observer, args);
+  };
+  return { query: query as ObserverClient["query"] };
+}

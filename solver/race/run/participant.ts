@@ -1,0 +1,115 @@
+import type pg from "pg";
+import type { DriverResult, RaceSession, StatementReply } from "./session.ts";
+
+/** The connection that a call uses. */
+export type CallConnection = {
+  /** Resolves with the driver's own result, once the scheduler has run the statement. */
+  readonly query: (query: pg.QueryConfig) => Promise<unknown>;
+  readonly isInTransaction: () => boolean;
+  /** Identifies the session among those of its participant. A released session keeps its state. */
+  readonly number: number;
+  /** Sets the listener for the session's notices. */
+  readonly onNotice: (listener: (notice: unknown) => void) => void;
+  /** Frees the pool slot. With `isClosed`, the session is not used again in this interleaving. */
+  readonly release: (isClosed?: boolean) => void;
+};
+
+/** Scheduler functions for a call that does more than send statements. */
+export type SchedulerControls = {
+  /** Resolves as a step of its own, which depends on every other step. It needs no pool slot. */
+  readonly step: (name: string) => Promise<void>;
+  /** Marks the call as running, or as waiting for another call in the same process. */
+  readonly setRunning: (isRunning: boolean) => void;
+  /** Parks a statement on a session that the call opened itself. */
+  readonly submit: (statement: ScheduledStatement) => void;
+  /** While a call is busy, no step is taken, even if it has parked a statement. */
+  readonly setBusy: (isBusy: boolean) => void;
+  /** Ends the interleaving with an error. */
+  readonly fail: (error: unknown) => void;
+  /** Returns whether the interleaving has ended. */
+  readonly isOver: () => boolean;
+};
+
+/** One participant of a race: code that asks for connections, sends statements, and ends. */
+export type RaceCall = {
+  readonly name: string;
+  readonly run: (
+    connect: () => Promise<CallConnection>,
+    controls: SchedulerControls,
+  ) => Promise<unknown>;
+};
+
+/** A statement that must be scheduled as a step. */
+export type ScheduledStatement = {
+  readonly session: RaceSession;
+  readonly query: pg.QueryConfig;
+  /** Sends it to the server, in the form in which the code sent it. */
+  readonly send: () => Promise<StatementReply>;
+  /** The BEGIN that was sent just before, if any. */
+  readonly begin: string | undefined;
+  /** The commands that opened the transaction, if this is its first statement. They are repeated in its step. */
+  readonly opening: string | undefined;
+  readonly settle: (delivery: DriverResult) => void;
+};
+
+/** A statement that the code has sent and that has no response yet. */
+export type StatementRequest = ScheduledStatement & {
+  /** Whether this is the commit of an autocommit statement, which the scheduler sends as a separate step. */
+  readonly isImplicit: boolean;
+  /** A request is parked until it is scheduled, then sent, and may then wait for a lock. */
+  state: "parked" | "sent" | "waits";
+  /** The lock that it waits for, and the sequence number of that wait. */
+  lock: string;
+  since: number;
+};
+
+/** How the code of a participant ended. */
+export type CallOutcome =
+  | { readonly ok: true; readonly returned: unknown }
+  | { readonly ok: false; readonly thrown: unknown };
+
+/** One participant in one interleaving. */
+export type Participant = {
+  readonly index: number;
+  readonly name: string;
+  /** In the order in which the code sent them. */
+  readonly requests: StatementRequest[];
+  /** Whether the call is running towards its next statement or its end. */
+  isRunning: boolean;
+  /** Whether it may still send further statements beside those that are parked. */
+  isBusy: boolean;
+  /** The sessions on which it has sent statements. */
+  readonly sessions: Set<RaceSession>;
+  ended: CallOutcome | undefined;
+};
+
+/** Thrown into calls that are still running when their order ends. */
+export class AbandonedError extends Error {
+  override readonly name = "Abandoned";
+}
+
+export function createAbandonedError(): AbandonedError {
+  return new AbandonedError("this interleaving has ended");
+}
+
+/** Returns the statement for a participant's next step. A connection runs one statement at a time. */
+export function getNextRequest({ requests }: Participant): StatementRequest | undefined {
+  return requests.find(
+    (request, index) =>
+      request.state === "parked" &&
+      !requests.slice(0, index).some(({ session }) => session === request.session),
+  );
+}
+
+/**
+ * Returns whether a text only opens a transaction and changes its settings. Other participants cannot observe that, so
+ * it takes no step. SET CONSTRAINTS is excluded because it runs checks.
+ */
+export function isBegin(text: string): boolean {
+  const bare = text.replace(/--[^\n]*|\/\*[\s\S]*?\*\//g, " ");
+  const [first = "", ...rest] = bare.split(";").map((part) => part.trim());
+  return (
+    /^(begin|start\s+transaction)\b/i.test(first) &&
+    rest.every((part) => part === "" || /^set\s+(?!constraints\b)/i.test(part))
+  );
+}

@@ -1,0 +1,202 @@
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
+import { RaceProblem } from "../problem.ts";
+import type { RaceDatabaseState } from "./database-state.ts";
+import { NeedsTemplateError } from "./execute.ts";
+import { createNotifier } from "./notifier.ts";
+import {
+  type CallOutcome,
+  createAbandonedError,
+  getNextRequest,
+  type Participant,
+  type RaceCall,
+} from "./participant.ts";
+import { resumeProcess } from "./pause-process.ts";
+import { failInterleaving, type InterleavingState, waitUntilQuiet } from "./run-step.ts";
+import type { QueryResponse, RaceSession } from "./session.ts";
+import { createPoolSlots } from "./slots.ts";
+import { startParticipant } from "./start-participant.ts";
+import { createStepWatcher, type StepObservation } from "./step-watcher.ts";
+import { explainStuck } from "./stuck.ts";
+
+/** A statement as the code sent it. */
+export type SentStatement = {
+  /** The BEGIN that was sent just before, if any. */
+  readonly begin: string | undefined;
+  readonly text: string;
+  readonly parameters: readonly unknown[];
+};
+
+/** One step, as it happened. */
+export type ExecutedStep = {
+  readonly participantIndex: number;
+  readonly statement: SentStatement;
+  /**
+   * The responses with their participant indexes, this step's participant first. There are none if the statement
+   * waits, and several if it unblocks others.
+   */
+  readonly answers: readonly (readonly [number, QueryResponse])[];
+  /** For each participant: whether it can take the next step. */
+  readonly enabled: readonly boolean[];
+  /** `undefined` for a known step, which is not observed again. */
+  readonly observation: StepObservation | undefined;
+};
+
+/** One interleaving, from the setup to its end. */
+export type ExecutedInterleaving = {
+  /** For each participant: whether it can take the first step. */
+  readonly enabled: readonly boolean[];
+  readonly steps: readonly ExecutedStep[];
+  /** How each participant ended; `undefined` if it is blocked forever. */
+  readonly ended: readonly (CallOutcome | undefined)[];
+  /** A message for each participant that is blocked forever. */
+  readonly stuck: readonly string[];
+  /** Whether a participant had to wait for a connection of the pool. */
+  readonly wasPoolFull: boolean;
+};
+
+export type InterleavingOptions = {
+  readonly level: RaceLevel["level"];
+  /** Chooses the participant that takes the next step. It is called again from step 0 if the interleaving starts over. */
+  readonly choose: (stepIndex: number, able: readonly number[]) => number;
+  /** The first steps, where an earlier run has observed them already. */
+  readonly known: readonly ExecutedStep[];
+  /** How many connections all participants may have at a time. */
+  readonly connectionsMax: number;
+  /** Whether to find out what each step touches. Otherwise every step depends on every other. */
+  readonly hasFootprints?: boolean;
+  /** Whether an autocommit write and its commit are separate steps. */
+  readonly splits?: boolean;
+  /** Called before the interleaving starts. */
+  readonly before?: (() => unknown) | undefined;
+};
+
+/** Resets the database, and runs the statements of all participants in one interleaving. */
+export async function runInterleaving(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
+  options: InterleavingOptions,
+): Promise<ExecutedInterleaving> {
+  try {
+    return await attemptInterleaving(dbState, calls, options);
+  } catch (error) {
+    if (!(error instanceof NeedsTemplateError)) throw error;
+    await dbState.saveTemplate();
+    return attemptInterleaving(dbState, calls, options);
+  }
+}
+
+async function attemptInterleaving(
+  dbState: RaceDatabaseState,
+  calls: readonly RaceCall[],
+  {
+    level,
+    choose,
+    known,
+    connectionsMax,
+    hasFootprints = false,
+    splits = false,
+    before,
+  }: InterleavingOptions,
+): Promise<ExecutedInterleaving> {
+  await before?.();
+  await dbState.reset(level);
+  const notifier = createNotifier();
+  const slots = createPoolSlots(connectionsMax);
+  const participants: Participant[] = [];
+  const interleaving: InterleavingState = {
+    dbState,
+    notifier,
+    participants,
+    currentStep: { answers: [], actors: new Map() },
+    waits: 0,
+    sendOptions: { wraps: false, probes: false, splits, isOver: false },
+    sessionInfos: new Map(),
+    running: new Map(),
+    failure: undefined,
+  };
+  const fail = (error: unknown) => failInterleaving(interleaving, error);
+  const started = calls.map((call, index) =>
+    startParticipant(dbState, notifier, { index, call, slots, fail }),
+  );
+  participants.push(...started.map(({ side: participant }) => participant));
+  const watcher = createStepWatcher(interleaving, hasFootprints);
+  // The rows of a locked table are known only if the steps before the lock were observed.
+  const unobserved = known.some(({ observation }) => observation?.hidesRows) ? [] : known;
+  const steps: ExecutedStep[] = [];
+  try {
+    await waitUntilQuiet(interleaving);
+    const initiallyEnabled = getEnabled(participants);
+    for (let able = initiallyEnabled; able.includes(true); able = getEnabled(participants)) {
+      const participantIndex = choose(
+        steps.length,
+        [...able.keys()].filter((index) => able[index]),
+      );
+      const participant = participants[participantIndex];
+      const request = participant === undefined ? undefined : getNextRequest(participant);
+      if (participant === undefined || request === undefined)
+        throw new Error(`${participantIndex} can't go after ${steps.length} turns`);
+      const earlier = unobserved[steps.length];
+      const observation = await (earlier === undefined
+        ? watcher.runObserved(participant, request)
+        : watcher.runUnobserved(participant, request, earlier));
+      const { text, values = [] } = request.query;
+      steps.push({
+        participantIndex,
+        statement: { begin: request.begin, text, parameters: values },
+        answers: interleaving.currentStep.answers.toSorted(
+          ([one], [other]) => rank(one, participantIndex) - rank(other, participantIndex),
+        ),
+        enabled: getEnabled(participants),
+        observation,
+      });
+    }
+    rethrowRaceProblems(participants);
+    const ended = participants.map((participant) =>
+      participant.requests.length > 0 ? undefined : participant.ended,
+    );
+    const stuck = ended.includes(undefined) ? await explainStuck(interleaving, slots) : [];
+    return { enabled: initiallyEnabled, steps, ended, stuck, wasPoolFull: slots.wasFull };
+  } finally {
+    for (const { abandon } of started) abandon();
+    for (const wake of slots.queue.splice(0)) wake();
+    await abortInterleaving(interleaving);
+  }
+}
+
+/** Rethrows a participant's `RaceProblem`, which is an error in the race and not an outcome. */
+function rethrowRaceProblems(participants: readonly Participant[]): void {
+  for (const { ended } of participants) {
+    if (ended?.ok === false && ended.thrown instanceof RaceProblem) throw ended.thrown;
+  }
+}
+
+/** Ranks the participant that took the step first, and the others by index. */
+function rank(index: number, participantIndex: number): number {
+  return index === participantIndex ? -1 : index;
+}
+
+function getEnabled(participants: readonly Participant[]): readonly boolean[] {
+  return participants.map((participant) => getNextRequest(participant) !== undefined);
+}
+
+/** Cancels waiting statements and rolls back open transactions, so that the next interleaving can begin. */
+async function abortInterleaving(interleaving: InterleavingState): Promise<void> {
+  const { dbState, participants, running } = interleaving;
+  interleaving.sendOptions = { ...interleaving.sendOptions, isOver: true };
+  for (const request of participants.flatMap(({ requests }) => [...requests])) {
+    if (!running.has(request)) {
+      request.settle({ ok: false, error: createAbandonedError() });
+      continue;
+    }
+    resumeProcess(request.session.process);
+    await dbState.observer.query("select pg_cancel_backend($1)", [request.session.process]);
+  }
+  const rollBack = (session: RaceSession) =>
+    session.state() === "none" ? undefined : session.send({ text: "rollback" });
+  const busy = new Map([...running].map(([{ session }, { done }]) => [session, done]));
+  const rollbacks = dbState.sessions.flat().map(async (session) => {
+    await busy.get(session);
+    await rollBack(session);
+  });
+  await Promise.all([...rollbacks, ...busy.values()]);
+}

@@ -1,0 +1,254 @@
+import { idleMsMax, statementMsMax } from "../limits.ts";
+import { RaceProblem } from "../problem.ts";
+import type { RaceDatabaseState } from "./database-state.ts";
+import {
+  assertNoTimeout,
+  classifyStatement,
+  createLockTimeoutError,
+  type ExecutionResult,
+  executeStatement,
+  type RunningStatement,
+  type SendOptions,
+  type SessionInfo,
+} from "./execute.ts";
+import { readLocks, type ServerLock } from "./locks.ts";
+import type { Notifier } from "./notifier.ts";
+import type { Participant, StatementRequest } from "./participant.ts";
+import { pauseProcess, resumeProcess } from "./pause-process.ts";
+import type { QueryResponse, RaceSession, SessionState } from "./session.ts";
+
+/** The state of a running interleaving. */
+export type InterleavingState = {
+  readonly dbState: RaceDatabaseState;
+  readonly notifier: Notifier;
+  readonly participants: readonly Participant[];
+  /** What has happened in the step so far. */
+  currentStep: StepActivity;
+  /** Numbers the waits, to find the oldest. */
+  waits: number;
+  sendOptions: SendOptions;
+  readonly sessionInfos: Map<RaceSession, SessionInfo>;
+  /** The statements that were sent and have no response yet. */
+  readonly running: Map<
+    StatementRequest,
+    { readonly running: RunningStatement; readonly done: Promise<void> }
+  >;
+  /** An error from the background, which the scheduler rethrows. */
+  failure: { readonly error: unknown } | undefined;
+};
+
+/** The text and the response of the commit of an autocommit statement, where it is a step of its own. */
+export const implicitCommitText = "commit -- autocommit";
+export const implicitCommitResponse: QueryResponse = {
+  done: "COMMIT",
+  columns: undefined,
+  rows: [],
+};
+
+/** A session that ran in a step. */
+export type StepActor = {
+  readonly participantIndex: number;
+  readonly running: RunningStatement;
+  /** `undefined` while it waits. */
+  answer: QueryResponse | undefined;
+  /** The state of its transaction at the response. The call may begin another one before the step is over. */
+  state: SessionState;
+};
+
+type StepActivity = {
+  /** The responses with their participants, in the order of arrival. */
+  readonly answers: (readonly [number, QueryResponse])[];
+  /** The sessions that ran: the one that took the step, and those that it unblocked. */
+  readonly actors: Map<RaceSession, StepActor>;
+};
+
+/**
+ * Sends a statement, and waits until every participant has reached its next statement, a lock or its end. Resumes
+ * unblocked sessions one at a time, the longest waiting first; `unblocksNone` promises that there are none. Returns
+ * the locks after the step if it had to read them.
+ */
+export async function runStep(
+  interleaving: InterleavingState,
+  side: Participant,
+  request: StatementRequest,
+  unblocksNone = false,
+): Promise<readonly ServerLock[] | undefined> {
+  const running = classifyStatement(
+    interleaving.dbState,
+    request,
+    getSessionInfo(interleaving, request.session),
+  );
+  const actor: StepActor = {
+    participantIndex: side.index,
+    running,
+    answer: undefined,
+    state: "open",
+  };
+  interleaving.currentStep = { answers: [], actors: new Map([[request.session, actor]]) };
+  send(interleaving, side, request, running);
+  for (;;) {
+    await waitUntilQuiet(interleaving);
+    const waiting = interleaving.participants.flatMap(({ index, requests }) =>
+      requests.flatMap((each) => (each.state === "waits" ? [{ index, request: each }] : [])),
+    );
+    if (waiting.length === 0) return undefined;
+    for (const { request: each } of waiting) pauseProcess(each.session.process);
+    if (unblocksNone) return undefined;
+    // The server grants a released lock before it answers, so one read shows which sessions are unblocked.
+    const locks = await readSessionLocks(interleaving);
+    const [next] = waiting
+      .filter(({ request: each }) => !isStillWaiting(each, locks))
+      .sort((one, other) => one.request.since - other.request.since);
+    if (next === undefined) return locks;
+    const resumed = getRunningStatement(interleaving, next.request);
+    interleaving.currentStep.actors.set(next.request.session, {
+      participantIndex: next.index,
+      running: resumed,
+      answer: undefined,
+      state: "open",
+    });
+    next.request.state = "sent";
+    resumeProcess(next.request.session.process);
+  }
+}
+
+/** Returns what is known about a session in this interleaving. */
+export function getSessionInfo(
+  { sessionInfos }: InterleavingState,
+  session: RaceSession,
+): SessionInfo {
+  const fresh = { hasSnapshot: false, isOpaque: false, mayTimeOut: false, probe: undefined };
+  const sessionInfo = sessionInfos.get(session) ?? fresh;
+  sessionInfos.set(session, sessionInfo);
+  return sessionInfo;
+}
+
+function getRunningStatement(
+  { running }: InterleavingState,
+  request: StatementRequest,
+): RunningStatement {
+  const entry = running.get(request);
+  if (entry === undefined) throw new Error(`${request.query.text} is not running`);
+  return entry.running;
+}
+
+/** Reads the locks of all sessions that have sent a statement. */
+export function readSessionLocks({
+  dbState,
+  participants,
+}: InterleavingState): Promise<readonly ServerLock[]> {
+  const processes = participants.flatMap(({ sessions }) =>
+    [...sessions].map(({ process }) => process),
+  );
+  return readLocks(dbState.observer, processes);
+}
+
+/** Makes the scheduler throw an error from the background. */
+export function failInterleaving(interleaving: InterleavingState, error: unknown): void {
+  interleaving.failure ??= { error };
+  interleaving.notifier.notify();
+}
+
+/** Returns whether a request still waits for the lock that it reported, and not for another. */
+function isStillWaiting(
+  { session, lock }: StatementRequest,
+  locks: readonly ServerLock[],
+): boolean {
+  return locks.some(
+    ({ process, isGranted, name }) => process === session.process && !isGranted && name === lock,
+  );
+}
+
+function send(
+  interleaving: InterleavingState,
+  side: Participant,
+  request: StatementRequest,
+  running: RunningStatement,
+): void {
+  const { session, query } = request;
+  const fail = (error: unknown) => failInterleaving(interleaving, error);
+  request.state = "sent";
+  session.onWait = (lock) => {
+    if (request.state !== "sent" || !interleaving.running.has(request)) return;
+    request.state = "waits";
+    request.lock = lock;
+    interleaving.waits += 1;
+    request.since = interleaving.waits;
+    if (running.hasLockTimeout) fail(createLockTimeoutError(side.name, query.text));
+    interleaving.notifier.notify();
+  };
+  const getSendOptions = () => interleaving.sendOptions;
+  const done = executeStatement(interleaving.dbState, request, {
+    sessionInfo: getSessionInfo(interleaving, session),
+    running,
+    getSendOptions,
+  })
+    .then((executed) => deliverResponse(interleaving, side, request, executed))
+    .catch(fail);
+  interleaving.running.set(request, { running, done });
+}
+
+/** Hands a statement's answer to its call, or parks the commit that must come first. */
+function deliverResponse(
+  interleaving: InterleavingState,
+  side: Participant,
+  request: StatementRequest,
+  executed: ExecutionResult,
+): void {
+  const { delivery, isUncommitted } = executed;
+  const response = request.isImplicit && delivery.ok ? implicitCommitResponse : executed.answer;
+  interleaving.running.delete(request);
+  assertNoTimeout(side.name, request.query.text, response);
+  interleaving.currentStep.answers.push([side.index, response]);
+  const actor = interleaving.currentStep.actors.get(request.session);
+  if (actor !== undefined)
+    Object.assign(actor, { answer: response, state: request.session.state() });
+  const requestIndex = side.requests.indexOf(request);
+  if (isUncommitted) {
+    side.requests[requestIndex] = {
+      ...request,
+      query: { text: implicitCommitText },
+      send: () => request.session.send({ text: implicitCommitText }),
+      isImplicit: true,
+      settle: (committed) => request.settle(committed.ok ? delivery : committed),
+      state: "parked",
+    };
+  } else {
+    side.requests.splice(requestIndex, 1);
+    side.isRunning = true;
+    request.settle(delivery);
+    if (side.requests.length > 0) void markIdleSoon(interleaving, side);
+  }
+  interleaving.notifier.notify();
+}
+
+/** Marks a participant as idle after three event loop iterations, since it may be awaiting its other statements. */
+async function markIdleSoon({ notifier }: InterleavingState, side: Participant): Promise<void> {
+  for (let round = 0; round < 3; round += 1) await new Promise((resolve) => setImmediate(resolve));
+  side.isRunning = false;
+  notifier.notify();
+}
+
+/** Waits until no call and no statement is running. */
+export async function waitUntilQuiet(interleaving: InterleavingState): Promise<void> {
+  const { participants, notifier } = interleaving;
+  for (;;) {
+    if (interleaving.failure !== undefined) throw interleaving.failure.error;
+    const runningParticipant = participants.find(({ isRunning, isBusy }) => isRunning || isBusy);
+    const sent = participants
+      .flatMap(({ requests }) => requests)
+      .find(({ state }) => state === "sent");
+    if (runningParticipant === undefined && sent === undefined) return;
+    const limit = sent === undefined ? idleMsMax : statementMsMax;
+    if (await notifier.wait(limit)) continue;
+    const seconds = limit / 1000;
+    if (sent !== undefined) {
+      throw new RaceProblem(
+        `The server did not respond within ${seconds} s to: ${sent.query.text}`,
+      );
+    }
+    throw new RaceProblem(
+      `${runningParticipant?.name} neither sent a statement nor finished within ${seconds} s. Check whether it is waiting for something other than the database.`,
+    );
+  }
+}

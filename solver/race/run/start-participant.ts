@@ -1,0 +1,157 @@
+import type pg from "pg";
+import { toStepStatement } from "../step-text.ts";
+import type { RaceDatabaseState } from "./database-state.ts";
+import type { Notifier } from "./notifier.ts";
+import {
+  type CallConnection,
+  createAbandonedError,
+  isBegin,
+  type Participant,
+  type RaceCall,
+  type ScheduledStatement,
+  type SchedulerControls,
+} from "./participant.ts";
+import type { RaceSession } from "./session.ts";
+import { acquireSlot, type PoolSlots, releaseSlot } from "./slots.ts";
+
+export type StartedParticipant = {
+  readonly side: Participant;
+  /** Rejects the call's further requests. */
+  readonly abandon: () => void;
+};
+
+type ParticipantOptions = Pick<SchedulerControls, "fail"> & {
+  readonly index: number;
+  readonly call: RaceCall;
+  readonly slots: PoolSlots;
+};
+
+type PendingBegin = Pick<ScheduledStatement, "begin" | "opening">;
+
+/** Starts a participant's call. Its statements are parked until the scheduler sends them. */
+export function startParticipant(
+  dbState: Pick<RaceDatabaseState, "sessions" | "openSession">,
+  notifier: Notifier,
+  { index, call, slots, fail }: ParticipantOptions,
+): StartedParticipant {
+  const participant = createParticipant(index, call.name);
+  const inUse = new Set<number>();
+  const pendingBegins = new Map<RaceSession, PendingBegin>();
+  let isOver = false;
+  const assertNotOver = () => {
+    if (isOver) throw createAbandonedError();
+  };
+  const submit = (statement: ScheduledStatement) => {
+    if (isOver) statement.settle({ ok: false, error: createAbandonedError() });
+    else park(participant, notifier, statement);
+  };
+  const requestQuery = async (session: RaceSession, query: pg.QueryConfig): Promise<unknown> => {
+    assertNotOver();
+    const isFree = participant.requests.every((request) => request.session !== session);
+    if (isFree && isBegin(query.text)) return sendBegin(session, query, pendingBegins);
+    const opened = pendingBegins.get(session) ?? { begin: undefined, opening: undefined };
+    pendingBegins.delete(session);
+    return submitAndWait({ session, query, send: () => session.send(query), ...opened }, submit);
+  };
+  const update = (state: Partial<Pick<Participant, "isRunning" | "isBusy" | "ended">>) => {
+    Object.assign(participant, state);
+    notifier.notify();
+  };
+  const takeSession = async () => {
+    assertNotOver();
+    let number = 0;
+    while (inUse.has(number)) number += 1;
+    inUse.add(number);
+    return {
+      number,
+      session: dbState.sessions[index]?.[number] ?? (await dbState.openSession(index)),
+    };
+  };
+  const connect = async (): Promise<CallConnection> => {
+    assertNotOver();
+    await acquireSlot(slots, (isRunning) => update({ isRunning }));
+    const { number, session } = await takeSession();
+    return {
+      query: (query) => requestQuery(session, query),
+      isInTransaction: () => session.state() !== "none",
+      number,
+      onNotice: (listener) => {
+        session.onNotice = listener;
+      },
+      release: (isClosed = false) => {
+        if (!isClosed) inUse.delete(number);
+        releaseSlot(slots);
+      },
+    };
+  };
+  const step = async (name: string) => {
+    const { number, session } = await takeSession();
+    await requestQuery(session, { text: toStepStatement(name) });
+    inUse.delete(number);
+  };
+  const end = (ended: Participant["ended"]) => update({ ended, isRunning: false, isBusy: false });
+  const setWaiting = (isRunning: boolean) => {
+    // Like a full pool, a wait for another call makes steps depend on each other in ways that no lock shows.
+    slots.wasFull = true;
+    update({ isRunning });
+  };
+  const setBusy = (isBusy: boolean) => update({ isBusy });
+  const controls = { step, setRunning: setWaiting, submit, setBusy, fail, isOver: () => isOver };
+  const run = async () => call.run(connect, controls);
+  void run().then(
+    (returned) => end({ ok: true, returned }),
+    (thrown: unknown) => end({ ok: false, thrown }),
+  );
+  return {
+    side: participant,
+    abandon: () => {
+      isOver = true;
+    },
+  };
+}
+
+function createParticipant(index: number, name: string): Participant {
+  const progress = { isRunning: true, isBusy: false, ended: undefined };
+  return { index, name, requests: [], sessions: new Set(), ...progress };
+}
+
+function park(participant: Participant, notifier: Notifier, statement: ScheduledStatement): void {
+  participant.requests.push({
+    ...statement,
+    isImplicit: false,
+    state: "parked",
+    lock: "",
+    since: 0,
+  });
+  participant.sessions.add(statement.session);
+  participant.isRunning = false;
+  notifier.notify();
+}
+
+/** Submits a statement, and resolves with the driver's result. */
+function submitAndWait(
+  statement: Omit<ScheduledStatement, "settle">,
+  submit: SchedulerControls["submit"],
+): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const settle: ScheduledStatement["settle"] = (delivery) =>
+      delivery.ok ? resolve(delivery.result) : reject(delivery.error);
+    submit({ ...statement, settle });
+  });
+}
+
+/** Sends BEGIN at once, so that the call gets the server's answer, and records it for the next statement. */
+async function sendBegin(
+  session: RaceSession,
+  query: pg.QueryConfig,
+  pendingBegins: Map<RaceSession, PendingBegin>,
+): Promise<unknown> {
+  const earlier =
+    pendingBegins.get(session)?.opening ?? (session.state() === "none" ? "" : undefined);
+  const opening = earlier === undefined ? undefined : `${earlier}\n;${query.text}`;
+  pendingBegins.set(session, { begin: query.text, opening });
+  const [, delivery] = await session.send(query);
+  if (delivery.ok) return delivery.result;
+  pendingBegins.delete(session);
+  throw delivery.error;
+}

@@ -1,0 +1,213 @@
+import { decodeInterleaving } from "@receipts/formats/solver/interleaving.ts";
+import type { Page } from "playwright-core";
+import { describe, expect, test } from "vitest";
+import { readSiteFile } from "../support/built-site.ts";
+import { createSharedTab, openIsolatedTab, type TabSettings } from "./support/shared-tab.ts";
+import { setUpSite } from "./support/site-fixture.ts";
+
+const site = setUpSite({ draws: false });
+const freshTab = createSharedTab(site);
+const pageErrors: string[] = [];
+
+/** Opens a page with reduced motion, unless the options say otherwise. */
+async function open(
+  path: string,
+  { javaScriptEnabled = true, ...options }: TabSettings & { javaScriptEnabled?: boolean } = {},
+): Promise<Page> {
+  const settings: TabSettings = { reducedMotion: "reduce", ...options };
+  const page = javaScriptEnabled
+    ? await freshTab(settings)
+    : await openIsolatedTab(site, { ...settings, javaScriptEnabled });
+  page.on("pageerror", (error) => pageErrors.push(error.message));
+  page.on("console", (message) => {
+    if (/Content Security Policy/i.test(message.text())) pageErrors.push(message.text());
+  });
+  await page.goto(site.url(path));
+  return page;
+}
+
+/** Pages that open with an interactive widget: the path, the control, and the element that states the main finding. */
+const heroes = [
+  ["blog/why-the-watermark/", "orders-here input[type=range]", ".lede"],
+  ["blog/the-append-only-ledger/", "forgery-steps button.go", ".lede"],
+  ["blog/admission-without-locks/", "no-lock input", "no-lock .says"],
+  ["demos/admission/", "no-lock input", "no-lock .says"],
+  ["audit/", "forge-file textarea", ".lede"],
+] as const;
+
+describe.each(heroes)("the hero of %s", (path, control, fact) => {
+  test.each(["en", "ja"])(
+    "shows its title, finding and control on a phone's first screen in %s",
+    async (it) => {
+      const page = await open(`${it}/${path}`, { viewport: { width: 390, height: 844 } });
+      for (const selector of ["h1", fact, control]) {
+        const { y, height } = (await page.locator(selector).first().boundingBox()) ?? {
+          y: 844,
+          height: 1,
+        };
+        expect(y + height, selector).toBeLessThanOrEqual(844);
+      }
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    },
+  );
+});
+
+describe("the relay interleavings widget", () => {
+  const model = readSiteFile("artifacts/interleaving/overtaking/interleaving.json").toString();
+  const { explored, properties } = decodeInterleaving(model);
+  const interleavingCount = Number(explored?.interleavings);
+  const failing = Number(properties[0]?.interleavings);
+
+  test("steps through all of the model's interleavings by keyboard", async () => {
+    const page = await open("en/blog/why-the-watermark/");
+    expect(await page.locator("h1").textContent()).toContain(
+      `${failing} of ${interleavingCount} interleavings`,
+    );
+    const slider = page.locator("orders-here input[type=range]");
+    const status = page.locator("orders-here [data-part=says]");
+    expect(await status.textContent()).toContain("The correction arrives first.");
+    await slider.press("Home");
+    await expect.poll(() => status.textContent()).toContain("Correct.");
+    expect(await slider.getAttribute("aria-valuetext")).toBe(
+      `interleaving 1 of ${interleavingCount}: passes`,
+    );
+    const valueTexts: string[] = [];
+    for (let index = 1; index < interleavingCount; index += 1) {
+      await slider.press("ArrowRight");
+      valueTexts.push((await slider.getAttribute("aria-valuetext")) ?? "");
+    }
+    expect(valueTexts.filter((it) => it.endsWith("fails"))).toHaveLength(failing);
+    await page.locator("orders-here input[type=radio]:checked").press("ArrowLeft");
+    await expect.poll(() => status.textContent()).toContain("An event is lost.");
+    expect(await page.locator("orders-here .wrong").textContent()).toContain("never read");
+  });
+
+  test("shows the failing interleaving without JavaScript", async () => {
+    const page = await open("ja/blog/why-the-watermark/", { javaScriptEnabled: false });
+    expect(await page.locator("orders-here .wrong").isVisible()).toBe(true);
+    expect(await page.locator("orders-here input").first().isVisible()).toBe(false);
+  });
+});
+
+describe("the forgery widget", () => {
+  test("steps through the forgeries by keyboard, and shows the output of each", async () => {
+    const page = await open("en/blog/the-append-only-ledger/");
+    const go = page.locator("forgery-steps button.go");
+    const output = page.locator("forgery-steps .held samp:visible");
+    const lines: string[] = [];
+    for (let index = 0; index < 6; index += 1) {
+      await go.press("Enter");
+      lines.push((await output.count()) === 0 ? "" : ((await output.textContent()) ?? ""));
+    }
+    expect(lines).toEqual([
+      expect.stringContaining("permission denied"),
+      expect.stringContaining("UPDATE is refused"),
+      expect.stringContaining("instead of 0"),
+      expect.stringContaining("breaks at journal"),
+      "",
+      expect.stringContaining("was anchored as"),
+    ]);
+    await go.press("Enter");
+    const price = page.locator("correct-bill input");
+    expect(await price.evaluate((it) => it === document.activeElement)).toBe(true);
+    const before = await page.locator("correct-bill tfoot").textContent();
+    await price.press("ArrowRight");
+    await expect.poll(() => page.locator("correct-bill tfoot").textContent()).not.toBe(before);
+  });
+
+  test("shows every output without JavaScript", async () => {
+    const page = await open("en/blog/the-append-only-ledger/", { javaScriptEnabled: false });
+    expect(await page.locator("forgery-steps samp:visible").count()).toBe(5);
+    expect(await page.locator("forgery-steps button:visible").count()).toBe(0);
+  });
+});
+
+test("in the admission hero, a deferred transfer can be forced and its amount changed by keyboard", async () => {
+  const page = await open("en/demos/admission/");
+  const status = page.locator("no-lock [data-part=says]");
+  expect(await status.textContent()).toContain("5 of 8 need no lock.");
+  const force = page.locator('no-lock [data-force="t4"]');
+  await force.press("Enter");
+  await expect.poll(() => status.textContent()).toMatch(/^A is at −\d+\./);
+  expect(await force.evaluate((it) => it === document.activeElement)).toBe(true);
+  const amount = page.locator('no-lock input[data-id="t4"]');
+  await amount.press("ArrowLeft");
+  await amount.press("ArrowLeft");
+  await expect.poll(() => status.textContent()).toContain("6 of 8 need no lock.");
+});
+
+/** Former section anchors, which other sites may link to. */
+const formerAnchors = {
+  "en/blog/why-the-watermark/": [
+    "a-table-that-others-read",
+    "the-event-that-nobody-delivered",
+    "below-the-watermark",
+    "the-correction-that-came-first",
+    "wait-first",
+    "what-this-does-not-show",
+  ],
+  "ja/blog/why-the-watermark/": [
+    "ほかの誰かが読む表",
+    "誰も届けなかった出来事",
+    "ウォーターマークより下",
+    "先に着いた訂正",
+    "待つなら先に",
+    "ここでは示せないこと",
+  ],
+  "en/blog/the-append-only-ledger/": [
+    "a-number-nobody-writes",
+    "three-guards-for-zero",
+    "corrections-come-in-pairs",
+    "a-yen-has-no-cents",
+    "letting-go-is-not-paying",
+    "first-the-lock-then-everything-else",
+    "breaking-it",
+    "throwing-the-balances-away",
+    "nobody-writes-the-balance",
+    "three-guards-keep-the-sum-at-zero",
+    "the-lock-comes-before-the-id",
+    "what-this-does-not-show",
+  ],
+  "ja/blog/the-append-only-ledger/": [
+    "誰も書かない数字",
+    "ゼロを守る三つの番人",
+    "訂正は二つ一組",
+    "円に銭はない",
+    "許すことは払うことではない",
+    "まずロックほかはそのあと",
+    "壊してみる",
+    "残高を捨てる",
+    "ここでは示せないこと",
+  ],
+  "en/blog/admission-without-locks/": [
+    "waiting-in-case",
+    "the-worst-that-can-happen",
+    "a-refusal-is-an-answer-too",
+    "when-a-rule-is-no-limit",
+    "the-handlers-have-the-last-word",
+    "adding-it-up-yourself",
+    "what-it-costs",
+  ],
+  "ja/blog/admission-without-locks/": [
+    "念のために待つ",
+    "起こりうる最悪",
+    "断ることも答えのうち",
+    "限度では書けない規則",
+    "最後に決めるのはハンドラー",
+    "自分で検算する",
+    "いくらかかるか",
+  ],
+  "en/demos/admission/": ["what-is-asked", "run-it-here", "the-batch-and-its-verdicts"],
+  "en/demos/races/": ["both-doctors-go-home", "a-deposit-disappears", "what-counts-as-an-order"],
+  "en/demos/interleavings/": ["mended-in-one-step", "three-withdrawals-were-not-tried"],
+  "en/audit/": ["here", "runs", "since", "elsewhere", "proof"],
+};
+
+test.each(Object.entries(formerAnchors))("%s keeps its former anchors", (path, anchors) => {
+  const html = readSiteFile(`${path}index.html`).toString();
+  expect(anchors.filter((it) => !html.includes(` id="${it}"`))).toEqual([]);
+});
+
+test("the hero pages had no content security policy violation or script error", () => {
+  expect(pageErrors).toEqual([]);
+});

@@ -1,0 +1,80 @@
+import { readFileSync } from "node:fs";
+import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
+import { decodeFaults, decodeFuzz, decodeMutation } from "@receipts/formats/site/stress-tests.ts";
+import { describe, expect, test } from "vitest";
+import { mutationTargets } from "../../scripts/mutation/kernels.ts";
+import { FAULTS } from "../faults/fault-catalog.ts";
+import { subjects } from "../fuzz/subjects.ts";
+import { base, listSitePages, readSiteFile } from "../support/built-site.ts";
+
+const files = {
+  fuzz: "tests/results/fuzz.json",
+  faults: "tests/results/faults.json",
+  mutation: "scripts/mutation/results.json",
+} as const;
+const readResults = (kind: keyof typeof files) => readFileSync(files[kind], "utf8");
+const fuzz = decodeFuzz(readResults("fuzz"));
+const faults = decodeFaults(readResults("faults"));
+const mutation = decodeMutation(readResults("mutation"));
+
+test("the published stress test results cover every fuzz subject, fault and mutation target, and all pass", () => {
+  expect(fuzz.readers.map(({ name }) => name)).toEqual(subjects.map(({ name }) => name));
+  expect(fuzz.readers.filter(({ failure }) => failure !== null)).toEqual([]);
+  expect(faults.faults.map(({ fault }) => fault)).toEqual(Object.keys(FAULTS));
+  expect(faults.faults.filter(({ failing, struck }) => failing > 0 || struck === 0)).toEqual([]);
+  expect(mutation.map(({ kernel: target }) => target)).toEqual(
+    mutationTargets.map(({ name }) => name),
+  );
+  for (const { kernel: target, faults, survived } of mutation) {
+    expect(survived / faults, target).toBeLessThanOrEqual(0.1);
+  }
+});
+
+describe.each(["en", "ja"] as const)(
+  "the stress test section of the benchmarks page in %s",
+  (language) => {
+    const getPageHtml = (path: string) =>
+      listSitePages().find(({ url }) => url === `${base}${language}/${path}/`)?.html ?? "";
+    const html = getPageHtml("bench").split('id="hard-use"')[1] ?? "";
+    const rows = [...html.matchAll(/<th scope="row">(.*?)<\/th>(.*?)<\/tr>/g)].map(
+      ([, name = "", cells = ""]) => ({
+        name,
+        counts: [...cells.matchAll(/<td[^>]*>([^<]*)<\/td>/g)].map(([, count]) => count),
+      }),
+    );
+
+    test("has a row of counts for each fuzz subject, fault and mutation target", () => {
+      const counts = [
+        ...fuzz.readers.map(({ taken, refused }) => [taken, refused, 0]),
+        ...faults.faults.map(({ groups, events, struck, lost, doubled, verify, rebuild }) => [
+          ...[groups, events, struck],
+          ...[lost, doubled, verify, rebuild],
+        ]),
+        ...mutation.map(({ kernel: target, ...numbers }) => Object.values(numbers)),
+      ];
+      expect(rows.map((row) => row.counts)).toEqual(
+        counts.map((row) => row.map(formatMeasurement)),
+      );
+    });
+
+    test("is the redirect target of its former URL", () => {
+      const target = `${base}${language}/bench/#hard-use`;
+      expect(getPageHtml("hard-use")).toContain(`http-equiv="refresh" content="0; url=${target}"`);
+    });
+
+    test("gives each row a unique, translated name", () => {
+      const englishNames = [...subjects.map(({ name }) => name), ...Object.keys(FAULTS)];
+      for (const { name } of language === "ja" ? rows : [])
+        expect(englishNames).not.toContain(name);
+      expect(new Set(rows.map(({ name }) => name)).size).toBe(rows.length);
+    });
+  },
+);
+
+test.each(["fuzz", "faults", "mutation"] as const)(
+  "the %s results are published as checked in, and are not in SHA256SUMS",
+  (kind) => {
+    expect(readSiteFile(`hard-use/${kind}.json`).toString()).toBe(readResults(kind));
+    expect(readSiteFile("SHA256SUMS").toString()).not.toMatch(/ hard-use/);
+  },
+);

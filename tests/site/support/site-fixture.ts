@@ -1,0 +1,46 @@
+import type { Browser } from "playwright-core";
+import { afterAll, beforeAll } from "vitest";
+import { base, dist } from "../../support/built-site.ts";
+import { type BrowserOptions, getTestBrowserArgs, openBrowser } from "./browser.ts";
+import { type SiteServer, serveSite } from "./static-server.ts";
+
+export type SiteFixture = {
+  readonly browser: Browser;
+  readonly options: BrowserOptions;
+  /** `http://127.0.0.1:41234`, without the base. */
+  readonly origin: string;
+  /** Returns a page's URL from its path below the base, such as `en/audit/`. */
+  readonly url: (path: string) => string;
+};
+
+/**
+ * Serves the built site and opens a browser for the calling file or block. The properties throw if they are read
+ * before its first test.
+ */
+export function setUpSite(options: BrowserOptions = {}): SiteFixture {
+  let server: SiteServer | undefined;
+  let browser: Browser | undefined;
+  beforeAll(async () => {
+    server = await serveSite(dist, base);
+    browser = await openBrowser(getTestBrowserArgs(options));
+  });
+  afterAll(async () => {
+    await browser?.close();
+    await server?.close();
+  });
+  return {
+    options,
+    get browser() {
+      return requireOpen(browser);
+    },
+    get origin() {
+      return requireOpen(server).origin;
+    },
+    url: (path) => `${requireOpen(server).origin}${base}${path}`,
+  };
+}
+
+function requireOpen<Value>(value: Value | undefined): Value {
+  if (value === undefined) throw new Error("the site is not opened yet");
+  return value;
+}

@@ -1,0 +1,119 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+} from "node:fs";
+import os from "node:os";
+import path from "node:path";
+
+export const root = path.resolve(import.meta.dirname, "../..");
+
+/** A second checkout of the tracked files, which shares this checkout's installed packages. */
+export type RepositoryCopy = {
+  readonly directory: string;
+  /** Runs a script from `scripts/` in the copy, without any CI environment variables. */
+  run(script: string, ...args: readonly string[]): ScriptResult;
+  remove(): void;
+};
+
+type ScriptResult = { readonly status: number | null; readonly output: string };
+
+/** Our workspaces by package name. In the copy, these names link to the copy's directories. */
+const workspaces: ReadonlyMap<string, string> = new Map(
+  readPackageJson(".").workspaces.map((directory) => [readPackageJson(directory).name, directory]),
+);
+
+function readPackageJson(directory: string): {
+  readonly name: string;
+  readonly workspaces: string[];
+} {
+  return JSON.parse(readFileSync(path.join(root, directory, "package.json"), "utf8"));
+}
+
+/**
+ * Copies the working tree's tracked files to a temporary directory called `name`. `environment` is added to a minimal
+ * environment, to simulate another machine.
+ */
+export function copyRepository(
+  name: string,
+  environment: Readonly<Record<string, string>> = {},
+): RepositoryCopy {
+  const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-copy-")));
+  const directory = path.join(scratch, name);
+  const listed = execFileSync(
+    "git",
+    ["ls-files", "-z", "--cached", "--others", "--exclude-standard"],
+    {
+      cwd: root,
+      encoding: "utf8",
+      maxBuffer: 1 << 26,
+    },
+  );
+  for (const file of listed.split("\0").filter((each) => existsSync(path.join(root, each)))) {
+    if (file !== "") cpSync(path.join(root, file), path.join(directory, file));
+  }
+  linkPackages(directory);
+  return {
+    directory,
+    run(script, ...args) {
+      const { status, stdout, stderr } = spawnSync(
+        process.execPath,
+        [path.join(directory, "scripts", script), ...args],
+        {
+          cwd: directory,
+          encoding: "utf8",
+          env: { ...getInheritedEnv(), ...environment },
+        },
+      );
+      return { status, output: `${stdout}${stderr}` };
+    },
+    remove() {
+      rmSync(scratch, { recursive: true, force: true });
+    },
+  };
+}
+
+/** Returns the variables that a copy inherits: none of them changes a result. */
+export function getInheritedEnv(): Readonly<Record<string, string>> {
+  const { PATH = "", GOGC = "100", NODE_COMPILE_CACHE: cache } = process.env;
+  return {
+    PATH,
+    GOGC,
+    NO_COLOR: "1",
+    ASTRO_DISABLE_UPDATE_CHECK: "true",
+    ...(cache === undefined ? {} : { NODE_COMPILE_CACHE: cache }),
+  };
+}
+
+/** Reads every file below a directory, keyed by its relative path. */
+export function readFileTree(directory: string): ReadonlyMap<string, string> {
+  const entries = readdirSync(directory, { recursive: true, withFileTypes: true });
+  const files = entries.filter((entry) => entry.isFile());
+  const names = files.map((entry) =>
+    path.relative(directory, path.join(entry.parentPath, entry.name)),
+  );
+  return new Map(
+    names.sort().map((name) => [name, readFileSync(path.join(directory, name), "utf8")]),
+  );
+}
+
+function linkPackages(directory: string): void {
+  const packages = path.join(directory, "node_modules");
+  mkdirSync(path.join(packages, "@receipts"), { recursive: true });
+  for (const entry of readdirSync(path.join(root, "node_modules")).sort()) {
+    if (entry === "@receipts" || workspaces.has(entry)) continue;
+    symlinkSync(path.join(root, "node_modules", entry), path.join(packages, entry));
+  }
+  for (const [name, workspace] of workspaces) {
+    symlinkSync(path.join(directory, workspace), path.join(packages, name));
+    const workspaceModules = path.join(root, workspace, "node_modules");
+    symlinkSync(workspaceModules, path.join(directory, workspace, "node_modules"));
+  }
+}
