@@ -40,7 +40,7 @@ export const allowedSkips: readonly AllowedSkip[] = [
   })),
   {
     file: "solver/race/race.test.ts",
-    title: /^another PostgreSQL of this machine gives the same bytes$/,
+    title: /^another installed PostgreSQL version gives byte-identical results$/,
     reason: "It needs two PostgreSQL versions.",
   },
   {
@@ -55,7 +55,7 @@ export const allowedSkips: readonly AllowedSkip[] = [
   })),
   {
     file: "ledger/commands/directory-lock.test.ts",
-    title: /^two containers on one volume: /,
+    title: /^a second container on the same volume /,
     reason: "Creating a PID namespace needs CAP_SYS_ADMIN.",
     when: ({ hasSysAdmin }) => !hasSysAdmin,
   },

@@ -99,7 +99,7 @@ test.for([
   ["tests/faults/faults.test.ts", "disk: without sudo", withoutPrograms, githubRunner],
   [
     "ledger/commands/directory-lock.test.ts",
-    "two containers on one volume: x",
+    "a second container on the same volume cannot lock the directory",
     container,
     debianRoot,
   ],
@@ -143,7 +143,7 @@ test.for([
 
 test("an allowed skip does not cover another file, another title or a todo", () => {
   const file = "solver/race/race.test.ts";
-  const title = "another PostgreSQL of this machine gives the same bytes";
+  const title = "another installed PostgreSQL version gives byte-identical results";
   expect(getSummaryLine(file, title, debianRoot)).toBe(allowed);
   expect(getSummaryLine("tests/faults/faults.test.ts", title, debianRoot)).toBe(rejected);
   expect(getSummaryLine(file, "another test", debianRoot)).toBe(rejected);
