@@ -1,3 +1,4 @@
+import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
 import type { CardScene } from "./scenes.ts";
 
 /** The content of a social card. */
@@ -36,7 +37,7 @@ export function renderCard({ title, language, scene }: SocialCard): string {
 function renderLines(lines: readonly string[], size: number, top: number): readonly string[] {
   return lines.map(
     (line, index) =>
-      `<text x="${margin}" y="${top + index * size * 1.25}" font-size="${size}">${escapeXml(line)}</text>`,
+      `<text x="${margin}" y="${top + index * size * 1.25}" font-size="${size}">${escapeHtml(line)}</text>`,
   );
 }
 type WrapOptions = { readonly language: "en" | "ja"; readonly ems: number; readonly max: number };
@@ -64,8 +65,4 @@ function splitJapanese(text: string): readonly string[] {
 /** Estimates a text's width: one em for a wide letter, about half for others. */
 function estimateEms(text: string): number {
   return [...text].reduce((sum, letter) => sum + (letter > "\u2e80" ? 1 : 0.52), 0);
-}
-
-function escapeXml(text: string): string {
-  return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 }

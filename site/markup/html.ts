@@ -1,3 +1,4 @@
+import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
 import { type Markup, toAttributePairs } from "./markup.ts";
 
 const voidTags: ReadonlySet<string> = new Set(["br", "hr", "input"]);
@@ -14,13 +15,4 @@ export function renderHtml(markup: Markup): string {
   );
   const opening = `<${tag}${attributes.join("")}>`;
   return voidTags.has(tag) ? opening : `${opening}${renderHtml(children)}</${tag}>`;
-}
-
-function escapeHtml(text: string): string {
-  if (!/[&<>"]/.test(text)) return text;
-  return text
-    .replaceAll("&", "&amp;")
-    .replaceAll("<", "&lt;")
-    .replaceAll(">", "&gt;")
-    .replaceAll('"', "&quot;");
 }

@@ -1,3 +1,4 @@
+import { escapePointerToken } from "@receipts/formats/json/json-pointer.ts";
 import { element, type Markup } from "../markup/markup.ts";
 
 /**
@@ -22,9 +23,7 @@ export function renderJsonTree(
       "details",
       { open: key === undefined, id },
       element("summary", {}, label, left, size, right),
-      entries.map(([name, child]) =>
-        renderNode(child, `${id}/${name.replaceAll("~", "~0").replaceAll("/", "~1")}`, name),
-      ),
+      entries.map(([name, child]) => renderNode(child, `${id}/${escapePointerToken(name)}`, name)),
     );
   };
   return renderNode(document, file);

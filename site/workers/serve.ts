@@ -1,3 +1,4 @@
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type {
   RequestMessage,
   ResponseMessage,
@@ -24,8 +25,7 @@ export function serveCalls<Messages extends WorkerProtocol>(
         )
         // Send every failure: the page never sees an unhandled rejection, and would wait forever.
         .catch((error: unknown) => {
-          const message = error instanceof Error ? error.message : String(error);
-          send({ id, tag: "broken", message });
+          send({ id, tag: "broken", message: getErrorMessage(error) });
         });
     },
   );

@@ -1,3 +1,4 @@
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { auditMessages } from "../../i18n/audit-words.ts";
 import { tamperMessages } from "../../i18n/forge-words.ts";
 import { createCommandRunner } from "../rerun/run-in-worker.ts";
@@ -11,7 +12,6 @@ import {
   statusArea,
   verdictLine,
 } from "../widget/elements.ts";
-import { getErrorMessage } from "../widget/failure.ts";
 import { getInsecureContextMessage } from "../widget/secure-origin.ts";
 import { createProgressMeter, createTask } from "../widget/task.ts";
 import type { AuditModule } from "./audit-module.ts";

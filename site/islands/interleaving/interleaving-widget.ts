@@ -1,3 +1,4 @@
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { interleavingWidgetMessages } from "../../i18n/interleave-here-words.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import {
@@ -8,7 +9,6 @@ import {
   showStatus,
   statusArea,
 } from "../widget/elements.ts";
-import { getErrorMessage } from "../widget/failure.ts";
 import { lazy } from "../widget/load.ts";
 import type { InterleavingDemo } from "./demo.ts";
 import type { Lab } from "./lab.ts";

@@ -1,3 +1,4 @@
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { editingMessages } from "../../i18n/editing-words.ts";
 import { interleavingWidgetMessages } from "../../i18n/interleave-here-words.ts";
 import { rerunMessages } from "../../i18n/rerun-words.ts";
@@ -6,7 +7,7 @@ import { createEditorWorker, type EditorWorker } from "../editing/editor-worker.
 import { copyShareLink, saveToUrl } from "../editing/share-link.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { button, buttonRow, element, setContent, showStatus } from "../widget/elements.ts";
-import { formatFailure, getErrorMessage, toTaskFailure } from "../widget/failure.ts";
+import { formatFailure, toTaskFailure } from "../widget/failure.ts";
 import { createTask, type Task } from "../widget/task.ts";
 import { type Drafts, fetchDrafts, type InterleavingDemo } from "./demo.ts";
 import { showStepEvent, stepChangedEvent } from "./events.ts";

@@ -9,6 +9,7 @@ import {
 } from "@receipts/formats/solver/interleaving.ts";
 import { findConnectionConflict } from "@receipts/formats/solver/open-transactions.ts";
 import { parseScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type { InterleavingWidgetMessages } from "../../i18n/interleave-here-words.ts";
 import { type InterleavingMessages, interleavingMessages } from "../../i18n/interleaving-words.ts";
 import { element as markup } from "../../markup/markup.ts";
@@ -16,7 +17,6 @@ import { renderPropertyTable } from "../../views/property-table.ts";
 import { getServerExecutions, renderSchedule } from "../../views/schedule.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { element, line, setContent, verdictLine } from "../widget/elements.ts";
-import { getErrorMessage } from "../widget/failure.ts";
 import { type Drafts, getDraftText, type InterleavingDemo, isScenario } from "./demo.ts";
 import type { DraftsResult } from "./run-drafts.ts";
 import { createSchedulePanel } from "./schedule-panel.ts";

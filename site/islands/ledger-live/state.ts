@@ -1,4 +1,5 @@
 import type { SnapshotGroup, SnapshotJournal } from "@receipts/formats/ledger/snapshot.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type { Attributes } from "../../markup/markup.ts";
 import type { LedgerResponses } from "../../workers/live-ledger.messages.ts";
 import { pageLanguage } from "../widget/define.ts";
@@ -11,12 +12,7 @@ import {
   statusArea,
   verdictLine,
 } from "../widget/elements.ts";
-import {
-  formatFailure,
-  getErrorMessage,
-  toTaskFailure,
-  WorkerCallError,
-} from "../widget/failure.ts";
+import { formatFailure, toTaskFailure, WorkerCallError } from "../widget/failure.ts";
 import { formatEventsFile, newId } from "./events.ts";
 import { quotedMessage } from "./layout.ts";
 import { ledgerTerms, messages } from "./messages.ts";

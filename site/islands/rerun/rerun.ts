@@ -1,6 +1,7 @@
 import type { CommandResult } from "@receipts/command-line/run-in-memory.ts";
 import { sha256Hex } from "@receipts/formats/text/digest.ts";
-import { getErrorMessage, type TaskFailure, toTaskFailure } from "../widget/failure.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { type TaskFailure, toTaskFailure } from "../widget/failure.ts";
 import { fetchBytes } from "../widget/load.ts";
 import { compareBytes, type FileComparison } from "./compare-bytes.ts";
 import type { PlannedFile, RerunPlan } from "./rerun-plan.ts";

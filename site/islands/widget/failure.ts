@@ -1,3 +1,4 @@
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { taskMessages } from "../../i18n/task-words.ts";
 import { pageLanguage } from "./define.ts";
 
@@ -20,10 +21,6 @@ export class WorkerCallError extends Error {
 export function toTaskFailure(error: unknown): TaskFailure {
   if (error instanceof WorkerCallError) return error.failure;
   return { tag: "broken", message: getErrorMessage(error) };
-}
-
-export function getErrorMessage(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }
 
 type FailureMessages = {

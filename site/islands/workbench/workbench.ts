@@ -1,10 +1,11 @@
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { workbenchMessages } from "../../i18n/workbench-words.ts";
 import { debounce } from "../editing/debounce.ts";
 import type { EditorWorker } from "../editing/editor-worker.ts";
 import { copyShareLink, saveToUrl } from "../editing/share-link.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { showStatus } from "../widget/elements.ts";
-import { formatFailure, getErrorMessage, toTaskFailure } from "../widget/failure.ts";
+import { formatFailure, toTaskFailure } from "../widget/failure.ts";
 import { bindTask } from "../widget/task.ts";
 import { decodeFragment, encodeFragment } from "./fragment.ts";
 import { applyPreparedEdit, preparedEdits } from "./prepared-edits.ts";

@@ -1,5 +1,6 @@
 import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
 import { type CommittedTable, getCommittedTables } from "@receipts/formats/solver/race-walk.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { element, type Markup } from "../../../markup/markup.ts";
 import { formatRaceValue } from "../log.ts";
 import type { PlayerState } from "../race-view.ts";
@@ -87,7 +88,7 @@ function renderTable({ name, columns, rows }: CommittedTable, initial: readonly 
       ? [...rows.filter((entry) => !isOld(entry)), ...rows.filter(isOld)]
       : rows;
   return [
-    element("p", {}, element("b", {}, name), `: ${formatRowCount(rows.length)}`),
+    element("p", {}, element("b", {}, name), `: ${formatCount(rows.length, "row")}`),
     renderRows(columns, sorted, isNew),
   ];
 }
@@ -113,10 +114,6 @@ function renderRows(
     "ul",
     { class: "rows" },
     rows.slice(0, rowsMax).map((row) => element("li", {}, pairs(row))),
-    more > 0 ? element("li", {}, `${formatRowCount(more)} not shown`) : undefined,
+    more > 0 ? element("li", {}, `${formatCount(more, "row")} not shown`) : undefined,
   );
-}
-
-function formatRowCount(count: number): string {
-  return `${count} row${count === 1 ? "" : "s"}`;
 }
