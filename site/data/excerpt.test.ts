@@ -15,7 +15,7 @@ test.each([
 ])("selects the excerpt from %s to %s, or reports why it cannot", (from, to, expected) => {
   const result = extractExcerpt(text, from, to);
   const actual = result.ok
-    ? `${result.excerpt.first}-${result.excerpt.last}: ${result.excerpt.text.replaceAll("\n", "|")}`
-    : `error: ${result.problem}`;
+    ? `${result.value.first}-${result.value.last}: ${result.value.text.replaceAll("\n", "|")}`
+    : `error: ${result.error}`;
   expect(actual).toBe(expected);
 });

@@ -1,9 +1,9 @@
+import type { Result } from "@receipts/formats/result.ts";
+
 /** A range of lines from a file, with the first and last line numbers. */
 type Excerpt = { readonly text: string; readonly first: number; readonly last: number };
 
-export type ExcerptResult =
-  | { readonly ok: true; readonly excerpt: Excerpt }
-  | { readonly ok: false; readonly problem: string };
+export type ExcerptResult = Result<Excerpt, string>;
 
 /**
  * Returns the lines from the one that contains `from` through the next one that equals `to`, or else contains it.
@@ -13,18 +13,18 @@ export function extractExcerpt(text: string, from: string, to: string): ExcerptR
   const lines = text.split("\n");
   const starts = lines.flatMap((line, index) => (line.includes(from) ? [index] : []));
   const [start] = starts;
-  if (start === undefined) return { ok: false, problem: `no line contains "${from}"` };
+  if (start === undefined) return { ok: false, error: `no line contains "${from}"` };
   if (starts.length > 1) {
-    return { ok: false, problem: `${starts.length} lines contain "${from}"; name one` };
+    return { ok: false, error: `${starts.length} lines contain "${from}"; name one` };
   }
   const rest = lines.slice(start);
   const exact = rest.indexOf(to);
   const length = exact < 0 ? rest.findIndex((line) => line.includes(to)) : exact;
-  if (length < 0) return { ok: false, problem: `no line from ${start + 1} on contains "${to}"` };
+  if (length < 0) return { ok: false, error: `no line from ${start + 1} on contains "${to}"` };
   const selected = lines.slice(start, start + length + 1);
   return {
     ok: true,
-    excerpt: { text: dedent(selected).join("\n"), first: start + 1, last: start + length + 1 },
+    value: { text: dedent(selected).join("\n"), first: start + 1, last: start + length + 1 },
   };
 }
 

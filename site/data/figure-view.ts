@@ -33,11 +33,11 @@ export function loadFigure(
   if (!figure.ok) {
     return failBuild(
       where,
-      `<Figure run="${run.id}" at="${at}">: ${figure.problem} in ${product.name}`,
+      `<Figure run="${run.id}" at="${at}">: ${figure.error} in ${product.name}`,
     );
   }
   return {
-    text: figure.text,
+    text: figure.value,
     link: runLink(language, run.id, `${product.name}${at}`),
     title: `${run.id} · ${product.name} · ${at}`,
   };

@@ -31,10 +31,10 @@ const cases: readonly (readonly [string, FigureKind, string])[] = [
 
 test.each(cases)("formats the value at %s as a %s, giving %s", (pointer, kind, expected) => {
   const figure = formatFigure(document, pointer, kind);
-  expect(figure.ok ? figure.text : `error: ${figure.problem}`).toBe(expected);
+  expect(figure.ok ? figure.value : `error: ${figure.error}`).toBe(expected);
 });
 
 test.each(["9007199254740993", "2.50"])("the number %s keeps its digits", (text) => {
   const figure = formatFigure(JSON.parse(text), "", "number", () => parseJsonForDisplay(text));
-  expect(figure).toEqual({ ok: true, text });
+  expect(figure).toEqual({ ok: true, value: text });
 });

@@ -1,12 +1,11 @@
 import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
+import type { Result } from "@receipts/formats/result.ts";
 
 /** The type of value that a page expects at a pointer. */
 export type FigureKind = "number" | "count" | "word";
 
 /** The text of a figure, or the problem with the request. */
-export type FigureResult =
-  | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly problem: string };
+export type FigureResult = Result<string, string>;
 
 /**
  * Formats the value at `pointer`. A `number` is an integer or a decimal string, a `count` is the length of a list, and
@@ -21,12 +20,12 @@ export function formatFigure(
 ): FigureResult {
   const value = getAtPointer(document, pointer);
   if (kind === "number" && typeof value === "number") {
-    return { ok: true, text: useMinusSign(String(getAtPointer(getExactDocument(), pointer))) };
+    return { ok: true, value: useMinusSign(String(getAtPointer(getExactDocument(), pointer))) };
   }
-  if (value === undefined) return { ok: false, problem: `nothing is at ${pointer}` };
+  if (value === undefined) return { ok: false, error: `nothing is at ${pointer}` };
   const text = formatValue(value, kind);
-  if (text !== undefined) return { ok: true, text };
-  return { ok: false, problem: `${pointer} is ${describeType(value)}, not a ${kind}` };
+  if (text !== undefined) return { ok: true, value: text };
+  return { ok: false, error: `${pointer} is ${describeType(value)}, not a ${kind}` };
 }
 
 function formatValue(value: unknown, kind: FigureKind): string | undefined {

@@ -40,8 +40,8 @@ function convertConcept(note: Note, language: Language): MarkdownVersion {
       `${runMessages[language].receipt}: [${getRun(id, note.id).run.title[language]}](${resolve(runLink(language, id))})`,
     excerpt: (file, from, to) => {
       const result = extractExcerpt(readRepositoryFile(file) ?? "", from, to);
-      if (!result.ok) throw new Error(`${note.id}.mdx: ${file}: ${result.problem}`);
-      return result.excerpt.text;
+      if (!result.ok) throw new Error(`${note.id}.mdx: ${file}: ${result.error}`);
+      return result.value.text;
     },
   });
   return { path, description, text: `# ${title}\n\n${standfirst}\n\n${body}\n` };

@@ -105,7 +105,7 @@ function collectFigures(admission: Admission): ReadonlyMap<string, string> {
   return new Map(
     [...numbers, ...lists].flatMap(([pointer, kind]): [string, string][] => {
       const figure = formatFigure(admission, pointer, kind);
-      return figure.ok ? [[pointer, figure.text]] : [];
+      return figure.ok ? [[pointer, figure.value]] : [];
     }),
   );
 }

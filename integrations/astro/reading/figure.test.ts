@@ -60,7 +60,7 @@ test.each(cases)(
       selector,
       kind,
     );
-    const actual = result.ok ? `${result.value.pointer} ${result.value.value}` : result.problem;
+    const actual = result.ok ? `${result.value.pointer} ${result.value.value}` : result.error;
     if (typeof expected === "string") expect([result.ok, actual]).toEqual([true, expected]);
     else expect([result.ok, actual]).toEqual([false, expect.stringMatching(expected)]);
   },

@@ -1,4 +1,5 @@
 import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
+import type { Result } from "@receipts/formats/result.ts";
 import { isTableName, jsonOf, resultValue, tableOf } from "receipts/results/result-value.ts";
 
 /** Selects a value in an output file. */
@@ -14,10 +15,6 @@ export type FigureSelector = {
 /** `count` is the number of entries in a list or table. Default: `value`. */
 export type FigureKind = "value" | "count";
 
-type LookupResult<Value> =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly problem: string };
-
 /** A value with the JSON pointer that it was read from. */
 export type ResolvedFigure = {
   readonly pointer: string;
@@ -31,12 +28,12 @@ export function findFigure(
   file: NamedBytes,
   selector: FigureSelector,
   kind: FigureKind = "value",
-): LookupResult<ResolvedFigure> {
+): Result<ResolvedFigure, string> {
   try {
     return readFigure(file, selector, kind);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    return { ok: false, problem: `${file.name} cannot be read: ${reason}` };
+    return { ok: false, error: `${file.name} cannot be read: ${reason}` };
   }
 }
 
@@ -44,7 +41,7 @@ function readFigure(
   { name, bytes }: NamedBytes,
   selector: FigureSelector,
   kind: FigureKind,
-): LookupResult<ResolvedFigure> {
+): Result<ResolvedFigure, string> {
   const resolved = resolvePointer(selector, name, bytes);
   if (!resolved.ok) return resolved;
   const pointer = resolved.value;
@@ -54,10 +51,10 @@ function readFigure(
   if (!value.ok)
     return {
       ok: false,
-      problem: `no value to show at ${pointer || "the top level"}: ${value.why}`,
+      error: `no value to show at ${pointer || "the top level"}: ${value.why}`,
     };
   if (kind === "count")
-    return { ok: false, problem: `${pointer} is a single value; kind="count" needs a list` };
+    return { ok: false, error: `${pointer} is a single value; kind="count" needs a list` };
   return { ok: true, value: { pointer, value: value.value } };
 }
 
@@ -65,30 +62,30 @@ function resolvePointer(
   { at, row, column }: FigureSelector,
   name: string,
   bytes: Uint8Array,
-): LookupResult<string> {
+): Result<string, string> {
   if (row === undefined && column === undefined) return { ok: true, value: at ?? "" };
   if (at !== undefined || row === undefined || column === undefined) {
-    return { ok: false, problem: "pass either `at`, or both `row` and `column`" };
+    return { ok: false, error: "pass either `at`, or both `row` and `column`" };
   }
   const [heading = [], ...rows] = isTableName(name) ? tableOf(name, bytes) : [];
-  if (rows.length === 0) return { ok: false, problem: `${name} is not a table with rows` };
+  if (rows.length === 0) return { ok: false, error: `${name} is not a table with rows` };
   const names = rows.map(([first = ""]) => first);
   const index = names.indexOf(String(row));
   if (index === -1) {
     const available = formatNames(names);
     return {
       ok: false,
-      problem: `no row of ${name} starts with ${row}. Available rows: ${available}`,
+      error: `no row of ${name} starts with ${row}. Available rows: ${available}`,
     };
   }
   if (names.lastIndexOf(String(row)) !== index) {
-    const problem = `several rows of ${name} start with ${row}. Select one with at="/${index}/${column}"`;
-    return { ok: false, problem };
+    const error = `several rows of ${name} start with ${row}. Select one with at="/${index}/${column}"`;
+    return { ok: false, error };
   }
   if (!heading.includes(column)) {
     return {
       ok: false,
-      problem: `${name} has no column ${column}. Available columns: ${formatNames(heading)}`,
+      error: `${name} has no column ${column}. Available columns: ${formatNames(heading)}`,
     };
   }
   return { ok: true, value: `/${index}/${column.replaceAll("~", "~0").replaceAll("/", "~1")}` };

@@ -84,8 +84,8 @@ function formatReason(verdict: RerunVerdict): string {
 }
 
 function formatRerunResult(result: RerunResult): string {
-  if (result.tag === "unknown") return result.reason.tag;
-  const { comparisons, missing, exitCode } = result.report;
+  if (!result.ok) return result.error.tag;
+  const { comparisons, missing, exitCode } = result.value;
   const details = comparisons.map((comparison) => {
     const { name } = comparison;
     return comparison.verdict === "good"

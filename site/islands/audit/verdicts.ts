@@ -102,8 +102,8 @@ export function getUnavailableVerdict(
  * "unknown" if the served inputs differ from the manifest.
  */
 export function checkRerun(plan: RerunPlan, result: RerunResult): RerunVerdict {
-  if (result.tag === "unknown") return { mark: "unknown", result, mismatchedInputs: [] };
-  const { report } = result;
+  if (!result.ok) return { mark: "unknown", result, mismatchedInputs: [] };
+  const report = result.value;
   const inputs = new Set(plan.inputs.map(({ name }) => name));
   const mismatchedInputs = report.servedOtherwise
     .map(({ file }) => file.name)

@@ -27,7 +27,7 @@ export type ParsedFields =
   /** The fragment is empty or does not belong to this widget. */
   | { readonly tag: "none" }
   | { readonly tag: "fields"; readonly fields: ReadonlyMap<string, string> }
-  | { readonly tag: "refused"; readonly why: FragmentError };
+  | { readonly tag: "refused"; readonly error: FragmentError };
 
 /** Parses an untrusted fragment. Rejects it if a field is unknown or repeated. */
 export function parseFragmentFields(
@@ -37,14 +37,14 @@ export function parseFragmentFields(
 ): ParsedFields {
   const [name = ""] = /^[a-z]\d+:/.exec(fragment) ?? [];
   if (name[0] !== format[0]) return { tag: "none" };
-  if (name !== format) return { tag: "refused", why: "version" };
-  if (fragment.length > fragmentLengthMax) return { tag: "refused", why: "too long" };
+  if (name !== format) return { tag: "refused", error: "version" };
+  if (fragment.length > fragmentLengthMax) return { tag: "refused", error: "too long" };
   const fields = new Map<string, string>();
   const text = fragment.slice(format.length);
   for (const field of text === "" ? [] : text.split("&")) {
     const separatorIndex = field.indexOf("=");
     const key = field.slice(0, Math.max(separatorIndex, 0));
-    if (!isKnown(key) || fields.has(key)) return { tag: "refused", why: "malformed" };
+    if (!isKnown(key) || fields.has(key)) return { tag: "refused", error: "malformed" };
     fields.set(key, field.slice(separatorIndex + 1));
   }
   return { tag: "fields", fields };

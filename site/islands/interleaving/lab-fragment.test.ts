@@ -58,7 +58,7 @@ test.each([
   [`i1:${demo}&step=0`, "state"],
 ])('decodes the fragment "%s" as %s', async (fragment, expected) => {
   const decoded = await decodeLab(fragment, demos);
-  expect(decoded.tag === "refused" ? decoded.why : decoded.tag).toBe(expected);
+  expect(decoded.tag === "refused" ? decoded.error : decoded.tag).toBe(expected);
 });
 
 test("rejects a text that decompresses beyond the limit, and a file of another demo", async () => {

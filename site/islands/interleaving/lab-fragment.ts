@@ -21,7 +21,7 @@ export type LabLink = {
 export type DecodedLab =
   | { readonly tag: "none" }
   | { readonly tag: "state"; readonly state: LabLink }
-  | { readonly tag: "refused"; readonly why: FragmentError };
+  | { readonly tag: "refused"; readonly error: FragmentError };
 
 /** The available demos, each with its file names. */
 export type DemoFiles = ReadonlyMap<string, readonly string[]>;
@@ -45,7 +45,7 @@ export async function decodeLab(fragment: string, demos: DemoFiles): Promise<Dec
   const parsed = parseFragmentFields(fragment, format, (name) => names.has(name));
   if (parsed.tag !== "fields") return parsed;
   const state = await parseLabState(parsed.fields, demos);
-  return state === undefined ? { tag: "refused", why: "malformed" } : { tag: "state", state };
+  return state === undefined ? { tag: "refused", error: "malformed" } : { tag: "state", state };
 }
 
 async function parseLabState(

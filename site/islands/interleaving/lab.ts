@@ -150,7 +150,7 @@ async function followLink(lab: LabState): Promise<void> {
   const decoded = await decodeLab(location.hash.slice(1), files);
   if (decoded.tag === "none") return;
   host.scrollIntoView();
-  if (decoded.tag === "refused") return showStatus(status, editingText.fragment[decoded.why]);
+  if (decoded.tag === "refused") return showStatus(status, editingText.fragment[decoded.error]);
   const { demo, step, texts } = decoded.state;
   if (!(await openDemo(lab, demo, texts))) return;
   await lab.task.run();

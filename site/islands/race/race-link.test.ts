@@ -19,5 +19,5 @@ test.each([
   [`r1:run=a&level=b&turns=${"0".repeat(9000)}`, "too long"],
 ])('decodes the fragment "%.40s" as %s', (fragment, outcome) => {
   const decoded = decodeRaceLink(fragment);
-  expect(decoded.tag === "refused" ? decoded.why : decoded.tag).toBe(outcome);
+  expect(decoded.tag === "refused" ? decoded.error : decoded.tag).toBe(outcome);
 });

@@ -18,7 +18,7 @@ export type RaceLink = {
 export type DecodedRaceLink =
   | { readonly tag: "none" }
   | { readonly tag: "link"; readonly link: RaceLink }
-  | { readonly tag: "refused"; readonly why: FragmentError };
+  | { readonly tag: "refused"; readonly error: FragmentError };
 
 const format = "r1:";
 const fieldNames: ReadonlySet<string> = new Set(["run", "level", "turns"]);
@@ -39,7 +39,7 @@ export function decodeRaceLink(fragment: string): DecodedRaceLink {
   if (parsed.tag !== "fields") return parsed;
   const { run, level, turns = "" } = Object.fromEntries(parsed.fields);
   if (run === undefined || level === undefined || !/^[0-9a-z]*$/.test(turns)) {
-    return { tag: "refused", why: "malformed" };
+    return { tag: "refused", error: "malformed" };
   }
   const choices = [...turns].map((participantIndex) => Number.parseInt(participantIndex, 36));
   return { tag: "link", link: { run, level: level.replaceAll("-", " "), choices } };

@@ -1,4 +1,5 @@
 import type { CommandResult } from "@receipts/command-line/run-in-memory.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { type TaskFailure, toTaskFailure } from "../widget/failure.ts";
@@ -18,9 +19,7 @@ export type RerunReport = {
   readonly missing: readonly string[];
 };
 
-export type RerunResult =
-  | { readonly tag: "report"; readonly report: RerunReport }
-  | { readonly tag: "unknown"; readonly reason: UnknownReason };
+export type RerunResult = Result<RerunReport, UnknownReason>;
 
 export type UnknownReason =
   | TaskFailure
@@ -37,14 +36,14 @@ export type RerunOptions = {
   readonly run?: typeof runInWorker;
 };
 
-/** Runs the plan in a worker and compares the outputs. Returns failures as "unknown" instead of rejecting. */
+/** Runs the plan in a worker and compares the outputs. Returns a failure instead of rejecting. */
 export async function rerun(plan: RerunPlan, options: RerunOptions): Promise<RerunResult> {
-  if (!globalThis.isSecureContext) return { tag: "unknown", reason: { tag: "insecure" } };
+  if (!globalThis.isSecureContext) return failure({ tag: "insecure" });
   options.onStage("fetching");
   const fetched = await fetchAll([...plan.inputs, ...plan.products], options.stopped);
-  if (fetched.tag !== "files") return { tag: "unknown", reason: fetched };
-  const inputs = fetched.files.slice(0, plan.inputs.length);
-  const outputs = fetched.files.slice(plan.inputs.length);
+  if (!fetched.ok) return fetched;
+  const inputs = fetched.value.slice(0, plan.inputs.length);
+  const outputs = fetched.value.slice(plan.inputs.length);
   options.onStage("running");
   try {
     const request = {
@@ -56,9 +55,9 @@ export async function rerun(plan: RerunPlan, options: RerunOptions): Promise<Rer
     };
     const result = await (options.run ?? runInWorker)(plan.worker, request, options);
     options.onStage("comparing");
-    return { tag: "report", report: await buildReport(result, inputs, outputs) };
+    return success(await buildReport(result, inputs, outputs));
   } catch (error) {
-    return { tag: "unknown", reason: toTaskFailure(error) };
+    return failure(toTaskFailure(error));
   }
 }
 
@@ -67,12 +66,12 @@ type FetchedFile = { readonly file: PlannedFile; readonly bytes: Uint8Array<Arra
 async function fetchAll(
   files: readonly PlannedFile[],
   signal: AbortSignal,
-): Promise<{ readonly tag: "files"; readonly files: readonly FetchedFile[] } | UnknownReason> {
+): Promise<Result<readonly FetchedFile[], UnknownReason>> {
   try {
-    return { tag: "files", files: await Promise.all(files.map((file) => fetchOne(file, signal))) };
+    return success(await Promise.all(files.map((file) => fetchOne(file, signal))));
   } catch (error) {
-    if (signal.aborted) return { tag: "stopped" };
-    return { tag: "unreachable", message: getErrorMessage(error) };
+    if (signal.aborted) return failure({ tag: "stopped" });
+    return failure({ tag: "unreachable", message: getErrorMessage(error) });
   }
 }
 

@@ -16,16 +16,15 @@ export type ResultLine = {
 
 /** Describes the result of a rerun, for the button on a run's page and for a row of the audit. */
 export function describeRerunResult(plan: RerunPlan, result: RerunResult): readonly ResultLine[] {
-  if (result.tag === "unknown")
-    return [{ verdict: "unknown", content: formatUnknownReason(result.reason) }];
-  const { exitCode, stderr, missing, comparisons } = result.report;
+  if (!result.ok) return [{ verdict: "unknown", content: formatUnknownReason(result.error) }];
+  const { exitCode, stderr, missing, comparisons } = result.value;
   const stderrLines = stderr === "" ? [] : [{ content: stderr }];
   const wrongExit = [bad(messages.exitCodeDiffers(plan.exitCode, exitCode)), ...stderrLines];
   return [
     ...(exitCode === plan.exitCode ? [] : wrongExit),
     ...missing.map((name) => bad(messages.notWritten(name))),
     ...comparisons.flatMap(describeComparison),
-    ...describeServedFiles(plan, result.report),
+    ...describeServedFiles(plan, result.value),
   ];
 }
 

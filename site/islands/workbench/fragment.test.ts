@@ -110,7 +110,7 @@ describe("decodeFragment with invalid or unrelated fragments", () => {
   ];
   test.each(cases)('classifies the fragment "%s" as %s', async (fragment, expected) => {
     const decoded = await decodeFragment(fragment);
-    expect(decoded.tag === "refused" ? decoded.why : decoded.tag).toBe(expected);
+    expect(decoded.tag === "refused" ? decoded.error : decoded.tag).toBe(expected);
   });
 
   test("rejects a text that decompresses beyond the limit, is truncated or is not UTF-8", async () => {
@@ -118,7 +118,10 @@ describe("decodeFragment with invalid or unrelated fragments", () => {
     expect(bomb.length).toBeLessThan(1000);
     const valid = await compressText("package A/B");
     for (const text of [bomb, valid.slice(0, -4), "AQEA_v__"]) {
-      expect(await decodeFragment(`w1:spec=${text}`)).toEqual({ tag: "refused", why: "malformed" });
+      expect(await decodeFragment(`w1:spec=${text}`)).toEqual({
+        tag: "refused",
+        error: "malformed",
+      });
     }
     expect((await decodeFragment(`w1:spec=${valid}`)).tag).toBe("shared");
   });

@@ -29,7 +29,7 @@ export type DecodedWorkbenchLink =
   /** The fragment is empty or does not belong to this widget. */
   | { readonly tag: "none" }
   | { readonly tag: "shared"; readonly shared: SharedWorkbenchState }
-  | { readonly tag: "refused"; readonly why: FragmentError };
+  | { readonly tag: "refused"; readonly error: FragmentError };
 
 /** Returns the fragment, or undefined if it would be too long for a link. */
 export async function encodeFragment({
@@ -60,7 +60,7 @@ export async function decodeFragment(fragment: string): Promise<DecodedWorkbench
   const parsed = parseFragmentFields(fragment, format, (name) => knownFields.has(name));
   if (parsed.tag !== "fields") return parsed;
   const shared = await parseSharedState(parsed.fields);
-  return shared === undefined ? { tag: "refused", why: "malformed" } : { tag: "shared", shared };
+  return shared === undefined ? { tag: "refused", error: "malformed" } : { tag: "shared", shared };
 }
 
 const knownFields: ReadonlySet<string> = new Set([

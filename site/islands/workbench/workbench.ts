@@ -71,7 +71,7 @@ export function mountWorkbench(host: HTMLElement): void {
   const followLink = async (): Promise<void> => {
     const decoded = await decodeFragment(location.hash.slice(1));
     if (decoded.tag === "none") return;
-    if (decoded.tag === "refused") return showStatus(status, messages.fragment[decoded.why]);
+    if (decoded.tag === "refused") return showStatus(status, messages.fragment[decoded.error]);
     await restore(state, decoded.shared);
     host.scrollIntoView({ block: "start" });
     await run();
