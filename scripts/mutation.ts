@@ -2,7 +2,6 @@ import { spawn } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { readArguments } from "./arguments.ts";
-import { type LoadedTarget, loadTarget, mutationTargets } from "./mutation/kernels.ts";
 import {
   findUnknownTitles,
   formatOutcome,
@@ -12,6 +11,7 @@ import {
   saveOutcome,
   summarizeTrials,
 } from "./mutation/outcome.ts";
+import { type LoadedTarget, loadTarget, mutationTargets } from "./mutation/targets.ts";
 import { readTrials } from "./mutation/trials.ts";
 import { inRoot } from "./paths.ts";
 
@@ -26,7 +26,7 @@ Targets (default: all): ${names.join(", ")}
 
 Exit codes: 0 at least 90% of the mutants are detected, and scripts/mutation/survivors.json explains every
 survivor; 1 otherwise, and the survivors are listed; 2 a test fails without any mutant, or
-scripts/mutation/kernels.ts names a test that does not exist.`;
+scripts/mutation/targets.ts names a test that does not exist.`;
 
 const { values, positionals } = readArguments("mutation", {
   options: { help: { type: "boolean", short: "h", default: false } },
@@ -67,7 +67,7 @@ async function testTarget(target: LoadedTarget): Promise<MutationOutcome | strin
   const trials = `${directory}/${target.name.replaceAll(" ", "-")}.jsonl`;
   writeFileSync(trials, "");
   const status = await runTests({
-    MUTATION_KERNEL: target.name,
+    MUTATION_TARGET: target.name,
     MUTATION_TRIALS: trials,
     MUTATION_COUNT: String(target.mutants.length),
   });
@@ -76,7 +76,7 @@ async function testTarget(target: LoadedTarget): Promise<MutationOutcome | strin
   const log = readTrials(trials);
   const unknown = findUnknownTitles(target.skipped, log).map((title) => JSON.stringify(title));
   if (unknown.length === 0) return summarizeTrials(target, log, readReasons());
-  return `${target.name} has no test called ${unknown.join(" or ")}: update scripts/mutation/kernels.ts`;
+  return `${target.name} has no test called ${unknown.join(" or ")}: update scripts/mutation/targets.ts`;
 }
 
 function runTests(env: Readonly<Record<string, string>>): Promise<number> {

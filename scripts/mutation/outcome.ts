@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { decodeMutation, encodeMutation } from "@receipts/formats/site/stress-tests.ts";
 import { z } from "zod";
 import { inRoot } from "../paths.ts";
-import type { LoadedTarget } from "./kernels.ts";
 import type { Mutant } from "./mutants.ts";
+import type { LoadedTarget } from "./targets.ts";
 import type { Trial } from "./trials.ts";
 
 /** How many mutants of one target the tests detected. */
@@ -94,7 +94,8 @@ export function summarizeTrials(
   };
 }
 
-function toMutantKey({ file, code, before, after }: Omit<Mutant, "line">): string {
+/** Returns the text that identifies a mutant, even when its line moves. */
+export function toMutantKey({ file, code, before, after }: Omit<Mutant, "line">): string {
   return `${file}: ${toOneLine(before)} → ${toOneLine(after)} in: ${code}`;
 }
 

@@ -2,11 +2,11 @@ import path from "node:path";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { inRoot, root } from "../paths.ts";
-import { loadTarget } from "./kernels.ts";
+import { loadTarget } from "./targets.ts";
 
 // Runs the tests of one target on its instrumented files. try-mutants.ts activates the mutants.
 
-const { files, tests, skipped } = loadTarget(process.env["MUTATION_KERNEL"] ?? "");
+const { files, tests, skipped } = loadTarget(process.env["MUTATION_TARGET"] ?? "");
 
 class ListedOrderSequencer extends BaseSequencer {
   override async sort(specifications: TestSpecification[]): Promise<TestSpecification[]> {

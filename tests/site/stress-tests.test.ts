@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
 import { decodeFaults, decodeFuzz, decodeMutation } from "@receipts/formats/site/stress-tests.ts";
 import { describe, expect, test } from "vitest";
-import { mutationTargets } from "../../scripts/mutation/kernels.ts";
+import { mutationTargets } from "../../scripts/mutation/targets.ts";
 import { FAULTS } from "../faults/fault-catalog.ts";
 import { subjects } from "../fuzz/subjects.ts";
 import { base, listSitePages, readSiteFile } from "../support/built-site.ts";
