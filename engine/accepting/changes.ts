@@ -6,7 +6,7 @@ import { root } from "../project.ts";
 import { acceptedPath, filesOf, readAccepted } from "../runs/accepted.ts";
 import type { Judged } from "../runs/compare.ts";
 import { parsedJson, sha256 } from "../runs/differences.ts";
-import type { Execution } from "../runs/execute.ts";
+import type { Execution } from "../runs/execution.ts";
 import { comparableBytes, digestOfContent } from "../runs/inputs/content.ts";
 import { fileAt } from "../workflow/git.ts";
 import { type LineChange, lineChanges } from "./line-changes.ts";

@@ -4,7 +4,7 @@ import { meansFor } from "../observing/means.ts";
 import { CannotRecord, type Observation, observe } from "../observing/observe.ts";
 import { indented } from "../observing/results.ts";
 import { verified } from "../observing/verify.ts";
-import type { Execution } from "../runs/execute.ts";
+import type { Execution } from "../runs/execution.ts";
 import { footprintOf } from "../runs/fingerprint.ts";
 import { withCurrentInputs } from "../runs/inputs/current-inputs.ts";
 import { isInHome } from "../runs/inputs/dependencies.ts";

@@ -9,7 +9,8 @@ import { inRoot } from "../project.ts";
 import { publishCopy } from "../publishing/copy.testing.ts";
 import { rowOf } from "../runs/compare.ts";
 import { sha256 } from "../runs/differences.ts";
-import { type Execution, execute } from "../runs/execute.ts";
+import { execute } from "../runs/execute.ts";
+import type { Execution } from "../runs/execution.ts";
 import {
   type AuditReport,
   addressPlace,

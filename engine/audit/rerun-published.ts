@@ -1,7 +1,8 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { parsedJson, sha256 } from "../runs/differences.ts";
-import { type Execution, execute, plainSurroundings } from "../runs/execute.ts";
+import { execute, plainSurroundings } from "../runs/execute.ts";
+import type { Execution } from "../runs/execution.ts";
 import { homeLibraries } from "../runs/inputs/dependencies.ts";
 import { isSecret } from "../runs/inputs/variables.ts";
 import type { Requirements } from "../runs/requirements.ts";

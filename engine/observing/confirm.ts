@@ -1,7 +1,7 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { gitIgnored } from "../privacy/git-ignored.ts";
 import { root } from "../project.ts";
-import type { Execution } from "../runs/execute.ts";
+import type { Execution } from "../runs/execution.ts";
 import { type Footprint, footprintOf } from "../runs/fingerprint.ts";
 import { parentsOf } from "../runs/inputs/globs.ts";
 import { isNeverInput, type ProjectView } from "../runs/inputs/project-view.ts";

@@ -1,5 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { Execution } from "../runs/execute.ts";
+import type { Execution } from "../runs/execution.ts";
 import { outputPath, type ProjectView } from "../runs/inputs/project-view.ts";
 import { declared, withListings, withProbedMarkdown } from "./declare.ts";
 import type { Observation } from "./observe.ts";

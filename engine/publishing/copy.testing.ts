@@ -1,6 +1,6 @@
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { collectSiteExtras } from "../../scripts/pages/site-extras.ts";
-import type { Execution } from "../runs/execute.ts";
+import type { Execution } from "../runs/execution.ts";
 import { thisBuilder } from "./builders.ts";
 import { sinceDeploy } from "./previous.ts";
 import { publish } from "./publish.ts";

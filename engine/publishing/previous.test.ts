@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { audit, folderPlace } from "../audit/standalone/index.ts";
 import { rowOf } from "../runs/compare.ts";
 import { sha256 } from "../runs/differences.ts";
-import type { Execution } from "../runs/execute.ts";
+import type { Execution } from "../runs/execution.ts";
 import { thisBuilder } from "./builders.ts";
 import { readPrevious, sinceDeploy } from "./previous.ts";
 import { publish } from "./publish.ts";

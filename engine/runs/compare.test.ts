@@ -5,8 +5,8 @@ import { root } from "../project.ts";
 import { acceptedOf } from "./accepted.ts";
 import { heldToAccepted, judge, judgeSecond, judgeUnavailable, rowOf } from "./compare.ts";
 import { differencesBetween } from "./differences.ts";
-import type { Execution } from "./execute.ts";
 import { readMaterials } from "./execute.ts";
+import type { Execution } from "./execution.ts";
 import { readManifest } from "./manifest-file.ts";
 
 // A row of the real manifest with its real accepted files: what is judged is what a process might

@@ -5,7 +5,7 @@ import { gitIgnored } from "../privacy/git-ignored.ts";
 import { artifactsFolder, manifestPath, root } from "../project.ts";
 import { acceptedOf, acceptedPath, filesOf, type Outputs, readAccepted } from "./accepted.ts";
 import { differencesBetween, sha256 } from "./differences.ts";
-import type { Execution } from "./execute.ts";
+import type { Execution } from "./execution.ts";
 import { type Content, comparableBytes, digestOfContent } from "./inputs/content.ts";
 import { lineEndingChange, lineEndingFix } from "./line-endings.ts";
 import { lineOf } from "./manifest-file.ts";

@@ -1,9 +1,9 @@
 import { discardsStderr, type Run } from "@receipts/formats/engine/manifest.ts";
-import type { Execution } from "./execute.ts";
+import type { Execution } from "./execution.ts";
 import type { Content } from "./inputs/content.ts";
 import { outputPath } from "./inputs/project-view.ts";
 import { valuesOf } from "./inputs/variables.ts";
-import type { Surroundings } from "./starting/launch.ts";
+import type { Surroundings } from "./starting/launch-types.ts";
 import type { Program } from "./starting/program.ts";
 import { normalized } from "./variation.ts";
 import { executeIn } from "./workspace.ts";

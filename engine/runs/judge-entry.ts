@@ -10,7 +10,7 @@ import {
   rowOf,
 } from "./compare.ts";
 import { entryChanges } from "./entry-changes.ts";
-import type { Execution } from "./execute.ts";
+import type { Execution } from "./execution.ts";
 import { lineOf } from "./manifest-file.ts";
 import { isEquivalent } from "./variation.ts";
 

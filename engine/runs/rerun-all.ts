@@ -19,8 +19,8 @@ import {
 } from "./compare.ts";
 import { parsedJson } from "./differences.ts";
 import { entryChanges } from "./entry-changes.ts";
-import type { Execution } from "./execute.ts";
 import { execute, plainSurroundings, strangeSurroundings } from "./execute.ts";
+import type { Execution } from "./execution.ts";
 import type { Content } from "./inputs/content.ts";
 import { readInputs } from "./inputs/read-inputs.ts";
 import { judgeEntry } from "./judge-entry.ts";
@@ -30,7 +30,7 @@ import { type Requirements, Unavailable, verdictWithout } from "./requirements.t
 import { type Memory, openMemory } from "./reuse.ts";
 import { writeSandboxes } from "./sandbox-report.ts";
 import { longestFirst } from "./selection.ts";
-import type { Surroundings } from "./starting/launch.ts";
+import type { Surroundings } from "./starting/launch-types.ts";
 import { type Programs, type Provided, programsOf } from "./starting/provided.ts";
 import { withOwnRequirements } from "./with-requirements.ts";
 

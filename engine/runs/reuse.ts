@@ -8,7 +8,7 @@ import { artifactsDirectory } from "../ownership/run-files.ts";
 import { artifactsFolder, inRoot, root } from "../project.ts";
 import { filesOf } from "./accepted.ts";
 import { sha256 } from "./differences.ts";
-import type { Execution } from "./execute.ts";
+import type { Execution } from "./execution.ts";
 import { machineFingerprints, projectFingerprint } from "./fingerprint.ts";
 import { type Content, digestOfContent, knownDigests, stampOf } from "./inputs/content.ts";
 import { readInputs } from "./inputs/read-inputs.ts";

@@ -4,7 +4,7 @@ import path from "node:path";
 import type { Manifest } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { loadAcceptedExecution } from "../../tests/support/accepted-execution.ts";
-import type { Execution } from "./execute.ts";
+import type { Execution } from "./execution.ts";
 import { readManifest } from "./manifest-file.ts";
 import { selected } from "./selection.ts";
 import { joinShards, saveShard } from "./shards.ts";

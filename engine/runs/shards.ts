@@ -13,7 +13,7 @@ import { root } from "../project.ts";
 import { filesOf } from "./accepted.ts";
 import { heldToAccepted, type Judged, judge } from "./compare.ts";
 import { parsedJson, sha256 } from "./differences.ts";
-import type { Execution } from "./execute.ts";
+import type { Execution } from "./execution.ts";
 import { type Content, digestOfContent } from "./inputs/content.ts";
 import { type OutputReader, readInputs } from "./inputs/read-inputs.ts";
 import { readManifest } from "./manifest-file.ts";

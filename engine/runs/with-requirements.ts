@@ -5,7 +5,7 @@ import {
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Environment, Requirements } from "./requirements.ts";
 import { hasBubblewrap } from "./starting/bubblewrap.ts";
-import type { Surroundings } from "./starting/launch.ts";
+import type { Surroundings } from "./starting/launch-types.ts";
 import { checkChildProcesses } from "./starting/launch-with-children.ts";
 
 /** Does some work with all that a run requires. Rejects with `Unavailable` when the machine lacks any of it. */

@@ -13,13 +13,13 @@ import { outputPath } from "./inputs/project-view.ts";
 import type { Environment } from "./requirements.ts";
 import { hasBubblewrap } from "./starting/bubblewrap.ts";
 import { fixedSeconds, matplotlibSettings } from "./starting/fixed-settings.ts";
-import type { Surroundings } from "./starting/launch.ts";
 import {
   observedLaunch,
   scratchNames,
   toolsOf,
   visibleScratch,
 } from "./starting/launch-observed.ts";
+import type { Surroundings } from "./starting/launch-types.ts";
 import { realPath } from "./starting/mounts.ts";
 import { type Ended, runProcess } from "./starting/process.ts";
 import type { Program } from "./starting/program.ts";

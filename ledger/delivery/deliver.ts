@@ -9,9 +9,10 @@ import { failure, success } from "../outcome.ts";
 import type { Database, Session } from "../store/database.ts";
 import { tryTransaction } from "../store/try-transaction.ts";
 import { splitIntoBatches } from "./batches.ts";
-import type { ConsumeProblem, EventJournal } from "./consume.ts";
+import type { EventJournal } from "./consume.ts";
 import { buildJournals, getJournalKeys, toAppendResult } from "./consume.ts";
 import { getEventGroup } from "./event.ts";
+import type { ParkReason } from "./park-reason.ts";
 import {
   deferEvent,
   findBlockingEvent,
@@ -19,17 +20,6 @@ import {
   releaseEvent,
   writePendingEvents,
 } from "./pending-events.ts";
-
-/** Why an event is not in the ledger yet. */
-export type ParkReason =
-  | ConsumeProblem
-  /** An earlier event with the same subject is not in the ledger yet, and later events must not overtake it. */
-  | {
-      readonly code: "waits_behind";
-      readonly event: string;
-      /** Whether the earlier event is parked. Otherwise it is still being retried. */
-      readonly parked: boolean;
-    };
 
 export type DeliveryResult =
   | { readonly tag: "applied"; readonly journals: readonly AppendResult[] }

@@ -1,8 +1,8 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import type { Database, Session } from "../store/database.ts";
 import { getBoolean, getInt, getText } from "../store/row.ts";
-import type { ParkReason } from "./deliver.ts";
 import { encodePayload, getSubjectKey, getSubjectPosition } from "./event.ts";
+import type { ParkReason } from "./park-reason.ts";
 
 /** An event that is not in the ledger yet. It is either waiting for a retry or parked for an operator. */
 type PendingEvent = {

@@ -1,5 +1,5 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
-import type { ParkReason } from "../delivery/deliver.ts";
+import type { ParkReason } from "../delivery/park-reason.ts";
 import type { RecordProblem } from "../delivery/problem.ts";
 import { formatLedgerProblem, formatMoney } from "../report/problem-messages.ts";
 import type { GroupWithMembers } from "./groups.ts";

@@ -1,4 +1,4 @@
-import type { ParkReason } from "../delivery/deliver.ts";
+import type { ParkReason } from "../delivery/park-reason.ts";
 import type { RecordProblem } from "../delivery/problem.ts";
 import type { PostingProblem } from "../journal/build-postings.ts";
 import { formatAmount } from "../money/amount.ts";

@@ -1,5 +1,6 @@
 import ts from "typescript";
-import { isTypeFallback, listMutations, type Mutation } from "./operators.ts";
+import type { Mutation } from "./mutation.ts";
+import { isTypeFallback, listMutations } from "./operators.ts";
 
 /** A source file with one mutation. */
 export type Mutant = {

@@ -1,14 +1,6 @@
 import ts from "typescript";
+import type { Mutation } from "./mutation.ts";
 import { mutateSql } from "./sql-operators.ts";
-
-/** One mutation: the original text, its replacement, and the whole node after the change. */
-export type Mutation = {
-  readonly before: string;
-  readonly after: string;
-  readonly text: string;
-  /** The offset within the node. Defaults to 0. */
-  readonly offset?: number;
-};
 
 /**
  * Returns the mutations of one syntax node: operators, conditions, constants, calls, statements and

@@ -1,4 +1,4 @@
-import type { Mutation } from "./operators.ts";
+import type { Mutation } from "./mutation.ts";
 
 /** SQL keywords and operators with their mutations. */
 const swaps: readonly (readonly [pattern: RegExp, other: string])[] = [

@@ -1,4 +1,4 @@
-import type { RaceLabels, WatchedColumn } from "./race-stories.ts";
+import type { RaceLabels, WatchedColumn } from "./race-labels.ts";
 import { ledgerRaceLabelsJa } from "./race-stories-ledger.ts";
 
 const voucher: RaceLabels = {

@@ -1,4 +1,4 @@
-import type { RaceLabels } from "./race-stories.ts";
+import type { RaceLabels } from "./race-labels.ts";
 import type { StatementLabels } from "./race-words.ts";
 
 // Labels for the races between the ledger's own functions. Their statements read and write whole events, so each label

@@ -20,14 +20,12 @@ import {
   decideBatch,
   withUserPackages,
 } from "./decide-batch.ts";
+import type { InputFile } from "./input-file.ts";
 import type { FileLayout } from "./layout/layout.ts";
 import type { AdmissionProgram } from "./program/program.ts";
 import { ReplayContradictionError } from "./replay/replay.ts";
 import { type AdmissionFiles, buildLazyResult } from "./result/result.ts";
 import type { TableSupport } from "./tables.ts";
-
-/** An input file. `sha256` is set when `text` was decoded or generated from other bytes. */
-export type InputFile = Source & { readonly sha256?: string | undefined };
 
 export type AdmissionSubmission = {
   readonly sources: readonly InputFile[];

@@ -1,5 +1,5 @@
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
-import type { InputFile } from "../admission/admit.ts";
+import type { InputFile } from "../admission/input-file.ts";
 import type { FileLayout } from "../admission/layout/layout.ts";
 import { compile } from "../bosatsu/compile.ts";
 import type { Source } from "../bosatsu/tree/source.ts";

@@ -3,9 +3,10 @@ import {
   type LazyAdmission,
   streamAdmissionJson,
 } from "@receipts/formats/solver/encode-admission.ts";
-import type { AdmissionSubmission, AdmitOutcome, InputFile } from "../admission/admit.ts";
+import type { AdmissionSubmission, AdmitOutcome } from "../admission/admit.ts";
 import { admit } from "../admission/admit.ts";
 import type { AdmissionMode } from "../admission/decide/decide.ts";
+import type { InputFile } from "../admission/input-file.ts";
 import type { FileLayout } from "../admission/layout/layout.ts";
 import type { ReplayMode } from "../admission/replay/orders.ts";
 import type { Source } from "../bosatsu/tree/source.ts";

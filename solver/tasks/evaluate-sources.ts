@@ -2,18 +2,26 @@ import { compile } from "../bosatsu/compile.ts";
 import { compileExpression } from "../bosatsu/expression/compile-expression.ts";
 import { renderProblem } from "../bosatsu/report/render.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import type { Evaluated } from "../index.ts";
-import { getCompilerDiagnostics } from "../program/diagnostics.ts";
+import { type Diagnostic, getCompilerDiagnostics } from "../program/diagnostics.ts";
 import { createErrorFinding } from "../program/findings.ts";
 import { createValuePrinters, isValueName } from "./eval.ts";
 import { findCompiledValue } from "./find-value.ts";
+
+type SourcesEvaluation =
+  | {
+      readonly ok: true;
+      readonly text: string;
+      readonly json: string | undefined;
+      readonly traced: readonly string[];
+    }
+  | { readonly ok: false; readonly problems: readonly Diagnostic[]; readonly printed: string };
 
 /** Compiles sources and evaluates one value or expression. */
 export function evaluateSources(
   sources: readonly Source[],
   value: string,
   { lints, stepsMax }: { readonly lints: "error" | "warn"; readonly stepsMax: number | undefined },
-): Evaluated {
+): SourcesEvaluation {
   const compilation = compile(sources, { lints });
   const { problems, packages, texts, failed } = compilation;
   if (failed) {
@@ -41,7 +49,7 @@ export function evaluateSources(
   return { ok: true, text: text.text, json: json.ok ? json.text : undefined, traced };
 }
 
-function toFailure(code: string, messages: readonly string[]): Evaluated {
+function toFailure(code: string, messages: readonly string[]): SourcesEvaluation {
   const { diagnostics, problems } = createErrorFinding(code, messages.join("\n"));
   return { ok: false, problems: diagnostics, printed: problems };
 }

@@ -57,12 +57,30 @@ const violations = [
   ["solver/bosatsu/evaluate/hosts/a.ts", "../../parse/parse.ts", "A host function"],
 ] as const;
 
+// Each cycle is closed by another kind of import. The opposite direction is always a plain import.
+const cycles = [
+  ["value", 'import { second } from "./second.ts";'],
+  ["type", 'import type { Second } from "./second.ts";'],
+  ["type-export", 'export type { Second } from "./second.ts";'],
+  ["dynamic", 'export const loadSecond = () => import("./second.ts");'],
+] as const;
+
 const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-rules-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 for (const file of ["biome.json", generatedFile]) cpSync(inRoot(file), path.join(directory, file));
-for (const [file, imported] of [...violations, ["engine/a.test.ts", "yichus"] as const]) {
+const plantFile = (file: string, text: string) => {
   mkdirSync(path.dirname(path.join(directory, file)), { recursive: true });
-  writeFileSync(path.join(directory, file), `import "${imported}";\n`);
+  writeFileSync(path.join(directory, file), `${text}\n`);
+};
+for (const [file, imported] of [...violations, ["engine/a.test.ts", "yichus"] as const]) {
+  plantFile(file, `import "${imported}";`);
+}
+for (const [kind, statement] of cycles) {
+  plantFile(`ledger/${kind}/first.ts`, `${statement}\nexport const first = 1;`);
+  plantFile(
+    `ledger/${kind}/second.ts`,
+    'import { first } from "./first.ts";\nexport const second = first;\nexport type Second = number;',
+  );
 }
 const { stderr } = spawnSync(
   resolveTool("biome"),
@@ -81,6 +99,10 @@ const getDiagnostics = (file: string) =>
 
 test.for(violations)("%s may not import %s", ([file, , message]) => {
   expect(getDiagnostics(file)).toContain(message);
+});
+
+test.for(cycles)("a cycle closed by a %s import is rejected", ([kind]) => {
+  expect(getDiagnostics(`ledger/${kind}/second.ts`)).toContain("noImportCycles");
 });
 
 test("every import rule is triggered by a planted violation", () => {

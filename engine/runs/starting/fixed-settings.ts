@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import type { Environment } from "../requirements.ts";
-import type { Surroundings } from "./launch.ts";
+import type { Surroundings } from "./launch-types.ts";
 import { systemLocale } from "./locales.ts";
 
 /** `SOURCE_DATE_EPOCH`, and the modification time of each input: 1980-01-02, which ZIP can store in any time zone. */

@@ -11,7 +11,7 @@ import { underTracer, workingTracer } from "../tracing/strace.ts";
 import { bubblewrapFile, hasBubblewrap, hiddenDirectories } from "./bubblewrap.ts";
 import { fixedSettings } from "./fixed-settings.ts";
 import { installationsOf } from "./installations.ts";
-import type { Command, Surroundings } from "./launch.ts";
+import type { Command, Surroundings } from "./launch-types.ts";
 import { mountArguments, realPath } from "./mounts.ts";
 import type { Program } from "./program.ts";
 

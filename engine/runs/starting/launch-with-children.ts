@@ -4,7 +4,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
 import { Unavailable } from "../requirements.ts";
 import { bubblewrapFile, bubblewrapProblem, hasBubblewrap, inBubblewrap } from "./bubblewrap.ts";
-import type { Command, RunDirectories } from "./launch.ts";
+import type { Command, RunDirectories } from "./launch-types.ts";
 import { programArguments, readsOf } from "./node.ts";
 import type { Program } from "./program.ts";
 import { underSystem } from "./system.ts";

@@ -1,7 +1,7 @@
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { childProcesses } from "@receipts/formats/engine/child-processes.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { Command, RunDirectories } from "./launch.ts";
+import type { Command, RunDirectories } from "./launch-types.ts";
 import type { NodeProgram } from "./program.ts";
 
 /**

@@ -3,7 +3,7 @@ import os from "node:os";
 import { Readable } from "node:stream";
 import { killOnExit } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { Command } from "./launch.ts";
+import type { Command } from "./launch-types.ts";
 
 /** What a process took: never the same twice, so it may reach no artifact. */
 export type Usage = {

@@ -1,6 +1,6 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { Command, RunDirectories } from "./launch.ts";
+import type { Command, RunDirectories } from "./launch-types.ts";
 import { systemLocale } from "./locales.ts";
 import type { Executable } from "./program.ts";
 

@@ -5,8 +5,8 @@ import type { OpenDatabaseOptions } from "../database/open-options.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
 import { element, verdictLine } from "../widget/elements.ts";
 import { scheduleRedrawnEvent } from "./events.ts";
+import type { RunnableSchedule } from "./runnable-schedule.ts";
 import { executeSteps } from "./schedule-database.ts";
-import type { RunnableSchedule } from "./schedule-panel.ts";
 
 type ExecutionResult = ScheduleResponses["take"];
 

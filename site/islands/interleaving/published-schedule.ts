@@ -2,8 +2,8 @@ import { decodeExecutedSchedules } from "@receipts/formats/ledger/executed-sched
 import { decodeInterleaving } from "@receipts/formats/solver/interleaving.ts";
 import { parseScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 import { fetchText } from "../widget/load.ts";
-import type { RunnableSchedule } from "./schedule-panel.ts";
-import type { ScheduleRunnerPlan } from "./schedule-runner-widget.ts";
+import type { RunnableSchedule } from "./runnable-schedule.ts";
+import type { ScheduleRunnerPlan } from "./schedule-runner-plan.ts";
 
 /**
  * Fetches the data behind a rendered schedule, which is the first one of a deployed run. Rejects if a file cannot be

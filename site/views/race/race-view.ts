@@ -4,7 +4,7 @@ import {
   type InterleavingCounts,
   type ResolvedStep,
 } from "@receipts/formats/solver/race-walk.ts";
-import type { RaceLabels, WatchedColumn } from "../../i18n/race-stories.ts";
+import type { RaceLabels, WatchedColumn } from "../../i18n/race-labels.ts";
 import type { RaceMessages } from "../../i18n/race-words.ts";
 import {
   type InterleavingIndex,

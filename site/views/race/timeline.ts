@@ -4,7 +4,7 @@ import {
   getCommittedTables,
   type ResolvedStep,
 } from "@receipts/formats/solver/race-walk.ts";
-import type { WatchedColumn } from "../../i18n/race-stories.ts";
+import type { WatchedColumn } from "../../i18n/race-labels.ts";
 import type { StatementLabels } from "../../i18n/race-words.ts";
 import { getLevel, getRemainingCounts, type PlayerState, type RaceView } from "./race-view.ts";
 

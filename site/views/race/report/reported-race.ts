@@ -1,6 +1,6 @@
 import type { Race, RaceStatement } from "@receipts/formats/solver/race.ts";
 import { countInterleavings, getCommittedTables } from "@receipts/formats/solver/race-walk.ts";
-import type { WatchedColumn } from "../../../i18n/race-stories.ts";
+import type { WatchedColumn } from "../../../i18n/race-labels.ts";
 import { raceMessages, type StatementLabels } from "../../../i18n/race-words.ts";
 import { findChangingColumns, type RaceView } from "../race-view.ts";
 import { formatWatchedValues } from "../timeline.ts";
