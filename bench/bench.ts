@@ -9,6 +9,7 @@ import {
   decodeBenchmark,
   encodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { commitOf, machine } from "receipts/runs/index.ts";
 import { listInstallations } from "../scripts/servers/postgres.ts";
 import { compareResults, formatComparison } from "./harness/compare.ts";
@@ -157,10 +158,6 @@ async function getServerVersion(): Promise<string | null> {
 /** Returns the one-minute load average. */
 function getLoadAverage(): number {
   return Number((loadavg()[0] ?? 0).toFixed(2));
-}
-
-function getErrorMessage(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }
 
 function fail(message: string): number {

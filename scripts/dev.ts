@@ -1,4 +1,5 @@
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { dev } from "astro";
 import { inRoot, manifestPath } from "receipts/project.ts";
 import type { Judged } from "receipts/runs/index.ts";
@@ -57,7 +58,7 @@ async function startDevServer(port: number): Promise<void> {
   printLine(`Serving the site at ${address}`);
 
   const reportError = (error: unknown) => {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = getErrorMessage(error);
     printError(message);
     pages.showError(message);
   };

@@ -3,6 +3,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { z } from "zod";
 import { readArguments } from "./arguments.ts";
 import { findOrInstallBrowser } from "./browser.ts";
@@ -85,7 +86,7 @@ async function measureAll(runs: number, only: string): Promise<number> {
     await writeFile(inRoot("build", "lighthouse.json"), `${JSON.stringify(results, null, 2)}\n`);
     return results.every(({ scores }) => meetsThresholds(scores)) ? 0 : 1;
   } catch (error) {
-    printError(`lighthouse: ${error instanceof Error ? error.message : String(error)}`);
+    printError(`lighthouse: ${getErrorMessage(error)}`);
     return 2;
   } finally {
     await preview.stop();

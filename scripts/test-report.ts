@@ -1,4 +1,5 @@
 import path from "node:path";
+import { pluralize } from "@receipts/formats/text/plural.ts";
 import { z } from "zod";
 import { allowedSkips, bubblewrapTests, type Machine } from "./allowed-skips.ts";
 
@@ -81,7 +82,7 @@ export function bubblewrapHint(
   const fix = isInstalled
     ? "allow nested user namespaces, or start the container with --privileged"
     : "install bubblewrap";
-  return `${length} skipped ${length === 1 ? "test needs" : "tests need"} bubblewrap (${problem}). To enable them, ${fix}: see docs/install.md#bubblewrap.`;
+  return `${length} skipped ${pluralize(length, "test needs", "tests need")} bubblewrap (${problem}). To enable them, ${fix}: see docs/install.md#bubblewrap.`;
 }
 
 type Test = {

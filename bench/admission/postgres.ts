@@ -1,3 +1,4 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import pg from "pg";
 import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { getTemplateFiles } from "../../solver/init/templates.ts";
@@ -59,7 +60,7 @@ function createFigurePlans(workload: Workload, inFlight: number): readonly Figur
   const ja = `（${workload.title.ja}、同時 ${count} 件）`;
   const pool = Math.min(inFlight, connections);
   const reference = {
-    en: `one hand-tuned SQL statement per transfer, ${pool} connection${pool === 1 ? "" : "s"}`,
+    en: `one hand-tuned SQL statement per transfer, ${formatCount(pool, "connection")}`,
     ja: `振替ごとに手で調整した SQL 1 文（接続 ${pool}）`,
   };
   const limit = workload.targets[inFlight];

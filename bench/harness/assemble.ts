@@ -4,6 +4,7 @@ import {
   type BenchmarkSubject,
   isTargetMet,
 } from "@receipts/formats/site/benchmark.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import {
   type BenchmarkDefinition,
   type Measurements,
@@ -33,7 +34,7 @@ export async function runBenchmark(
     };
   } catch (error) {
     if (error instanceof MissingRequirementError) return { why: error.why, detail: null };
-    return { why: "failed", detail: error instanceof Error ? error.message : String(error) };
+    return { why: "failed", detail: getErrorMessage(error) };
   }
 }
 

@@ -1,5 +1,6 @@
 import { printError } from "@receipts/command-line/terminal.ts";
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { ProgressListener } from "./measure.ts";
 
 type Terminal = { readonly isTTY?: boolean; readonly write: (text: string) => unknown };
@@ -38,8 +39,8 @@ function formatSummary(figures: readonly BenchmarkFigure[]): string {
     it.status === "unavailable" ? [it.detail ?? it.why] : [],
   );
   return [
-    `${figures.length} ${figures.length === 1 ? "figure" : "figures"}`,
-    ...(missed > 0 ? [`${missed} ${missed === 1 ? "target" : "targets"} not met`] : []),
+    formatCount(figures.length, "figure"),
+    ...(missed > 0 ? [`${formatCount(missed, "target")} not met`] : []),
     ...new Set(reasons),
   ].join(", ");
 }

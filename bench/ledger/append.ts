@@ -1,3 +1,4 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { appendJournal } from "../../ledger/journal/append.ts";
 import { appendAll } from "../../ledger/journal/append-all.ts";
 import { tryTransaction } from "../../ledger/store/try-transaction.ts";
@@ -55,7 +56,7 @@ export const appendBenchmark: BenchmarkDefinition = {
 
 function createTitle(clients: number): FigurePlan["title"] {
   return {
-    en: `evenly: appending journals, ${clients} client${clients === 1 ? "" : "s"}`,
+    en: `evenly: appending journals, ${formatCount(clients, "client")}`,
     ja: `仕訳の追記（クライアント ${clients}）`,
   };
 }

@@ -1,6 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
+import { mapPointerLines } from "@receipts/formats/json/json-location.ts";
 import { withheldInputs } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { acceptedPath, filesOf, readAccepted } from "../runs/accepted.ts";
@@ -10,7 +11,6 @@ import type { Execution } from "../runs/execution.ts";
 import { comparableBytes, digestOfContent } from "../runs/inputs/content.ts";
 import { fileAt } from "../workflow/git.ts";
 import { type LineChange, lineChanges } from "./line-changes.ts";
-import { pointerLines } from "./pointer-lines.ts";
 
 /** What accepting one run changes. */
 export type RunChange = {
@@ -140,7 +140,7 @@ function placesOf(
   one: unknown,
   other: unknown,
 ): readonly ValueChange[] {
-  const [linesBefore, linesAfter] = [pointerLines(old), pointerLines(now)];
+  const [linesBefore, linesAfter] = [mapPointerLines(old), mapPointerLines(now)];
   return findJsonDifferences(one, other).map(({ pointer, before, after }) => ({
     pointer,
     name: nameOf(after === undefined ? one : other, pointer),

@@ -1,3 +1,5 @@
+import { escapeHtml } from "../../lib/formats/text/escape-html.ts";
+
 /** A file of an archive. */
 export type ArchiveEntry = { readonly path: string; readonly text: string };
 
@@ -42,12 +44,12 @@ function renderManifest(extension: ExtensionMetadata): string {
   return `<?xml version="1.0" encoding="utf-8"?>
 <PackageManifest Version="2.0.0" xmlns="http://schemas.microsoft.com/developer/vsx-schema/2011">
   <Metadata>
-    <Identity Language="en-US" Id="${escapeXml(name)}" Version="${escapeXml(version)}" Publisher="${escapeXml(publisher)}"/>
-    <DisplayName>${escapeXml(displayName)}</DisplayName>
-    <Description xml:space="preserve">${escapeXml(description)}</Description>
-    <Categories>${escapeXml(categories.join(","))}</Categories>
+    <Identity Language="en-US" Id="${escapeHtml(name)}" Version="${escapeHtml(version)}" Publisher="${escapeHtml(publisher)}"/>
+    <DisplayName>${escapeHtml(displayName)}</DisplayName>
+    <Description xml:space="preserve">${escapeHtml(description)}</Description>
+    <Categories>${escapeHtml(categories.join(","))}</Categories>
     <Properties>
-      <Property Id="Microsoft.VisualStudio.Code.Engine" Value="${escapeXml(engines.vscode)}"/>
+      <Property Id="Microsoft.VisualStudio.Code.Engine" Value="${escapeHtml(engines.vscode)}"/>
     </Properties>
     <License>extension/LICENSE.txt</License>
   </Metadata>
@@ -62,8 +64,4 @@ function renderManifest(extension: ExtensionMetadata): string {
   </Assets>
 </PackageManifest>
 `;
-}
-
-function escapeXml(text: string): string {
-  return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");
 }

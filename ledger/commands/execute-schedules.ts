@@ -9,6 +9,7 @@ import {
 } from "@receipts/formats/solver/interleaving.ts";
 import { parseScenarioDatabase, type ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { createConnector } from "../schedules/connect.ts";
 import { executeSchedule } from "../schedules/execute-schedule.ts";
 import type { LedgerCommandContext } from "./context.ts";
@@ -95,6 +96,6 @@ function parseOrCannotRun<Result>(path: string, read: () => Result): Result {
   try {
     return read();
   } catch (error) {
-    throw new CannotRunError(`${path}: ${error instanceof Error ? error.message : String(error)}`);
+    throw new CannotRunError(`${path}: ${getErrorMessage(error)}`);
   }
 }

@@ -2,6 +2,7 @@ import type { Applications } from "@receipts/formats/ledger/application.ts";
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import type { RebuildReport } from "@receipts/formats/ledger/rebuild.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { ApplyResult } from "../delivery/apply.ts";
 import type { NameLookup } from "../reads/names.ts";
 import { formatLedgerProblem, formatMoney } from "./problem-messages.ts";
@@ -73,7 +74,7 @@ export function formatRebuild({ groups, rows, changed }: RebuildReport, names: N
       : `  ${memberLabel}: ${formatBalance(before)} became ${formatBalance(after)}`;
   });
   return [
-    `rebuilt ${rows} balances of ${groups} ${groups === 1 ? "group" : "groups"}: ${changed.length} changed`,
+    `rebuilt ${rows} balances of ${formatCount(groups, "group")}: ${changed.length} changed`,
     ...lines,
     "",
   ].join("\n");

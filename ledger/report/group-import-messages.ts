@@ -1,3 +1,4 @@
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import type { EntryContent } from "../exchange/entry-content.ts";
 import type { GroupImportProblem, ImportResult } from "../exchange/import-into-group.ts";
@@ -71,7 +72,7 @@ function formatAmbiguity(ambiguity: NameAmbiguity, group: string): string {
 export function formatImportSummary(imported: ImportResult, dropped: boolean): readonly string[] {
   const { group, isNewGroup, joining, added, known, corrected } = imported;
   const counts = [
-    added === 1 ? "1 new entry" : `${added} new entries`,
+    formatCount(added, "new entry", "new entries"),
     ...(corrected.length > 0 ? [`${corrected.length} corrected`] : []),
     `${known} already imported`,
   ];

@@ -1,4 +1,5 @@
 import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { type CurrencySums, matchesStatedTotal } from "../exchange/column-sums.ts";
 import type { EntryContent } from "../exchange/entry-content.ts";
@@ -38,7 +39,7 @@ export function formatRoundingNotes(
 ): readonly string[] {
   return sums.flatMap(({ currency, fractional: { length } }) => {
     if (length === 0) return [];
-    const rows = length === 1 ? "1 row has" : `${length} rows have`;
+    const rows = formatCount(length, "row has", "rows have");
     const rounded = `${rows} fractions of ${formatMoney(1n, currency)}, which were rounded`;
     const offset = offsets.find((each) => each.currency === currency);
     if (offset === undefined) return [rounded];
@@ -89,7 +90,7 @@ const listedRowsMax = 100;
 function formatRowProblems(file: string, rows: readonly RowProblem[]): string {
   const rest = rows.length - listedRowsMax;
   return [
-    `${file}: ${rows.length} ${rows.length === 1 ? "row" : "rows"} cannot be imported, so nothing was written`,
+    `${file}: ${formatCount(rows.length, "row")} cannot be imported, so nothing was written`,
     ...rows
       .slice(0, listedRowsMax)
       .map((each) => `${file}: row ${each.row}: ${formatRowProblem(each)}`),

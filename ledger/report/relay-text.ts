@@ -1,6 +1,7 @@
 import type { ParkedEvent } from "@receipts/formats/ledger/parked.ts";
 import type { RelayReport } from "@receipts/formats/ledger/relay.ts";
 import type { RelayStatus } from "@receipts/formats/ledger/status.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { ForeignIdsProblem } from "../delivery/outbox.ts";
 import type { RetryResult } from "../delivery/parked.ts";
 import { formatLedgerProblem } from "./problem-messages.ts";
@@ -44,8 +45,8 @@ export function formatRelayStatus(status: RelayStatus): string {
   const { undelivered, oldestMs, waiting, parked, epoch, oldestRunning, next } = status;
   const age = oldestMs === null ? "" : `, the oldest for ${oldestMs} ms`;
   return [
-    `${undelivered} ${undelivered === 1 ? "event is" : "events are"} undelivered${age}`,
-    `${waiting} ${waiting === 1 ? "is" : "are"} awaiting retry, ${parked} ${parked === 1 ? "is" : "are"} parked`,
+    `${formatCount(undelivered, "event is", "events are")} undelivered${age}`,
+    `${formatCount(waiting, "is", "are")} awaiting retry, ${formatCount(parked, "is", "are")} parked`,
     `epoch ${epoch}: events below transaction ${oldestRunning} can be delivered; the next transaction id is ${next}`,
     ...status.holders.map(formatWatermarkHolder),
     "",

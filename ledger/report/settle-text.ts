@@ -1,4 +1,5 @@
 import type { MemberTransfer, PaidReport, SettleUpReport } from "@receipts/formats/ledger/paid.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { formatMoney } from "./problem-messages.ts";
 
 export function formatPaidReport({ asOf, groups }: PaidReport): string {
@@ -29,8 +30,8 @@ function formatPlan({
   const payments = people - parts.length;
   const explanation =
     method === "exact"
-      ? `${pluralize(people, "person", "people")} in ${pluralize(parts.length, "zero-sum subgroup", "zero-sum subgroups")}, so the minimum is ${pluralize(payments, "payment", "payments")}`
-      : `${pluralize(people, "person", "people")}, ${pluralize(payments, "payment", "payments")}: too many people to prove that this is the minimum`;
+      ? `${formatCount(people, "person", "people")} in ${formatCount(parts.length, "zero-sum subgroup")}, so the minimum is ${formatCount(payments, "payment")}`
+      : `${formatCount(people, "person", "people")}, ${formatCount(payments, "payment")}: too many people to prove that this is the minimum`;
   return [
     `  ${currency}: ${explanation}`,
     ...parts.flatMap((part) => part.payments.map((each) => `    ${formatTransfer(each, "pays")}`)),
@@ -42,8 +43,4 @@ function formatTransfer(
   verb: string,
 ): string {
   return `${fromName ?? from} ${verb} ${toName ?? to} ${formatMoney(minor, currency)}`;
-}
-
-function pluralize(count: number, singular: string, plural: string): string {
-  return `${count} ${count === 1 ? singular : plural}`;
 }

@@ -1,5 +1,6 @@
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
 import { countFindings } from "@receipts/formats/ledger/verification.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import type { NameLookup } from "../reads/names.ts";
 import { listFindings } from "./findings.ts";
 
@@ -15,7 +16,7 @@ export function formatVerification(verification: Verification, names: NameLookup
       heading,
       ...sectionFindings.map(({ message }) => `  ${message}`),
     ]),
-    count === 0 ? "clean" : `${count} ${count === 1 ? "finding" : "findings"}`,
+    count === 0 ? "clean" : formatCount(count, "finding"),
     "",
   ].join("\n");
 }

@@ -1,5 +1,6 @@
 import type { CellValue, InterleavingStep } from "@receipts/formats/solver/interleaving.ts";
 import type { ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type { RunStatement } from "./scenario-database.ts";
 import { findStateMismatch, getStepStatements, observeCells } from "./scenario-database.ts";
 
@@ -153,7 +154,7 @@ function startStep({ database }: ExecutionContext, actor: Actor): PendingStep {
         pending.ended = true;
       },
       (error: unknown) => {
-        pending.error = error instanceof Error ? error.message : String(error);
+        pending.error = getErrorMessage(error);
         pending.ended = true;
       },
     ),

@@ -4,6 +4,7 @@ import {
   listOpenTransactions,
 } from "@receipts/formats/solver/open-transactions.ts";
 import type { ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type { RunStatement } from "./scenario-database.ts";
 import { findStateMismatch, getStepStatements, observeCells } from "./scenario-database.ts";
 
@@ -77,6 +78,6 @@ async function tryStatements(
     for (const statement of statements()) await run(statement);
     return undefined;
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return getErrorMessage(error);
   }
 }

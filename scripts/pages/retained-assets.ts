@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { decodeExecution, type ExecutionReport } from "@receipts/formats/engine/execution.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type { PublishedCopy } from "receipts/audit/standalone/index.ts";
 import { sha256 } from "receipts/runs/index.ts";
 import { listBuiltFiles } from "./built-pages.ts";
@@ -44,7 +45,7 @@ export async function retainAssets(
       }
     }
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = getErrorMessage(error);
     tell(`Could not keep all scripts and styles of earlier deploys: ${reason}`);
   }
   return retained;

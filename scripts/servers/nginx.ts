@@ -1,10 +1,10 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { killOnExit, removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
+import { findFreePort } from "../free-port.ts";
 import { inRoot } from "../paths.ts";
 
 /** Debian's packages are unpacked here, because installing them would start a system-wide server. */
@@ -74,17 +74,6 @@ http {
       rmSync(directory, { recursive: true, force: true });
     },
   };
-}
-
-/** Returns a port that was free a moment ago: nginx cannot choose one itself. */
-async function findFreePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const address = server.address();
-  server.close();
-  await once(server, "close");
-  if (address === null || typeof address === "string") throw new Error("no port is free");
-  return address.port;
 }
 
 const isResponding = (origin: string) =>

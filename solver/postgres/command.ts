@@ -2,6 +2,7 @@ import { CannotRunError, type CommandContext } from "@receipts/command-line/cont
 import { encodeDeferred } from "@receipts/formats/solver/deferred.ts";
 import type { LazyAdmission } from "@receipts/formats/solver/encode-admission.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { digestInputFiles, isClean } from "../admission/admit.ts";
 import { buildLazyResult } from "../admission/result/result.ts";
 import { getDeferredOperations } from "../admission/state/queue.ts";
@@ -138,5 +139,5 @@ function formatSummary({ flags, target, outcome }: CompletedRun, admission: Lazy
   if (flags.dryRun) return `${skipped}Dry run: nothing was written.`;
   if (!outcome.isCommitted) return `${skipped}Nothing was written.`;
   const { length } = admission.admitted;
-  return `${skipped}Committed ${length} operation${length === 1 ? "" : "s"} to ${target.table.sql}.`;
+  return `${skipped}Committed ${formatCount(length, "operation")} to ${target.table.sql}.`;
 }

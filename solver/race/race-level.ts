@@ -1,4 +1,5 @@
 import type { RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { exploreClasses, MispredictionError } from "./explore/classes.ts";
 import { exploreExhaustively } from "./explore/exhaustive.ts";
 import {
@@ -242,7 +243,7 @@ function formatOutcome(ended: ExecutedInterleaving["ended"][number]): RaceEnd["e
   const { thrown } = ended;
   const code = getSqlState(thrown);
   if (code !== undefined) return code;
-  const message = thrown instanceof Error ? thrown.message : String(thrown);
+  const message = getErrorMessage(thrown);
   // A message must not be mistaken for one of the other outcomes.
   return /^(ok|waits|[0-9A-Z]{5})$/.test(message) ? `"${message}"` : message;
 }

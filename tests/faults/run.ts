@@ -1,3 +1,4 @@
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type { Installation } from "@receipts/postgres/installations.ts";
 import type { SimulationViolation } from "../../ledger/testing/final-checks.ts";
 import { createTestLedgers } from "../../ledger/testing/fresh-ledger.ts";
@@ -62,7 +63,7 @@ export async function runFault(
 
 /** Reports a group whose clients could not finish, which counts as a failure. */
 function toAbortedResult(error: unknown): SimulationResult {
-  const detail = error instanceof Error ? error.message : String(error);
+  const detail = getErrorMessage(error);
   return {
     events: 0,
     failed: 0,

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type { AstroIntegrationLogger } from "astro";
 import { refresh } from "receipts";
 import type { ViteDevServer } from "vite";
@@ -47,7 +48,7 @@ async function rerun(logger: AstroIntegrationLogger): Promise<void> {
   try {
     await refresh({ tell: (line) => logger.info(line) });
   } catch (error) {
-    logger.error(error instanceof Error ? error.message : String(error));
+    logger.error(getErrorMessage(error));
   }
 }
 

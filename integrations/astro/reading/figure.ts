@@ -1,4 +1,5 @@
-import { getAtPointer } from "@receipts/formats/json/json-pointer.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
+import { escapePointerToken, getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 import type { Result } from "@receipts/formats/result.ts";
 import { isTableName, jsonOf, resultValue, tableOf } from "receipts/results/result-value.ts";
 
@@ -32,7 +33,7 @@ export function findFigure(
   try {
     return readFigure(file, selector, kind);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = getErrorMessage(error);
     return { ok: false, error: `${file.name} cannot be read: ${reason}` };
   }
 }
@@ -88,7 +89,7 @@ function resolvePointer(
       error: `${name} has no column ${column}. Available columns: ${formatNames(heading)}`,
     };
   }
-  return { ok: true, value: `/${index}/${column.replaceAll("~", "~0").replaceAll("/", "~1")}` };
+  return { ok: true, value: `/${index}/${escapePointerToken(column)}` };
 }
 
 /** Returns the length of the list at a pointer, or the number of rows of a table. Returns undefined for anything else. */

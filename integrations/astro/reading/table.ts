@@ -1,3 +1,4 @@
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { tableOf } from "receipts/results/result-value.ts";
 import { failBuild } from "./fail-build.ts";
 import type { LoadedFile } from "./results.ts";
@@ -23,6 +24,6 @@ function readCells(name: string, bytes: Uint8Array, usage: string | undefined) {
   try {
     return tableOf(name, bytes);
   } catch (error) {
-    return failBuild(usage, error instanceof Error ? error.message : String(error));
+    return failBuild(usage, getErrorMessage(error));
   }
 }

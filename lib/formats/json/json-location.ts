@@ -1,3 +1,5 @@
+import { escapePointerToken, splitPointer } from "./json-pointer.ts";
+
 /** A range of text, in UTF-16 code units. */
 type TextRange = { readonly start: number; readonly end: number };
 
@@ -6,18 +8,47 @@ export function locateJsonPointer(text: string, pointer: string): TextRange {
   const tokens = tokenize(text);
   const ends = mapValueEnds(tokens.map(({ token }) => token));
   let position = 0;
-  for (const segment of pointer.split("/").slice(1)) {
-    const next = findMember(
-      tokens,
-      ends,
-      position,
-      segment.replaceAll("~1", "/").replaceAll("~0", "~"),
-    );
+  for (const segment of splitPointer(pointer)) {
+    const next = findMember(tokens, ends, position, segment);
     if (next === undefined) break;
     position = next;
   }
   const last = ends.get(position) ?? position;
   return { start: tokens[position]?.start ?? 0, end: tokens[last]?.end ?? text.length };
+}
+
+/**
+ * Maps the RFC 6901 pointer of each value in valid JSON text to the line, from 1, on which the value begins. A member
+ * of an object is on the line of its key.
+ */
+export function mapPointerLines(text: string): ReadonlyMap<string, number> {
+  const lines = new Map<string, number>();
+  // The current index of each open array, and the current key of each open object.
+  const path: (number | string)[] = [];
+  let previous = "[";
+  for (const { token, line } of tokenizeLines(text)) {
+    if (token === "}" || token === "]") path.pop();
+    else if (previous === "{" || previous === "[" || previous === ",") {
+      const step = path.pop();
+      if (step !== undefined) path.push(getNextStep(step, token));
+      lines.set(["", ...path].join("/"), line);
+    }
+    if (token === "{") path.push("");
+    if (token === "[") path.push(-1);
+    previous = token;
+  }
+  return lines;
+}
+
+/** Yields each token with its line number. No JSON token spans two lines. */
+function* tokenizeLines(text: string): Iterable<{ readonly token: string; readonly line: number }> {
+  for (const [index, lineText] of text.split("\n").entries()) {
+    for (const { token } of tokenize(lineText)) yield { token, line: index + 1 };
+  }
+}
+
+function getNextStep(step: number | string, token: string): number | string {
+  return typeof step === "number" ? step + 1 : escapePointerToken(String(parseKey(token)));
 }
 
 type Token = TextRange & { readonly token: string };

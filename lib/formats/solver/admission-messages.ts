@@ -1,4 +1,5 @@
 import { formatScaledNumber } from "../tables/scaled-number.ts";
+import { pluralize } from "../text/plural.ts";
 import type {
   Admission,
   AdmissionKey,
@@ -86,7 +87,7 @@ function explainSmallestSet({ smallest, heldBy }: BoundWhyTrace): readonly strin
   if (smallest.count === 0) return ["It would not fit even if nothing else were admitted."];
   if (smallest.count === heldBy.upTo) return [];
   return [
-    `${formatHolders({ ...smallest, upTo: smallest.count })} alone ${smallest.count === 1 ? "leaves" : "leave"} too little.`,
+    `${formatHolders({ ...smallest, upTo: smallest.count })} alone ${pluralize(smallest.count, "leaves", "leave")} too little.`,
   ];
 }
 

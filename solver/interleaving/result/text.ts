@@ -6,6 +6,7 @@ import type {
   InterleavingSchedule,
   InterleavingStep,
 } from "@receipts/formats/solver/interleaving.ts";
+import { pluralize } from "@receipts/formats/text/plural.ts";
 
 /** Renders a result as text: the verdicts, the size of the search, and each violation step by step. */
 export function formatInterleavingReport(interleaving: InterleavingResult): string {
@@ -42,7 +43,7 @@ function formatProperty(property: InterleavingProperty, { explored }: Interleavi
 
 function formatExploration(explored: NonNullable<InterleavingResult["explored"]>): string {
   const { states, steps, interleavings, bound, reduction } = explored;
-  const size = `${pluralize(states, "state")}, ${pluralize(steps, "step")} of at most ${groupDigits(bound)}`;
+  const size = `${formatGroupedCount(states, "state")}, ${formatGroupedCount(steps, "step")} of at most ${groupDigits(bound)}`;
   const coverage =
     interleavings === null
       ? "The search stopped at --bound; raise it to decide the unknown properties."
@@ -69,12 +70,13 @@ function formatReplayNote({ schedule }: InterleavingResult): string {
 function formatHeading(interleaving: InterleavingResult, schedule: InterleavingSchedule): string {
   const { property, preemptions, fewest, steps } = schedule;
   const minimality = fewest ? "the minimum" : "the fewest found";
-  const interruptions = preemptions === 0 ? "no preemptions" : pluralize(preemptions, "preemption");
+  const interruptions =
+    preemptions === 0 ? "no preemptions" : formatGroupedCount(preemptions, "preemption");
   const ends = interleaving.properties.some(
     ({ name, moment }) => name === property && moment === "end",
   );
   const moment = ends ? "fails at the end" : "is broken";
-  return `How "${property}" ${moment}: ${pluralize(steps.length, "step")}, ${interruptions} (${minimality}).`;
+  return `How "${property}" ${moment}: ${formatGroupedCount(steps.length, "step")}, ${interruptions} (${minimality}).`;
 }
 
 function formatSchedule(
@@ -99,7 +101,7 @@ function formatStep({ operation, reads, writes, preempts, waiting }: Interleavin
   const others =
     waiting.length === 0
       ? ""
-      : ` Meanwhile ${waiting.join(", ")} ${waiting.length === 1 ? "waits" : "wait"}.`;
+      : ` Meanwhile ${waiting.join(", ")} ${pluralize(waiting.length, "waits", "wait")}.`;
   return `${operation}${interrupts} ${accesses.length === 0 ? "touches no cell" : accesses.join(", ")}.${others}`;
 }
 
@@ -112,8 +114,8 @@ function formatValue(value: Json): string {
   return JSON.stringify(value).replaceAll(/"(-?\d+)"/g, "$1");
 }
 
-function pluralize(count: number, noun: string): string {
-  return `${groupDigits(count)} ${noun}${count === 1 ? "" : "s"}`;
+function formatGroupedCount(count: number, noun: string): string {
+  return `${groupDigits(count)} ${pluralize(count, noun)}`;
 }
 
 function groupDigits(count: number | string): string {

@@ -1,3 +1,4 @@
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { diffRows } from "../explore/row-diff.ts";
 import { toColumnKey, type VaryingValues } from "../explore/varying.ts";
 import type { RuleChecker } from "../race-level.ts";
@@ -90,8 +91,7 @@ function hasWrittenInStep(
 
 /** Returns how a call ended, such as `HTTP 409` or `exit code 0`. */
 export function formatCallStatus(outcome: CallOutcome): string {
-  if (!outcome.ok)
-    return outcome.thrown instanceof Error ? outcome.thrown.message : String(outcome.thrown);
+  if (!outcome.ok) return getErrorMessage(outcome.thrown);
   const status = getCallStatus(outcome.returned);
   return status === 0 ? "exit code 0" : `HTTP ${status}`;
 }

@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type { RuleChecker } from "../race-level.ts";
 import type { ExecutedInterleaving } from "../run/run-interleaving.ts";
 
@@ -47,9 +48,7 @@ export function trackParticipation(names: readonly string[]): {
       );
       const error = callStats[index]?.thrown?.error;
       if (index === -1) return undefined;
-      const message = stripVTControlCharacters(
-        error instanceof Error ? error.message : String(error),
-      );
+      const message = stripVTControlCharacters(getErrorMessage(error));
       return `"${names[index]}" fails in every interleaving, so nothing was tested: ${message}`;
     },
   };

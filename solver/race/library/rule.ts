@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type { CallConnection } from "../run/participant.ts";
 import type { ExecutedInterleaving } from "../run/run-interleaving.ts";
 import { isServerError, type ObserverClient } from "../run/session.ts";
@@ -38,7 +39,7 @@ export function createRuleCheck(
     } catch (error) {
       // A mistake in the rule's own SQL breaks no rule.
       if (isServerError(error)) throw error;
-      return stripVTControlCharacters(error instanceof Error ? error.message : String(error));
+      return stripVTControlCharacters(getErrorMessage(error));
     }
   };
 }

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { encodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import type { RaceReport } from "@receipts/formats/solver/race-report.ts";
+import { escapeHtmlContent } from "@receipts/formats/text/escape-html.ts";
 import { getRaceNotes } from "../report/notes.ts";
 import { renderRaceText } from "../report/text.ts";
 import player from "./player.generated.json" with { type: "json" };
@@ -17,7 +18,9 @@ export function renderRacePage(result: Race, isStrict = false): string {
   const race: Race = JSON.parse(encodeRace(result));
   const report = buildRaceReport(race, isStrict);
   const [script, style] = [player.script.join("\n"), player.style.join("\n")];
-  const title = escapeHtml(race.title || `the race between ${race.transactions.join(" and ")}`);
+  const title = escapeHtmlContent(
+    race.title || `the race between ${race.transactions.join(" and ")}`,
+  );
   const kind = getVerdictKind(report);
   return `<!doctype html>
 <html lang="en">
@@ -31,14 +34,14 @@ export function renderRacePage(result: Race, isStrict = false): string {
 </head>
 <body>
 <main class="page">
-<p class="crumbs">yichus race · ${escapeHtml(race.source.path)}</p>
+<p class="crumbs">yichus race · ${escapeHtmlContent(race.source.path)}</p>
 <h1><span class="mark ${kind}">${headlines[kind]}:</span> ${title}</h1>
 ${renderSummary(report, getRaceNotes(race))}
 <section id="player" class="race" hidden></section>
 <h2 id="text">Text report</h2>
 <noscript><p>Enable JavaScript to step through the interleavings.</p></noscript>
 <pre role="region" aria-labelledby="text" tabindex="0">
-${escapeHtml(renderRaceText(race, textWidth, isStrict))}</pre>
+${escapeHtmlContent(renderRaceText(race, textWidth, isStrict))}</pre>
 </main>
 <script id="report" type="application/json">${toEmbeddedJson(report)}</script>
 <script>${script}</script>
@@ -54,16 +57,16 @@ function getVerdictKind({ passes }: RaceReport): keyof typeof headlines {
 
 function renderSummary({ race, passes }: RaceReport, notes: readonly string[]): string {
   const verdicts = passes.map(({ label, kind, verdict }) =>
-    renderEntry(label, [`<span class="mark ${kind}">${escapeHtml(verdict)}</span>`]),
+    renderEntry(label, [`<span class="mark ${kind}">${escapeHtmlContent(verdict)}</span>`]),
   );
   const rules = race.rules.map(({ name, sql }) => {
-    const code = sql === null ? "" : `<code>${escapeHtml(sql)}</code>`;
-    return name === sql ? code : `${escapeHtml(name)} ${code}`;
+    const code = sql === null ? "" : `<code>${escapeHtmlContent(sql)}</code>`;
+    return name === sql ? code : `${escapeHtmlContent(name)} ${code}`;
   });
   const entries = [
     ...verdicts,
     renderEntry("Rules", rules),
-    renderEntry("Notes", notes.map(escapeHtml)),
+    renderEntry("Notes", notes.map(escapeHtmlContent)),
   ];
   return `<dl class="summary">\n${entries.join("")}</dl>`;
 }
@@ -71,16 +74,11 @@ function renderSummary({ race, passes }: RaceReport, notes: readonly string[]): 
 /** Renders a term with its descriptions, which are HTML. */
 function renderEntry(term: string, descriptions: readonly string[]): string {
   if (descriptions.length === 0) return "";
-  return `<div><dt>${escapeHtml(term)}</dt>${descriptions.map((it) => `<dd>${it}</dd>`).join("")}</div>\n`;
+  return `<div><dt>${escapeHtmlContent(term)}</dt>${descriptions.map((it) => `<dd>${it}</dd>`).join("")}</div>\n`;
 }
 
 function toCspHash(text: string): string {
   return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
-}
-
-/** Escapes the content of an element. Users' text never goes into an attribute. */
-function escapeHtml(text: string): string {
-  return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 }
 
 /** Returns JSON that cannot end its script element or start a comment in it. */

@@ -1,5 +1,6 @@
 import type { RaceResponse, RaceValue } from "@receipts/formats/solver/race.ts";
 import type { ResolvedStep } from "@receipts/formats/solver/race-walk.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 import { isExplicitStep } from "../step-text.ts";
 import { formatStatement, truncateValue } from "./abridge.ts";
 import type { TraceEntry } from "./fold.ts";
@@ -114,7 +115,7 @@ function renderCell(entry: TraceEntry, laneIndex: number): readonly string[] {
   const count = entry.folded.filter(
     ({ who: participantIndex }) => participantIndex === laneIndex,
   ).length;
-  return count === 0 ? [] : [`… ${count} other statement${count === 1 ? "" : "s"}`];
+  return count === 0 ? [] : [`… ${formatCount(count, "other statement")}`];
 }
 
 function isEcho(text: string, answer: RaceResponse): boolean {

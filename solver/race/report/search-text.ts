@@ -1,5 +1,6 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-walk.ts";
+import { formatCount } from "@receipts/formats/text/plural.ts";
 
 /** Labels the second pass of a level. */
 export const overlapLabel = "with overlapping autocommit writes";
@@ -12,6 +13,6 @@ export function isBrokenUncounted({ undecided, outcomes }: RaceLevel): boolean {
 /** Renders why a level has no counts, and what the search established. */
 export function formatUndecided({ undecided, preemptions, outcomes }: RaceLevel): string {
   if (preemptions === undefined || outcomes.some(isBroken)) return `${undecided}`;
-  const bound = `${preemptions} preemption${preemptions === 1 ? "" : "s"}`;
+  const bound = formatCount(preemptions, "preemption");
   return `${undecided}; no violation ${preemptions === 0 ? "without preemptions" : `with up to ${bound}`}`;
 }

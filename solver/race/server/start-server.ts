@@ -1,3 +1,4 @@
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import {
   findInstallation,
   type Installation,
@@ -51,7 +52,7 @@ export async function startServer(
     return { directory: directory.path, stop: () => server.stop("SIGQUIT").then(directory.remove) };
   } catch (error) {
     directory.remove();
-    const output = error instanceof Error ? error.message : String(error);
+    const output = getErrorMessage(error);
     throw new RaceProblem(describeStartFailure(installation.postgres, output));
   }
 }
