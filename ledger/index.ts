@@ -20,15 +20,15 @@ import { formatLedgerProblem, formatMoney } from "./report/problem-messages.ts";
 import { formatForeignIdsProblem } from "./report/relay-text.ts";
 import type {
   Balance,
-  Delivered,
+  DeliverResult,
   EventBatch,
   Ledger,
   Payment,
-  Rebuilt,
-  Recorded,
+  RebuildResult,
+  RecordOutcome,
   Result,
-  Stamp,
-  Verified,
+  TimestampAndSeed,
+  VerifyResult,
 } from "./types.ts";
 
 // The public API of evenly. The caller supplies the ledger's location and all timestamps.
@@ -82,7 +82,10 @@ export function readEvents(text: string): Result<Required<EventBatch>> {
  *       events: [{ type: "settlement.reversed", id: crypto.randomUUID(), at, group: flat, settlement }],
  *     });
  */
-export function record(ledger: Ledger, batch: EventBatch): Promise<Result<readonly Recorded[]>> {
+export function record(
+  ledger: Ledger,
+  batch: EventBatch,
+): Promise<Result<readonly RecordOutcome[]>> {
   return withLedgerDatabase(ledger, async (database) => {
     // Encode and decode as a file, so that input from untyped callers gets the same validation.
     const { groups = [], events = [] } = batch;
@@ -103,7 +106,10 @@ export function record(ledger: Ledger, batch: EventBatch): Promise<Result<readon
  *
  *     await deliver(ledger, { at: new Date().toISOString(), seed: crypto.randomUUID() });
  */
-export function deliver(ledger: Ledger, { at, seed }: Stamp): Promise<Result<Delivered>> {
+export function deliver(
+  ledger: Ledger,
+  { at, seed }: TimestampAndSeed,
+): Promise<Result<DeliverResult>> {
   return withLedgerDatabase(ledger, async (database) => {
     const timestamp = Date.parse(at);
     if (Number.isNaN(timestamp))
@@ -129,7 +135,7 @@ export function deliver(ledger: Ledger, { at, seed }: Stamp): Promise<Result<Del
 }
 
 /**
- * Returns what each group owes its members now, or at the end of a day.
+ * Returns every member's balances now, or at the end of a day.
  *
  *     const owed = await balances(ledger, { asOf: "2026-10-31" });
  *     if (owed.ok) for (const { name, text } of owed.value) console.log(name, text); // Ann 6.00 EUR
@@ -187,12 +193,12 @@ export function settleUp(ledger: Ledger): Promise<Result<readonly Payment[]>> {
 }
 
 /**
- * Checks the balances, hash chains and guards against the postings.
+ * Checks the balances and hash chains against the postings, and that the append-only triggers and privileges are intact.
  *
  *     const verified = await verify(ledger);
  *     if (verified.ok) for (const { message } of verified.value.findings) console.error(message);
  */
-export function verify(ledger: Ledger): Promise<Result<Verified>> {
+export function verify(ledger: Ledger): Promise<Result<VerifyResult>> {
   return withLedgerDatabase(ledger, async (database) => {
     const verification = await verifyLedger(database);
     const findings = listFindings(verification, await readNames(database));
@@ -211,7 +217,7 @@ export function verify(ledger: Ledger): Promise<Result<Verified>> {
  *     const rebuilt = await rebuild(ledger);
  *     if (rebuilt.ok) console.log(`${rebuilt.value.changed.length} balances were wrong`);
  */
-export function rebuild(ledger: Ledger, group?: string): Promise<Result<Rebuilt>> {
+export function rebuild(ledger: Ledger, group?: string): Promise<Result<RebuildResult>> {
   return withLedgerDatabase(ledger, async (database) => {
     const { changed } = await rebuildBalances(database, group);
     return success({
@@ -232,7 +238,7 @@ function bigintReplacer(_key: string, value: unknown): unknown {
   return typeof value === "bigint" ? value.toString() : value;
 }
 
-function toRecorded(id: string, recorded: RecordResult): Recorded {
+function toRecorded(id: string, recorded: RecordResult): RecordOutcome {
   if (recorded.ok) {
     return { event: id, outcome: recorded.value === "recorded" ? "recorded" : "known" };
   }

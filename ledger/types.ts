@@ -41,7 +41,7 @@ export type Ledger = { readonly close: () => Promise<void> };
 export type Money = { readonly currency: string; readonly minor: bigint };
 
 /** A member's share of a total, in minor units of the total's currency. */
-export type Part = { readonly member: string; readonly minor: bigint };
+export type MemberAmount = { readonly member: string; readonly minor: bigint };
 
 /** A group of members who share expenses. Every id is a lowercase UUID, such as `crypto.randomUUID()` returns. */
 export type Group = {
@@ -51,27 +51,27 @@ export type Group = {
 };
 
 /**
- * Who gets the leftover minor units of a split. With `in_turns`, this varies from expense to expense. By default, it
- * is always the same members.
+ * Selects the members who get the leftover minor units of a split. With `in_turns`, they vary from expense to
+ * expense. By default, they are always the same.
  */
-type Turns = { readonly remainder?: "in_turns" | undefined };
+type RemainderOption = { readonly remainder?: "in_turns" | undefined };
 
 /** How a total is divided among members, exact to the minor unit. */
 export type Split =
-  | (Turns & { readonly mode: "equal"; readonly among: readonly string[] })
-  | { readonly mode: "exact"; readonly amounts: readonly Part[] }
-  | (Turns & {
+  | (RemainderOption & { readonly mode: "equal"; readonly among: readonly string[] })
+  | { readonly mode: "exact"; readonly amounts: readonly MemberAmount[] }
+  | (RemainderOption & {
       readonly mode: "shares";
       readonly shares: readonly { readonly member: string; readonly weight: bigint }[];
     })
-  | (Turns & {
+  | (RemainderOption & {
       readonly mode: "percent";
       readonly percents: readonly { readonly member: string; readonly percent: string }[];
     })
-  | (Turns & {
+  | (RemainderOption & {
       readonly mode: "adjustments";
       readonly among: readonly string[];
-      readonly adjustments: readonly Part[];
+      readonly adjustments: readonly MemberAmount[];
     });
 
 /** The fields of every event. Recording an event twice with the same id has no further effect. */
@@ -86,7 +86,7 @@ type Expense = {
   readonly title: string;
   /** Negative for a refund. */
   readonly total: Money;
-  readonly paidBy: readonly Part[];
+  readonly paidBy: readonly MemberAmount[];
   readonly split: Split;
 };
 
@@ -133,22 +133,22 @@ export type Event = EventBase &
 export type EventBatch = { readonly groups?: readonly Group[]; readonly events?: readonly Event[] };
 
 /** The outcome of recording an event. `known` means that it was recorded before with the same content. */
-export type Recorded =
+export type RecordOutcome =
   | { readonly event: string; readonly outcome: "recorded" | "known" }
   | { readonly event: string; readonly outcome: "refused"; readonly problem: Problem };
 
 /** The timestamp of new journals, and the seed of their ids. Use a new seed for each call. */
-export type Stamp = { readonly at: string; readonly seed: string };
+export type TimestampAndSeed = { readonly at: string; readonly seed: string };
 
 /** The result of `deliver`: the number of events per outcome. Parked events need manual attention. */
-export type Delivered = {
+export type DeliverResult = {
   readonly applied: number;
   readonly known: number;
   readonly waiting: number;
   readonly parked: number;
 };
 
-/** What a group owes a member. The amount is negative if the member owes the group. */
+/** A member's balance: the amount that the group owes the member. It is negative if the member owes the group. */
 export type Balance = Money & {
   readonly group: string;
   readonly groupName: string;
@@ -169,7 +169,7 @@ export type Payment = Money & {
 };
 
 /** The result of `verify`. An intact ledger has no findings. */
-export type Verified = {
+export type VerifyResult = {
   readonly findings: readonly Problem[];
   readonly journals: number;
   readonly postings: number;
@@ -179,7 +179,7 @@ export type Verified = {
  * The result of `rebuild`: the balances that differed from their postings. `before` is null if the balance was
  * missing, and `after` is null if it was removed.
  */
-export type Rebuilt = {
+export type RebuildResult = {
   readonly changed: readonly {
     readonly group: string;
     readonly member: string;
@@ -190,14 +190,14 @@ export type Rebuilt = {
 };
 
 /** The timestamp, seed and options of a write. */
-export type WriteOptions = Stamp & {
+export type WriteOptions = TimestampAndSeed & {
   /** Returns what would be written, without writing anything. */
   readonly preview?: boolean;
   /** Replaces an unknown name with the closest match, and reports it in `guesses`. */
   readonly guess?: boolean;
 };
 
-/** What a call wrote, or would write if it is a preview. */
+/** The result of a write, or of its preview. */
 export type WriteResult = {
   readonly group: string;
   /** A description of the write, with one sentence per line. */
@@ -254,10 +254,10 @@ export type AddInput = {
   readonly title: string;
   /** The total, such as `120.50 EUR`. */
   readonly amount: string;
-  /** Who paid, such as `Asha` or `Asha=100,Jonas`. Payers without an amount paid the rest. */
+  /** The payers, such as `Asha` or `Asha=100,Jonas`. Payers without an amount paid the rest. */
   readonly paid: string | readonly string[];
   /**
-   * Who shares the expense and how, such as `Asha,Jonas`, `Asha=70,Jonas`, `Asha=+5,Jonas`, `Asha=2x,Jonas` or
+   * The members who share the expense, and their shares, such as `Asha,Jonas`, `Asha=70,Jonas`, `Asha=+5,Jonas`, `Asha=2x,Jonas` or
    * `Asha=60%,Jonas=40%`. Defaults to all members.
    */
   readonly for?: string | readonly string[] | undefined;
@@ -352,6 +352,9 @@ export type Asking = WhyQuery;
 /** @deprecated Use {@link EntrySelector}. */
 export type Choice = EntrySelector;
 
+/** @deprecated Use {@link DeliverResult}. */
+export type Delivered = DeliverResult;
+
 /** @deprecated Use {@link EditInput}. */
 export type Editing = EditInput;
 
@@ -367,6 +370,9 @@ export type Handed = OutboxEvent;
 /** @deprecated Use {@link LeaveInput}. */
 export type Leaving = LeaveInput;
 
+/** @deprecated Use {@link MemberAmount}. */
+export type Part = MemberAmount;
+
 /** @deprecated Use {@link PayInput}. */
 export type Paying = PayInput;
 
@@ -376,6 +382,12 @@ export type People = AddPeopleInput;
 /** @deprecated Use {@link BalanceExplanation}. */
 export type Reason = BalanceExplanation;
 
+/** @deprecated Use {@link RebuildResult}. */
+export type Rebuilt = RebuildResult;
+
+/** @deprecated Use {@link RecordOutcome}. */
+export type Recorded = RecordOutcome;
+
 /** @deprecated Use {@link RenameInput}. */
 export type Renaming = RenameInput;
 
@@ -384,6 +396,12 @@ export type Settling = SettleInput;
 
 /** @deprecated Use {@link AddInput}. */
 export type Spending = AddInput;
+
+/** @deprecated Use {@link TimestampAndSeed}. */
+export type Stamp = TimestampAndSeed;
+
+/** @deprecated Use {@link VerifyResult}. */
+export type Verified = VerifyResult;
 
 /** @deprecated Use {@link LedgerLocation}. */
 export type Where = LedgerLocation;

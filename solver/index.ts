@@ -16,10 +16,11 @@ export type Problem = {
   /** How to fix it. */
   readonly hint: string | undefined;
   /** The location of the problem. Undefined if it concerns the sources as a whole. */
-  readonly place: TextPlace | undefined;
+  readonly place: SourceLocation | undefined;
 };
 
-export type TextPlace = {
+/** A range of text in an input file. */
+export type SourceLocation = {
   readonly path: string;
   /** The line and column are 1-based. */
   readonly line: number;
@@ -30,7 +31,7 @@ export type TextPlace = {
 };
 
 /** The result of a call that failed, with the problems that caused the failure. */
-export type Refused = {
+export type FailureResult = {
   readonly ok: false;
   readonly problems: readonly Problem[];
   /** The problems as the command line prints them. */
@@ -59,7 +60,8 @@ type EvaluationOptions = {
   readonly cancelled?: () => boolean;
 };
 
-export type Checked = { readonly ok: boolean; readonly problems: readonly Problem[] };
+/** The result of `check`. `ok` is true if the sources compile. */
+export type CheckResult = { readonly ok: boolean; readonly problems: readonly Problem[] };
 
 /**
  * Compiles packages and returns their errors and lints.
@@ -69,7 +71,7 @@ export type Checked = { readonly ok: boolean; readonly problems: readonly Proble
 export async function check(
   sources: readonly Source[],
   { lints = "error" }: Pick<EvaluationOptions, "lints"> = {},
-): Promise<Checked> {
+): Promise<CheckResult> {
   const [{ compile }, { getCompilerDiagnostics }] = await Promise.all([
     import("./bosatsu/compile.ts"),
     import("./program/diagnostics.ts"),
@@ -78,7 +80,8 @@ export async function check(
   return { ok: !compilation.failed, problems: getCompilerDiagnostics(compilation) };
 }
 
-export type Evaluated =
+/** The result of `evaluate`. */
+export type EvaluationResult =
   | {
       readonly ok: true;
       /** The value in Bosatsu syntax. */
@@ -88,7 +91,7 @@ export type Evaluated =
       /** The trace messages that the program emitted during evaluation. */
       readonly traced: readonly string[];
     }
-  | Refused;
+  | FailureResult;
 
 /**
  * Evaluates `PACKAGE::name`, `PACKAGE` for the package's last value, or an expression in the scope of the last source.
@@ -100,11 +103,12 @@ export async function evaluate(
   sources: readonly Source[],
   value: string,
   { lints = "error", stepsMax }: Pick<EvaluationOptions, "lints" | "stepsMax"> = {},
-): Promise<Evaluated> {
+): Promise<EvaluationResult> {
   const { evaluateSources } = await import("./tasks/evaluate-sources.ts");
   return evaluateSources(sources, value, { lints, stepsMax });
 }
 
+/** The options of `admit`. */
 export type Batch = EvaluationOptions & {
   /** A specification, its handlers and their imports, or one file of JSON rules (`*.json`). */
   readonly sources: readonly Source[];
@@ -139,6 +143,7 @@ export type Batch = EvaluationOptions & {
   readonly onStage?: (stage: "compile" | "read" | "decide" | "replay" | "result") => void;
 };
 
+/** The verdict on one operation. */
 export type Decision = Pick<Operation, "id" | "operation"> & {
   /** `refused` means that a domain rule rejects the operation, regardless of the balances. */
   readonly verdict: "admitted" | "deferred" | "inconclusive" | "refused";
@@ -146,6 +151,7 @@ export type Decision = Pick<Operation, "id" | "operation"> & {
   readonly reasons: readonly string[];
 };
 
+/** The result of a successful call to `admit`. */
 export type Admission = {
   readonly ok: true;
   /** Whether every operation was decided and the handlers match the specification. */
@@ -181,7 +187,7 @@ export async function admit({
   layout,
   explain = true,
   ...options
-}: Batch): Promise<Admission | Refused> {
+}: Batch): Promise<Admission | FailureResult> {
   const [engine, { encodeAdmission }, messages] = await Promise.all([
     import("./admission/admit.ts"),
     import("@receipts/formats/solver/encode-admission.ts"),
@@ -227,6 +233,7 @@ export async function admit({
   };
 }
 
+/** The options of `interleave`. */
 export type Scenario = EvaluationOptions & {
   /** The handlers, the properties and their imports. */
   readonly sources: readonly Source[];
@@ -245,6 +252,7 @@ export type Scenario = EvaluationOptions & {
   readonly onStage?: (stage: "compile" | "unfold" | "explore" | "judge") => void;
 };
 
+/** The result of a successful call to `interleave`. */
 export type Interleavings = {
   readonly ok: true;
   readonly properties: readonly {
@@ -272,7 +280,7 @@ export async function interleave({
   lints = "error",
   bound = boundDefault,
   ...limits
-}: Scenario): Promise<Interleavings | Refused> {
+}: Scenario): Promise<Interleavings | FailureResult> {
   const { runInterleavingCheck } = await import("./interleaving/run-check.ts");
   const scenarioData = "text" in scenario ? scenario : { schema: "yichus.scenario/1", ...scenario };
   const { interleaving, result, diagnostics, problems } = await runInterleavingCheck({
@@ -296,6 +304,7 @@ export async function interleave({
   };
 }
 
+/** The result of `verifyCertificate`. */
 export type Certificate =
   | {
       readonly ok: true;
@@ -328,6 +337,7 @@ export async function verifyCertificate(document: string): Promise<Certificate> 
   return { ok: false, pointer, found: String(actual), expected: String(expected) };
 }
 
+/** The result of `inspect`. */
 export type Inspection = {
   /** Empty for a literal, a list or a pattern without a name. */
   readonly name: string;
@@ -355,6 +365,20 @@ export async function inspect(
   const { inspectSources } = await import("./bosatsu/inspect/inspect-sources.ts");
   return inspectSources(sources, path, offset);
 }
+
+// Names from earlier releases.
+
+/** @deprecated Use {@link CheckResult}. */
+export type Checked = CheckResult;
+
+/** @deprecated Use {@link EvaluationResult}. */
+export type Evaluated = EvaluationResult;
+
+/** @deprecated Use {@link FailureResult}. */
+export type Refused = FailureResult;
+
+/** @deprecated Use {@link SourceLocation}. */
+export type TextPlace = SourceLocation;
 
 /** Encodes data as a JSON file; a file is returned unchanged. */
 function toJsonSource(data: object, path: string): Source {

@@ -2,7 +2,7 @@ import { findInstallation } from "@receipts/postgres/installations.ts";
 import type pg from "pg";
 import { raceCalls } from "../../solver/race/library/race-calls.ts";
 import { openRaceDatabase } from "../../solver/race/library/race-database.ts";
-import type { RaceOfCalls } from "../../solver/race/library/types.ts";
+import type { RaceOptions } from "../../solver/race/library/types.ts";
 import { startServer } from "../../solver/race/server/start-server.ts";
 import {
   type BenchmarkDefinition,
@@ -15,7 +15,7 @@ import {
 const range = (count: number) => [...Array(count).keys()];
 
 /** Returns a sale in one transaction. `lookups` reads and `logs` inserts come before it, and as many after it. */
-function createCheckoutRace(lookups: number, logs: number): RaceOfCalls {
+function createCheckoutRace(lookups: number, logs: number): RaceOptions {
   const call = (buyer: string) => async (pool: pg.Pool) => {
     const db = await pool.connect();
     const runExtraStatements = async (firstLog: number) => {
@@ -120,7 +120,7 @@ export const raceProxyBenchmark: BenchmarkDefinition = {
 /** Returns the mean milliseconds from the start of one run to that of the next, after the first `skipped` runs. */
 async function measureRunTime(
   directory: string,
-  options: RaceOfCalls,
+  options: RaceOptions,
   skipped: number,
 ): Promise<number> {
   const starts: number[] = [];

@@ -5,7 +5,7 @@ import { findInstallation } from "@receipts/postgres/installations.ts";
 import type pg from "pg";
 import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import { raceCalls } from "../../solver/race/library/race-calls.ts";
-import type { RaceOfCalls } from "../../solver/race/library/types.ts";
+import type { RaceOptions } from "../../solver/race/library/types.ts";
 import { startServer } from "../../solver/race/server/start-server.ts";
 import {
   type BenchmarkDefinition,
@@ -27,7 +27,7 @@ const createTablesSql = (count: number) =>
 function createCounterRace(
   between: number,
   next: (read: number) => string,
-): Omit<RaceOfCalls, "schema"> {
+): Omit<RaceOptions, "schema"> {
   const call = (name: string) => async (pool: pg.Pool) => {
     const db = await pool.connect();
     await db.query("begin");

@@ -35,8 +35,8 @@ import { withLedgerDatabase } from "./result.ts";
 /**
  * Creates a group, or adds members to an existing one.
  *
+ *     const now = () => ({ at: new Date().toISOString(), seed: crypto.randomUUID() });
  *     await addPeople(ledger, { group: "Trip", members: ["Asha", "Jonas", "Mia"] }, now());
- *     // with const now = () => ({ at: new Date().toISOString(), seed: crypto.randomUUID() });
  */
 export function addPeople(
   ledger: Ledger,

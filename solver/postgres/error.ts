@@ -1,4 +1,6 @@
 /**
+ * The cause of an `AdmissionError`:
+ *
  * - `setup`: the sources, the options or the table cannot be used.
  * - `operation`: the operation is malformed, or the table rejected it or has no usable row for it.
  * - `queue full`, `closed`: the operation was not queued.

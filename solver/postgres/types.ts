@@ -1,5 +1,6 @@
 import type { Operation, Source } from "../index.ts";
 
+/** The options of `openAdmitter`. */
 export type AdmitterOptions = {
   /** A specification with its handlers and their imports, or one file of JSON rules (`*.json`). */
   readonly sources: readonly Source[];
@@ -28,6 +29,7 @@ export type AdmitterOptions = {
   readonly onNotice?: ((message: string) => void) | undefined;
 };
 
+/** The outcome of a submitted operation. */
 export type Verdict = {
   readonly id: string;
   /**
@@ -39,6 +41,7 @@ export type Verdict = {
   readonly reasons: readonly string[];
 };
 
+/** Collects submitted operations into batches, and commits each batch in one transaction. */
 export type Admitter = {
   /** Queues an operation. Resolves after its batch has committed, or rejects with an `AdmissionError`. */
   readonly submit: (operation: Operation) => Promise<Verdict>;

@@ -5,7 +5,7 @@ import type pg from "pg";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { parseRaceFile } from "./file/parse-file.ts";
 import { raceCalls } from "./library/race-calls.ts";
-import type { RaceOfCalls } from "./library/types.ts";
+import type { RaceOptions } from "./library/types.ts";
 import { type RaceFileOptions, raceFile } from "./race-transactions.ts";
 import { compareRaces } from "./report/compare.ts";
 import { renderRaceText } from "./report/text.ts";
@@ -27,7 +27,7 @@ function raceCase(name: string, options: Partial<RaceFileOptions> = {}): Promise
   return raceFile(server.directory, parsed.file, { ...defaults, ...options });
 }
 
-const race = (options: RaceOfCalls) => raceCalls(server.directory, options);
+const race = (options: RaceOptions) => raceCalls(server.directory, options);
 
 /** Returns `broken of all` for each pass, or why it is not decided. */
 const getCounts = ({ levels }: Race) =>
@@ -223,7 +223,7 @@ const tables = Array.from(
 );
 
 /** Returns a race of two calls with ten statements each, which add 1 to a counter. */
-function createTenStatementRace(next: (read: number) => string): RaceOfCalls {
+function createTenStatementRace(next: (read: number) => string): RaceOptions {
   const call = inTransaction(async (db) => {
     const { rows } = await db.query("select n from t0");
     for (let index = 1; index <= 8; index += 1) {

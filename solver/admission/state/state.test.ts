@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { verifyCertificate } from "../../certificate/certificate.ts";
-import { type Admission, admit, type Refused, type Source } from "../../index.ts";
+import { type Admission, admit, type FailureResult, type Source } from "../../index.ts";
 import { getBosatsuSources, miniLedger } from "../cases/demo.testing.ts";
 
 const ledger = getBosatsuSources(miniLedger);
@@ -11,7 +11,7 @@ const transfer = (id: string, source: string, target: string, amount: number | s
   input: { source, target, amount },
 });
 
-function getErrorOutput(result: Admission | Refused): string {
+function getErrorOutput(result: Admission | FailureResult): string {
   return result.ok ? "" : result.printed;
 }
 

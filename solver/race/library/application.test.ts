@@ -2,16 +2,16 @@ import { setTimeout } from "node:timers/promises";
 import pg from "pg";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { expectNoRace, step } from "./expect-no-race.ts";
-import type { RaceOfCalls } from "./types.ts";
+import type { RaceOptions } from "./types.ts";
 
-type CallFunction = RaceOfCalls["calls"][string];
+type CallFunction = RaceOptions["calls"][string];
 
 const schema = "create table t (id int primary key, n int); insert into t values (1, 0), (2, 0)";
 const incrementSql = "update t set n = n + 1 where id = 1";
 const readCounter = async (db: pg.Pool): Promise<number> =>
   (await db.query("select n from t where id = 1")).rows[0].n;
 const isTwo = async (db: pg.Pool) => (await readCounter(db)) === 2;
-const raceTwoCopies = (work: CallFunction, overrides: Partial<RaceOfCalls> = { rule: isTwo }) =>
+const raceTwoCopies = (work: CallFunction, overrides: Partial<RaceOptions> = { rule: isTwo }) =>
   expectNoRace({ schema, calls: { ana: work, ben: work }, ...overrides });
 
 const withClient =
@@ -137,7 +137,7 @@ describe("state outside the database", () => {
 
   test("parallel queries are also run in reverse order", async () => {
     const copy = "update t set n = (select n from t where id = 1) where id = 2";
-    const calls: RaceOfCalls["calls"] = {
+    const calls: RaceOptions["calls"] = {
       ana: (pool) => Promise.all([pool.query(incrementSql), pool.query(copy)]),
       ben: readCounter,
     };

@@ -1,7 +1,7 @@
 import type pg from "pg";
 import { expect, test } from "vitest";
 import { expectNoRace } from "./expect-no-race.ts";
-import type { RaceOfCalls } from "./types.ts";
+import type { RaceOptions } from "./types.ts";
 
 /** An application's own functions, which know nothing about races. */
 
@@ -33,17 +33,17 @@ async function buyTicket(pool: pg.Pool, buyer: string, lock = ""): Promise<strin
   }
 }
 
-const buyers = (lock?: string): RaceOfCalls["calls"] => ({
+const buyers = (lock?: string): RaceOptions["calls"] => ({
   ana: (pool) => buyTicket(pool, "ana", lock),
   ben: (pool) => buyTicket(pool, "ben", lock),
 });
 
-const soldOnce: RaceOfCalls["rule"] = async (db) => {
+const soldOnce: RaceOptions["rule"] = async (db) => {
   const { rows } = await db.query("select count(*)::int as sold from orders");
   expect(rows[0].sold, "orders for one ticket").toBeLessThanOrEqual(1);
 };
 
-async function getFailureMessage(race: RaceOfCalls): Promise<string> {
+async function getFailureMessage(race: RaceOptions): Promise<string> {
   const thrown = await expectNoRace(race).then(
     () => undefined,
     (error: unknown) => error,
@@ -95,7 +95,7 @@ test("with a row lock the last ticket is sold once in every interleaving", async
 });
 
 test("a rule can check what the calls returned", async () => {
-  const rule: RaceOfCalls["rule"] = (_, { ana, ben }) => !(ana === "bought" && ben === "bought");
+  const rule: RaceOptions["rule"] = (_, { ana, ben }) => !(ana === "bought" && ben === "bought");
   expect(await getFailureMessage({ schema, calls: buyers(), rule })).toContain(
     "22 of 24 interleavings of ana and ben fail at read committed",
   );
@@ -121,7 +121,7 @@ test("calls that branch on a result and send parallel queries are explored", asy
     ]);
     return "bought";
   };
-  const rule: RaceOfCalls["rule"] = async (db, results) => {
+  const rule: RaceOptions["rule"] = async (db, results) => {
     const { rows } = await db.query("select count(*)::int as n from orders");
     return rows[0].n === Object.values(results).filter((each) => each === "bought").length;
   };
@@ -163,7 +163,7 @@ test("a pool that is too small is reported as exhausted", async () => {
     await pool.query("select 1");
     client.release();
   };
-  const race: RaceOfCalls = { schema, calls: { ana: nested, ben: nested }, rule: () => true };
+  const race: RaceOptions = { schema, calls: { ana: nested, ben: nested }, rule: () => true };
   expect(await getFailureMessage({ ...race, max: 2 })).toContain(
     "ana is waiting for a connection: the pool (size 2) is exhausted",
   );

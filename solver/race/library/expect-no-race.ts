@@ -9,7 +9,7 @@ import { type Server, startServer } from "../server/start-server.ts";
 import { currentCall } from "./current-call.ts";
 import { raceCalls } from "./race-calls.ts";
 import { openRaceDatabase } from "./race-database.ts";
-import type { NoRace, RaceDatabase, RaceOfCalls } from "./types.ts";
+import type { RaceDatabase, RaceOptions, RaceSummary } from "./types.ts";
 
 const reportWidth = 110;
 
@@ -20,7 +20,7 @@ let server: Promise<Server> | undefined;
  * Runs the calls in every interleaving of their statements on a private PostgreSQL server. Throws when an interleaving
  * breaks the rule. The message has the counts and the simplest failing interleaving, with the database's responses.
  */
-export async function expectNoRace(options: RaceOfCalls): Promise<NoRace> {
+export async function expectNoRace(options: RaceOptions): Promise<RaceSummary> {
   server ??= startServer();
   const { directory } = await server;
   const { runs, race, notes, unexplored, silentCallError, failingCallError } = await raceCalls(
@@ -55,7 +55,7 @@ export async function raceDatabase(): Promise<RaceDatabase> {
 }
 
 /** Prints and returns the errors and notes that qualify a pass, if there are any. */
-function reportPass(race: Race, level: RaceLevel, notes: readonly string[]): Partial<NoRace> {
+function reportPass(race: Race, level: RaceLevel, notes: readonly string[]): Partial<RaceSummary> {
   const [, overlap] = getPasses(level);
   const errors = countErrors(countErrors(level).length > 0 ? level : (overlap ?? level));
   if (errors.length > 0 || notes.length > 0) {

@@ -1,7 +1,7 @@
 import pg from "pg";
 import { expect, test } from "vitest";
 import { expectNoRace } from "./expect-no-race.ts";
-import type { RaceOfCalls } from "./types.ts";
+import type { RaceOptions } from "./types.ts";
 
 /** Mistakes in a user's test that would otherwise make it pass, or fail with a confusing message. */
 
@@ -10,7 +10,7 @@ const decrementStock = (pool: pg.Pool) => pool.query("update products set stock 
 const rule = () => true;
 const calls = { ana: decrementStock, ben: decrementStock };
 
-test.each<readonly [string, Partial<RaceOfCalls>, string]>([
+test.each<readonly [string, Partial<RaceOptions>, string]>([
   [
     "a call that fails in every interleaving",
     { calls: { ana: decrementStock, ben: (pool) => pool.query("update product set stock = 0") } },

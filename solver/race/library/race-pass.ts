@@ -16,7 +16,7 @@ import {
 import type { PgDriver } from "./application-driver.ts";
 import { trackParticipation } from "./participation.ts";
 import { createRuleCheck } from "./rule.ts";
-import type { RaceOfCalls } from "./types.ts";
+import type { RaceOptions } from "./types.ts";
 
 export const connectionsDefault = 10;
 
@@ -38,7 +38,7 @@ export type CallsRaceResult = {
   readonly failingCallError: string | undefined;
 };
 
-export type RaceCallsOptions = RaceOfCalls & {
+export type RaceCallsOptions = RaceOptions & {
   /** Called with the result so far, when an interleaving fails and the race goes on. */
   readonly onViolation?: (race: Race) => void;
 };

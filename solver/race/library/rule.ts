@@ -5,11 +5,11 @@ import type { ExecutedInterleaving } from "../run/run-interleaving.ts";
 import { isServerError, type ObserverClient } from "../run/session.ts";
 import type { PgDriver } from "./application-driver.ts";
 import { createRacePool } from "./pool.ts";
-import type { RaceOfCalls } from "./types.ts";
+import type { RaceOptions } from "./types.ts";
 
 export type RuleCheckOptions = {
   readonly names: readonly string[];
-  readonly rule: NonNullable<RaceOfCalls["rule"]>;
+  readonly rule: NonNullable<RaceOptions["rule"]>;
   /** The failure message for a rule that returns false. */
   readonly title: string;
   readonly driver: PgDriver;

@@ -4,12 +4,12 @@ import { loadSetup } from "../load-setup.ts";
 import { RaceProblem } from "../problem.ts";
 import { type DatabaseAddress, getClientConfig } from "../run/session.ts";
 import type { PgDriver } from "./application-driver.ts";
-import type { RaceOfCalls } from "./types.ts";
+import type { RaceOptions } from "./types.ts";
 
 /** Creates the tables and rows of a race, from SQL or with the application's migrations. */
 export async function loadSchema(
   address: DatabaseAddress,
-  schema: RaceOfCalls["schema"],
+  schema: RaceOptions["schema"],
   driver: PgDriver,
 ): Promise<void> {
   if (typeof schema === "function") return withPool(address, schema, driver);

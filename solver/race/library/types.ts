@@ -1,6 +1,6 @@
 import type { Pool } from "pg";
 
-/** What each call returned, by its name; `undefined` for one that threw. */
+/** Each call's return value, by name; `undefined` for a call that threw. */
 type CallResults = Readonly<Record<string, unknown>>;
 
 /** A temporary database that any PostgreSQL client can connect to. It lasts until the process exits. */
@@ -11,8 +11,9 @@ export type RaceDatabase = {
   readonly urlFor: (call: string) => Promise<string>;
 };
 
-export type RaceOfCalls = {
-  /** The database from `raceDatabase()`, if the calls use clients of their own. It is emptied for each race. */
+/** The options of `expectNoRace`. */
+export type RaceOptions = {
+  /** The database from `raceDatabase()`, if the calls use their own clients. It is emptied for each race. */
   readonly database?: RaceDatabase;
   /**
    * The SQL that creates the tables and the rows that every interleaving starts from, or a function that runs the
@@ -42,7 +43,8 @@ export type RaceOfCalls = {
   readonly logs?: readonly string[];
 };
 
-export type NoRace = {
+/** The result of a race that passed. */
+export type RaceSummary = {
   /** The number of interleavings, as a decimal string. */
   readonly orders: string;
   /** The number of interleavings that had to be run. */
@@ -54,3 +56,6 @@ export type NoRace = {
   /** Notes on behavior of the calls that was not fully explored. Absent if there are none. */
   readonly notes?: readonly string[];
 };
+
+/** @deprecated Use {@link RaceOptions}. */
+export type RaceOfCalls = RaceOptions;

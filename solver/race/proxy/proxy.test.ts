@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { step } from "../library/expect-no-race.ts";
 import { raceCalls } from "../library/race-calls.ts";
 import { openRaceDatabase } from "../library/race-database.ts";
-import type { RaceDatabase, RaceOfCalls } from "../library/types.ts";
+import type { RaceDatabase, RaceOptions } from "../library/types.ts";
 import { type Server, startServer } from "../server/start-server.ts";
 import { connectWire, encodeExtendedQuery, type WireClient } from "./wire.testing.ts";
 
@@ -42,7 +42,7 @@ const forBothCalls = (work: CallFunction) => ({
 
 const soldOnce = async (db: pg.Pool) => ((await db.query("table orders")).rowCount ?? 0) <= 1;
 
-const race = (overrides: Partial<RaceOfCalls>) =>
+const race = (overrides: Partial<RaceOptions>) =>
   raceCalls(server.directory, { database, schema, calls: {}, rule: soldOnce, ...overrides });
 
 /** Returns `broken of all` for each pass, or why it is not decided. */
