@@ -1,4 +1,10 @@
-import { apiFailure, withLedgerDatabase } from "./api/result.ts";
+import { success } from "@receipts/formats/result.ts";
+import {
+  apiFailure,
+  type OperationResult,
+  toPublicResult,
+  withLedgerDatabase,
+} from "./api/result.ts";
 import { rebuildBalances } from "./audit/rebuild.ts";
 import { verifyLedger } from "./audit/verify.ts";
 import { declareGroups } from "./delivery/apply.ts";
@@ -10,7 +16,6 @@ import { recordAll } from "./delivery/record.ts";
 import { relayRound } from "./delivery/relay.ts";
 import { createIdsAndClock } from "./journal/ids-and-clock.ts";
 import { seededBits } from "./journal/uuidv7.ts";
-import { success } from "./outcome.ts";
 import { readBalances } from "./reads/balances.ts";
 import { readNames } from "./reads/names.ts";
 import { buildSettleUpReport } from "./reads/settle-up.ts";
@@ -71,7 +76,7 @@ export function orThrow<Value>(result: Result<Value>): Value {
 export function readEvents(text: string): Result<Required<EventBatch>> {
   const decoded = decodeEvents(text);
   if (decoded.ok) return success({ groups: decoded.value.groups, events: decoded.value.events });
-  return toDecodeFailure(decoded.problem);
+  return toPublicResult(toDecodeFailure(decoded.error));
 }
 
 /**
@@ -91,10 +96,10 @@ export function record(
     const { groups = [], events = [] } = batch;
     const text = JSON.stringify({ schema: "evenly.events/2", groups, events }, bigintReplacer);
     const checked = decodeEvents(text);
-    if (!checked.ok) return toDecodeFailure(checked.problem);
+    if (!checked.ok) return toDecodeFailure(checked.error);
     const declared = await declareGroups(database, checked.value.groups);
     if (!declared.ok)
-      return apiFailure("renamed", formatRenamedProblem(declared.problem), declared.problem.id);
+      return apiFailure("renamed", formatRenamedProblem(declared.error), declared.error.id);
     const decoded = checked.value.events;
     const results = await recordAll(database, decoded);
     return success(results.map((result, index) => toRecorded(decoded[index]?.id ?? "", result)));
@@ -119,8 +124,7 @@ export function deliver(
         "at",
       );
     const checked = await checkTransactionIds(database);
-    if (!checked.ok)
-      return apiFailure(checked.problem.code, formatForeignIdsProblem(checked.problem));
+    if (!checked.ok) return apiFailure(checked.error.code, formatForeignIdsProblem(checked.error));
     const stamps = createIdsAndClock(() => timestamp, seededBits(seed));
     const totals = { applied: 0, known: 0, waiting: 0, parked: 0 };
     for (;;) {
@@ -228,7 +232,7 @@ export function rebuild(ledger: Ledger, group?: string): Promise<Result<RebuildR
   });
 }
 
-function toDecodeFailure(problem: DecodeProblem): Result<never> {
+function toDecodeFailure(problem: DecodeProblem): OperationResult<never> {
   if (problem.code === "shape")
     return apiFailure("shape", formatShapeProblem(problem), problem.path);
   return apiFailure("json", problem.message, `${problem.line}:${problem.column}`);
@@ -242,7 +246,7 @@ function toRecorded(id: string, recorded: RecordResult): RecordOutcome {
   if (recorded.ok) {
     return { event: id, outcome: recorded.value === "recorded" ? "recorded" : "known" };
   }
-  const { code } = recorded.problem;
-  const problem = { code, message: formatLedgerProblem(recorded.problem), place: id };
+  const { code } = recorded.error;
+  const problem = { code, message: formatLedgerProblem(recorded.error), place: id };
   return { event: id, outcome: "refused", problem };
 }

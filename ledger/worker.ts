@@ -8,6 +8,7 @@ import { encodeLedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import type { RelayStatus } from "@receipts/formats/ledger/status.ts";
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
 import { countFindings, encodeVerification } from "@receipts/formats/ledger/verification.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { rebuildBalances } from "./audit/rebuild.ts";
 import type { VerifyStep } from "./audit/verify.ts";
 import { verifyLedger } from "./audit/verify.ts";
@@ -22,8 +23,6 @@ import { createIdsAndClock } from "./journal/ids-and-clock.ts";
 import { randomBits } from "./journal/random-bits.ts";
 import { seededBits } from "./journal/uuidv7.ts";
 import { listCurrencies } from "./money/currency.ts";
-import type { Outcome } from "./outcome.ts";
-import { failure, success } from "./outcome.ts";
 import type { CurrentState, OutboxEntry } from "./reads/current-state.ts";
 import { readCurrentState, readOutbox } from "./reads/current-state.ts";
 import { buildFeed } from "./reads/feed.ts";
@@ -90,7 +89,7 @@ export type OpenLedger = {
   /** Applies the text of an events file. An invalid file gives status 2 and a message. */
   readonly apply: (events: string) => Promise<LedgerResponse>;
   /** Declares the groups of an events file and records its events, and leaves them in the outbox. */
-  readonly record: (events: string) => Promise<Outcome<readonly EventRecordOutcome[], string>>;
+  readonly record: (events: string) => Promise<Result<readonly EventRecordOutcome[], string>>;
   /** Delivers the outbox to the ledger. */
   readonly relay: (call: RelayRequest) => Promise<RelayRoundCounts>;
   readonly view: (language: "en" | "ja") => Promise<LedgerView>;
@@ -164,9 +163,9 @@ async function applyText(
   live: IdsAndClock,
 ): Promise<LedgerResponse> {
   const decoded = decodeEvents(text);
-  if (!decoded.ok) return { text: JSON.stringify(decoded.problem), json: "", status: 2 };
+  if (!decoded.ok) return { text: JSON.stringify(decoded.error), json: "", status: 2 };
   const applied = await applyEventsFile(database, decoded.value, { live });
-  if (!applied.ok) return { text: JSON.stringify(applied.problem), json: "", status: 2 };
+  if (!applied.ok) return { text: JSON.stringify(applied.error), json: "", status: 2 };
   const applications = toApplicationsDocument(applied.value);
   const allApplied = applications.events.every(({ outcome }) => outcome === "applied");
   return {
@@ -179,18 +178,18 @@ async function applyText(
 async function recordText(
   database: Database,
   text: string,
-): Promise<Outcome<readonly EventRecordOutcome[], string>> {
+): Promise<Result<readonly EventRecordOutcome[], string>> {
   const decoded = decodeEvents(text);
-  if (!decoded.ok) return failure(JSON.stringify(decoded.problem));
+  if (!decoded.ok) return failure(JSON.stringify(decoded.error));
   const declared = await declareGroups(database, decoded.value.groups);
-  if (!declared.ok) return failure(JSON.stringify(declared.problem));
+  if (!declared.ok) return failure(JSON.stringify(declared.error));
   const outcomes: EventRecordOutcome[] = [];
   for (const event of decoded.value.events) {
     const recorded = await recordEvent(database, event);
     outcomes.push({
       event: event.id,
       outcome: recorded.ok ? recorded.value : "refused",
-      message: recorded.ok ? null : formatLedgerProblem(recorded.problem),
+      message: recorded.ok ? null : formatLedgerProblem(recorded.error),
     });
   }
   return success(outcomes);
@@ -221,7 +220,7 @@ async function queryAndRollBack(database: Database, sql: string): Promise<readon
       "snapshot",
       async (session) => failure(await session.query(sql)),
     );
-    return rolledBack.ok ? rolledBack.value : rolledBack.problem;
+    return rolledBack.ok ? rolledBack.value : rolledBack.error;
   } finally {
     await database.transaction("owner", (session) =>
       session.script(`set session authorization ${getText(getOnlyRow(sessionUserRows), "opener")}`),

@@ -40,5 +40,5 @@ export async function withLedgerServer(
 /** Creates an empty ledger. Throws if the migration fails. */
 async function migrateOrThrow(database: Database): Promise<void> {
   const migrated = await migrate(database, migrationSources);
-  if (!migrated.ok) throw new Error(migrated.problem.code);
+  if (!migrated.ok) throw new Error(migrated.error.code);
 }

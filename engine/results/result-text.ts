@@ -13,7 +13,7 @@ const escapeSequence = /\x1b(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1b]*(?:\x07|\x1b\\)
  */
 export function resultText(name: string, bytes: Uint8Array): string {
   const saved = decodeText(bytes);
-  if (saved.ok) return withoutColours(saved.text).replaceAll("\r\n", "\n");
+  if (saved.ok) return withoutColours(saved.value.text).replaceAll("\r\n", "\n");
   throw new UnreadableResult(
     `${name} is not valid UTF-8, UTF-16 or Windows-1252 text. Make the command write UTF-8`,
   );

@@ -80,7 +80,7 @@ export function tableOf(name: string, bytes: Uint8Array): readonly (readonly str
   const text = resultText(name, bytes);
   const split = splitRows(text, separatorOf(text));
   if (!split.ok) {
-    const { code, row } = split.problem;
+    const { code, row } = split.error;
     const why = code === "quote" ? "has a misplaced quote" : "exceeds the row limit";
     throw new UnreadableResult(`${name}: row ${row} ${why}`);
   }

@@ -23,7 +23,7 @@ export async function raceClaim(
 ): Promise<0 | 1 | 2> {
   const source = files.read(path);
   if (!source.ok) {
-    error(`${path}: cannot be read: ${source.why}.\n`);
+    error(`${path}: cannot be read: ${source.error}.\n`);
     return 2;
   }
   const selected = Object.entries(claims).find(([name]) => name === claim)?.[1];
@@ -32,7 +32,7 @@ export async function raceClaim(
     return 2;
   }
   const { title, rule, race: definition } = selected;
-  const sha256 = createHash("sha256").update(source.text).digest("hex");
+  const sha256 = createHash("sha256").update(source.value).digest("hex");
   const { race, silentCallError, failingCallError } = await useServer((directory) =>
     raceCalls(directory, definition, { title, rule, source: { path, sha256 } }),
   );

@@ -1,5 +1,5 @@
+import { success } from "@receipts/formats/result.ts";
 import { migrationSources } from "../migrations/sources.ts";
-import { success } from "../outcome.ts";
 import {
   formatFindProblem,
   formatMigrationDenied,
@@ -10,7 +10,14 @@ import { findLedger } from "../store/find-ledger.ts";
 import { migrate as migrateDatabase } from "../store/migrate.ts";
 import { getSqlState, SQL_STATE } from "../store/sql-state.ts";
 import type { Client, Ledger, LedgerLocation, Result } from "../types.ts";
-import { apiFailure, catchServerErrors, getProblemPlace, registerDatabase } from "./result.ts";
+import {
+  apiFailure,
+  catchServerErrors,
+  getProblemPlace,
+  type OperationResult,
+  registerDatabase,
+  toPublicResult,
+} from "./result.ts";
 
 /**
  * Opens an existing ledger without migrating it, or creates a new one in memory.
@@ -22,14 +29,14 @@ import { apiFailure, catchServerErrors, getProblemPlace, registerDatabase } from
 export async function open(location: LedgerLocation): Promise<Result<Ledger>> {
   const isNew = "memory" in location;
   const opened = await openDatabase(location, isNew ? "make" : "read");
-  if (!opened.ok) return opened;
+  if (!opened.ok) return toPublicResult(opened);
   const database = opened.value;
   const ready = isNew
     ? await runMigrations(database, location)
     : await checkLedgerExists(database, location);
   if (!ready.ok) {
     await database.close();
-    return ready;
+    return toPublicResult(ready);
   }
   const ledger: Ledger = { close: () => database.close() };
   registerDatabase(ledger, database);
@@ -59,9 +66,9 @@ export async function join(client: Client): Promise<Ledger> {
  */
 export async function migrate(location: LedgerLocation): Promise<Result<readonly string[]>> {
   const opened = await openDatabase(location, "make");
-  if (!opened.ok) return opened;
+  if (!opened.ok) return toPublicResult(opened);
   try {
-    return await runMigrations(opened.value, location);
+    return toPublicResult(await runMigrations(opened.value, location));
   } finally {
     await opened.value.close();
   }
@@ -70,7 +77,7 @@ export async function migrate(location: LedgerLocation): Promise<Result<readonly
 async function openDatabase(
   location: LedgerLocation,
   mode: "read" | "make",
-): Promise<Result<Database>> {
+): Promise<OperationResult<Database>> {
   if ("memory" in location) {
     const { openPglite } = await import("../store/pglite.ts");
     return success(await openPglite());
@@ -80,36 +87,32 @@ async function openDatabase(
   const target = "server" in location ? { database: location.server } : { data: location.folder };
   const opened = await openLocation(target, mode);
   if (opened.ok) return opened;
-  return apiFailure(opened.problem.code, opened.problem.message, getProblemPlace(location));
+  return apiFailure(opened.error.code, opened.error.message, getProblemPlace(location));
 }
 
 async function checkLedgerExists(
   database: Database,
   location: LedgerLocation,
-): Promise<Result<unknown>> {
+): Promise<OperationResult<unknown>> {
   return catchServerErrors(location, async () => {
     const result = await findLedger(database, migrationSources);
     return result.ok
       ? result
-      : apiFailure(
-          result.problem.code,
-          formatFindProblem(result.problem),
-          getProblemPlace(location),
-        );
+      : apiFailure(result.error.code, formatFindProblem(result.error), getProblemPlace(location));
   });
 }
 
 async function runMigrations(
   database: Database,
   location: LedgerLocation,
-): Promise<Result<readonly string[]>> {
+): Promise<OperationResult<readonly string[]>> {
   return catchServerErrors(location, async () => {
     try {
       const migrated = await migrateDatabase(database, migrationSources);
       if (migrated.ok) return migrated;
       return apiFailure(
-        migrated.problem.code,
-        formatMigrationProblem(migrated.problem),
+        migrated.error.code,
+        formatMigrationProblem(migrated.error),
         getProblemPlace(location),
       );
     } catch (error) {

@@ -1,5 +1,5 @@
+import { success } from "@receipts/formats/result.ts";
 import { checkTransactionIds, relayBatch } from "../delivery/outbox.ts";
-import { success } from "../outcome.ts";
 import { formatForeignIdsProblem } from "../report/relay-text.ts";
 import type { Ledger, OutboxEvent, Result } from "../types.ts";
 import { apiFailure, withLedgerDatabase } from "./result.ts";
@@ -26,8 +26,7 @@ export function consume(
       );
     }
     const checked = await checkTransactionIds(database);
-    if (!checked.ok)
-      return apiFailure(checked.problem.code, formatForeignIdsProblem(checked.problem));
+    if (!checked.ok) return apiFailure(checked.error.code, formatForeignIdsProblem(checked.error));
     let total = 0;
     for (;;) {
       const count = await relayBatch(database, { consumer, size }, (rows) =>

@@ -1,7 +1,10 @@
-import { failure } from "../outcome.ts";
+import { failure, type Result } from "@receipts/formats/result.ts";
 import { formatServerError } from "../report/database-messages.ts";
 import type { Database } from "../store/database.ts";
-import type { Ledger, LedgerLocation, Result } from "../types.ts";
+import type { Ledger, LedgerLocation, Problem, Result as PublicResult } from "../types.ts";
+
+/** The result of an operation. `toPublicResult` converts it for the callers of the library. */
+export type OperationResult<Value> = Result<Value, Problem>;
 
 /** The database behind each open ledger, hidden from the library's callers. */
 const databases = new WeakMap<Ledger, Database>();
@@ -14,18 +17,23 @@ export function registerDatabase(ledger: Ledger, database: Database): void {
 /** Runs `work` on the database of an open ledger. */
 export function withLedgerDatabase<Value>(
   ledger: Ledger,
-  work: (database: Database) => Promise<Result<Value>>,
-): Promise<Result<Value>> {
+  work: (database: Database) => Promise<OperationResult<Value>>,
+): Promise<PublicResult<Value>> {
   const database = databases.get(ledger);
   if (database === undefined) throw new TypeError("expected a ledger returned by `open` or `join`");
-  return catchServerErrors(undefined, () => work(database));
+  return catchServerErrors(undefined, () => work(database)).then(toPublicResult);
+}
+
+/** Converts a result to the shape of the public API, which calls its failure `problem`. */
+export function toPublicResult<Value>(result: OperationResult<Value>): PublicResult<Value> {
+  return result.ok ? result : { ok: false, problem: result.error };
 }
 
 /** Runs `work`, and returns a known server error as a problem. Other errors are thrown. */
 export async function catchServerErrors<Value>(
   location: LedgerLocation | undefined,
-  work: () => Promise<Result<Value>>,
-): Promise<Result<Value>> {
+  work: () => Promise<OperationResult<Value>>,
+): Promise<OperationResult<Value>> {
   try {
     return await work();
   } catch (error) {
@@ -48,6 +56,6 @@ export function apiFailure(
   code: string,
   message: string,
   place: string | null = null,
-): Result<never> {
+): OperationResult<never> {
   return failure({ code, message, place });
 }

@@ -198,7 +198,7 @@ function sumPostings(active: ActiveEntries): ReadonlyMap<string, bigint> {
   for (const event of active.values()) {
     if (!isFact(event)) continue;
     const lines = buildPostings(event);
-    if (!lines.ok) throw new Error(lines.problem.code);
+    if (!lines.ok) throw new Error(lines.error.code);
     for (const { member, currency, amount } of lines.value) {
       const key = `${member} ${currency}`;
       totals.set(key, (totals.get(key) ?? 0n) + amount);

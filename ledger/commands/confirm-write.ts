@@ -1,6 +1,7 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
+import type { OperationResult } from "../api/result.ts";
 import type { Database } from "../store/database.ts";
-import type { Result, WriteOptions, WriteResult } from "../types.ts";
+import type { WriteOptions, WriteResult } from "../types.ts";
 import type { LedgerCommandContext } from "./context.ts";
 import { withLedgerMode } from "./open-ledger.ts";
 import type { LocationFlags, OpenMode } from "./open-location.ts";
@@ -14,7 +15,7 @@ export type ConfirmWriteOptions = LocationFlags & {
 type WriteOperation = (
   database: Database,
   writeOptions: WriteOptions,
-) => Promise<Result<WriteResult>>;
+) => Promise<OperationResult<WriteResult>>;
 
 /**
  * Shows a preview and writes after the user confirms, or at once with `--yes`. Returns exit code 1 if the user
@@ -36,8 +37,8 @@ export async function confirmAndWrite(
       database,
       options.yes ? writeOptions : { ...guessOptions, preview: true },
     );
-    if (!firstResult.ok && firstResult.problem.code === "all_even") {
-      context.out(`${firstResult.problem.message}\n`);
+    if (!firstResult.ok && firstResult.error.code === "all_even") {
+      context.out(`${firstResult.error.message}\n`);
       return 0;
     }
     const planned = orCannotRun(firstResult);

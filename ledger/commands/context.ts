@@ -33,14 +33,14 @@ export type LedgerCommandContext = CommandWorld & LedgerServices;
 /** Reads a text file. Throws `CannotRunError` on failure. */
 export function readText({ files }: LedgerCommandContext, path: string): string {
   const result = files.read(path);
-  if (!result.ok) throw new CannotRunError(`cannot read ${path}: ${result.why}`);
-  return result.text;
+  if (!result.ok) throw new CannotRunError(`cannot read ${path}: ${result.error}`);
+  return result.value;
 }
 
 /** Reads a JSON file. Throws `CannotRunError` with the position of a syntax error. */
 export function readJson(context: LedgerCommandContext, path: string): unknown {
   const result = readPlainJson(readText(context, path));
   if (result.ok) return result.value;
-  const { line, column, message } = result.problem;
+  const { line, column, message } = result.error;
   throw new CannotRunError(`${path}:${line}:${column}: invalid JSON: ${message}`);
 }

@@ -60,11 +60,11 @@ export async function importCommand(
   const hasLedger = own || database !== undefined || data !== undefined;
   const location = hasLedger ? requireLocation(context, options) : assertNoLedgerFlags(options);
   const parsed = readSplitwise(table.text, toHints(options));
-  if (!parsed.ok) throw new CannotRunError(formatImportProblem(file, parsed.problem));
+  if (!parsed.ok) throw new CannotRunError(formatImportProblem(file, parsed.error));
   if (location !== undefined)
     return importIntoLedger(context, parsed.value, { ...options, ...location });
   const converted = exportToEvents(parsed.value, options.group, table.digest);
-  if (!converted.ok) throw new CannotRunError(formatImportProblem(file, converted.problem));
+  if (!converted.ok) throw new CannotRunError(formatImportProblem(file, converted.error));
   const { events, rounding } = converted.value;
   printOrWrite(context, encodeEvents(events), options.result);
   context.error(
@@ -110,9 +110,9 @@ function importIntoLedger(
       });
       context.progress("");
       if (imported.ok) return reportImport(context, exportFile, imported.value, options);
-      const outcome = await askQuestions(context, buildQuestions(file, imported.problem, answers));
+      const outcome = await askQuestions(context, buildQuestions(file, imported.error, answers));
       if (outcome === "unasked")
-        throw new CannotRunError(formatGroupImportProblem(file, imported.problem));
+        throw new CannotRunError(formatGroupImportProblem(file, imported.error));
       if (outcome === "cancelled") {
         context.error("nothing was written\n");
         return 1;
@@ -222,13 +222,13 @@ async function readTable(
   { file, encoding }: TableHints & { readonly file: string },
 ): Promise<{ readonly text: string; readonly digest: string }> {
   const contents = files.readBytes(file);
-  if (!contents.ok) throw new CannotRunError(`cannot read ${file}: ${contents.why}`);
-  const decoded = decodeText(contents.bytes, encoding);
-  if (!decoded.ok) throw new CannotRunError(`cannot read ${file}: ${decoded.reason}`);
-  if (decoded.guessedEncoding !== undefined) {
+  if (!contents.ok) throw new CannotRunError(`cannot read ${file}: ${contents.error}`);
+  const decoded = decodeText(contents.value, encoding);
+  if (!decoded.ok) throw new CannotRunError(`cannot read ${file}: ${decoded.error}`);
+  if (decoded.value.guessedEncoding !== undefined) {
     error(
-      `${file} is not UTF-8: read as ${decoded.guessedEncoding}. Pass --encoding NAME to override.\n`,
+      `${file} is not UTF-8: read as ${decoded.value.guessedEncoding}. Pass --encoding NAME to override.\n`,
     );
   }
-  return { text: decoded.text, digest: await sha256Hex(new Uint8Array(contents.bytes)) };
+  return { text: decoded.value.text, digest: await sha256Hex(new Uint8Array(contents.value)) };
 }

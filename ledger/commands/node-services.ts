@@ -13,7 +13,7 @@ export function createNodeServices(): LedgerServices {
         throw new CannotRunError("pass either --database or --data, not both");
       }
       const opened = await openLocation(location, mode);
-      if (!opened.ok) throw new CannotRunError(opened.problem.message);
+      if (!opened.ok) throw new CannotRunError(opened.error.message);
       return opened.value;
     },
     pause: createInterruptiblePause(),

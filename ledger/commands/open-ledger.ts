@@ -91,8 +91,8 @@ async function assertLedgerExists(
 ): Promise<boolean> {
   const lookup = await findLedger(database, migrationSources);
   if (lookup.ok) return migrationSources.every(({ name }) => name <= lookup.value);
-  if (lookup.problem.code === "older" && mode === "change") return false;
-  throw new CannotRunError(formatFindProblem(lookup.problem));
+  if (lookup.error.code === "older" && mode === "change") return false;
+  throw new CannotRunError(formatFindProblem(lookup.error));
 }
 
 /** Turns a known server error into a message for the user. Returns other errors unchanged. */
@@ -109,7 +109,7 @@ export async function migrateOrCannotRun(
 ): Promise<readonly string[]> {
   context.progress("migrating");
   const outcome = await migrate(database, migrationSources).catch(explainPermissionError);
-  if (!outcome.ok) throw new CannotRunError(formatMigrationProblem(outcome.problem));
+  if (!outcome.ok) throw new CannotRunError(formatMigrationProblem(outcome.error));
   return outcome.value;
 }
 
@@ -121,7 +121,7 @@ function explainPermissionError(error: unknown): never {
 /** Reads and checks an events file before anything is opened. */
 export function readEvents(context: LedgerCommandContext, path: string): EventsFile {
   const decoded = decodeEvents(readText(context, path));
-  if (!decoded.ok) throw new CannotRunError(formatDecodeProblem(path, decoded.problem));
+  if (!decoded.ok) throw new CannotRunError(formatDecodeProblem(path, decoded.error));
   return decoded.value;
 }
 
@@ -137,7 +137,7 @@ export async function applyOrCannotRun(
     progress: (count) => context.progress(`applied ${count} of ${total} events`),
   });
   if (outcome.ok) return outcome.value;
-  throw new CannotRunError(formatRenamedProblem(outcome.problem));
+  throw new CannotRunError(formatRenamedProblem(outcome.error));
 }
 
 /** Throws on the first rejected event. Parked events are a valid state of the ledger. */

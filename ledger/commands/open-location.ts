@@ -1,8 +1,7 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { CannotRunError } from "@receipts/command-line/context.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { formatConnectionError } from "../report/database-messages.ts";
 import type { Database } from "../store/database.ts";
 import { withRetries } from "../store/retry.ts";
@@ -30,7 +29,7 @@ export type OpenProblem = {
 export async function openLocation(
   { database, data }: LocationFlags,
   mode: OpenMode,
-): Promise<Outcome<Database, OpenProblem>> {
+): Promise<Result<Database, OpenProblem>> {
   if (data !== undefined) return openDirectory(data, mode);
   if (database === undefined) return success(await openPglite());
   const { openPostgres } = await import("../store/postgres.ts");
@@ -49,7 +48,7 @@ async function openPglite(directory?: string): Promise<Database> {
 async function openDirectory(
   directory: string,
   mode: OpenMode,
-): Promise<Outcome<Database, OpenProblem>> {
+): Promise<Result<Database, OpenProblem>> {
   const missing = mode === "make" ? undefined : describeMissingLedger(directory);
   if (missing !== undefined) return failure({ code: "no_ledger", message: missing });
   try {

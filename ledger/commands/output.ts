@@ -1,8 +1,8 @@
 import { CannotRunError } from "@receipts/command-line/context.ts";
 import { encodeLedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
+import type { OperationResult } from "../api/result.ts";
 import { readLedgerSnapshot } from "../reads/snapshot.ts";
 import type { Database } from "../store/database.ts";
-import type { Result } from "../types.ts";
 import type { LedgerCommandContext } from "./context.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import type { LocationFlags } from "./open-location.ts";
@@ -88,7 +88,7 @@ function requireDefaultLedger(
 }
 
 /** Unwraps a result, or ends the command with the problem's message. */
-export function orCannotRun<Value>(result: Result<Value>): Value {
+export function orCannotRun<Value>(result: OperationResult<Value>): Value {
   if (result.ok) return result.value;
-  throw new CannotRunError(result.problem.message);
+  throw new CannotRunError(result.error.message);
 }

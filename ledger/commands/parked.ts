@@ -58,7 +58,7 @@ export async function parkedRetryCommand(
     location,
     async (database) => {
       const outcome = await retryParked(database, options.event, context.stamps);
-      if (!outcome.ok) throw new CannotRunError(formatParkedProblem(outcome.problem));
+      if (!outcome.ok) throw new CannotRunError(formatParkedProblem(outcome.error));
       return { retried: outcome.value, left: await listParked(database) };
     },
   );
@@ -75,7 +75,7 @@ export async function parkedDropCommand(
   const { event, because } = options;
   const remaining = await withLedgerMode("change", context, location, async (database) => {
     const outcome = await dropParked(database, event, { because, now: context.stamps.now() });
-    if (!outcome.ok) throw new CannotRunError(formatParkedProblem(outcome.problem));
+    if (!outcome.ok) throw new CannotRunError(formatParkedProblem(outcome.error));
     return listParked(database);
   });
   reportParked(context, remaining, { ...options, text: `dropped ${event}: ${because}\n` });

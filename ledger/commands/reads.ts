@@ -78,5 +78,5 @@ function parseAsOfFlag(
   if (asOf === undefined) return null;
   const day = parseDateInput(asOf, { today: user?.today() });
   if (day.ok) return day.value;
-  throw new CannotRunError(`--as-of ${day.problem.message}`);
+  throw new CannotRunError(`--as-of ${day.error.message}`);
 }

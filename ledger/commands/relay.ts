@@ -25,7 +25,7 @@ export async function relayCommand(
   const location = requireLocation(context, options);
   const report = await withLedgerMode("make", context, location, async (database) => {
     const checked = await checkTransactionIds(database);
-    if (!checked.ok) throw new CannotRunError(formatForeignIdsProblem(checked.problem));
+    if (!checked.ok) throw new CannotRunError(formatForeignIdsProblem(checked.error));
     return relayAll(context, database, options);
   });
   emitReport(context, { text: formatRelayReport(report), json: encodeRelay(report) }, options);

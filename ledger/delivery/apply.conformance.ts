@@ -40,7 +40,7 @@ export function applyConformance({ fresh }: TestLedgers): void {
       ...events: readonly Event[]
     ): Promise<readonly string[]> {
       const outcome = await applyEventsFile(ledger, eventsFile(...events), { live });
-      if (!outcome.ok) return [outcome.problem.code];
+      if (!outcome.ok) return [outcome.error.code];
       return outcome.value.map((application): string => {
         if (application.tag === "parked") return `parked ${application.reason.code}`;
         if (application.tag === "refused") return `refused ${application.problem.code}`;
@@ -335,7 +335,7 @@ export function applyConformance({ fresh }: TestLedgers): void {
         const stale = await ledger.transaction("append", (session) =>
           consumeEvent(session, { ...amendedDinner, id: id("e6"), group: id("91") }, live),
         );
-        expect(stale).toMatchObject({ ok: false, problem: { code: "predecessor_missing" } });
+        expect(stale).toMatchObject({ ok: false, error: { code: "predecessor_missing" } });
       });
 
       test("a deletion of an already amended version is parked, not treated as a replay of its reversal", async () => {
@@ -356,7 +356,7 @@ export function applyConformance({ fresh }: TestLedgers): void {
       const renamed = { ...eventsFile(), groups: [{ ...group, name: "Another" }] };
       expect(await applyEventsFile(ledger, renamed, { live })).toEqual({
         ok: false,
-        problem: { code: "renamed", id: GROUP, stored: "Test group", offered: "Another" },
+        error: { code: "renamed", id: GROUP, stored: "Test group", offered: "Another" },
       });
     });
 

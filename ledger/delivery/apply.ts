@@ -1,9 +1,8 @@
 import type { Event, EventsFile, Group } from "@receipts/formats/ledger/events.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { AppendResult } from "../journal/append.ts";
 import type { IdsAndClock } from "../journal/ids-and-clock.ts";
 import { createIdsAndClockFactory } from "../journal/ids-and-clock.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import type { Database, Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { tryTransaction } from "../store/try-transaction.ts";
@@ -42,7 +41,7 @@ export async function applyEventsFile(
   database: Database,
   events: EventsFile,
   { live, progress }: { readonly live: IdsAndClock; readonly progress?: (done: number) => void },
-): Promise<Outcome<readonly ApplyResult[], GroupProblem>> {
+): Promise<Result<readonly ApplyResult[], GroupProblem>> {
   const declared = await declareGroups(database, events.groups);
   if (!declared.ok) return declared;
   const stamps = createIdsAndClockFactory(events, live);
@@ -78,7 +77,7 @@ const MAX_GROUPS_PER_TRANSACTION = 100;
 export async function declareGroups(
   database: Database,
   groups: readonly Group[],
-): Promise<Outcome<undefined, GroupProblem>> {
+): Promise<Result<undefined, GroupProblem>> {
   for (let offset = 0; offset < groups.length; offset += MAX_GROUPS_PER_TRANSACTION) {
     const batch = groups.slice(offset, offset + MAX_GROUPS_PER_TRANSACTION);
     const declared = await tryTransaction(database, "append", (session) =>
@@ -130,7 +129,7 @@ function toApplyResult(
   recording: RecordResult | undefined,
   delivery: DeliveryResult | WaitingResult | undefined,
 ): ApplyResult {
-  if (recording?.ok === false) return { event, tag: "refused", problem: recording.problem };
+  if (recording?.ok === false) return { event, tag: "refused", problem: recording.error };
   if (delivery === undefined || delivery.tag === "waiting") {
     throw new Error(`event ${event.id} has no outcome`);
   }
@@ -140,7 +139,7 @@ function toApplyResult(
 async function declareGroupsInSession(
   session: Session,
   groups: readonly Group[],
-): Promise<Outcome<undefined, GroupProblem>> {
+): Promise<Result<undefined, GroupProblem>> {
   const names = groups.map(({ id, name }) => ({ group: id, id, name }));
   const members = groups.flatMap(({ id: group, members: groupMembers }) =>
     groupMembers.map(({ id, name }) => ({ group, id, name })),

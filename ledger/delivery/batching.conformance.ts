@@ -96,7 +96,7 @@ async function applyOneByOne(
     results.push(
       recorded.ok
         ? { event, ...(await deliverEvent(ledger, event, stamps(event))) }
-        : { event, tag: "refused", problem: recorded.problem },
+        : { event, tag: "refused", problem: recorded.error },
     );
   }
   return results;

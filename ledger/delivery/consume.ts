@@ -1,6 +1,7 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import type { JournalKind } from "@receipts/formats/ledger/ledger-values.ts";
 import { journalKindSchema } from "@receipts/formats/ledger/ledger-values.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { AppendProblem, AppendResult } from "../journal/append.ts";
 import type { StampedDraft } from "../journal/append-all.ts";
 import { appendStamped } from "../journal/append-all.ts";
@@ -15,8 +16,6 @@ import {
   writeOffKey,
 } from "../journal/keys.ts";
 import { findFirstDifference, readJournalsByKeys } from "../journal/stored-journal.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import type { Session } from "../store/database.ts";
 
 /** The reason why an event produced no journals. The caller's transaction must be rolled back. */
@@ -58,7 +57,7 @@ export function buildJournals(
   event: Event,
   stored: ReadonlyMap<string, StoredJournal>,
   stamps: IdsAndClock,
-): Outcome<readonly EventJournal[], ConsumeProblem> {
+): Result<readonly EventJournal[], ConsumeProblem> {
   const { undo, make } = planJournals(event);
   const drafts: JournalDraft[] = [];
   if (undo !== undefined) {
@@ -90,7 +89,7 @@ export async function consumeEvent(
   session: Session,
   event: Event,
   stamps: IdsAndClock,
-): Promise<Outcome<readonly AppendResult[], ConsumeProblem>> {
+): Promise<Result<readonly AppendResult[], ConsumeProblem>> {
   const stored = await readJournalsByKeys(session, getJournalKeys(event));
   const eventJournals = buildJournals(event, stored, stamps);
   if (!eventJournals.ok) return eventJournals;
@@ -154,7 +153,7 @@ function draftReversal(
   journals: ReadonlyMap<string, StoredJournal>,
   { key, successor }: NonNullable<JournalPlan["undo"]>,
   event: Event,
-): Outcome<JournalDraft, ConsumeProblem> {
+): Result<JournalDraft, ConsumeProblem> {
   const stored = journals.get(key);
   if (stored === undefined || stored.group !== event.group) {
     return failure({ code: "predecessor_missing", key });
@@ -183,7 +182,7 @@ function stampDrafts(
   drafts: readonly JournalDraft[],
   stored: ReadonlyMap<string, StoredJournal>,
   stamps: IdsAndClock,
-): Outcome<readonly EventJournal[], ConsumeProblem> {
+): Result<readonly EventJournal[], ConsumeProblem> {
   const eventJournals: EventJournal[] = [];
   for (const draft of drafts) {
     const [journal, now] = [stamps.newId(), stamps.now()];

@@ -105,15 +105,15 @@ describe("decodeEvents reports the path, the expected and found values, and a hi
   ])("%s -> %s", (before, after, message) => {
     expect(validFile).toContain(before);
     const decoded = decodeEvents(validFile.replace(before, after));
-    if (decoded.ok || decoded.problem.code !== "shape") throw new Error("it was read");
-    const { path, expected, found, mend } = decoded.problem;
+    if (decoded.ok || decoded.error.code !== "shape") throw new Error("it was read");
+    const { path, expected, found, mend } = decoded.error;
     expect(`${path}: expected ${expected}, found ${found}. ${mend}`).toBe(message);
   });
 
   test("invalid JSON is reported with its line and column", () => {
     expect(decodeEvents('{\n  "schema": oops\n}')).toEqual({
       ok: false,
-      problem: {
+      error: {
         code: "json",
         line: 2,
         column: 13,
@@ -124,6 +124,6 @@ describe("decodeEvents reports the path, the expected and found values, and a hi
 
   test("a duplicate key is rejected as invalid JSON", () => {
     const decoded = decodeEvents('{"schema": "evenly.events/1", "schema": "evenly.events/1"}');
-    expect(decoded).toMatchObject({ ok: false, problem: { code: "json" } });
+    expect(decoded).toMatchObject({ ok: false, error: { code: "json" } });
   });
 });

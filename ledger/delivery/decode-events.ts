@@ -1,10 +1,9 @@
 import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
 import type { EventsFile } from "@receipts/formats/ledger/events.ts";
 import { eventsSchema, eventsV1Schema } from "@receipts/formats/ledger/events.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import * as z from "zod";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 
 export type DecodeProblem =
   /** The text is not valid JSON. Line and column start at 1. */
@@ -25,9 +24,9 @@ export type DecodeProblem =
     };
 
 /** Parses an events file of either version. Any problem rejects the whole file, so nothing is partly applied. */
-export function decodeEvents(text: string): Outcome<EventsFile, DecodeProblem> {
+export function decodeEvents(text: string): Result<EventsFile, DecodeProblem> {
   const parsed = readPlainJson(text);
-  if (!parsed.ok) return failure({ code: "json", ...parsed.problem });
+  if (!parsed.ok) return failure({ code: "json", ...parsed.error });
   const decoded = versionsSchema.safeParse(parsed.value);
   if (decoded.success) return success(decoded.data);
   if (isValidAsVersion2(parsed.value)) return failure(needsVersion2Problem);

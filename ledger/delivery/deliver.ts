@@ -1,11 +1,10 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { MINOR_MAX } from "@receipts/formats/ledger/minor.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { AppendProblem, AppendResult } from "../journal/append.ts";
 import { appendStamped } from "../journal/append-all.ts";
 import type { IdsAndClock } from "../journal/ids-and-clock.ts";
 import { readJournalsByKeys } from "../journal/stored-journal.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import type { Database, Session } from "../store/database.ts";
 import { tryTransaction } from "../store/try-transaction.ts";
 import { splitIntoBatches } from "./batches.ts";
@@ -94,9 +93,7 @@ async function deliverBatch(
   if (delivered.ok) return delivered.value;
   const [onlyEvent, ...others] = events;
   if (onlyEvent !== undefined && others.length === 0) {
-    return [
-      await deferRejectedEvent(database, onlyEvent, { ...options, reason: delivered.problem }),
-    ];
+    return [await deferRejectedEvent(database, onlyEvent, { ...options, reason: delivered.error })];
   }
   const half = events.length >> 1;
   return [
@@ -128,7 +125,7 @@ export async function deliverInSession(
   session: Session,
   events: readonly Event[],
   { stampsFor, retryMs, whileAppending }: DeliveryOptions,
-): Promise<Outcome<readonly (DeliveryResult | WaitingResult)[], AppendProblem>> {
+): Promise<Result<readonly (DeliveryResult | WaitingResult)[], AppendProblem>> {
   const pending = await readPendingEvents(session, events);
   const journals = new Map(await readJournalsByKeys(session, events.flatMap(getJournalKeys)));
   const newJournals: EventJournal[] = [];
@@ -144,7 +141,7 @@ export async function deliverInSession(
     const built =
       blockReason === undefined ? buildJournals(event, journals, stamps) : failure(blockReason);
     if (!built.ok) {
-      const reason = built.problem;
+      const reason = built.error;
       deliveries.push({
         tag: deferEvent(pending, event, { reason, now: stamps.now(), retryMs }),
         reason,

@@ -1,5 +1,4 @@
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { createAutocommitSession } from "../store/autocommit.ts";
 import type { Database, Row } from "../store/database.ts";
 import { getInt, getText } from "../store/row.ts";
@@ -97,7 +96,7 @@ export type ForeignIdsProblem =
  */
 export async function checkTransactionIds(
   database: Database,
-): Promise<Outcome<undefined, ForeignIdsProblem>> {
+): Promise<Result<undefined, ForeignIdsProblem>> {
   const [row] = await database.transaction("snapshot", (session) =>
     session.query(`
       select

@@ -1,7 +1,6 @@
 import type { ParkedEvent } from "@receipts/formats/ledger/parked.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { IdsAndClock } from "../journal/ids-and-clock.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import type { Database } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import type { DeliveryResult } from "./deliver.ts";
@@ -45,7 +44,7 @@ export async function retryParked(
   database: Database,
   id: string,
   stamps: IdsAndClock,
-): Promise<Outcome<readonly RetryResult[], ParkedProblem>> {
+): Promise<Result<readonly RetryResult[], ParkedProblem>> {
   const parked = await listParked(database);
   const target = parked.find(({ event }) => event === id);
   if (target === undefined) return failure({ code: "not_parked", event: id });
@@ -66,7 +65,7 @@ export async function dropParked(
   database: Database,
   id: string,
   { because, now }: { readonly because: string; readonly now: string },
-): Promise<Outcome<undefined, ParkedProblem>> {
+): Promise<Result<undefined, ParkedProblem>> {
   return database.transaction("append", async (session) => {
     const [parked] = await session.query(
       `select group_id::text as "group" from parked_events where event_id = $1::uuid`,

@@ -1,10 +1,9 @@
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { eventSchema } from "@receipts/formats/ledger/events.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import * as z from "zod";
 import { isFact } from "../journal/build-postings.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import type { Database, Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { splitIntoBatches } from "./batches.ts";
@@ -24,7 +23,7 @@ import { type EncodedRow, encodeEventRows, writeFacts } from "./write-facts.ts";
 /** `replayed` means that the same content was recorded before. */
 export type RecordStatus = "recorded" | "replayed";
 
-export type RecordResult = Outcome<RecordStatus, RecordProblem>;
+export type RecordResult = Result<RecordStatus, RecordProblem>;
 
 /** Writes a fact and its outbox event in one transaction. */
 export async function recordEvent(database: Database, event: Event): Promise<RecordResult> {
@@ -62,7 +61,7 @@ export async function recordAll(
 /** An event with the rows that would record it, or with the reason why it cannot become a journal. */
 export type PreparedEvent = {
   readonly event: Event;
-  readonly rows: Outcome<readonly EncodedRow[], RecordProblem>;
+  readonly rows: Result<readonly EncodedRow[], RecordProblem>;
 };
 
 /** Does the part of recording that needs no database. */

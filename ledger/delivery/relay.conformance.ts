@@ -165,7 +165,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
         { reason: "unreadable", payload: { of: 7 } },
       ]);
       expect(await retryParked(ledger, id("e0"), testIdsAndClock("x"))).toMatchObject({
-        problem: { code: "unreadable" },
+        error: { code: "unreadable" },
       });
     });
   });
@@ -248,7 +248,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
       expect(countFindings(await verifyLedger(ledger))).toBe(0);
       expect(await retryParked(ledger, amended.id, clock.stamps)).toEqual({
         ok: false,
-        problem: { code: "not_parked", event: amended.id },
+        error: { code: "not_parked", event: amended.id },
       });
     });
 
@@ -261,7 +261,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
       const drop = () =>
         dropParked(ledger, amended.id, { because: "told by mistake", now: clock.stamps.now() });
       expect(await drop()).toEqual({ ok: true, value: undefined });
-      expect(await drop()).toMatchObject({ problem: { code: "not_parked" } });
+      expect(await drop()).toMatchObject({ error: { code: "not_parked" } });
       expect(await listParked(ledger)).toEqual([]);
       expect(await deliverEvent(ledger, amended, clock.stamps)).toEqual({
         tag: "applied",
@@ -293,7 +293,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
       await insertOutboxEvent(ledger, unrelated);
       expect(await checkTransactionIds(ledger)).toMatchObject({
         ok: false,
-        problem: { code: "ids_went_backwards", outbox: futureXid },
+        error: { code: "ids_went_backwards", outbox: futureXid },
       });
       expect((await verifyLedger(ledger)).deep.futureEvents.length).toBeGreaterThan(0);
       // Without the check, the old rows stay above the watermark and the new row falls below the checkpoint.
@@ -326,7 +326,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
       );
       expect(await checkTransactionIds(ledger)).toMatchObject({
         ok: false,
-        problem: { code: "another_cluster" },
+        error: { code: "another_cluster" },
       });
       await rebaseOutbox(ledger, "restored");
       expect(await checkTransactionIds(ledger)).toEqual({ ok: true, value: undefined });

@@ -84,7 +84,7 @@ test.for(restoreTargets)(
     const restored = await restore(fixture);
     await recordEvent(restored, expense({ event: id("e4"), expense: id("4"), minor: 30n }));
     expect(await checkTransactionIds(restored)).toMatchObject({
-      problem: { code: "ids_went_backwards" },
+      error: { code: "ids_went_backwards" },
     });
     const stamps = testIdsAndClock("after");
     // This is why the check fails: the undelivered events are above the watermark, and the new one is below the

@@ -1,10 +1,9 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { eventSchema } from "@receipts/formats/ledger/events.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { convertAmount } from "../money/convert.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import type { RowProblem } from "./import-problem.ts";
 import type { ImportEntry, ImportTransfer, PersonAmount } from "./splitwise-entry.ts";
 
@@ -22,7 +21,7 @@ export type ImportEventContext = {
 export function entryToEvents(
   entry: ImportEntry,
   context: ImportEventContext,
-): Outcome<readonly Event[], RowProblem> {
+): Result<readonly Event[], RowProblem> {
   const events: Event[] = [];
   for (const rawEvent of buildRawEvents(entry, context)) {
     // Parse with the schema, so that an imported event is validated as strictly as one from an events file.

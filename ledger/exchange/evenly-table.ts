@@ -1,7 +1,6 @@
 import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import type { RowProblem } from "./import-problem.ts";
 import type { ImportEntry, ImportTransfer, ParsedRow, PersonAmount } from "./splitwise-entry.ts";
 import { deriveTransfers, parseScaledAmount, sumAmounts } from "./splitwise-entry.ts";
@@ -42,7 +41,7 @@ export function formatExchangeTitle(amount: string, worth: string): string {
 export function parseEvenlyRow(
   line: ParsedRow,
   people: readonly string[],
-): Outcome<ImportEntry | undefined, RowProblem> {
+): Result<ImportEntry | undefined, RowProblem> {
   const { row, id, day, description: title, currency, category, digits, exponent, net } = line;
   const sum = sumAmounts(net);
   if (sum !== 0n) {
@@ -126,8 +125,8 @@ export function isExchangeRow({ category }: ParsedRow): boolean {
 /** Reads the exchanges of a table. Each has two rows with the same id, one for each currency. */
 export function parseExchanges(
   lines: readonly ParsedRow[],
-): readonly Outcome<ImportEntry, RowProblem>[] {
-  const outcomes: Outcome<ImportEntry, RowProblem>[] = [];
+): readonly Result<ImportEntry, RowProblem>[] {
+  const outcomes: Result<ImportEntry, RowProblem>[] = [];
   const unpaired: ParsedRow[] = [];
   for (const line of lines) {
     const index = unpaired.findIndex((other) => isOtherSide(other, line));
@@ -143,7 +142,7 @@ function isOtherSide(one: ParsedRow, other: ParsedRow): boolean {
   return one.id !== undefined || (one.day === other.day && one.description === other.description);
 }
 
-function parseExchangePair(first: ParsedRow, second: ParsedRow): Outcome<ImportEntry, RowProblem> {
+function parseExchangePair(first: ParsedRow, second: ParsedRow): Result<ImportEntry, RowProblem> {
   const { row, id, day, description: title, currency } = first;
   const [outgoing, incoming] = [getSingleTransfer(first), getSingleTransfer(second)];
   if (outgoing === undefined || incoming?.from !== outgoing.to || incoming.to !== outgoing.from) {
@@ -154,7 +153,7 @@ function parseExchangePair(first: ParsedRow, second: ParsedRow): Outcome<ImportE
 }
 
 /** Tables of release 0.2.0 have no ids, and one row per exchange with the other side in its title. */
-function parseLegacyExchange(line: ParsedRow): Outcome<ImportEntry, RowProblem> {
+function parseLegacyExchange(line: ParsedRow): Result<ImportEntry, RowProblem> {
   const { row, day, description: title, currency } = line;
   const transfer = getSingleTransfer(line);
   const [, number = "", into = ""] = / for (\d+(?:\.\d+)?) ([A-Z]{3})$/.exec(title) ?? [];

@@ -12,7 +12,7 @@ import { importSplitwise } from "./splitwise.ts";
 
 function parseMinor(text: string, currency: string): bigint {
   const parsed = parseAmount(text, currency);
-  if (!parsed.ok) throw new Error(`${text} ${currency}: ${parsed.problem.code}`);
+  if (!parsed.ok) throw new Error(`${text} ${currency}: ${parsed.error.code}`);
   return parsed.value;
 }
 
@@ -148,7 +148,7 @@ describe("import from Splitwise", () => {
   const file = (...rows: readonly string[]) => `${[header, ...rows].join("\n")}\n`;
   const importRows = async (...rows: readonly string[]) => {
     const outcome = await importSplitwise(file(...rows), "Flat");
-    if (!outcome.ok) throw new Error(formatImportProblem("a.csv", outcome.problem));
+    if (!outcome.ok) throw new Error(formatImportProblem("a.csv", outcome.error));
     return outcome.value;
   };
 
@@ -165,7 +165,7 @@ describe("import from Splitwise", () => {
     const balances = events.map((event) => {
       if (!isFact(event)) return event.type;
       const lines = buildPostings(event);
-      if (!lines.ok) return lines.problem.code;
+      if (!lines.ok) return lines.error.code;
       const sums = new Map<string, bigint>();
       for (const { member, amount } of lines.value) {
         const name = names.get(member) ?? member;
@@ -212,7 +212,7 @@ describe("import from Splitwise", () => {
     const good = "2026-10-03,A,General,10.00,EUR,5.00,-5.00,0.00";
     const outcome = await importSplitwise(file(good, row), "Flat");
     if (outcome.ok) throw new Error("taken");
-    const text = formatImportProblem("a.csv", outcome.problem);
+    const text = formatImportProblem("a.csv", outcome.error);
     expect(text).toContain("row 3: ");
     expect(text).toContain(message);
   });
@@ -231,14 +231,14 @@ describe("import from Splitwise", () => {
     [file("x\n".repeat(200)), "and 100 more"],
   ])("rejects the invalid file %j", async (text, message) => {
     const outcome = await importSplitwise(text, "Flat");
-    expect(outcome.ok ? "taken" : formatImportProblem("a.csv", outcome.problem)).toContain(message);
+    expect(outcome.ok ? "taken" : formatImportProblem("a.csv", outcome.error)).toContain(message);
   });
 
   test.each(["", " a", "a\nb", "\ud800", "a".repeat(201)])(
     "rejects the invalid group name %j",
     async (name) => {
       const outcome = await importSplitwise(file(), name);
-      expect(outcome).toEqual({ ok: false, problem: { code: "name", of: "group", name } });
+      expect(outcome).toEqual({ ok: false, error: { code: "name", of: "group", name } });
     },
   );
 });

@@ -109,7 +109,7 @@ describe.each(tools)("the real $format", ({ format, check, print, columns }) => 
         (columnIndex) => (row[columnIndex] ?? "").trim().replace(/^Decimal\('(.*)'\)$/, "$1"),
       );
       const minor = parseAmount(amount, currency);
-      if (!minor.ok) throw new Error(`${amount} ${currency}: ${minor.problem.code}`);
+      if (!minor.ok) throw new Error(`${amount} ${currency}: ${minor.error.code}`);
       return [
         date,
         account.slice(-"00000000-0000-0000-0000-000000000000".length),

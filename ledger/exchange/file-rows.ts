@@ -1,6 +1,5 @@
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { type FactEvent, isFact } from "../journal/build-postings.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import { type EntryContent, getEntryContent } from "./entry-content.ts";
 import { entryToEvents } from "./entry-events.ts";
 import type { RowProblem } from "./import-problem.ts";
@@ -26,14 +25,14 @@ export type FileColumns = {
 export function toFileRows(
   entries: readonly ImportEntry[],
   columns: FileColumns,
-): Outcome<readonly FileRow[], readonly RowProblem[]> {
+): Result<readonly FileRow[], readonly RowProblem[]> {
   const context = { ...columns, newId: () => columns.group };
   const rows: FileRow[] = [];
   const problems: RowProblem[] = [];
   for (const entry of entries) {
     const events = entryToEvents(entry, { ...context, rotatesRemainders: true });
     if (!events.ok) {
-      problems.push(events.problem);
+      problems.push(events.error);
       continue;
     }
     // An import without a ledger rounds fractional shares to exact amounts. Both forms are the same row.

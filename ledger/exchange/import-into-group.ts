@@ -1,4 +1,5 @@
 import type { Group } from "@receipts/formats/ledger/events.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { declareGroups, type GroupProblem } from "../delivery/apply.ts";
 import { type GroupMember, readGroupMembers } from "../operations/groups.ts";
@@ -7,8 +8,6 @@ import { writeAddition, writeMembership } from "../operations/membership.ts";
 import { writeNote } from "../operations/notes.ts";
 import { lockGroupForWrite, recordEvents, type WriteContext } from "../operations/record-entry.ts";
 import { createSeededIdSource } from "../operations/seeded-ids.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import { readBalances } from "../reads/balances.ts";
 import type { Database, Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
@@ -75,7 +74,7 @@ export function importIntoGroup(
   database: Database,
   file: ParsedExport,
   options: GroupImportOptions,
-): Promise<Outcome<ImportResult, GroupImportProblem>> {
+): Promise<Result<ImportResult, GroupImportProblem>> {
   return tryTransaction(database, "append", async (session) => {
     const resolved = await resolveGroup(session, file, options.group);
     if (!resolved.ok) return resolved;
@@ -93,17 +92,17 @@ async function importLocked(
   context: WriteContext,
   file: ParsedExport,
   options: GroupImportOptions,
-): Promise<Outcome<ImportResult, GroupImportProblem>> {
+): Promise<Result<ImportResult, GroupImportProblem>> {
   const { session, group: existingGroup } = context;
   const history = await readGroupHistory(session, existingGroup.id);
   const stored = await readStoredEntries(history, file.source);
   const people = await resolveMembers(context, file, { stored, aliases: options.aliases });
   if (!people.ok)
-    return failure({ code: "doubts", group: existingGroup.name, doubts: people.problem });
+    return failure({ code: "doubts", group: existingGroup.name, doubts: people.error });
   const group = { id: existingGroup.id, name: existingGroup.name, members: people.value };
   const columns = { group: group.id, members: group.members };
   const rows = toFileRows(file.entries, columns);
-  if (!rows.ok) return failure({ code: "file", problem: { code: "rows", rows: rows.problem } });
+  if (!rows.ok) return failure({ code: "file", problem: { code: "rows", rows: rows.error } });
   const joining = group.members.filter(
     ({ id }) => findMember(existingGroup.members, id)?.isRemoved ?? true,
   );
@@ -119,7 +118,7 @@ async function importLocked(
     history,
     stored,
   });
-  if (!plan.ok) return failure({ code: "undecided", changes: plan.problem, members });
+  if (!plan.ok) return failure({ code: "undecided", changes: plan.error, members });
   const { events, rowByEventId } = plan.value;
   const declared = await declareGroups(withinTransaction(session), [group]);
   if (!declared.ok) return declared;
@@ -132,7 +131,7 @@ async function importLocked(
     (count) => options.progress(count, events.length),
   );
   if (!recorded.ok) {
-    const { place, message } = recorded.problem;
+    const { place, message } = recorded.error;
     return failure({ code: "rejected", row: rowByEventId.get(place ?? ""), message });
   }
   if (events.length > 0) {
@@ -162,7 +161,7 @@ async function resolveGroup(
   session: Session,
   { people, entries }: ParsedExport,
   nameOrId: string,
-): Promise<Outcome<Person, GroupImportProblem>> {
+): Promise<Result<Person, GroupImportProblem>> {
   const rows = await session.query(
     `select group_id::text as id, name from groups
      where group_id::text = $1 or lower(name) = lower($1) order by group_id`,
@@ -190,7 +189,7 @@ async function resolveMembers(
     stored,
     aliases,
   }: Pick<GroupImportOptions, "aliases"> & { readonly stored: readonly StoredEntry[] },
-): Promise<Outcome<Person[], readonly NameAmbiguity[]>> {
+): Promise<Result<Person[], readonly NameAmbiguity[]>> {
   const deriveMemberId = (name: string) => createSeededIdSource(group.id)(`member ${name}`);
   const names = new Map(aliases);
   for (const name of people) {

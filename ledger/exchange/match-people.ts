@@ -1,6 +1,5 @@
 import { findClosestName } from "@receipts/command-line/closest-name.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 
 export type Person = { readonly id: string; readonly name: string };
 
@@ -33,7 +32,7 @@ export function matchPeople(
   people: readonly string[],
   members: readonly Person[],
   { aliases, sharedRows }: MatchHints,
-): Outcome<MatchedPeople, readonly NameAmbiguity[]> {
+): Result<MatchedPeople, readonly NameAmbiguity[]> {
   const ambiguities: NameAmbiguity[] = [...aliases.keys()]
     .filter((name) => !people.includes(name))
     .map((name) => ({ code: "not_there", name }));

@@ -1,11 +1,10 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { type FactEvent, isFact } from "../journal/build-postings.ts";
 import type { GroupHistory } from "../operations/history.ts";
 import type { WriteContext } from "../operations/record-entry.ts";
 import { copyWithNewIds, getCurrentFact, isExpense, reviseThread } from "../operations/revise.ts";
 import { createSeededIdSource } from "../operations/seeded-ids.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import {
   type EntryContent,
   getContentKeys,
@@ -67,7 +66,7 @@ export async function planImport(
   file: ParsedExport,
   rows: readonly FileRow[],
   planning: PlanningContext,
-): Promise<Outcome<ImportPlan, readonly RowChange[]>> {
+): Promise<Result<ImportPlan, readonly RowChange[]>> {
   const coverage = getCoverage(file);
   const byId = await createIdLookup(rows, planning);
   const matches = new Map(matchRows(rows, planning.stored, { ...coverage, byId }));
@@ -160,7 +159,7 @@ function resolveChanges(
   file: ParsedExport,
   matches: Map<FileRow, RowMatch>,
   { decide, dropMissing, isExpected }: ImportPlanOptions & FileCoverage,
-): Outcome<readonly RowChange[], readonly RowChange[]> {
+): Result<readonly RowChange[], readonly RowChange[]> {
   const isTableWithoutIds = file.source === "table" && !hasIds(file);
   // Dropping the entry and adding the row has the same effect as correcting the entry.
   const defaultDecision = ({ stored, isById }: Extract<RowMatch, { readonly kind: "changed" }>) =>

@@ -1,3 +1,4 @@
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { TableRow } from "@receipts/formats/tables/find-table.ts";
 import type { DayOrder } from "@receipts/formats/tables/normalize-date.ts";
 import {
@@ -8,8 +9,6 @@ import {
 import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 import { inferDecimalMark, normalizeNumber } from "@receipts/formats/tables/normalize-number.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import { type CurrencySums, computeSums } from "./column-sums.ts";
 import { isExchangeRow, parseEvenlyRow, parseExchanges } from "./evenly-table.ts";
 import type { ImportProblem, RowProblem } from "./import-problem.ts";
@@ -52,7 +51,7 @@ export type ParsedExport = {
 export function readSplitwise(
   text: string,
   hints: ImportHints = {},
-): Outcome<ParsedExport, ImportProblem> {
+): Result<ParsedExport, ImportProblem> {
   const layoutResult = findLayout(text);
   if (!layoutResult.ok) return layoutResult;
   const layout = layoutResult.value;
@@ -61,7 +60,7 @@ export function readSplitwise(
   if (order === "both") return failure(toMixedDayOrderProblem(days));
   const context = { layout, hints: { ...hints, dates: order ?? hints.dates } };
   const entries = readRows(context);
-  if (!entries.ok) return failure({ code: "rows", rows: entries.problem });
+  if (!entries.ok) return failure({ code: "rows", rows: entries.error });
   const firstDay = days.map((day) => normalizeDate(day, context.hints.dates)).find((day) => day);
   const people = layout.people.map(({ name }) => name);
   const source = layout.payers === undefined || layout.spliit !== undefined ? "app" : "table";
@@ -77,7 +76,7 @@ function toMixedDayOrderProblem(days: readonly string[]): ImportProblem {
 }
 
 type ReadContext = { readonly layout: ColumnLayout; readonly hints: ImportHints };
-type RowsResult = Outcome<
+type RowsResult = Result<
   Pick<ParsedExport, "entries" | "sums" | "unreadableTotals">,
   readonly RowProblem[]
 >;
@@ -116,7 +115,7 @@ function parseRows(decimalMark: DecimalMark, context: ReadContext): RowsResult {
     unreadTotals: unreadableTotals,
   } = parseLines(decimalMark, context);
   const outcomes = parseEntries(lines, context);
-  const rowProblems = [...problems, ...outcomes.flatMap((each) => (each.ok ? [] : [each.problem]))];
+  const rowProblems = [...problems, ...outcomes.flatMap((each) => (each.ok ? [] : [each.error]))];
   if (rowProblems.length > 0) return failure(rowProblems.sort((a, b) => a.row - b.row));
   const entries = outcomes.flatMap((each) => (each.ok ? (each.value ?? []) : []));
   const sums = computeSums(lines, totals, layout.people.length);
@@ -140,7 +139,7 @@ function parseLines(decimalMark: DecimalMark, { layout, hints }: ReadContext) {
       isDated: !isNamedTotal,
     });
     const net = line.ok ? toNetLine(line.value, row, layout) : line;
-    if (!net.ok) failures.push(net.problem);
+    if (!net.ok) failures.push(net.error);
     else if (!isNamedTotal && !lacksCategoryAndCost(net.value)) {
       lines.push(net.value);
       addToSums(sums, net.value);
@@ -163,7 +162,7 @@ function toNetLine(
   line: ParsedRow,
   { cells }: TableRow,
   layout: ColumnLayout,
-): Outcome<ParsedRow, RowProblem> {
+): Result<ParsedRow, RowProblem> {
   const { spliit } = layout;
   if (spliit === undefined || lacksCategoryAndCost(line)) return success(line);
   const people = layout.people.map(({ name }) => name);
@@ -176,7 +175,7 @@ function toNetLine(
 function parseEntries(
   lines: readonly ParsedRow[],
   { layout, hints }: ReadContext,
-): readonly Outcome<ImportEntry | undefined, RowProblem>[] {
+): readonly Result<ImportEntry | undefined, RowProblem>[] {
   const { spliit, table } = layout;
   if (spliit !== undefined) {
     const paymentRows = table.rows.filter(
@@ -190,7 +189,7 @@ function parseEntries(
   const isEvenlyExchange = (line: ParsedRow) => line.paidBy !== "" && isExchangeRow(line);
   const others = lines
     .filter((line) => !isEvenlyExchange(line))
-    .map((line): Outcome<ImportEntry | undefined, RowProblem> => {
+    .map((line): Result<ImportEntry | undefined, RowProblem> => {
       if (line.paidBy !== "") return parseEvenlyRow(line, people);
       const isPayment = payments.isPayment(line);
       if (isPayment !== undefined) return rowToEntry(line, isPayment);
@@ -231,7 +230,7 @@ type LineContext = {
 function readLine(
   { row, cells }: TableRow,
   { layout, dates, point: decimalMark, isDated }: LineContext,
-): Outcome<ParsedRow, RowProblem> {
+): Result<ParsedRow, RowProblem> {
   const { table, positions, people, payers, id } = layout;
   const expected = table.heading.length;
   if (cells.length !== expected)

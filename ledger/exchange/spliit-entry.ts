@@ -1,7 +1,6 @@
 import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { apportion } from "../money/apportion.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import { absAmount } from "./entry-content.ts";
 import type { RowProblem } from "./import-problem.ts";
 import { type ParsedRow, type PersonAmount, sumAmounts } from "./splitwise-entry.ts";
@@ -14,7 +13,7 @@ import { normalizeLabel } from "./splitwise-labels.ts";
 export function convertSharesToNet(
   line: ParsedRow,
   { people, isEven }: { readonly people: readonly string[]; readonly isEven: boolean },
-): Outcome<ParsedRow, RowProblem> {
+): Result<ParsedRow, RowProblem> {
   const { row, cost, currency, digits, exponent, net: cells } = line;
   if (cost === undefined) return failure({ row, code: "amount", text: "" });
   const unit = 10n ** (digits - exponent);
@@ -48,7 +47,7 @@ export function convertSharesToNet(
 function findPayer(
   { row, cost = 0n, net: cells, paidBy }: ParsedRow,
   people: readonly string[],
-): Outcome<number, RowProblem> {
+): Result<number, RowProblem> {
   const marked = cells.filter(({ amount }) => amount * cost > 0n).map(({ person }) => person);
   const unmarked = [...people.keys()].filter((index) =>
     cells.every(({ person }) => person !== index),

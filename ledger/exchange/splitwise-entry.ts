@@ -1,10 +1,9 @@
 import { formatDecimal, isMinor } from "@receipts/formats/ledger/minor.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { DecimalMark } from "@receipts/formats/tables/normalize-number.ts";
 import { parseScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
 import { apportion } from "../money/apportion.ts";
 import { findWithdrawalBefore } from "../money/currency.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import type { RowProblem } from "./import-problem.ts";
 
 /** A parsed row before validation. */
@@ -65,7 +64,7 @@ export type ImportTransfer = {
 export function rowToEntry(
   line: ParsedRow,
   isPayment: boolean,
-): Outcome<ImportEntry | undefined, RowProblem> {
+): Result<ImportEntry | undefined, RowProblem> {
   const { row, day, currency, digits, net } = line;
   const sum = sumAmounts(net);
   if (sum !== 0n) {
@@ -126,7 +125,7 @@ type CommonFields = Pick<ImportEntry, "row" | "day" | "title" | "currency">;
 type ExpenseEntry = Extract<ImportEntry, { readonly kind: "expense" }>;
 
 /** Builds a refund: the expense with the opposite amounts, negated. */
-function buildRefund(line: ParsedRow, common: CommonFields): Outcome<ImportEntry, RowProblem> {
+function buildRefund(line: ParsedRow, common: CommonFields): Result<ImportEntry, RowProblem> {
   const negate = (parts: readonly PersonAmount[]) =>
     parts.map(({ person, amount }) => ({ person, amount: -amount }));
   const { cost = 0n, net } = line;
@@ -148,7 +147,7 @@ function buildRefund(line: ParsedRow, common: CommonFields): Outcome<ImportEntry
 function buildExpense(
   { row, day, currency, exponent, digits, net, ...line }: ParsedRow,
   common: CommonFields,
-): Outcome<ExpenseEntry, RowProblem> {
+): Result<ExpenseEntry, RowProblem> {
   const ended = findWithdrawalBefore(day, currency);
   if (ended !== undefined) return failure({ row, code: "former_currency", currency, ended });
   const lent = sumAmounts(net.filter(({ amount }) => amount > 0n));
@@ -227,5 +226,5 @@ export function parseScaledAmount(
   decimalMark: DecimalMark = ".",
 ): bigint | undefined {
   const parsed = parseScaledNumber(text, { scale: Number(digits), point: decimalMark });
-  return parsed.ok && isMinor(parsed.units) ? parsed.units : undefined;
+  return parsed.ok && isMinor(parsed.value) ? parsed.value : undefined;
 }

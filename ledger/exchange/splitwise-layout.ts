@@ -1,10 +1,9 @@
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { ParsedTable, TableProblem } from "@receipts/formats/tables/find-table.ts";
 import { findTable } from "@receipts/formats/tables/find-table.ts";
 import { normalizeDate } from "@receipts/formats/tables/normalize-date.ts";
 import { normalizeNumber } from "@receipts/formats/tables/normalize-number.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import { unescapeFormula } from "./csv.ts";
 import { entryIdHeader, payersHeader } from "./evenly-table.ts";
 import type { SplitwiseColumn } from "./splitwise-labels.ts";
@@ -29,11 +28,11 @@ export type ColumnLayout = {
  * Finds the columns of an export by their headers, in any order. In an unknown language, falls back to their
  * positions.
  */
-export function findLayout(text: string): Outcome<ColumnLayout, TableProblem> {
+export function findLayout(text: string): Result<ColumnLayout, TableProblem> {
   const tableResult = findTable(text, (cells, next) => {
     return findColumnsByName(cells) !== undefined || isPositionalHeader(cells, next);
   });
-  if (!tableResult.ok) return failure(tableResult.problem);
+  if (!tableResult.ok) return failure(tableResult.error);
   const table = tableResult.value;
   const { heading, row } = table;
   const byName = findColumnsByName(heading);

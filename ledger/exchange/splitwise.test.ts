@@ -13,9 +13,9 @@ function summarizeImport(
   hints: ImportHints & { readonly encoding?: string } = {},
 ) {
   const decoded = decodeText(Buffer.from(bytes), hints.encoding);
-  if (!decoded.ok) return [decoded.reason];
-  const parsed = readSplitwise(decoded.text, hints);
-  if (!parsed.ok) return formatImportProblem("a.csv", parsed.problem).split("\n");
+  if (!decoded.ok) return [decoded.error];
+  const parsed = readSplitwise(decoded.value.text, hints);
+  if (!parsed.ok) return formatImportProblem("a.csv", parsed.error).split("\n");
   const { entries } = parsed.value;
   const people = parsed.value.people.map((name) => name.normalize());
   return entries.flatMap((entry) => {

@@ -1,10 +1,9 @@
 import type { Event, EventsFile } from "@receipts/formats/ledger/events.ts";
 import { labelSchema } from "@receipts/formats/ledger/events.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { isFact } from "../journal/build-postings.ts";
 import { createUuidv7Generator, seededBits } from "../journal/uuidv7.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import { type EntryContent, getEntryContent } from "./entry-content.ts";
 import { entryToEvents } from "./entry-events.ts";
 import type { ImportProblem, RowProblem } from "./import-problem.ts";
@@ -18,7 +17,7 @@ export async function importSplitwise(
   text: string,
   groupName: string,
   hints: ImportHints = {},
-): Promise<Outcome<EventsFile, ImportProblem>> {
+): Promise<Result<EventsFile, ImportProblem>> {
   const parsed = readSplitwise(text, hints);
   if (!parsed.ok) return parsed;
   const converted = exportToEvents(parsed.value, groupName, await sha256OfText(text));
@@ -33,7 +32,7 @@ export function exportToEvents(
   file: ParsedExport,
   groupName: string,
   seed: string,
-): Outcome<ConvertedExport, ImportProblem> {
+): Result<ConvertedExport, ImportProblem> {
   const { people, firstDay, entries } = file;
   const nameError = findNameProblem(groupName, people);
   if (nameError !== undefined) return failure(nameError);
@@ -45,7 +44,7 @@ export function exportToEvents(
   const problems: RowProblem[] = [];
   const convert = (entry: ImportEntry): readonly Event[] => {
     const result = entryToEvents(entry, { group, members, newId: () => createIdAt(entry.day) });
-    if (!result.ok) problems.push(result.problem);
+    if (!result.ok) problems.push(result.error);
     return result.ok ? result.value : [];
   };
   const rows = entries.flatMap(convert);

@@ -1,7 +1,7 @@
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
+import type { Result } from "@receipts/formats/result.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Outcome } from "../outcome.ts";
 import type { Database } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { tryTransaction } from "../store/try-transaction.ts";
@@ -124,7 +124,7 @@ export function appendAllConformance({ fresh }: TestLedgers): void {
         expect(appended).toEqual({ ok: true, value: undefined });
       }
       const before = await dumpRows(ledger, [GROUP]);
-      const keyConflict = { ok: false, problem: { key: "settlement:3" } };
+      const keyConflict = { ok: false, error: { key: "settlement:3" } };
       expect(await appendDrafts(draft("3", 6n))).toMatchObject(keyConflict);
       expect(await appendDrafts(draft("4", 1n), draft("3", 6n))).toMatchObject(keyConflict);
       expect(await appendDrafts(draft("4", 1n), draft("5", MAX))).toMatchObject({ ok: false });
@@ -187,7 +187,7 @@ export function appendAllConformance({ fresh }: TestLedgers): void {
       await appendBatch(ledger, [draft("1", 5n)], "before");
       const before = await dumpRows(ledger, [GROUP, id("91")]);
       const outcome = await appendBatch(ledger, batch);
-      expect(outcome.ok ? "appended" : outcome.problem).toMatchObject(problem);
+      expect(outcome.ok ? "appended" : outcome.error).toMatchObject(problem);
       expect(await dumpRows(ledger, [GROUP, id("91")])).toEqual(before);
     });
 
@@ -216,7 +216,7 @@ export function appendAllConformance({ fresh }: TestLedgers): void {
 }
 
 async function valueOrUndefined<Value>(
-  outcome: Promise<Outcome<Value, unknown>>,
+  outcome: Promise<Result<Value, unknown>>,
 ): Promise<Value | undefined> {
   const settled = await outcome;
   return settled.ok ? settled.value : undefined;

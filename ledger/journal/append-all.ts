@@ -1,5 +1,4 @@
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { Row, Session, SqlParameter } from "../store/database.ts";
 import { getBoolean, getInt, getText } from "../store/row.ts";
 import type { AppendProblem, AppendResult } from "./append.ts";
@@ -26,7 +25,7 @@ export async function appendAll(
   session: Session,
   drafts: readonly JournalDraft[],
   stamps: IdsAndClock,
-): Promise<Outcome<readonly AppendResult[], AppendProblem>> {
+): Promise<Result<readonly AppendResult[], AppendProblem>> {
   for (const { lines } of drafts) {
     const problem = imbalance(lines);
     if (problem !== undefined) return failure(problem);
@@ -61,7 +60,7 @@ export type StampedDraft = {
 export async function appendStamped(
   session: Session,
   stamped: readonly StampedDraft[],
-): Promise<Outcome<undefined, AppendProblem>> {
+): Promise<Result<undefined, AppendProblem>> {
   const [first, ...others] = stamped;
   if (first === undefined) return success(undefined);
   if (others.length === 0) {
@@ -94,7 +93,7 @@ async function appendDistinct(
   const queryResult = await catchOverflow(
     session.query(appendJournalsQuery, toSqlParameters(stamped)),
   );
-  if (!queryResult.ok) return queryResult.problem;
+  if (!queryResult.ok) return queryResult.error;
   const known = new Map(queryResult.value.map((row) => [getInt(row, "place") - 1, row]));
   const newDrafts: JournalDraft[] = [];
   for (const [index, { draft, journal }] of stamped.entries()) {

@@ -98,7 +98,7 @@ export function appendConformance({ fresh }: TestLedgers): void {
           const first = await appendDraft(ledger, draft());
           expect(await appendDraft(ledger, draft(changes))).toEqual({
             ok: false,
-            problem: {
+            error: {
               code: "conflict",
               key: "settlement:7",
               journal: first.ok ? first.value.journal : "",
@@ -116,7 +116,7 @@ export function appendConformance({ fresh }: TestLedgers): void {
       const ledger = await fresh();
       expect(await appendDraft(ledger, draft({ lines: draft().lines.slice(1) }))).toEqual({
         ok: false,
-        problem: { code: "unbalanced", currency: "EUR", sum: -900n },
+        error: { code: "unbalanced", currency: "EUR", sum: -900n },
       });
       expect(await summarizeTables(ledger)).toBe("0 0 | ");
     });
@@ -152,7 +152,7 @@ export function appendConformance({ fresh }: TestLedgers): void {
         await appendDraft(ledger, draft({ minor: MAX }));
         expect(await appendDraft(ledger, draft({ key: "settlement:8", minor: 1n }))).toEqual({
           ok: false,
-          problem: { code: "overflow", member: ANN, currency: "EUR", amount: MAX + 1n },
+          error: { code: "overflow", member: ANN, currency: "EUR", amount: MAX + 1n },
         });
         expect(await summarizeTables(ledger)).toBe(`1 2 | ${MAX} -${MAX}`);
       });

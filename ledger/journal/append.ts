@@ -1,6 +1,5 @@
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import * as z from "zod";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import type { Row, Session, SqlParameter } from "../store/database.ts";
 import { getOnlyRow, getText } from "../store/row.ts";
 import { getErrorDetail, getSqlState, SQL_STATE } from "../store/sql-state.ts";
@@ -53,7 +52,7 @@ export async function appendJournal(
   session: Session,
   draft: JournalDraft,
   stamps: IdsAndClock,
-): Promise<Outcome<AppendResult, AppendProblem>> {
+): Promise<Result<AppendResult, AppendProblem>> {
   const problem = imbalance(draft.lines);
   if (problem !== undefined) return failure(problem);
   const result = await catchOverflow(
@@ -114,7 +113,7 @@ const overflowSchema = z.object({
 /** Awaits a statement that updates balances, and returns an overflow as a problem. */
 export async function catchOverflow(
   rows: Promise<readonly Row[]>,
-): Promise<Outcome<readonly Row[], AppendProblem>> {
+): Promise<Result<readonly Row[], AppendProblem>> {
   try {
     return success(await rows);
   } catch (error) {

@@ -34,7 +34,7 @@ function transfer(kind: "settlement" | "write-off", minor: bigint, currency = "E
 /** Returns the formatted lines, or the problem. */
 function buildLinesOrProblem(event: FactEvent): unknown {
   const built = buildPostings(event);
-  return built.ok ? built.value.map(formatLine) : built.problem;
+  return built.ok ? built.value.map(formatLine) : built.error;
 }
 
 const formatLine = ({ member, kind, currency, amount }: JournalLine): string =>

@@ -1,13 +1,12 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import type { Money, PostingKind } from "@receipts/formats/ledger/ledger-values.ts";
 import { isMinor, toMinor } from "@receipts/formats/ledger/minor.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { MemberShare } from "../money/apportion.ts";
 import { convertAmount } from "../money/convert.ts";
 import { findWithdrawalBefore, getCurrencyExponent } from "../money/currency.ts";
 import type { MoneyProblem } from "../money/problem.ts";
 import { splitAmount, validatePayers } from "../money/split.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import type { JournalLine } from "./draft.ts";
 
 /** The reason why lines cannot form a journal. */
@@ -29,7 +28,7 @@ export function isFact(event: Event): event is FactEvent {
   return !/\.(?:deleted|reversed)$/.test(event.type);
 }
 
-type LinesResult = Outcome<readonly JournalLine[], PostingProblem>;
+type LinesResult = Result<readonly JournalLine[], PostingProblem>;
 
 /**
  * Builds an event's journal lines in a deterministic order. This is the first check that they sum to zero, and

@@ -80,7 +80,7 @@ export function guardsConformance({ fresh }: TestLedgers): void {
         const built = buildPostings({ ...wrong, total: { ...wrong.total, minor: 901n as never } });
         expect(built).toEqual({
           ok: false,
-          problem: { code: "payer_sum", sum: 900n, total: 901n, difference: -1n },
+          error: { code: "payer_sum", sum: 900n, total: 901n, difference: -1n },
         });
       });
     });

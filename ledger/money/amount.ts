@@ -1,7 +1,6 @@
 import type { Minor } from "@receipts/formats/ledger/minor.ts";
 import { formatDecimal, isMinor } from "@receipts/formats/ledger/minor.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { getCurrencyExponent } from "./currency.ts";
 import type { MoneyProblem } from "./problem.ts";
 
@@ -9,7 +8,7 @@ import type { MoneyProblem } from "./problem.ts";
  * Parses a decimal amount, such as `12.34`, into minor units. The point is the only separator, in every language. More
  * decimals than the currency has are rejected rather than rounded.
  */
-export function parseAmount(text: string, currency: string): Outcome<Minor, MoneyProblem> {
+export function parseAmount(text: string, currency: string): Result<Minor, MoneyProblem> {
   const exponent = getCurrencyExponent(currency);
   if (exponent === undefined) return failure({ code: "unknown_currency", currency });
   const digits = /^(-?)(\d+)(?:\.(\d+))?$/.exec(text);

@@ -17,7 +17,7 @@ function splitHundredExpenses(
   const totals = new Map<string, bigint>();
   for (let count = 0; count < 100; count += 1) {
     const result = splitAmount(1000n, rule, getId(count));
-    if (!result.ok) throw new Error(result.problem.code);
+    if (!result.ok) throw new Error(result.error.code);
     for (const { member, amount } of result.value) {
       totals.set(member, (totals.get(member) ?? 0n) + amount);
     }

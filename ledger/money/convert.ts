@@ -1,7 +1,6 @@
 import type { Money } from "@receipts/formats/ledger/ledger-values.ts";
 import { isMinor } from "@receipts/formats/ledger/minor.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { getCurrencyExponent } from "./currency.ts";
 import type { MoneyProblem } from "./problem.ts";
 
@@ -20,7 +19,7 @@ export function convertAmount(
   to: string,
   rate: string,
   rounding: RoundingMode = "half_even",
-): Outcome<Money, MoneyProblem> {
+): Result<Money, MoneyProblem> {
   const from = getCurrencyExponent(currency);
   if (from === undefined) return failure({ code: "unknown_currency", currency });
   const exponent = getCurrencyExponent(to);

@@ -83,7 +83,7 @@ describe("parse and format", () => {
     ["5", "ABC", "unknown_currency"],
   ] as const)("%s %s -> %s", (text, currency, expected) => {
     const parsed = parseAmount(text, currency);
-    expect(parsed.ok ? parsed.value : parsed.problem.code).toBe(expected);
+    expect(parsed.ok ? parsed.value : parsed.error.code).toBe(expected);
   });
 
   test.each([
@@ -124,7 +124,7 @@ describe("convert", () => {
   ] as const)("minor %s -> %s", (text, expected) => {
     const [minor = "", currency = "", , to = "", , rate = ""] = text.split(" ");
     const converted = convertAmount({ currency, minor: toMinor(BigInt(minor)) }, to, rate);
-    expect(converted.ok ? converted.value.minor : converted.problem.code).toBe(expected);
+    expect(converted.ok ? converted.value.minor : converted.error.code).toBe(expected);
   });
 
   test.each([
@@ -136,7 +136,7 @@ describe("convert", () => {
     const rounded = [50n, 150n, 250n, 350n, 450n, 99n, 100n].map((cents) => {
       const euros = { currency: "EUR", minor: toMinor(cents) };
       const yen = convertAmount(euros, "JPY", "1", rounding);
-      return yen.ok ? yen.value.minor : yen.problem.code;
+      return yen.ok ? yen.value.minor : yen.error.code;
     });
     expect(rounded).toEqual(expected);
   });

@@ -9,7 +9,7 @@ const EXPENSE = "01990000-0000-7000-8000-000000000001";
 /** Splits a total and formats the result, such as `a 334, b 333`, or returns the problem code. */
 function formatSplit(total: bigint, rule: Split): string {
   const result = splitAmount(total, rule, EXPENSE);
-  if (!result.ok) return result.problem.code;
+  if (!result.ok) return result.error.code;
   return result.value.map(({ member, amount }) => `${member} ${amount}`).join(", ");
 }
 
@@ -94,7 +94,7 @@ describe("a split by percent", () => {
       ];
       expect(splitAmount(100n, { mode: "percent", percents }, EXPENSE)).toEqual({
         ok: false,
-        problem: { code: "percent_sum", sum, difference },
+        error: { code: "percent_sum", sum, difference },
       });
     },
   );
@@ -120,11 +120,11 @@ describe("an exact split", () => {
       splitAmount(100n, { mode: "exact", amounts: parseAmounts("a=70 b=31") }, EXPENSE),
     ).toEqual({
       ok: false,
-      problem: { code: "exact_sum", sum: 101n, total: 100n, difference: 1n },
+      error: { code: "exact_sum", sum: 101n, total: 100n, difference: 1n },
     });
     expect(validatePayers(100n, parseAmounts("a=70 b=20"))).toEqual({
       ok: false,
-      problem: { code: "payer_sum", sum: 90n, total: 100n, difference: -10n },
+      error: { code: "payer_sum", sum: 90n, total: 100n, difference: -10n },
     });
   });
 });
@@ -137,14 +137,14 @@ describe("with several invalid members, the problem names the first", () => {
     }));
     expect(splitAmount(5n, { mode: "shares", shares }, EXPENSE)).toEqual({
       ok: false,
-      problem: { code: "negative_weight", member: "b", weight: -1n },
+      error: { code: "negative_weight", member: "b", weight: -1n },
     });
   });
 
   test("with an amount of the wrong sign", () => {
     expect(validatePayers(10n, parseAmounts("a=20 b=-4 c=-6"))).toEqual({
       ok: false,
-      problem: { code: "wrong_sign", member: "b", amount: -4n, total: 10n },
+      error: { code: "wrong_sign", member: "b", amount: -4n, total: 10n },
     });
   });
 });
@@ -152,7 +152,7 @@ describe("with several invalid members, the problem names the first", () => {
 test("validatePayers rejects a total of zero", () => {
   expect(validatePayers(0n, parseAmounts("a=0"))).toEqual({
     ok: false,
-    problem: { code: "nothing_to_share" },
+    error: { code: "nothing_to_share" },
   });
 });
 

@@ -1,11 +1,10 @@
 import type { Split } from "@receipts/formats/ledger/events.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { MemberShare, MemberWeight } from "./apportion.ts";
 import { apportion, apportionInTurns } from "./apportion.ts";
 import type { MoneyProblem } from "./problem.ts";
 
-type SplitResult = Outcome<readonly MemberShare[], MoneyProblem>;
+type SplitResult = Result<readonly MemberShare[], MoneyProblem>;
 
 /** Percentages have at most six decimals, so this many parts make one percent. */
 const PARTS_PER_PERCENT = 1_000_000n;

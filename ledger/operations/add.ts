@@ -1,16 +1,10 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { labelSchema } from "@receipts/formats/ledger/events.ts";
+import { success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
-import { success } from "../outcome.ts";
 import type { Database } from "../store/database.ts";
-import type {
-  AddInput,
-  ForgiveInput,
-  PayInput,
-  Result,
-  WriteOptions,
-  WriteResult,
-} from "../types.ts";
+import type { AddInput, ForgiveInput, PayInput, WriteOptions, WriteResult } from "../types.ts";
 import { getActiveMembers } from "./groups.ts";
 import { parseAmountInput } from "./parse-amount.ts";
 import { parseDateInput } from "./parse-date.ts";
@@ -23,7 +17,7 @@ export function addExpense(
   database: Database,
   { group, title, amount, paid, for: splitInput, date }: AddInput,
   writeOptions: WriteOptions,
-): Promise<Result<WriteResult>> {
+): Promise<OperationResult<WriteResult>> {
   return recordEntry(database, group, writeOptions, async (context) => {
     const total = parseAmountInput(amount, context);
     if (!total.ok) return total;
@@ -66,7 +60,7 @@ export function addPayment(
   database: Database,
   { group, from, to, amount, date }: PayInput,
   writeOptions: WriteOptions,
-): Promise<Result<WriteResult>> {
+): Promise<OperationResult<WriteResult>> {
   return recordEntry(database, group, writeOptions, async (context) => {
     const transfer = parseTransfer(context, { from, to, amount, date });
     if (!transfer.ok) return transfer;
@@ -81,7 +75,7 @@ export function addForgiveness(
   database: Database,
   { group, creditor, debtor, amount, date }: ForgiveInput,
   writeOptions: WriteOptions,
-): Promise<Result<WriteResult>> {
+): Promise<OperationResult<WriteResult>> {
   return recordEntry(database, group, writeOptions, async (context) => {
     const transfer = parseTransfer(context, { from: debtor, to: creditor, amount, date });
     if (!transfer.ok) return transfer;
@@ -116,7 +110,7 @@ function parseTransfer(context: EntryContext, input: Omit<PayInput, "group">) {
 }
 
 /** Trims and validates a title. */
-export function parseTitle(title: string): Result<string> {
+export function parseTitle(title: string): OperationResult<string> {
   const parsed = labelSchema.safeParse(title.trim());
   if (parsed.success) return success(parsed.data);
   return apiFailure("title", "a title must be one line of 1 to 200 characters", title);

@@ -1,7 +1,8 @@
+import { success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import { isFact } from "../journal/build-postings.ts";
-import { success } from "../outcome.ts";
 import type { Database } from "../store/database.ts";
-import type { EntrySelector, Result, WriteOptions, WriteResult } from "../types.ts";
+import type { EntrySelector, WriteOptions, WriteResult } from "../types.ts";
 import { findLoggedEntry } from "./find-entry.ts";
 import { readGroupHistory } from "./history.ts";
 import { recordEntry } from "./record-entry.ts";
@@ -13,7 +14,7 @@ export function deleteEntry(
   database: Database,
   { group, entry }: EntrySelector & { readonly entry: string },
   writeOptions: WriteOptions,
-): Promise<Result<WriteResult>> {
+): Promise<OperationResult<WriteResult>> {
   return recordEntry(database, group, writeOptions, async (context) => {
     const logEntry = await findLoggedEntry(context, entry);
     if (!logEntry.ok) return logEntry;

@@ -1,8 +1,9 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
+import { success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
-import { success } from "../outcome.ts";
 import type { Database } from "../store/database.ts";
-import type { EditInput, Result, WriteOptions, WriteResult } from "../types.ts";
+import type { EditInput, WriteOptions, WriteResult } from "../types.ts";
 import { parseTitle } from "./add.ts";
 import { findLoggedEntry } from "./find-entry.ts";
 import { type ParsedAmount, parseAmountInput } from "./parse-amount.ts";
@@ -25,7 +26,7 @@ export function editEntry(
   database: Database,
   { group, entry, ...changes }: EditInput,
   writeOptions: WriteOptions,
-): Promise<Result<WriteResult>> {
+): Promise<OperationResult<WriteResult>> {
   return recordEntry(database, group, writeOptions, async (context) => {
     const logEntry = await findLoggedEntry(context, entry);
     if (!logEntry.ok) return logEntry;
@@ -51,7 +52,7 @@ function applyChanges(
   event: ExpenseEvent,
   changes: Changes,
   context: EntryContext,
-): Result<ExpenseContent> {
+): OperationResult<ExpenseContent> {
   const total = getEditedTotal(event.total, changes, context);
   if (!total.ok) return total;
   const paidBy = getEditedPayers(event, total.value, { changes, context });
@@ -76,7 +77,7 @@ function getEditedTotal(
   before: ParsedAmount,
   { amount }: Changes,
   context: EntryContext,
-): Result<ParsedAmount> {
+): OperationResult<ParsedAmount> {
   if (amount === undefined) return success(before);
   return parseAmountInput(amount, { ...context, preferred: before.currency });
 }
@@ -87,7 +88,7 @@ function getEditedPayers(
   { paidBy, total: before }: ExpenseEvent,
   total: ParsedAmount,
   { changes: { paid }, context }: EditContext,
-): Result<ExpenseEvent["paidBy"]> {
+): OperationResult<ExpenseEvent["paidBy"]> {
   if (paid !== undefined) return parsePayers(paid, total, context.findMember);
   if (isSameAmount(before, total)) return success(paidBy);
   const [payer, ...others] = paidBy;
@@ -105,7 +106,7 @@ function getEditedSplit(
   { split, total: before }: ExpenseEvent,
   total: ParsedAmount,
   { changes: { for: splitInput }, context }: EditContext,
-): Result<ExpenseEvent["split"]> {
+): OperationResult<ExpenseEvent["split"]> {
   if (splitInput !== undefined) return parseSplit(splitInput, total, context.findMember);
   const isFixed =
     split.mode === "exact" || (split.mode === "adjustments" && before.currency !== total.currency);
@@ -125,7 +126,7 @@ async function replaceTransfer(
   event: Event,
   { title, paid, for: splitInput, ...changes }: Changes,
   context: EntryContext,
-): Promise<Result<readonly Event[]>> {
+): Promise<OperationResult<readonly Event[]>> {
   if (!("amount" in event)) {
     return apiFailure(
       "taken_back",

@@ -1,8 +1,9 @@
-import { success } from "../outcome.ts";
+import { success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import { readLedgerSnapshot } from "../reads/snapshot.ts";
 import { formatMoney } from "../report/problem-messages.ts";
 import type { Database } from "../store/database.ts";
-import type { BalanceExplanation, Entry, Log, Result, WhyQuery } from "../types.ts";
+import type { BalanceExplanation, Entry, Log, WhyQuery } from "../types.ts";
 import { findName } from "./find-name.ts";
 import { findGroup } from "./groups.ts";
 import { buildLogs } from "./log-entries.ts";
@@ -11,7 +12,7 @@ import { buildLogs } from "./log-entries.ts";
 export async function readLog(
   database: Database,
   { group }: { readonly group?: string | undefined },
-): Promise<Result<readonly Log[]>> {
+): Promise<OperationResult<readonly Log[]>> {
   const groupResult = await resolveGroupId(database, group);
   if (!groupResult.ok) return groupResult;
   const logs = buildLogs(await readLedgerSnapshot(database, { group: groupResult.value }));
@@ -22,7 +23,7 @@ export async function readLog(
 export async function resolveGroupId(
   database: Database,
   typed: string | undefined,
-): Promise<Result<string | undefined>> {
+): Promise<OperationResult<string | undefined>> {
   if (typed === undefined) return success(undefined);
   const groupResult = await database.transaction("snapshot", (session) =>
     findGroup(session, typed),
@@ -34,7 +35,7 @@ export async function resolveGroupId(
 export async function explainBalance(
   database: Database,
   { group: typed, member }: WhyQuery,
-): Promise<Result<readonly BalanceExplanation[]>> {
+): Promise<OperationResult<readonly BalanceExplanation[]>> {
   const group = await database.transaction("snapshot", (session) => findGroup(session, typed));
   if (!group.ok) return group;
   const { id, name: groupName, members: candidates } = group.value;

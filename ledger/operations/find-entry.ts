@@ -1,11 +1,11 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
+import { success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
 import { parseEventPayload } from "../delivery/relay.ts";
-import { success } from "../outcome.ts";
 import type { Row } from "../store/database.ts";
 import { getBigInt, getBigIntOrNull, getText, getTextOrNull } from "../store/row.ts";
-import type { Result } from "../types.ts";
 import { findName, type NamedEntity } from "./find-name.ts";
 import type { WriteContext } from "./record-entry.ts";
 
@@ -52,11 +52,12 @@ const titlesQuery = `
 export async function findLoggedEntry(
   context: WriteContext,
   typed: string,
-): Promise<Result<LoggedEntry>> {
+): Promise<OperationResult<LoggedEntry>> {
   const { session, group } = context;
   const digits = /^\s*#?(\d{1,18})\s*$/.exec(typed)?.[1];
-  const number = digits ?? (await findNumberByTitle(context, typed));
-  if (typeof number !== "string") return number;
+  const found = digits === undefined ? await findNumberByTitle(context, typed) : success(digits);
+  if (!found.ok) return found;
+  const number = found.value;
   const [row] = await session.query(entryQuery, [group.id, number]);
   if (row === undefined) {
     return apiFailure(
@@ -70,15 +71,15 @@ export async function findLoggedEntry(
 async function findNumberByTitle(
   { session, group }: WriteContext,
   typed: string,
-): Promise<string | Result<never>> {
+): Promise<OperationResult<string>> {
   const rows = await session.query(titlesQuery, [group.id]);
   const candidates: readonly NamedEntity[] = rows.map((row) => ({
     id: String(getBigInt(row, "sequence")),
     name: getTextOrNull(row, "title") ?? "",
   }));
   const match = findName(typed, { candidates, scope: group.name });
-  if (match.ok) return match.value.id;
-  if (match.problem.code !== "ambiguous") return match;
+  if (match.ok) return success(match.value.id);
+  if (match.error.code !== "ambiguous") return match;
   const advice = "use the entry number from `evenly log`";
   return apiFailure(
     "ambiguous",
@@ -87,7 +88,7 @@ async function findNumberByTitle(
   );
 }
 
-function toLoggedEntry(row: Row, isByTitle: boolean): Result<LoggedEntry> {
+function toLoggedEntry(row: Row, isByTitle: boolean): OperationResult<LoggedEntry> {
   const number = getBigInt(row, "sequence");
   const undoneBy = getBigIntOrNull(row, "undone_by");
   if (undoneBy !== null) {
@@ -103,6 +104,6 @@ function toLoggedEntry(row: Row, isByTitle: boolean): Result<LoggedEntry> {
 }
 
 /** Returns the failure for an entry whose event this version cannot parse. */
-export function unreadableEntryFailure(number: bigint | number): Result<never> {
+export function unreadableEntryFailure(number: bigint | number): OperationResult<never> {
   return apiFailure("unreadable", `entry ${number} was written by a newer version: upgrade evenly`);
 }

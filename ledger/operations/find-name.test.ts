@@ -20,7 +20,7 @@ test.each([
   ["", 'there is no "" in Trip: choose from Ana María, Ann, Anna, Jonas, Mia and Mia'],
 ])("findName resolves %j to: %s", (typed, expected) => {
   const result = findName(typed, { candidates, scope: "Trip" });
-  expect(result.ok ? result.value.name : result.problem.message).toBe(expected);
+  expect(result.ok ? result.value.name : result.error.message).toBe(expected);
 });
 
 test("findName accepts the closest name and reports the guess, if given a callback", () => {

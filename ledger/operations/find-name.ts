@@ -1,8 +1,8 @@
 import { findClosestName } from "@receipts/command-line/closest-name.ts";
+import { success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
-import { success } from "../outcome.ts";
-import type { Result } from "../types.ts";
 
 /** A group or a member. */
 export type NamedEntity = { readonly id: string; readonly name: string };
@@ -25,7 +25,7 @@ export type NameSearch<Item> = {
 export function findName<Item extends NamedEntity>(
   typed: string,
   { candidates, scope, onGuess }: NameSearch<Item>,
-): Result<Item> {
+): OperationResult<Item> {
   const text = typed.trim();
   const query = foldName(text);
   const matchers: readonly ((one: NamedEntity) => boolean)[] = [
@@ -50,7 +50,10 @@ export function findName<Item extends NamedEntity>(
   return guessName(text, { candidates, scope, onGuess });
 }
 
-function guessName<Item extends NamedEntity>(text: string, search: NameSearch<Item>): Result<Item> {
+function guessName<Item extends NamedEntity>(
+  text: string,
+  search: NameSearch<Item>,
+): OperationResult<Item> {
   const { candidates, scope, onGuess } = search;
   const names = candidates.map((each) => foldName(each.name));
   const swapped = names.find((name) => isSwapped(foldName(text), name));

@@ -1,8 +1,8 @@
+import { success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
-import { success } from "../outcome.ts";
 import type { Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
-import type { Result } from "../types.ts";
 import { findName, type GuessListener, joinWithAnd, type NamedEntity } from "./find-name.ts";
 import { readAbsences } from "./membership.ts";
 
@@ -35,7 +35,7 @@ export async function findGroup(
   session: Session,
   typed: string | undefined,
   onGuess?: GuessListener,
-): Promise<Result<GroupWithMembers>> {
+): Promise<OperationResult<GroupWithMembers>> {
   const exact = typed === undefined ? [] : await queryGroupsByNameOrId(session, typed.trim());
   const candidates = exact.length > 0 ? exact : await queryAllGroups(session);
   const match =
@@ -46,7 +46,7 @@ export async function findGroup(
   return success({ ...match.value, members: await readGroupMembers(session, match.value.id) });
 }
 
-function getOnlyGroup(candidates: readonly NamedEntity[]): Result<NamedEntity> {
+function getOnlyGroup(candidates: readonly NamedEntity[]): OperationResult<NamedEntity> {
   const [first, ...others] = candidates;
   if (first === undefined) {
     return apiFailure("no_group", "no groups yet: `evenly group add Trip Asha Jonas` creates one");
@@ -123,7 +123,7 @@ function toNamedEntity(row: Parameters<typeof getText>[0]): NamedEntity {
 export async function findGroupIgnoringCase(
   session: Session,
   name: string,
-): Promise<Result<GroupWithMembers | undefined>> {
+): Promise<OperationResult<GroupWithMembers | undefined>> {
   const rows = await session.query(
     `select group_id::text as id, name from groups where lower(name) = lower($1) order by group_id`,
     [name],

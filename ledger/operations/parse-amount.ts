@@ -1,14 +1,14 @@
 import { isMinor, type Minor } from "@receipts/formats/ledger/minor.ts";
+import { success } from "@receipts/formats/result.ts";
 import { getAmbiguousReadings, parseScaledNumber } from "@receipts/formats/tables/scaled-number.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
 import { formatAmount, parseAmount } from "../money/amount.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
 import type { MoneyProblem } from "../money/problem.ts";
 import { currencySymbols } from "../money/symbols.ts";
-import { success } from "../outcome.ts";
 import { formatMoneyProblem } from "../report/problem-messages.ts";
-import type { Result } from "../types.ts";
 
 /** A parsed amount within the ledger's range. */
 export type ParsedAmount = { readonly currency: string; readonly minor: Minor };
@@ -23,7 +23,10 @@ export type AmountContext = {
 };
 
 /** Parses a non-zero amount as people type it: `120.50 EUR`, `1.234,56 €`, `¥4,800` or `12`. */
-export function parseAmountInput(text: string, context: AmountContext): Result<ParsedAmount> {
+export function parseAmountInput(
+  text: string,
+  context: AmountContext,
+): OperationResult<ParsedAmount> {
   const amount = parseAmountOrZero(text, context);
   if (amount === undefined) {
     const problem = `${quoteInput(text)} is not an amount: use a number and a currency, such as 120.50 EUR`;
@@ -41,7 +44,7 @@ const amountPattern =
 export function parseAmountOrZero(
   text: string,
   context: AmountContext,
-): Result<ParsedAmount> | undefined {
+): OperationResult<ParsedAmount> | undefined {
   // Normalization would turn 10² into 102.
   if (/\p{No}/u.test(text)) return undefined;
   const typed = text.normalize("NFKC").replaceAll("−", "-").replaceAll(/\s+/g, " ").trim();
@@ -57,15 +60,15 @@ export function parseAmountOrZero(
   if (minor === undefined) return undefined;
   return minor.ok
     ? success({ currency: currency.value, minor: minor.value })
-    : apiFailure("amount", minor.problem.message, text);
+    : apiFailure("amount", minor.error.message, text);
 }
 
 function resolveCurrency(
   currencyTokens: readonly string[],
   text: string,
   { currencies, preferred, warn }: AmountContext,
-): Result<string> {
-  const reject = (problem: string): Result<never> => apiFailure("amount", problem, text);
+): OperationResult<string> {
+  const reject = (problem: string): OperationResult<never> => apiFailure("amount", problem, text);
   const unknown = currencyTokens.find(
     (it) => !currencySymbols.has(it) && getCurrencyExponent(it) === undefined,
   );
@@ -107,23 +110,21 @@ function parseMinorUnits(
   number: string,
   currency: string,
   { warn }: AmountContext,
-): Result<Minor> | undefined {
+): OperationResult<Minor> | undefined {
   const exponent = getCurrencyExponent(currency) ?? 0n;
   const plain = parseAmount(stripGroupingCommas(number, exponent), currency);
-  const parsed = plain.ok
-    ? ({ ok: true, units: plain.value } as const)
-    : parseScaledNumber(number, { scale: Number(exponent) });
-  const reject = (problem: MoneyProblem): Result<never> =>
+  const parsed = plain.ok ? plain : parseScaledNumber(number, { scale: Number(exponent) });
+  const reject = (problem: MoneyProblem): OperationResult<never> =>
     apiFailure("amount", formatMoneyProblem(problem));
   if (!parsed.ok) {
-    if (parsed.code === "malformed") return undefined;
-    if (parsed.code === "decimals") {
+    if (parsed.error.code === "malformed") return undefined;
+    if (parsed.error.code === "decimals") {
       return reject({ code: "too_many_decimals", text: number, currency, exponent });
     }
-    const readings = parsed.readings.map((each) => `${each} ${currency}`).join(" or ");
+    const readings = parsed.error.readings.map((each) => `${each} ${currency}`).join(" or ");
     return apiFailure("amount", `${quoteInput(number)} is ambiguous: write ${readings}`);
   }
-  const { units } = parsed;
+  const units = parsed.value;
   if (!isMinor(units)) return reject({ code: "out_of_range", value: units, currency });
   // One extra decimal digit in 12.34 must not become a thousand times the amount unnoticed.
   const isRisky = plain.ok

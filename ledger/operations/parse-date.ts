@@ -1,9 +1,9 @@
 import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
+import { success } from "@receipts/formats/result.ts";
 import { normalizeDate } from "@receipts/formats/tables/normalize-date.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
-import { success } from "../outcome.ts";
-import type { Result } from "../types.ts";
 
 /**
  * Parses a date as people type it: `2026-12-24`, `2026/12/24`, `24.12.2026`, `24 Dec 2026` or `yesterday`. The default
@@ -12,7 +12,7 @@ import type { Result } from "../types.ts";
 export function parseDateInput(
   date: string | undefined,
   { today }: { readonly today: string | undefined },
-): Result<string> {
+): OperationResult<string> {
   const text = date ?? "today";
   if (isCalendarDate(text)) return success(text);
   const typed = text.normalize("NFKC").trim().toLowerCase();

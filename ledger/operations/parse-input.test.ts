@@ -12,7 +12,7 @@ import { parseSplit } from "./portions.ts";
 function describeAmount(text: string, currencies: readonly string[] = []): string {
   const warnings: string[] = [];
   const parsed = parseAmountInput(text, { currencies, warn: (warning) => warnings.push(warning) });
-  if (!parsed.ok) return parsed.problem.message;
+  if (!parsed.ok) return parsed.error.message;
   const { minor, currency } = parsed.value;
   return [`${formatAmount(minor, currency)} ${currency}`, ...warnings].join("; ");
 }
@@ -123,14 +123,14 @@ describe("parsing a list of members", () => {
     ["Ann=5 USD,Bea", "EUR", "is not in EUR"],
   ])("rejects the split %s in %s", (text, currency, message) => {
     const problem = { message: expect.stringContaining(message) };
-    expect(parseTestSplit(text, currency)).toMatchObject({ ok: false, problem });
+    expect(parseTestSplit(text, currency)).toMatchObject({ ok: false, error: problem });
   });
 });
 
 describe("parsing a date on 2027-01-01", () => {
   const describeDate = (text: string): string => {
     const parsed = parseDateInput(text, { today: "2027-01-01" });
-    return parsed.ok ? parsed.value : parsed.problem.message;
+    return parsed.ok ? parsed.value : parsed.error.message;
   };
 
   test.each([

@@ -1,9 +1,10 @@
 import type { Group } from "@receipts/formats/ledger/events.ts";
 import { labelSchema } from "@receipts/formats/ledger/events.ts";
+import { success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
 import { declareGroups } from "../delivery/apply.ts";
-import { success } from "../outcome.ts";
 import { formatMoney } from "../report/problem-messages.ts";
 import type { Database, Session } from "../store/database.ts";
 import { getBigInt, getText } from "../store/row.ts";
@@ -12,7 +13,6 @@ import type {
   AddPeopleInput,
   LeaveInput,
   RenameInput,
-  Result,
   WriteOptions,
   WriteResult,
 } from "../types.ts";
@@ -31,7 +31,7 @@ export function addPeople(
   database: Database,
   { group, members }: AddPeopleInput,
   writeOptions: WriteOptions,
-): Promise<Result<WriteResult>> {
+): Promise<OperationResult<WriteResult>> {
   return runWrite(database, "append", writeOptions, async (session) => {
     const name = parseName(group);
     if (!name.ok) return name;
@@ -80,7 +80,7 @@ async function storeNewMembers(
   { isNew, at }: { readonly isNew: boolean; readonly at: string },
 ): Promise<void> {
   const outcome = await declareGroups(withinTransaction(session), [group]);
-  if (!outcome.ok) throw new Error(`${outcome.problem.code} of a new member`);
+  if (!outcome.ok) throw new Error(`${outcome.error.code} of a new member`);
   for (const { id: member } of isNew ? [] : group.members) {
     await writeAddition(session, { group: group.id, member, at });
   }
@@ -110,7 +110,7 @@ function toSummary(group: string, text: string): WriteSummary {
 }
 
 /** Validates names, splitting them at commas. */
-function parseMemberNames(typed: readonly string[]): Result<readonly string[]> {
+function parseMemberNames(typed: readonly string[]): OperationResult<readonly string[]> {
   const names: string[] = [];
   for (const each of typed.flatMap((text) => text.split(commaPattern))) {
     const name = parseName(each);
@@ -131,7 +131,7 @@ export function leave(
   database: Database,
   { group: typed, member, date }: LeaveInput,
   writeOptions: WriteOptions,
-): Promise<Result<WriteResult>> {
+): Promise<OperationResult<WriteResult>> {
   return runWrite(database, "append", writeOptions, async (session, onGuess) => {
     const group = await findGroup(session, typed, onGuess);
     if (!group.ok) return group;
@@ -194,7 +194,7 @@ export function rename(
   database: Database,
   { group: typed, member, to }: RenameInput,
   writeOptions: WriteOptions,
-): Promise<Result<WriteResult>> {
+): Promise<OperationResult<WriteResult>> {
   return runWrite(database, "owner", writeOptions, async (session, onGuess) => {
     const name = parseName(to);
     if (!name.ok) return name;
@@ -221,7 +221,7 @@ export function rename(
   });
 }
 
-function parseName(typed: string): Result<string> {
+function parseName(typed: string): OperationResult<string> {
   const parsed = labelSchema.safeParse(typed.trim().normalize());
   if (parsed.success) return success(parsed.data);
   return apiFailure(

@@ -1,11 +1,12 @@
 import type { Split } from "@receipts/formats/ledger/events.ts";
 import type { MemberAmount } from "@receipts/formats/ledger/ledger-values.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
+import { success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
 import { apportion } from "../money/apportion.ts";
-import { success } from "../outcome.ts";
-import type { Money, Result } from "../types.ts";
+import type { Money } from "../types.ts";
 import { joinWithAnd, type NamedEntity } from "./find-name.ts";
 import { splitNameList } from "./name-list.ts";
 import { parseAmountOrZero } from "./parse-amount.ts";
@@ -27,7 +28,7 @@ type PortionValue =
   | { readonly kind: "percent"; readonly percent: string };
 
 /** Finds a member by the name that the user typed. */
-export type MemberFinder = (name: string) => Result<NamedEntity>;
+export type MemberFinder = (name: string) => OperationResult<NamedEntity>;
 
 /** Marks a split whose leftover minor units rotate among the members. */
 const rotatingRemainder = { remainder: "in_turns" } as const;
@@ -37,7 +38,7 @@ export function parseSplit(
   text: string | readonly string[],
   { currency }: Money,
   find: MemberFinder,
-): Result<Split> {
+): OperationResult<Split> {
   const parsed = parsePortions(text, currency, find);
   if (!parsed.ok) return parsed;
   const portions = parsed.value;
@@ -57,7 +58,7 @@ export function parsePayers(
   text: string | readonly string[],
   { currency, minor }: Money,
   find: MemberFinder,
-): Result<MemberAmount[]> {
+): OperationResult<MemberAmount[]> {
   const parsed = parsePortions(text, currency, find);
   if (!parsed.ok) return parsed;
   const payers = parsed.value.map(({ member, part }) => ({
@@ -94,7 +95,7 @@ function toPaidAmount(part: PortionValue | undefined): bigint | "none" | undefin
   return part.kind === "amount" || part.kind === "more" ? part.minor : "none";
 }
 
-function splitByShares(portions: readonly Portion[]): Result<Split> {
+function splitByShares(portions: readonly Portion[]): OperationResult<Split> {
   const shares = portions.map(({ member, part }) => {
     if (part !== undefined && part.kind !== "shares") return undefined;
     return { member: member.id, weight: part?.weight ?? 1n };
@@ -104,7 +105,7 @@ function splitByShares(portions: readonly Portion[]): Result<Split> {
   return success({ mode: "shares", shares: validShares, ...rotatingRemainder });
 }
 
-function splitByPercent(portions: readonly Portion[]): Result<Split> {
+function splitByPercent(portions: readonly Portion[]): OperationResult<Split> {
   const percents = portions.flatMap(({ member, part }) =>
     part?.kind === "percent" ? [{ member: member.id, percent: part.percent }] : [],
   );
@@ -113,7 +114,7 @@ function splitByPercent(portions: readonly Portion[]): Result<Split> {
   return success({ mode: "percent", percents, ...rotatingRemainder });
 }
 
-function mixedSplitFailure(kind: string, example: string): Result<never> {
+function mixedSplitFailure(kind: string, example: string): OperationResult<never> {
   return apiFailure("mixed_split", `if one member has ${kind}, all must: use the form ${example}`);
 }
 
@@ -137,7 +138,7 @@ function parsePortions(
   text: string | readonly string[],
   currency: string,
   find: MemberFinder,
-): Result<readonly Portion[]> {
+): OperationResult<readonly Portion[]> {
   const portions: Portion[] = [];
   for (const piece of splitIntoItems(typeof text === "string" ? [text] : text, find)) {
     const parsed = parsePortion(piece, currency, find);
@@ -168,7 +169,11 @@ function isName(text: string, find: MemberFinder): boolean {
   return match.ok && match.value.name === text.trim();
 }
 
-function parsePortion(piece: string, currency: string, find: MemberFinder): Result<Portion> {
+function parsePortion(
+  piece: string,
+  currency: string,
+  find: MemberFinder,
+): OperationResult<Portion> {
   const [, name = piece, value] = isName(piece, find)
     ? []
     : (/^(.*)[=＝]([^=＝]*)$/s.exec(piece) ?? []);
@@ -180,7 +185,7 @@ function parsePortion(piece: string, currency: string, find: MemberFinder): Resu
   return part.ok ? success({ member, part: part.value }) : part;
 }
 
-function parsePortionValue(typed: string, currency: string): Result<PortionValue> {
+function parsePortionValue(typed: string, currency: string): OperationResult<PortionValue> {
   const text = typed.replaceAll(/[！-～]/g, (wide) => wide.normalize("NFKC"));
   const [, weight] = /^(\d{1,9})\s*[x×]$/i.exec(text) ?? [];
   if (weight !== undefined) return success({ kind: "shares", weight: BigInt(weight) });

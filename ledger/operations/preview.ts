@@ -1,8 +1,9 @@
+import { failure, success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
-import { failure, success } from "../outcome.ts";
 import type { Database, Session, TransactionMode } from "../store/database.ts";
 import { tryTransaction } from "../store/try-transaction.ts";
-import type { Problem, Result, WriteOptions, WriteResult } from "../types.ts";
+import type { Problem, WriteOptions, WriteResult } from "../types.ts";
 import type { GuessListener } from "./find-name.ts";
 
 /** Carries a preview's result as a problem, so that its transaction rolls back. */
@@ -11,7 +12,7 @@ type PreviewRollback = { readonly code: "previewed"; readonly written: WriteResu
 type WriteCallback = (
   session: Session,
   onGuess: GuessListener | undefined,
-) => Promise<Result<WriteSummary>>;
+) => Promise<OperationResult<WriteSummary>>;
 
 /** The result of a write, before its guesses are added. */
 export type WriteSummary = Omit<WriteResult, "guesses">;
@@ -22,7 +23,7 @@ export async function runWrite(
   mode: TransactionMode,
   { at, preview = false, guess = false }: WriteOptions,
   work: WriteCallback,
-): Promise<Result<WriteResult>> {
+): Promise<OperationResult<WriteResult>> {
   if (Number.isNaN(Date.parse(at))) {
     return apiFailure(
       "shape",
@@ -46,5 +47,5 @@ export async function runWrite(
     },
   );
   if (outcome.ok) return outcome;
-  return "written" in outcome.problem ? success(outcome.problem.written) : failure(outcome.problem);
+  return "written" in outcome.error ? success(outcome.error.written) : failure(outcome.error);
 }

@@ -1,5 +1,7 @@
 import type { Event, EventsFile } from "@receipts/formats/ledger/events.ts";
 import type { SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
+import { success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
 import { applyEventsFile } from "../delivery/apply.ts";
 import type { DeliveryResult } from "../delivery/deliver.ts";
@@ -10,11 +12,10 @@ import type { AppendResult } from "../journal/append.ts";
 import type { IdsAndClock } from "../journal/ids-and-clock.ts";
 import { createIdsAndClock } from "../journal/ids-and-clock.ts";
 import { seededBits } from "../journal/uuidv7.ts";
-import { success } from "../outcome.ts";
 import { readLedgerSnapshot } from "../reads/snapshot.ts";
 import type { Database, Session } from "../store/database.ts";
 import { withinTransaction } from "../store/savepoints.ts";
-import type { Result, WriteOptions, WriteResult } from "../types.ts";
+import type { WriteOptions, WriteResult } from "../types.ts";
 import type { GuessListener } from "./find-name.ts";
 import { findName } from "./find-name.ts";
 import type { GroupWithMembers } from "./groups.ts";
@@ -43,7 +44,7 @@ export type WriteContext = {
 /** The context of an operation that parses an amount. */
 export type EntryContext = WriteContext & AmountContext;
 
-type EventBuilder = (context: EntryContext) => Promise<Result<readonly Event[]>>;
+type EventBuilder = (context: EntryContext) => Promise<OperationResult<readonly Event[]>>;
 
 /**
  * Records and delivers a group's events atomically, and returns their log entries. A preview is rolled back. A
@@ -54,7 +55,7 @@ export function recordEntry(
   group: string | undefined,
   writeOptions: WriteOptions,
   buildEvents: EventBuilder,
-): Promise<Result<WriteResult>> {
+): Promise<OperationResult<WriteResult>> {
   return runWrite(database, "append", writeOptions, async (session, onGuess) => {
     const groupResult = await findGroup(session, group, onGuess);
     if (!groupResult.ok) return groupResult;
@@ -117,7 +118,7 @@ export async function recordEvents(
   context: WriteContext,
   events: readonly Event[],
   progress: Progress = () => undefined,
-): Promise<Result<WriteSummary>> {
+): Promise<OperationResult<WriteSummary>> {
   const written = await applyEvents(context, events, progress);
   return written.ok ? success(summarizeWrite(written.value, context.group)) : written;
 }
@@ -132,7 +133,7 @@ async function applyEvents(
   { session, group, writeOptions: { at, seed } }: WriteContext,
   events: readonly Event[],
   progress: Progress = () => undefined,
-): Promise<Result<AppliedWrite>> {
+): Promise<OperationResult<AppliedWrite>> {
   const timestamp = Date.parse(at);
   const stamps = createIdsAndClock(() => timestamp, seededBits(seed));
   const appended = await applyAndCollectJournals(withinTransaction(session), events, {
@@ -171,10 +172,10 @@ async function applyAndCollectJournals(
     readonly stamps: IdsAndClock;
     readonly progress: Progress;
   },
-): Promise<Result<readonly AppendResult[]>> {
+): Promise<OperationResult<readonly AppendResult[]>> {
   const eventsFile: EventsFile = { schema: "evenly.events/2", groups: [], events: [...events] };
   const outcome = await applyEventsFile(database, eventsFile, { live: stamps, progress });
-  if (!outcome.ok) throw new Error(`${outcome.problem.code} in a write that declares no groups`);
+  if (!outcome.ok) throw new Error(`${outcome.error.code} in a write that declares no groups`);
   const journals: AppendResult[] = [];
   for (const application of outcome.value) {
     if (application.tag === "applied") {

@@ -1,6 +1,6 @@
+import { success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
-import { success } from "../outcome.ts";
-import type { Result } from "../types.ts";
 import { isSameName, type NamedEntity } from "./find-name.ts";
 import { findGroupIgnoringCase } from "./groups.ts";
 import { writeNote } from "./notes.ts";
@@ -10,7 +10,7 @@ import type { WriteContext } from "./record-entry.ts";
 export async function setGroupName(
   { session, group, createEventHeader }: WriteContext,
   to: string,
-): Promise<Result<string>> {
+): Promise<OperationResult<string>> {
   const other = await findGroupIgnoringCase(session, to);
   if (!other.ok) return other;
   if (other.value !== undefined && other.value.id !== group.id)
@@ -26,7 +26,7 @@ export async function setMemberName(
   { session, group, createEventHeader }: WriteContext,
   { id: member, name: from }: NamedEntity,
   to: string,
-): Promise<Result<string>> {
+): Promise<OperationResult<string>> {
   const update = "update members set name = $3 where group_id = $1::uuid and member_id = $2::uuid";
   // A member whose addition was undone cannot be deleted, but gives up the name.
   for (const { id, name, isRemoved } of group.members) {
@@ -44,7 +44,7 @@ export async function renameMember(
   context: WriteContext,
   member: NamedEntity,
   to: string,
-): Promise<Result<string>> {
+): Promise<OperationResult<string>> {
   const { members, name } = context.group;
   const other = members.find(
     (each) => each.id !== member.id && !each.isRemoved && isSameName(each.name, to),
@@ -54,7 +54,7 @@ export async function renameMember(
     : nameTakenFailure(other.name, name);
 }
 
-function nameTakenFailure(name: string, scope: string): Result<never> {
+function nameTakenFailure(name: string, scope: string): OperationResult<never> {
   return apiFailure(
     "name_taken",
     `the name ${name} is already used in ${scope}: choose another name`,

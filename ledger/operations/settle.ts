@@ -1,13 +1,14 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
+import { success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
-import { success } from "../outcome.ts";
 import { readBalances } from "../reads/balances.ts";
 import { planSettlement, type PlannedPayment as Settlement } from "../reads/settle-up.ts";
 import type { Database } from "../store/database.ts";
 import { withinTransaction } from "../store/savepoints.ts";
-import type { Result, SettleInput, WriteOptions, WriteResult } from "../types.ts";
+import type { SettleInput, WriteOptions, WriteResult } from "../types.ts";
 import { commaPattern } from "./name-list.ts";
 import { parseDateInput } from "./parse-date.ts";
 import type { WriteContext } from "./record-entry.ts";
@@ -22,7 +23,7 @@ export function settleGroup(
   database: Database,
   { group, by, rates, date }: SettleInput,
   writeOptions: WriteOptions,
-): Promise<Result<WriteResult>> {
+): Promise<OperationResult<WriteResult>> {
   return recordEntry(database, group, writeOptions, async (context) => {
     const day = parseDateInput(date, context);
     if (!day.ok) return day;
@@ -73,7 +74,7 @@ function planPayments(openBalances: Balances["groups"][number]["balances"]): rea
 function resolvePayers(
   by: SettleInput["by"],
   { findMember }: WriteContext,
-): Result<ReadonlySet<string> | undefined> {
+): OperationResult<ReadonlySet<string> | undefined> {
   if (by === undefined) return success(undefined);
   const ids = new Set<string>();
   for (const name of (typeof by === "string" ? [by] : by).flatMap((text) =>

@@ -1,12 +1,13 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
+import { success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
 import { convertAmount } from "../money/convert.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
-import { success } from "../outcome.ts";
 import { planSettlement } from "../reads/settle-up.ts";
 import { formatMoneyProblem } from "../report/problem-messages.ts";
-import type { Rates, Result } from "../types.ts";
+import type { Rates } from "../types.ts";
 import type { ParsedAmount } from "./parse-amount.ts";
 
 /** A debt converted to another currency. `worth` is 0 if it is less than one minor unit of that currency. */
@@ -24,7 +25,10 @@ type GroupBalances = Balances["groups"][number]["balances"];
 export function convertToSingleCurrency(
   balances: GroupBalances,
   { into, rates }: Rates,
-): Result<{ readonly convertedDebts: readonly ConvertedDebt[]; readonly balances: GroupBalances }> {
+): OperationResult<{
+  readonly convertedDebts: readonly ConvertedDebt[];
+  readonly balances: GroupBalances;
+}> {
   const parsedRates = parseRates(into, rates);
   if (!parsedRates.ok) return parsedRates;
   const byCurrency = Map.groupBy(balances, ({ currency }) => currency);
@@ -38,8 +42,7 @@ export function convertToSingleCurrency(
       if (rate === undefined) return missingRateFailure(currency, into);
       const amount = { currency, minor: toMinor(minor) };
       const worth = convertAmount(amount, into, rate);
-      if (!worth.ok)
-        return apiFailure(worth.problem.code, formatMoneyProblem(worth.problem), currency);
+      if (!worth.ok) return apiFailure(worth.error.code, formatMoneyProblem(worth.error), currency);
       convertedDebts.push({ from, to, amount, rate, worth: worth.value.minor });
     }
   }
@@ -66,7 +69,10 @@ function computeConvertedBalances(
 }
 
 /** Parses rates such as `JPY=0.0061`, which is the value of one yen. */
-function parseRates(into: string, rates: readonly string[]): Result<ReadonlyMap<string, string>> {
+function parseRates(
+  into: string,
+  rates: readonly string[],
+): OperationResult<ReadonlyMap<string, string>> {
   if (getCurrencyExponent(into) === undefined) {
     return apiFailure(
       "unknown_currency",
@@ -88,7 +94,7 @@ function parseRates(into: string, rates: readonly string[]): Result<ReadonlyMap<
   return success(parsedRates);
 }
 
-function missingRateFailure(currency: string, into: string): Result<never> {
+function missingRateFailure(currency: string, into: string): OperationResult<never> {
   return apiFailure(
     "no_rate",
     `no exchange rate from ${currency} to ${into}: pass one, such as ${currency}=0.58`,

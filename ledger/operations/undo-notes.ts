@@ -1,5 +1,5 @@
-import { success } from "../outcome.ts";
-import type { Result } from "../types.ts";
+import { success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import type { GroupWithMembers } from "./groups.ts";
 import type { GroupHistory, HistoryStep } from "./history.ts";
 import { type Absence, writeMembership } from "./membership.ts";
@@ -16,7 +16,7 @@ export async function undoNotes(
   context: WriteContext,
   history: GroupHistory,
   steps: readonly HistoryStep[],
-): Promise<Result<readonly string[]>> {
+): Promise<OperationResult<readonly string[]>> {
   const written: string[] = [];
   for (const note of getNotes(steps).toReversed()) {
     const undone = await undoNote(context, history, note);
@@ -56,7 +56,7 @@ async function undoNote(
   context: WriteContext,
   history: GroupHistory,
   note: OutboxNote,
-): Promise<Result<string | undefined>> {
+): Promise<OperationResult<string | undefined>> {
   const { session, group, writeOptions, today } = context;
   const setMembership = async (member: string, absence: Absence | null) =>
     success(

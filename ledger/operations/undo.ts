@@ -1,9 +1,10 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
+import { success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
 import { getSubjectId } from "../delivery/event.ts";
-import { success } from "../outcome.ts";
 import type { Database, TransactionMode } from "../store/database.ts";
-import type { EntrySelector, Result, WriteOptions, WriteResult } from "../types.ts";
+import type { EntrySelector, WriteOptions, WriteResult } from "../types.ts";
 import { findLoggedEntry, type LoggedEntry, unreadableEntryFailure } from "./find-entry.ts";
 import { findGroup } from "./groups.ts";
 import {
@@ -26,7 +27,7 @@ export async function undoCommandOrEntry(
   database: Database,
   selector: EntrySelector,
   writeOptions: WriteOptions,
-): Promise<Result<WriteResult>> {
+): Promise<OperationResult<WriteResult>> {
   const tryUndo = (mode: TransactionMode) =>
     runWrite(database, mode, writeOptions, async (session, onGuess) => {
       const group = await findGroup(session, selector.group, onGuess);
@@ -38,7 +39,7 @@ export async function undoCommandOrEntry(
       return undoInTransaction(context, selector.entry, mode);
     });
   const undone = await tryUndo("append");
-  return !undone.ok && undone.problem.code === needsOwnerCode ? tryUndo("owner") : undone;
+  return !undone.ok && undone.error.code === needsOwnerCode ? tryUndo("owner") : undone;
 }
 
 /** Only the ledger's owner may update a name. */
@@ -48,7 +49,7 @@ async function undoInTransaction(
   context: WriteContext,
   entry: string | undefined,
   mode: TransactionMode,
-): Promise<Result<WriteSummary>> {
+): Promise<OperationResult<WriteSummary>> {
   const { session, group } = context;
   const history = await readGroupHistory(session, group.id);
   const header = await context.createEventHeader("undo");
@@ -82,7 +83,7 @@ async function replayUndo(
   context: WriteContext,
   { steps }: GroupHistory,
   note: { readonly undone: readonly string[]; readonly events: readonly string[] },
-): Promise<Result<WriteSummary>> {
+): Promise<OperationResult<WriteSummary>> {
   const [undone, written] = [new Set(note.undone), new Set(note.events)];
   const events = steps.flatMap((step) =>
     step.kind === "entry" && written.has(step.id) ? [step.event] : [],
@@ -106,7 +107,7 @@ async function selectStepsToUndo(
   context: WriteContext,
   history: GroupHistory,
   entry: string | undefined,
-): Promise<Result<readonly HistoryStep[]>> {
+): Promise<OperationResult<readonly HistoryStep[]>> {
   if (entry === undefined) return findLastCommand(history, context.group.name);
   const logEntry = await findLoggedEntry(context, entry);
   if (!logEntry.ok) return logEntry;
@@ -121,7 +122,7 @@ async function selectStepsToUndo(
 function findLastCommand(
   { steps, isInEffect }: GroupHistory,
   group: string,
-): Result<readonly HistoryStep[]> {
+): OperationResult<readonly HistoryStep[]> {
   const inEffect = steps.filter(isInEffect);
   const last = inEffect.findLast(
     (step) => step.kind !== "note" || step.note.type !== "file.imported",
@@ -141,7 +142,7 @@ function findLastCommand(
 export function getEntrySteps(
   history: GroupHistory,
   { number, event }: LoggedEntry,
-): Result<readonly EntryStep[]> {
+): OperationResult<readonly EntryStep[]> {
   const thread = history.findThread(getSubjectId(event)) ?? [];
   const index = thread.findIndex(({ id }) => id === event.id);
   const [step, later] = thread.slice(index);

@@ -1,10 +1,10 @@
 import type { Event, WriteOffRecorded } from "@receipts/formats/ledger/events.ts";
 import type { SnapshotGroup } from "@receipts/formats/ledger/snapshot.ts";
+import { success } from "@receipts/formats/result.ts";
+import type { OperationResult } from "../api/result.ts";
 import { apiFailure } from "../api/result.ts";
 import { getEventMembers } from "../delivery/event.ts";
-import { success } from "../outcome.ts";
 import { formatMoney } from "../report/problem-messages.ts";
-import type { Result } from "../types.ts";
 import type { GroupWithMembers } from "./groups.ts";
 
 /** The journals of one write, with the group's balances after it. */
@@ -14,7 +14,7 @@ type WriteSnapshot = Pick<SnapshotGroup, "journals" | "balances">;
 export function checkPresence(
   events: readonly Event[],
   group: GroupWithMembers,
-): Result<undefined> {
+): OperationResult<undefined> {
   for (const event of events) {
     if (!("date" in event)) continue;
     const involvedMembers = getEventMembers(event);
@@ -58,7 +58,7 @@ export function checkWriteOff(
   { debtor, creditor, amount: { currency, minor } }: WriteOffRecorded,
   snapshot: WriteSnapshot,
   { members }: GroupWithMembers,
-): Result<readonly string[]> {
+): OperationResult<readonly string[]> {
   const getName = (member: string) => members.find(({ id }) => id === member)?.name ?? member;
   const format = (amount: bigint) => formatMoney(amount, currency);
   const debtorOwes = minor - getBalance(snapshot, debtor, currency);

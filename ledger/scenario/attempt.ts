@@ -56,7 +56,7 @@ async function runStep(
     const recorded = await recordEvent(database, getEvent(script, step.record));
     return recorded.ok
       ? { outcome: "done", message: recorded.value }
-      : { outcome: "refused", message: formatLedgerProblem(recorded.problem) };
+      : { outcome: "refused", message: formatLedgerProblem(recorded.error) };
   }
   return deliverAt(database, getEvent(script, step.deliver), step.at);
 }

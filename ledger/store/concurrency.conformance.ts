@@ -71,7 +71,7 @@ export function concurrencyConformance(name: string, open: () => Promise<Databas
           ),
         ),
       );
-      const codes = outcomes.map((it) => (it.ok ? it.value : it.problem.code));
+      const codes = outcomes.map((it) => (it.ok ? it.value : it.error.code));
       expect(codes.sort()).toEqual(["recorded", "told_differently"]);
     });
 

@@ -1,5 +1,4 @@
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { LEDGER_ROLE_QUERY } from "./app-role.ts";
 import type { Database, Row, Session } from "./database.ts";
 import { APP_ROLE } from "./database.ts";
@@ -25,7 +24,7 @@ export type FindLedgerProblem =
 export async function findLedger(
   database: Database,
   migrations: readonly Migration[],
-): Promise<Outcome<string, FindLedgerProblem>> {
+): Promise<Result<string, FindLedgerProblem>> {
   const { canUseAppRole, row } = await probeDatabase(database);
   if (!getBoolean(row, "visible") && getTextOrNull(row, "hidden") === null) {
     return failure({

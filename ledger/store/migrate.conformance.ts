@@ -62,7 +62,7 @@ export function migrateConformance({ engine, fresh }: TestLedgers): void {
       async (code, migrations, name) => {
         const ledger = await fresh([first, second]);
         const outcome = await migrate(ledger, migrations);
-        expect(outcome.ok ? "applied" : outcome.problem).toMatchObject({ code, name });
+        expect(outcome.ok ? "applied" : outcome.error).toMatchObject({ code, name });
       },
     );
 

@@ -1,6 +1,5 @@
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
-import type { Outcome } from "../outcome.ts";
-import { failure, success } from "../outcome.ts";
 import { LEDGER_ROLE_QUERY, NEW_LEDGER_ROLE_QUERY } from "./app-role.ts";
 import type { Database, Session } from "./database.ts";
 import { APP_ROLE } from "./database.ts";
@@ -42,7 +41,7 @@ const createHistoryTable = `
 export async function migrate(
   database: Database,
   migrations: readonly Migration[],
-): Promise<Outcome<readonly string[], MigrationProblem>> {
+): Promise<Result<readonly string[], MigrationProblem>> {
   const chain = await buildDigestChain(migrations);
   return database.transaction("owner", async (session) => {
     await session.query("select pg_advisory_xact_lock(hashtextextended('schema_migrations', 0))");

@@ -21,5 +21,5 @@ export async function startMigrated({
   const migrated = await migrate(createPgliteDatabase(engine), migrationSources);
   if (migrated.ok) return engine;
   await engine.close();
-  throw new Error(`${migrated.problem.code}: ${migrated.problem.name}`);
+  throw new Error(`${migrated.error.code}: ${migrated.error.name}`);
 }

@@ -1,4 +1,4 @@
-import type { Outcome } from "../outcome.ts";
+import type { Result } from "@receipts/formats/result.ts";
 import type { Database, Session, TransactionMode } from "./database.ts";
 
 /** Thrown to trigger a rollback. It never escapes `tryTransaction`. */
@@ -8,9 +8,9 @@ const rollback = new Error("rolled back because the outcome is a problem");
 export async function tryTransaction<Value, Problem>(
   database: Database,
   mode: TransactionMode,
-  work: (session: Session) => Promise<Outcome<Value, Problem>>,
-): Promise<Outcome<Value, Problem>> {
-  let outcome: Outcome<Value, Problem> | undefined;
+  work: (session: Session) => Promise<Result<Value, Problem>>,
+): Promise<Result<Value, Problem>> {
+  let outcome: Result<Value, Problem> | undefined;
   try {
     return await database.transaction(mode, async (session) => {
       outcome = await work(session);

@@ -127,7 +127,7 @@ function computeExpectedBalances(facts: readonly Event[]): ReadonlyMap<string, b
   for (const event of last.values()) {
     if (!isFact(event)) continue;
     const postings = buildPostings(event);
-    if (!postings.ok) throw new Error(`${event.id}: ${postings.problem.code}`);
+    if (!postings.ok) throw new Error(`${event.id}: ${postings.error.code}`);
     for (const { member, currency, amount } of postings.value) {
       const key = `${member} ${currency}`;
       sums.set(key, (sums.get(key) ?? 0n) + amount);

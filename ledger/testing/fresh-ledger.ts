@@ -50,7 +50,7 @@ export function createTestLedgers(engine: () => Database, prefix = "ledger"): Te
   const createMigratedSchema = async (schema: string, migrations: readonly Migration[]) => {
     const ledger = await createEmptySchema(schema);
     const outcome = await migrate(ledger, migrations);
-    if (!outcome.ok) throw new Error(`${outcome.problem.code}: ${outcome.problem.name}`);
+    if (!outcome.ok) throw new Error(`${outcome.error.code}: ${outcome.error.name}`);
     return ledger;
   };
   const fresh = async (migrations: readonly Migration[] = migrationSources) => {

@@ -111,6 +111,6 @@ export async function runSimulatedClients(
 
 async function recordOrThrow(database: Database, event: Event): Promise<"recorded" | "replayed"> {
   const outcome = await recordEvent(database, event);
-  if (!outcome.ok) throw new Error(`${event.type} ${event.id} is refused: ${outcome.problem.code}`);
+  if (!outcome.ok) throw new Error(`${event.type} ${event.id} is refused: ${outcome.error.code}`);
   return outcome.value;
 }

@@ -41,14 +41,14 @@ export type FileReader = {
 
 export type DirectoryEntry = { readonly name: string; readonly kind: "file" | "folder" };
 
-/** The result of reading a text file. `why` completes the message "cannot be read: ". */
+/** The result of reading a text file. `error` completes the message "cannot be read: ". */
 export type FileText =
-  | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly why: string };
+  | { readonly ok: true; readonly value: string }
+  | { readonly ok: false; readonly error: string };
 
 export type FileBytes =
-  | { readonly ok: true; readonly bytes: Uint8Array }
-  | { readonly ok: false; readonly why: string };
+  | { readonly ok: true; readonly value: Uint8Array }
+  | { readonly ok: false; readonly error: string };
 
 /** Thrown when a command cannot do its work. The message is shown to the user, and the exit status is 2. */
 export class CannotRunError extends Error {}

@@ -9,8 +9,8 @@ export function createMemoryFiles(files: readonly NamedText[]): FileReader {
   const texts = new Map(files.map(({ name, text }) => [normalizePath(name), text]));
   const read: FileReader["read"] = (path) => {
     const text = texts.get(normalizePath(path));
-    if (text === undefined) return { ok: false, why: "no such file was provided" };
-    return { ok: true, text };
+    if (text === undefined) return { ok: false, error: "no such file was provided" };
+    return { ok: true, value: text };
   };
   return {
     kind: (path) => {
@@ -22,7 +22,7 @@ export function createMemoryFiles(files: readonly NamedText[]): FileReader {
     read,
     readBytes: (path) => {
       const result = read(path);
-      return result.ok ? { ok: true, bytes: new TextEncoder().encode(result.text) } : result;
+      return result.ok ? { ok: true, value: new TextEncoder().encode(result.value) } : result;
     },
   };
 }

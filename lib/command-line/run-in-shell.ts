@@ -67,7 +67,7 @@ function createTerminal(): Pick<CommandContext, "out" | "error" | "progress" | "
 const claim: CommandEnvironment<object>["claim"] = (fileUse) => {
   const outputs = claimOutputs(fileUse);
   if (!outputs.ok) throw new CannotRunError(formatWriteError(outputs.error));
-  return (files) => assertWritten(outputs.write(toOutputFiles(files)));
+  return (files) => assertWritten(outputs.value(toOutputFiles(files)));
 };
 
 function assertWritten(writeError: WriteError | undefined): void {

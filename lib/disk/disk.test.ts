@@ -29,7 +29,7 @@ describe("readUtf8", () => {
     const bytes = Buffer.from("\u{feff}één\r\n");
     writeFileSync(resolvePath("a"), bytes);
     const result = readUtf8(resolvePath("a"));
-    expect(result.ok && Buffer.from(result.text).equals(bytes)).toBe(true);
+    expect(result.ok && Buffer.from(result.value).equals(bytes)).toBe(true);
   });
 
   test.each<readonly [string, () => void, string]>([
@@ -56,12 +56,12 @@ describe("readUtf8", () => {
   ])("fails with a reason for %s", (_, createFile, reason) => {
     createFile();
     const result = readUtf8(resolvePath("a"));
-    expect(result).toEqual({ ok: false, why: expect.stringContaining(reason) });
+    expect(result).toEqual({ ok: false, error: expect.stringContaining(reason) });
   });
 
   test("stops reading an endless device at the size limit", () => {
     const result = readUtf8("/dev/zero");
-    expect(result).toEqual({ ok: false, why: `it is larger than ${fileBytesMax} bytes` });
+    expect(result).toEqual({ ok: false, error: `it is larger than ${fileBytesMax} bytes` });
   });
 });
 

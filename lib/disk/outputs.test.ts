@@ -94,7 +94,7 @@ test.each<readonly [readonly string[], readonly string[]]>([
   const outputs = claimOutputs({ reads, writes });
   if (!outputs.ok) throw new Error(outputs.error.why);
   expect(
-    outputs.write(writes.map((name) => ({ path: name, pieces: ["ne", "w"] }))),
+    outputs.value(writes.map((name) => ({ path: name, pieces: ["ne", "w"] }))),
   ).toBeUndefined();
   for (const name of writes) {
     expect(readFileSync(name, "utf8")).toBe(statSync(name).isFile() ? "new" : "");
@@ -105,7 +105,7 @@ describe("either all outputs are written or none", () => {
   const claimWriter = (...writes: readonly string[]) => {
     const outputs = claimOutputs({ reads: [], writes });
     if (!outputs.ok) throw new Error(outputs.error.why);
-    return outputs.write;
+    return outputs.value;
   };
 
   test.each([
@@ -160,7 +160,7 @@ describe("either all outputs are written or none", () => {
   test("an output that became a symbolic link to an input after the check is rejected", () => {
     const outputs = claimOutputs({ reads: ["real/in"], writes: ["new"] });
     symlinkSync("real/in", "new");
-    expect(outputs.ok && outputs.write([{ path: "new", pieces: ["text"] }])).toMatchObject({
+    expect(outputs.ok && outputs.value([{ path: "new", pieces: ["text"] }])).toMatchObject({
       path: "new",
     });
     expect(readFileSync("real/in", "utf8")).toBe("input");
@@ -170,6 +170,6 @@ describe("either all outputs are written or none", () => {
 test("an overwritten file keeps its permissions", () => {
   writeFileSync("secret", "old", { mode: 0o600 });
   const outputs = claimOutputs({ reads: [], writes: ["secret"] });
-  expect(outputs.ok && outputs.write([{ path: "secret", pieces: ["new"] }])).toBeUndefined();
+  expect(outputs.ok && outputs.value([{ path: "secret", pieces: ["new"] }])).toBeUndefined();
   expect(statSync("secret").mode & 0o777).toBe(0o600);
 });

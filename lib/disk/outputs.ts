@@ -22,7 +22,7 @@ export type ClaimedOutputs =
   | {
       readonly ok: true;
       /** Writes all of these files or none. Returns the failure, if any. */
-      readonly write: (files: readonly NewFile[]) => WriteError | undefined;
+      readonly value: (files: readonly NewFile[]) => WriteError | undefined;
     }
   | { readonly ok: false; readonly error: WriteError };
 
@@ -33,13 +33,14 @@ export type ClaimedOutputs =
  *     const outputs = claimOutputs({ reads: ["events.json"], writes: ["result.json", "book.json"] });
  *     if (!outputs.ok) return reject(outputs.error);
  *     …
- *     const error = outputs.write([{ path: "result.json", pieces: [result] }, …]);
+ *     const write = outputs.value;
+ *     const error = write([{ path: "result.json", pieces: [result] }, …]);
  */
 export function claimOutputs(fileUse: FileUse): ClaimedOutputs {
   const conflict = findConflict(fileUse);
   if (conflict !== undefined) return { ok: false, error: conflict };
   // Check again, since a link may have changed while the command ran.
-  return { ok: true, write: (files) => findConflict(fileUse) ?? writeFilesAtomic(files) };
+  return { ok: true, value: (files) => findConflict(fileUse) ?? writeFilesAtomic(files) };
 }
 
 function findConflict({ reads, writes }: FileUse): WriteError | undefined {

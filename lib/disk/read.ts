@@ -4,23 +4,23 @@ import { describeFsError } from "./fs-error.ts";
 /** The largest file that is read: its text has to fit into one string. */
 export const fileBytesMax = 2 ** 28;
 
-/** The result of reading a text file. `why` completes the message "cannot be read: ". */
+/** The result of reading a text file. `error` completes the message "cannot be read: ". */
 export type FileText =
-  | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly why: string };
+  | { readonly ok: true; readonly value: string }
+  | { readonly ok: false; readonly error: string };
 
 export type FileBytes =
-  | { readonly ok: true; readonly bytes: Uint8Array }
-  | { readonly ok: false; readonly why: string };
+  | { readonly ok: true; readonly value: Uint8Array }
+  | { readonly ok: false; readonly error: string };
 
 /** Reads a file or a device without decoding it. */
 export function readBytes(path: string): FileBytes {
   try {
     const bytes = readAtMost(path);
-    if (bytes === undefined) return { ok: false, why: `it is larger than ${fileBytesMax} bytes` };
-    return { ok: true, bytes };
+    if (bytes === undefined) return { ok: false, error: `it is larger than ${fileBytesMax} bytes` };
+    return { ok: true, value: bytes };
   } catch (error) {
-    return { ok: false, why: describeFsError(error) };
+    return { ok: false, error: describeFsError(error) };
   }
 }
 
@@ -31,9 +31,9 @@ export function readBytes(path: string): FileBytes {
 export function readUtf8(path: string): FileText {
   const result = readBytes(path);
   if (!result.ok) return result;
-  const text = decodeUtf8(result.bytes);
-  if (text === undefined) return { ok: false, why: "it is not UTF-8 text; save it as UTF-8" };
-  return { ok: true, text };
+  const text = decodeUtf8(result.value);
+  if (text === undefined) return { ok: false, error: "it is not UTF-8 text; save it as UTF-8" };
+  return { ok: true, value: text };
 }
 
 function decodeUtf8(octets: Uint8Array): string | undefined {

@@ -74,8 +74,7 @@ export type RulesDeclaration = Omit<RawDeclaration, "operations"> & {
 /** Reads a declaration whose numbers have `scale` decimal places, or returns an error message with its location. */
 export function readDeclaration(text: string, scale = 0): RulesDeclaration | string {
   const parsed = readPlainJson(text);
-  if (!parsed.ok)
-    return `${parsed.problem.line}:${parsed.problem.column}: ${parsed.problem.message}`;
+  if (!parsed.ok) return `${parsed.error.line}:${parsed.error.column}: ${parsed.error.message}`;
   const declared = declarationSchema.safeParse(parsed.value);
   if (declared.success) return scaleDeclaration(declared.data, scale);
   const [issue] = declared.error.issues;

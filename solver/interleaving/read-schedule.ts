@@ -11,7 +11,7 @@ import { simulate } from "./simulate.ts";
 export function readSchedule(model: InterleavingModel, { path, text }: Source): readonly number[] {
   const parsed = readExactJson(text);
   if (!parsed.ok) {
-    const { line, column, message } = parsed.problem;
+    const { line, column, message } = parsed.error;
     throw createInputError(`${path}:${line}:${column}: ${message}.`);
   }
   const createError = (pointer: string, message: string): InputError =>

@@ -38,8 +38,8 @@ export function readClosedFiles(
       return `The workspace has more than ${projectFilesMax} Bosatsu files, and the rest are ignored. Open a smaller workspace folder.`;
     }
     const read = files.read(file);
-    if (read.ok) project.closed.set(file, createDocument(read.text, null));
-    else project.unreadable.set(file, read.why);
+    if (read.ok) project.closed.set(file, createDocument(read.value, null));
+    else project.unreadable.set(file, read.error);
   }
   return isComplete
     ? undefined
@@ -61,7 +61,7 @@ export function isOutdated(
     if (scanImports(text).some(isMissing)) return true;
     if (project.open.has(file)) return false;
     const read = files.read(file);
-    return !read.ok || read.text !== project.closed.get(file)?.raw;
+    return !read.ok || read.value !== project.closed.get(file)?.raw;
   });
 }
 

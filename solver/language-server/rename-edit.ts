@@ -90,7 +90,7 @@ function findUnreadableFiles({ unreadable }: EditorProject, files: FileReader): 
     const read = files.readBytes(file);
     if (!read.ok) return blocker;
     // Names are ASCII, so this finds them in single-byte encodings and in UTF-16.
-    const ascii = read.bytes.filter((byte) => byte > 0 && byte < 0x80);
+    const ascii = read.value.filter((byte) => byte > 0 && byte < 0x80);
     return { ...blocker, text: new TextDecoder().decode(ascii) };
   });
 }

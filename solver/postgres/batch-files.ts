@@ -58,7 +58,10 @@ export function readBatchFiles(
 /** Rejects a queue that was used with state files, because the database does not know the ids that it admitted. */
 function requireDatabaseQueue(queue: Source): Source {
   const decoded = decodeDeferred(queue.text);
-  if (!decoded.ok || (decoded.state === undefined && !decoded.history?.admitted.length)) {
+  if (
+    !decoded.ok ||
+    (decoded.value.state === undefined && !decoded.value.history?.admitted.length)
+  ) {
     return queue;
   }
   throw createInputError(

@@ -87,9 +87,9 @@ function readUnits(text: string, style: NumberStyle): CellResult {
     };
   }
   const parsed = parseScaledNumber(text, { scale, point });
-  if (parsed.ok) return success(String(parsed.units));
-  if (parsed.code === "decimals") {
-    return { ok: false, reason: formatTooManyDecimals(text, parsed.plain, style.scale) };
+  if (parsed.ok) return success(String(parsed.value));
+  if (parsed.error.code === "decimals") {
+    return { ok: false, reason: formatTooManyDecimals(text, parsed.error.plain, style.scale) };
   }
   const reason = /^-?\d[.,]\d+E\+\d+$/i.test(text)
     ? "was rounded by a spreadsheet; format the column to show every digit"

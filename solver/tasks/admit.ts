@@ -146,10 +146,13 @@ async function readWithFallbackEncoding(
   const raw = read.ok || load === undefined ? undefined : files.readBytes(path);
   if (raw?.ok !== true || load === undefined) return read;
   const { savedText, sha256Hex } = (await load()).tables;
-  const decoded = savedText(raw.bytes);
-  if (!decoded.ok) return { ok: false, error: `${path}: cannot be read: ${decoded.reason}.` };
-  const sha256 = await sha256Hex(Uint8Array.from(raw.bytes));
-  return { ok: true, source: { path: path.replaceAll("\\", "/"), text: decoded.text, sha256 } };
+  const decoded = savedText(raw.value);
+  if (!decoded.ok) return { ok: false, error: `${path}: cannot be read: ${decoded.error}.` };
+  const sha256 = await sha256Hex(Uint8Array.from(raw.value));
+  return {
+    ok: true,
+    source: { path: path.replaceAll("\\", "/"), text: decoded.value.text, sha256 },
+  };
 }
 
 type ProgramSources = Pick<AdmissionSubmission, "sources" | "isDeclared">;

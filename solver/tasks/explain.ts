@@ -49,7 +49,7 @@ function formatVerdict(operation: AdmissionOperation, admission: Admission): rea
 /** Reads a full or compact result, or returns an error message. */
 function parseAdmission(text: string): Admission | string {
   const read = readPlainJson(text);
-  if (!read.ok) return `invalid JSON: ${read.problem.message}`;
+  if (!read.ok) return `invalid JSON: ${read.error.message}`;
   const compact = compactSchema.safeParse(read.value);
   if (compact.success) return expandCompact(compact.data);
   const full = anyAdmissionSchema.safeParse(read.value);

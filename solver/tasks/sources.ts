@@ -48,6 +48,6 @@ export type ReadTextResult =
 /** Reads a UTF-8 file. Its path stays as typed, with `/` as the separator. */
 export function readText(files: FileReader, path: string): ReadTextResult {
   const read = files.read(path);
-  if (read.ok) return { ok: true, source: { path: path.replaceAll("\\", "/"), text: read.text } };
-  return { ok: false, error: `${path}: cannot be read: ${read.why}.` };
+  if (read.ok) return { ok: true, source: { path: path.replaceAll("\\", "/"), text: read.value } };
+  return { ok: false, error: `${path}: cannot be read: ${read.error}.` };
 }

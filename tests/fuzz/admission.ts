@@ -26,7 +26,7 @@ const batch: FuzzSubject = {
   check: (text) => {
     const decoded = decodeBatch(text);
     if (decoded.ok) return "taken";
-    const { code, pointer, position, message } = decoded.problem;
+    const { code, pointer, position, message } = decoded.error;
     assertThat(message !== "", "a problem without words");
     assertThat(code === "json" ? position !== undefined : /^(\/|$)/.test(pointer), "no place");
     return "refused";
@@ -97,7 +97,7 @@ const deferred: FuzzSubject = {
   quickRuns: 1500,
   check: (text) => {
     const decoded = decodeDeferred(text);
-    assertThat(decoded.ok || decoded.problem.message !== "", "a problem without words");
+    assertThat(decoded.ok || decoded.error.message !== "", "a problem without words");
     return decoded.ok ? "taken" : "refused";
   },
 };

@@ -20,7 +20,7 @@ const events: FuzzSubject = {
       assertThat(decodeEvents(encodeEvents(decoded.value)).ok, "what was taken cannot be written");
       return "taken";
     }
-    const { problem } = decoded;
+    const problem = decoded.error;
     assertThat(
       problem.code === "json" ? problem.line > 0 : problem.path.startsWith("$"),
       "no place",
@@ -51,7 +51,7 @@ const splitwise: FuzzSubject = {
       return "taken";
     }
     assertThat(
-      /a\.csv(:\d+)?( is |: )/.test(formatImportProblem("a.csv", imported.problem)),
+      /a\.csv(:\d+)?( is |: )/.test(formatImportProblem("a.csv", imported.error)),
       "no place",
     );
     return "refused";

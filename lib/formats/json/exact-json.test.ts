@@ -10,7 +10,7 @@ import {
 
 function parseOrThrow(text: string): ExactJson {
   const result = readExactJson(text);
-  if (!result.ok) throw new Error(result.problem.message);
+  if (!result.ok) throw new Error(result.error.message);
   return result.value;
 }
 
@@ -64,7 +64,7 @@ describe("reports the position and cause of invalid JSON", () => {
       const result = readExactJson(text);
       const { line, column, message } = result.ok
         ? { line: 0, column: 0, message: "" }
-        : result.problem;
+        : result.error;
       expect(`${line}:${column} ${message}`).toBe(expected);
     });
   }
@@ -83,7 +83,7 @@ test("parses very long strings with or without escapes, and rejects a number bey
   expect(typeof parseOrThrow("9".repeat(numberLengthMax))).toBe("bigint");
   expect(readExactJson(`[1, ${"9".repeat(numberLengthMax + 1)}]`)).toEqual({
     ok: false,
-    problem: { line: 1, column: 5, message: "the number is longer than 100000 characters" },
+    error: { line: 1, column: 5, message: "the number is longer than 100000 characters" },
   });
 });
 

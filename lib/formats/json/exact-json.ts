@@ -1,3 +1,4 @@
+import type { Result } from "../result.ts";
 import { stripByteOrderMark } from "../text/byte-order-mark.ts";
 import { quoteInput } from "../text/quote-input.ts";
 import { toIntegerDigits } from "./integer-digits.ts";
@@ -15,9 +16,7 @@ export type ExactJson =
   | readonly ExactJson[]
   | ReadonlyMap<string, ExactJson>;
 
-export type ExactJsonResult =
-  | { readonly ok: true; readonly value: ExactJson }
-  | { readonly ok: false; readonly problem: JsonProblem };
+export type ExactJsonResult = Result<ExactJson, JsonProblem>;
 
 export type JsonProblem = {
   readonly message: string;
@@ -100,7 +99,7 @@ function runParser(source: string, read: (cursor: Cursor) => ExactJson): ExactJs
     if (!(error instanceof JsonParseError)) throw error;
     return {
       ok: false,
-      problem: { message: error.message, ...getLineAndColumn(text, error.offset) },
+      error: { message: error.message, ...getLineAndColumn(text, error.offset) },
     };
   }
 }

@@ -1,8 +1,7 @@
+import type { Result } from "../result.ts";
 import { type ExactJson, type JsonProblem, jsonDepthMax, readExactJson } from "./exact-json.ts";
 
-export type PlainJsonResult =
-  | { readonly ok: true; readonly value: unknown }
-  | { readonly ok: false; readonly problem: JsonProblem };
+export type PlainJsonResult = Result<unknown, JsonProblem>;
 
 /**
  * Parses JSON into plain objects as strictly as `readExactJson`: a duplicate key is a problem, whereas
@@ -19,7 +18,7 @@ export function readPlainJson(text: string): PlainJsonResult {
 export function parsePlainJson(text: string): unknown {
   const result = readPlainJson(text);
   if (result.ok) return result.value;
-  const { line, column, message } = result.problem;
+  const { line, column, message } = result.error;
   throw new SyntaxError(`${line}:${column}: ${message}`);
 }
 

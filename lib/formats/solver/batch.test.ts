@@ -10,21 +10,14 @@ test("decodes integers beyond 2^53 exactly, in any field order", () => {
   );
   expect(decoded).toEqual({
     ok: true,
-    operations: [
-      { id: "10", operation: "transfer", input: new Map([["amount", 9007199254740993n]]) },
-    ],
+    value: [{ id: "10", operation: "transfer", input: new Map([["amount", 9007199254740993n]]) }],
   });
 });
 
 test("operations are decoded in arrival order", () => {
   const batch = ["10", "9", "2", "__proto__"].map((id) => ({ id, operation: "pay", input: {} }));
   const decoded = decodeBatch(JSON.stringify(batch));
-  expect(decoded.ok && decoded.operations.map(({ id }) => id)).toEqual([
-    "10",
-    "9",
-    "2",
-    "__proto__",
-  ]);
+  expect(decoded.ok && decoded.value.map(({ id }) => id)).toEqual(["10", "9", "2", "__proto__"]);
 });
 
 describe("decodeBatch rejects an invalid batch", () => {
@@ -56,7 +49,7 @@ describe("decodeBatch rejects an invalid batch", () => {
     test(expected, () => {
       const decoded = decodeBatch(text);
       if (decoded.ok) throw new Error("accepted");
-      const { code, pointer, position, message } = decoded.problem;
+      const { code, pointer, position, message } = decoded.error;
       const location = position === undefined ? pointer : `at ${position.line}:${position.column}`;
       expect(`${code} ${location}: ${message}`).toBe(expected);
     });

@@ -1,5 +1,6 @@
 import { type ExactJson, isJsonArray, readExactItems } from "../json/exact-json.ts";
 import { escapePointerToken } from "../json/json-pointer.ts";
+import type { Result } from "../result.ts";
 import { quoteInput } from "../text/quote-input.ts";
 
 /** One operation of a batch, read without loss. */
@@ -25,15 +26,13 @@ export type BatchProblem = {
   readonly message: string;
 };
 
-export type DecodedBatch =
-  | { readonly ok: true; readonly operations: readonly BatchOperation[] }
-  | { readonly ok: false; readonly problem: BatchProblem };
+export type DecodedBatch = Result<readonly BatchOperation[], BatchProblem>;
 
 /** Parses a batch. The first problem rejects the whole batch. */
 export function decodeBatch(text: string): DecodedBatch {
   const operations: BatchOperation[] = [];
   const problem = readBatch(text, (operation) => operations.push(operation));
-  return problem === undefined ? { ok: true, operations } : { ok: false, problem };
+  return problem === undefined ? { ok: true, value: operations } : { ok: false, error: problem };
 }
 
 /**
@@ -53,7 +52,7 @@ export function readBatch(
     else problem = decoded;
   });
   if (!parsed.ok) {
-    const { message, line, column } = parsed.problem;
+    const { message, line, column } = parsed.error;
     return { code: "json", pointer: "", position: { line, column }, message };
   }
   return problem ?? (isJsonArray(parsed.value) ? undefined : notArrayProblem(parsed.value, ""));
@@ -61,15 +60,15 @@ export function readBatch(
 
 /** Decodes the operations at `pointer` in a document. */
 export function decodeOperations(json: ExactJson, pointer: string): DecodedBatch {
-  if (!isJsonArray(json)) return { ok: false, problem: notArrayProblem(json, pointer) };
+  if (!isJsonArray(json)) return { ok: false, error: notArrayProblem(json, pointer) };
   const decode = createOperationDecoder(pointer);
   const operations: BatchOperation[] = [];
   for (const [index, item] of json.entries()) {
     const decoded = decode(item, index);
-    if (!("id" in decoded)) return { ok: false, problem: decoded };
+    if (!("id" in decoded)) return { ok: false, error: decoded };
     operations.push(decoded);
   }
-  return { ok: true, operations };
+  return { ok: true, value: operations };
 }
 
 function notArrayProblem(json: ExactJson, pointer: string): BatchProblem {

@@ -15,7 +15,7 @@ test("a queue of deferred operations round-trips without loss", () => {
     { id: "é\n", operation: "transfer", input: [], age: 12 },
   ];
   const text = encodeDeferred(operations);
-  expect(decodeDeferred(text)).toEqual({ ok: true, operations });
+  expect(decodeDeferred(text)).toEqual({ ok: true, value: { operations } });
   expect(deferredSchema.safeParse(JSON.parse(text)).error).toBeUndefined();
   expect(deferredSchema.safeParse(JSON.parse(text.replace('"age": 12', '"age": 0'))).success).toBe(
     false,
@@ -53,7 +53,7 @@ test("a queue with a history is read back unchanged and matches its published sc
   const state = { next: "a".repeat(64), spent: "b".repeat(64) };
   const history = { batches: 2, scale: 2, admitted: ["t1", "row 2"] };
   const text = encodeDeferred([], { ...history, state });
-  expect(decodeDeferred(text)).toEqual({ ok: true, operations: [], state, history });
+  expect(decodeDeferred(text)).toEqual({ ok: true, value: { operations: [], state, history } });
   expect(deferredV3Schema.safeParse(JSON.parse(text)).error).toBeUndefined();
 });
 
@@ -79,5 +79,5 @@ test.for([
     "/operations/0/id",
   ],
 ] as const)("rejects the invalid queue file %s", ([text, pointer]) => {
-  expect(decodeDeferred(text)).toMatchObject({ ok: false, problem: { pointer } });
+  expect(decodeDeferred(text)).toMatchObject({ ok: false, error: { pointer } });
 });

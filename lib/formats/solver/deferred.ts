@@ -4,6 +4,7 @@ import {
   readExactJson,
   stringifyExactJson,
 } from "../json/exact-json.ts";
+import { type Result, success } from "../result.ts";
 import { type BatchOperation, type BatchProblem, decodeOperations } from "./batch.ts";
 
 /**
@@ -31,14 +32,13 @@ export type QueueHistory = {
   readonly admitted: readonly string[];
 };
 
-export type DecodedDeferred =
-  | {
-      readonly ok: true;
-      readonly operations: readonly DeferredOperation[];
-      readonly state?: QueueState | undefined;
-      readonly history?: QueueHistory | undefined;
-    }
-  | { readonly ok: false; readonly problem: BatchProblem };
+type DeferredQueue = {
+  readonly operations: readonly DeferredOperation[];
+  readonly state?: QueueState | undefined;
+  readonly history?: QueueHistory | undefined;
+};
+
+export type DecodedDeferred = Result<DeferredQueue, BatchProblem>;
 
 /** The fields of each schema version. Version 2 requires `state`; in version 3 it is optional. */
 const fieldsBySchema: ReadonlyMap<ExactJson | undefined, readonly string[]> = new Map([
@@ -80,10 +80,10 @@ export function encodeDeferred(
 export function decodeDeferred(text: string): DecodedDeferred {
   const parsed = readExactJson(text);
   if (!parsed.ok) {
-    const { message, line, column } = parsed.problem;
+    const { message, line, column } = parsed.error;
     return {
       ok: false,
-      problem: { code: "json", pointer: "", position: { line, column }, message },
+      error: { code: "json", pointer: "", position: { line, column }, message },
     };
   }
   const file: ReadonlyMap<string, ExactJson> =
@@ -91,19 +91,19 @@ export function decodeDeferred(text: string): DecodedDeferred {
   const schema = file.get("schema");
   const fields = fieldsBySchema.get(schema);
   if (fields === undefined) {
-    return failure("/schema", "expected an object whose schema is yichus.deferred/1, /2 or /3");
+    return rejectQueue("/schema", "expected an object whose schema is yichus.deferred/1, /2 or /3");
   }
   const extra = [...file.keys()].find((key) => !fields.includes(key));
-  if (extra !== undefined) return failure("", `unknown field ${JSON.stringify(extra)}`);
+  if (extra !== undefined) return rejectQueue("", `unknown field ${JSON.stringify(extra)}`);
   const decoded = decodeItems(file.get("operations") ?? []);
   if (!decoded.ok || schema === "yichus.deferred/1") return decoded;
   const state = parseQueueState(file.get("state"));
   if (state === undefined && (file.has("state") || schema === "yichus.deferred/2")) {
-    return failure("/state", "expected the digest of a state as `next` or `spent`");
+    return rejectQueue("/state", "expected the digest of a state as `next` or `spent`");
   }
   return schema === "yichus.deferred/2"
-    ? { ...decoded, state }
-    : withHistory({ ...decoded, state }, file);
+    ? success({ ...decoded.value, state })
+    : withHistory({ ...decoded.value, state }, file);
 }
 
 function parseQueueState(json: ExactJson | undefined): QueueState | undefined {
@@ -114,17 +114,17 @@ function parseQueueState(json: ExactJson | undefined): QueueState | undefined {
   return isValid ? Object.fromEntries(json) : undefined;
 }
 
-function withHistory(
-  queue: Extract<DecodedDeferred, { ok: true }>,
-  file: ReadonlyMap<string, ExactJson>,
-): DecodedDeferred {
+function withHistory(queue: DeferredQueue, file: ReadonlyMap<string, ExactJson>): DecodedDeferred {
   const [batches, scale, ids = null] = ["batches", "scale", "admitted"].map((it) => file.get(it));
-  if (!isCount(batches)) return failure("/batches", "expected the number of decided batches");
-  if (!isCount(scale)) return failure("/scale", "expected a number of decimal places");
+  if (!isCount(batches)) return rejectQueue("/batches", "expected the number of decided batches");
+  if (!isCount(scale)) return rejectQueue("/scale", "expected a number of decimal places");
   if (!isJsonArray(ids) || !ids.every((id) => typeof id === "string")) {
-    return failure("/admitted", "expected an array of ids");
+    return rejectQueue("/admitted", "expected an array of ids");
   }
-  return { ...queue, history: { batches: Number(batches), scale: Number(scale), admitted: ids } };
+  return success({
+    ...queue,
+    history: { batches: Number(batches), scale: Number(scale), admitted: ids },
+  });
 }
 
 function isCount(json: ExactJson | undefined): json is bigint {
@@ -137,7 +137,7 @@ function decodeItems(items: ExactJson): DecodedDeferred {
   for (const [index, item] of (isJsonArray(items) ? items : []).entries()) {
     const age = item instanceof Map ? item.get("age") : undefined;
     if (!(item instanceof Map) || !isCount(age) || age === 0n) {
-      return failure(
+      return rejectQueue(
         `/operations/${index}/age`,
         "expected the number of batches that deferred the operation",
       );
@@ -147,15 +147,14 @@ function decodeItems(items: ExactJson): DecodedDeferred {
   }
   const decoded = decodeOperations(isJsonArray(items) ? operations : items, "/operations");
   if (!decoded.ok) return decoded;
-  return {
-    ok: true,
-    operations: decoded.operations.map((operation, index) => ({
+  return success({
+    operations: decoded.value.map((operation, index) => ({
       ...operation,
       age: ages[index] ?? 1,
     })),
-  };
+  });
 }
 
-function failure(pointer: string, message: string): DecodedDeferred {
-  return { ok: false, problem: { code: "wrong type", pointer, position: undefined, message } };
+function rejectQueue(pointer: string, message: string): DecodedDeferred {
+  return { ok: false, error: { code: "wrong type", pointer, position: undefined, message } };
 }

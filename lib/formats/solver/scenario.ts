@@ -2,6 +2,7 @@ import * as z from "zod/mini";
 import { type ExactJson, readExactJson } from "../json/exact-json.ts";
 import { escapePointerToken } from "../json/json-pointer.ts";
 import { parsePlainJson } from "../json/plain-json.ts";
+import type { Result } from "../result.ts";
 import { type BatchOperation, decodeOperations } from "./batch.ts";
 import "../json/zod-messages.ts";
 
@@ -36,9 +37,7 @@ export type ScenarioProblem = {
   readonly message: string;
 };
 
-export type DecodedScenario =
-  | { readonly ok: true; readonly scenario: Scenario }
-  | { readonly ok: false; readonly problem: ScenarioProblem };
+export type DecodedScenario = Result<Scenario, ScenarioProblem>;
 
 const fields = ["schema", "operations", "initial", "properties", "database"];
 
@@ -46,8 +45,8 @@ const fields = ["schema", "operations", "initial", "properties", "database"];
 export function decodeScenario(text: string): DecodedScenario {
   const parsed = readExactJson(text);
   if (!parsed.ok) {
-    const { message, line, column } = parsed.problem;
-    return { ok: false, problem: { pointer: "", position: { line, column }, message } };
+    const { message, line, column } = parsed.error;
+    return { ok: false, error: { pointer: "", position: { line, column }, message } };
   }
   const json = parsed.value;
   if (!(json instanceof Map)) return failure("", "expected an object with operations");
@@ -64,13 +63,13 @@ export function decodeScenario(text: string): DecodedScenario {
     return failure("/schema", 'expected "yichus.scenario/1"');
   }
   const operations = decodeOperations(json.get("operations") ?? null, "/operations");
-  if (!operations.ok) return { ok: false, problem: operations.problem };
+  if (!operations.ok) return { ok: false, error: operations.error };
   const initial = json.get("initial") ?? new Map();
   if (!(initial instanceof Map))
     return failure("/initial", "expected an object that maps cell names to values");
   const properties = parseNames(json.get("properties"));
   if (properties === "no names") return failure("/properties", "expected an array of names");
-  return { ok: true, scenario: { operations: operations.operations, initial, properties } };
+  return { ok: true, value: { operations: operations.value, initial, properties } };
 }
 
 /** Returns the `database` section of a scenario, if it has one. Throws a Zod error or a SyntaxError. */
@@ -88,5 +87,5 @@ function parseNames(json: ExactJson | undefined): readonly string[] | undefined 
 }
 
 function failure(pointer: string, message: string): DecodedScenario {
-  return { ok: false, problem: { pointer, position: undefined, message } };
+  return { ok: false, error: { pointer, position: undefined, message } };
 }

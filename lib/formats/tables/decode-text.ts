@@ -1,41 +1,37 @@
-export type DecodedText =
-  | {
-      readonly ok: true;
-      readonly text: string;
-      /** Set when the encoding was guessed. */
-      readonly guessedEncoding?: "Windows-1252";
-    }
-  /** `reason` completes the message "cannot be read: ". */
-  | { readonly ok: false; readonly reason: string };
+import { failure, type Result, success } from "../result.ts";
+
+type DecodedText = {
+  readonly text: string;
+  /** Set when the encoding was guessed. */
+  readonly guessedEncoding?: "Windows-1252";
+};
 
 /**
  * Decodes UTF-8, UTF-16 or Windows-1252, and removes a byte order mark. Rejects text that looks like another code
- * page, unless `encoding` names it.
+ * page, unless `encoding` names it. The error completes the message "cannot be read: ".
  */
-export function decodeText(bytes: Uint8Array, encoding?: string): DecodedText {
+export function decodeText(bytes: Uint8Array, encoding?: string): Result<DecodedText, string> {
   if (encoding !== undefined) return decodeAs(bytes, encoding);
   const utf16 = detectUtf16(bytes);
-  if (utf16 !== undefined) return { ok: true, text: new TextDecoder(utf16).decode(bytes) };
+  if (utf16 !== undefined) return success({ text: new TextDecoder(utf16).decode(bytes) });
   const text = tryDecode(bytes, "utf-8");
-  if (text !== undefined) return { ok: true, text };
+  if (text !== undefined) return success({ text });
   const western = decodeWindows1252(bytes);
   if (!notWindows1252Pattern.test(western))
-    return { ok: true, text: western, guessedEncoding: "Windows-1252" };
+    return success({ text: western, guessedEncoding: "Windows-1252" });
   const reason = `line ${findFirstInvalidLine(bytes)} is not valid UTF-8 and the encoding could not be detected; save the file as UTF-8 or specify its encoding`;
-  return { ok: false, reason };
+  return failure(reason);
 }
 
-function decodeAs(bytes: Uint8Array, encoding: string): DecodedText {
+function decodeAs(bytes: Uint8Array, encoding: string): Result<DecodedText, string> {
   try {
     const { encoding: name } = new TextDecoder(encoding);
-    if (name === "windows-1252") return { ok: true, text: decodeWindows1252(bytes) };
+    if (name === "windows-1252") return success({ text: decodeWindows1252(bytes) });
     const text = tryDecode(bytes, name);
-    return text === undefined
-      ? { ok: false, reason: `it is not valid ${name}` }
-      : { ok: true, text };
+    return text === undefined ? failure(`it is not valid ${name}`) : success({ text });
   } catch {
     const reason = `unknown encoding "${encoding}"; use a name such as windows-1250 or shift_jis`;
-    return { ok: false, reason };
+    return failure(reason);
   }
 }
 

@@ -1,3 +1,4 @@
+import type { Result } from "../result.ts";
 import { type CellSeparator, splitRows } from "./split-rows.ts";
 
 /** A table parsed from a file. */
@@ -34,13 +35,11 @@ const separators = [",", ";", "\t"] as const satisfies readonly CellSeparator[];
 export function findTable(
   text: string,
   isHeader: (cells: readonly string[], next: readonly string[]) => boolean,
-):
-  | { readonly ok: true; readonly value: ParsedTable }
-  | { readonly ok: false; readonly problem: TableProblem } {
+): Result<ParsedTable, TableProblem> {
   const header = findHeader(text, isHeader);
   return "heading" in header
     ? readTable(text, header.separator, header.row - 1)
-    : { ok: false, problem: header };
+    : { ok: false, error: header };
 }
 
 /** Finds only the header, for callers that read the rows one by one. */
@@ -102,7 +101,7 @@ function diagnoseMissingHeader(text: string): TableProblem {
   const [best] = candidates.sort((a, b) => a.row - b.row || b.found.length - a.found.length);
   if (best !== undefined) return { code: "heading", ...best };
   const split = splitRows(text, ",", rowsAboveHeaderMax + 1);
-  if (!split.ok) return split.problem;
+  if (!split.ok) return split.error;
   const headerIndex = split.value.findIndex((cells) => trimHeader(cells).length > 0);
   const found = split.value[headerIndex];
   return found === undefined ? { code: "empty" } : { code: "heading", row: headerIndex + 1, found };

@@ -18,7 +18,7 @@ test.each([
   ["0,125", 3, 125n],
   ["90071992547409931.01", 2, 9007199254740993101n],
 ])("parses %s at scale %i as %s units", (text, scale, units) => {
-  expect(parseScaledNumber(text, { scale })).toEqual({ ok: true, units });
+  expect(parseScaledNumber(text, { scale })).toEqual({ ok: true, value: units });
 });
 
 test.each([
@@ -29,16 +29,18 @@ test.each([
   ["1,23,4", 2, { code: "malformed" }],
   ["", 2, { code: "malformed" }],
 ])("rejects %j at scale %i", (text, scale, problem) => {
-  expect(parseScaledNumber(text, { scale })).toEqual({ ok: false, ...problem });
+  expect(parseScaledNumber(text, { scale })).toEqual({ ok: false, error: problem });
 });
 
 test("a known decimal mark takes precedence over the scale", () => {
-  expect(parseScaledNumber("12.000", { scale: 0, point: "." })).toEqual({ ok: true, units: 12n });
+  expect(parseScaledNumber("12.000", { scale: 0, point: "." })).toEqual({ ok: true, value: 12n });
   expect(parseScaledNumber("1.200", { scale: 3, point: "," })).toEqual({
     ok: true,
-    units: 1200000n,
+    value: 1200000n,
   });
-  expect(parseScaledNumber("1.234", { scale: 2, point: "." })).toMatchObject({ code: "decimals" });
+  expect(parseScaledNumber("1.234", { scale: 2, point: "." })).toMatchObject({
+    error: { code: "decimals" },
+  });
 });
 
 test("a written number is read back unchanged at every scale and with every mark", () => {
@@ -48,7 +50,7 @@ test("a written number is read back unchanged at every scale and with every mark
     fc.property(units, format, (value, numberFormat) => {
       expect(parseScaledNumber(formatScaledNumber(value, numberFormat), numberFormat)).toEqual({
         ok: true,
-        units: value,
+        value: value,
       });
     }),
     { numRuns: 500 },

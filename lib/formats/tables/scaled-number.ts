@@ -1,3 +1,4 @@
+import { failure, type Result, success } from "../result.ts";
 import { type DecimalMark, normalizeNumber } from "./normalize-number.ts";
 
 export type NumberFormat = {
@@ -10,13 +11,14 @@ export type NumberFormat = {
 /** The two readings of a number such as `1,200`, in plain form: `1.2` and `1200`. */
 export type NumberReadings = readonly [decimal: string, grouped: string];
 
-export type ScaledNumberResult =
-  /** `units` is the number times 10 to the power of the scale. */
-  | { readonly ok: true; readonly units: bigint }
-  | { readonly ok: false; readonly code: "malformed" }
+type ScaledNumberError =
+  | { readonly code: "malformed" }
   /** The number has more decimal places than the scale. `plain` is its exact value. */
-  | { readonly ok: false; readonly code: "decimals"; readonly plain: string }
-  | { readonly ok: false; readonly code: "ambiguous"; readonly readings: NumberReadings };
+  | { readonly code: "decimals"; readonly plain: string }
+  | { readonly code: "ambiguous"; readonly readings: NumberReadings };
+
+/** The value is the number times 10 to the power of the scale. */
+export type ScaledNumberResult = Result<bigint, ScaledNumberError>;
 
 /**
  * Parses a number as people write it (`12,50`, `1.234,56`, `1 234.5`, `1,00,000`, `(5.00)`, `１２`) into whole units,
@@ -32,14 +34,14 @@ export function parseScaledNumber(
 ): ScaledNumberResult {
   const readings = point === undefined ? getAmbiguousReadings(text) : undefined;
   if (readings !== undefined && scale >= 3 && text.normalize("NFKC").includes(",")) {
-    return { ok: false, code: "ambiguous", readings };
+    return failure({ code: "ambiguous", readings });
   }
   const plain =
     readings === undefined ? normalizeNumber(text, point) : readings[scale >= 3 ? 0 : 1];
-  if (plain === undefined) return { ok: false, code: "malformed" };
+  if (plain === undefined) return failure({ code: "malformed" });
   const [integerPart = "", fraction = ""] = plain.split(".");
-  if (/[1-9]/.test(fraction.slice(scale))) return { ok: false, code: "decimals", plain };
-  return { ok: true, units: BigInt(integerPart + fraction.slice(0, scale).padEnd(scale, "0")) };
+  if (/[1-9]/.test(fraction.slice(scale))) return failure({ code: "decimals", plain });
+  return success(BigInt(integerPart + fraction.slice(0, scale).padEnd(scale, "0")));
 }
 
 /** Returns both readings if the number's value depends on the decimal mark. */

@@ -1,14 +1,14 @@
+import type { Result } from "../result.ts";
+
 /** The maximum number of rows in a file, including the header. */
 export const rowsMax = 50_000;
 
 export type CellSeparator = "," | ";" | "\t";
 
-export type SplitRowsResult =
-  | { readonly ok: true; readonly value: readonly (readonly string[])[] }
-  | {
-      readonly ok: false;
-      readonly problem: { readonly code: "quote" | "length"; readonly row: number };
-    };
+export type SplitRowsResult = Result<
+  readonly (readonly string[])[],
+  { readonly code: "quote" | "length"; readonly row: number }
+>;
 
 /**
  * Splits text into rows of cells by RFC 4180, with any line ending and optional spaces around quotes. Reports the
@@ -49,7 +49,7 @@ export function readRow(
 }
 
 function failure(code: "quote" | "length", row: number): SplitRowsResult {
-  return { ok: false, problem: { code, row } };
+  return { ok: false, error: { code, row } };
 }
 
 type CellPatterns = { readonly end: RegExp; readonly bare: RegExp; readonly blanks: RegExp };

@@ -19,12 +19,15 @@ describe("decodeText", () => {
     ["big-endian UTF-16", Buffer.concat([Buffer.of(0xfe, 0xff), utf16("be")])],
     ["UTF-16 without a byte order mark", utf16("le")],
   ])("decodes %s", (_name, bytes) => {
-    expect(decodeText(bytes)).toEqual({ ok: true, text });
+    expect(decodeText(bytes)).toEqual({ ok: true, value: { text } });
   });
 
   test("decodes Windows-1252, and reports that the encoding was guessed", () => {
-    expect(decodeText(western)).toEqual({ ok: true, text, guessedEncoding: "Windows-1252" });
-    expect(decodeText(western, "windows-1252")).toEqual({ ok: true, text });
+    expect(decodeText(western)).toEqual({
+      ok: true,
+      value: { text, guessedEncoding: "Windows-1252" },
+    });
+    expect(decodeText(western, "windows-1252")).toEqual({ ok: true, value: { text } });
   });
 
   test.each([
@@ -37,23 +40,26 @@ describe("decodeText", () => {
       const bytes = Uint8Array.from([...Buffer.from("a,b\n"), ...wordBytes]);
       const reason =
         "line 2 is not valid UTF-8 and the encoding could not be detected; save the file as UTF-8 or specify its encoding";
-      expect(decodeText(bytes)).toEqual({ ok: false, reason });
-      expect(decodeText(bytes, encoding)).toEqual({ ok: true, text: `a,b\n${expected}` });
+      expect(decodeText(bytes)).toEqual({ ok: false, error: reason });
+      expect(decodeText(bytes, encoding)).toEqual({
+        ok: true,
+        value: { text: `a,b\n${expected}` },
+      });
     },
   );
 
   test("rejects UTF-8 with one invalid byte instead of decoding it as another encoding", () => {
     expect(decodeText(Buffer.concat([Buffer.from("Åsa\n"), Buffer.of(0xe9)]))).toMatchObject({
-      reason: expect.stringMatching(/^line 2 is not valid UTF-8/),
+      error: expect.stringMatching(/^line 2 is not valid UTF-8/),
     });
-    expect(decodeText(Buffer.of(0xe9), "utf-8")).toMatchObject({ reason: "it is not valid utf-8" });
+    expect(decodeText(Buffer.of(0xe9), "utf-8")).toMatchObject({ error: "it is not valid utf-8" });
     expect(decodeText(Buffer.of(0xe9), "klingon")).toMatchObject({ ok: false });
   });
 });
 
 describe("splitRows", () => {
   test.each(['a,"b', 'a"b"', '"a"b'])("rejects %j for a misplaced quote", (text) => {
-    expect(splitRows(`a\n${text}`)).toEqual({ ok: false, problem: { code: "quote", row: 2 } });
+    expect(splitRows(`a\n${text}`)).toEqual({ ok: false, error: { code: "quote", row: 2 } });
   });
 
   test("accepts any line ending, and spaces around quotes", () => {
@@ -68,7 +74,7 @@ describe("splitRows", () => {
     expect(splitRows(`"${cell}",b`)).toEqual({ ok: true, value: [[cell.slice(0, -1), "b"]] });
     expect(splitRows("a\n".repeat(rowsMax))).toMatchObject({ ok: true });
     const problem = { code: "length", row: rowsMax + 1 };
-    expect(splitRows("a\n".repeat(rowsMax + 1))).toEqual({ ok: false, problem });
+    expect(splitRows("a\n".repeat(rowsMax + 1))).toEqual({ ok: false, error: problem });
   });
 });
 
@@ -94,7 +100,7 @@ describe("findTable", () => {
     ["\nA,B\n1,2", { code: "heading", row: 2, found: ["A", "B"] }],
     ['Name,"Cost', { code: "quote", row: 1 }],
   ])("reports why %j contains no table", (text, problem) => {
-    expect(findTable(text, isHeading)).toEqual({ ok: false, problem });
+    expect(findTable(text, isHeading)).toEqual({ ok: false, error: problem });
   });
 });
 

@@ -145,7 +145,7 @@ async function record(page: RecordContext, event: object): Promise<RecordResult>
     tag: "record",
     events: formatEventsFile(groupDeclaration, [fullEvent]),
   });
-  if (!recorded.ok) return { lines: createRejectionLines(recorded.problem), journals: [] };
+  if (!recorded.ok) return { lines: createRejectionLines(recorded.error), journals: [] };
   const [outcome] = recorded.value;
   if (outcome?.outcome === "refused") {
     return { lines: createRejectionLines(outcome.message ?? ""), journals: [] };

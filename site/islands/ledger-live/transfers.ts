@@ -62,7 +62,7 @@ export function createMemberForm(page: LedgerState): HTMLElement {
     const member = { id: newId(), name: name.value.trim() };
     const events = formatEventsFile({ id: group, name: groupName, members: [member] }, []);
     const recorded = await session.perform({ tag: "record", events });
-    if (!recorded.ok) return [verdictLine("bad", messages.refused, recorded.problem)];
+    if (!recorded.ok) return [verdictLine("bad", messages.refused, recorded.error)];
     name.value = "";
     await page.refresh();
     return [line(messages.joined(member.name))];

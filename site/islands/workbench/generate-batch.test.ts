@@ -23,7 +23,7 @@ test("a recipe deterministically generates the requested number of transfers bet
       const text = generateBatch(params);
       expect(generateBatch({ ...params })).toBe(text);
       const decoded = decodeBatch(text);
-      expect(decoded.ok && decoded.operations.length).toBe(params.count);
+      expect(decoded.ok && decoded.value.length).toBe(params.count);
       for (const line of transferLines(text)) {
         const { input } = JSON.parse(line);
         expect(input.source).not.toBe(input.target);

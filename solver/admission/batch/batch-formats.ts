@@ -84,7 +84,7 @@ function readJsonLines(
       ? createInputError(
           `${location}: at ${problem.pointer.replace("/0", "") || "the top level"}: ${problem.message}.`,
         )
-      : createInputError(`${location}:${json.problem.column}: ${json.problem.message}.`);
+      : createInputError(`${location}:${json.error.column}: ${json.error.message}.`);
   }
   return undefined;
 }

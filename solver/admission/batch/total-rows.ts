@@ -39,8 +39,8 @@ export function createTotalRowDetector(
     let [sumAbove, lastRowValue] = [0n, 0n];
     rows((cells, row) => {
       const parsed = parseScaledNumber(cells[column] ?? "", { scale: sumScale, point });
-      if (parsed.ok && row < lastRow) sumAbove += parsed.units;
-      else if (parsed.ok) lastRowValue = parsed.units;
+      if (parsed.ok && row < lastRow) sumAbove += parsed.value;
+      else if (parsed.ok) lastRowValue = parsed.value;
     });
     return lastRowValue !== 0n && lastRowValue === sumAbove;
   };

@@ -21,8 +21,8 @@ function huntFiles(files: DemoFiles, options: { runs?: number; seed?: number } =
 function formatShrunkBatch({ found }: HuntResult): string | undefined {
   if (found === undefined) return undefined;
   const decoded = decodeBatch(found.batch);
-  if (!decoded.ok) throw new Error(decoded.problem.message);
-  return decoded.operations
+  if (!decoded.ok) throw new Error(decoded.error.message);
+  return decoded.value
     .map(({ operation, input }) =>
       [operation, ...(input instanceof Map ? input.values() : [])].join(" "),
     )

@@ -110,9 +110,9 @@ export function parseJsonAmount(json: ExactJson | undefined, scale: number): Cel
   }
   const isPlain = typeof json === "number" || /^-?\d+(?:\.\d+)?$/.test(text);
   const parsed = isPlain ? parseScaledNumber(text, { scale, point: "." }) : undefined;
-  if (parsed?.ok === true) return { ok: true, json: String(parsed.units) };
-  return parsed?.code === "decimals"
-    ? { ok: false, reason: formatTooManyDecimals(text, parsed.plain, scale || undefined) }
+  if (parsed?.ok === true) return { ok: true, json: String(parsed.value) };
+  return parsed?.error.code === "decimals"
+    ? { ok: false, reason: formatTooManyDecimals(text, parsed.error.plain, scale || undefined) }
     : { ok: false, reason: 'expected a number such as 12.5 or "12.50"' };
 }
 

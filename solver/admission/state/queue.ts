@@ -38,23 +38,24 @@ export function readQueue(
 ): LoadedQueue {
   const decoded = decodeDeferred(text);
   if (!decoded.ok) {
-    const { pointer, position, message } = decoded.problem;
+    const { pointer, position, message } = decoded.error;
     const location =
       position === undefined ? ` at ${pointer}` : `${position.line}:${position.column}`;
     throw createInputError(`${path}:${location}: ${message}.`);
   }
-  const { operations } = decoded;
-  const { history = { batches: Math.min(operations.length, 1), scale: 0, admitted: [] } } = decoded;
+  const { operations } = decoded.value;
+  const { history = { batches: Math.min(operations.length, 1), scale: 0, admitted: [] } } =
+    decoded.value;
   if (history.scale !== scale && operations.length > 0) {
     throw createInputError(
       `${path}: the queued amounts have ${history.scale} decimal places, but this run has ${scale}.`,
       `Pass --scale ${history.scale} until the queue is empty.`,
     );
   }
-  const stale = checkStaleState(path, decoded.state, state);
+  const stale = checkStaleState(path, decoded.value.state, state);
   if (stale !== undefined && !(acceptState && state !== undefined)) throw stale;
   const expectedState =
-    stale === undefined ? decoded.state : getStateAfterOverride(decoded.state, state);
+    stale === undefined ? decoded.value.state : getStateAfterOverride(decoded.value.state, state);
   const batchNumber = history.batches + 1;
   return {
     path,

@@ -97,7 +97,7 @@ function readState({ path, text }: Source, stateType: StateType): ParsedState {
   }
   const parsed = readExactJson(text);
   if (!parsed.ok) {
-    const { line, column, message } = parsed.problem;
+    const { line, column, message } = parsed.error;
     throw createInputError(`${path}:${line}:${column}: ${message}.`);
   }
   if (isJsonArray(parsed.value) && entry !== undefined) {

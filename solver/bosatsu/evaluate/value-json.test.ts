@@ -60,7 +60,7 @@ const running = run(declarations);
 
 function tree(text: string): JsonTree {
   const read = readExactJson(text);
-  if (!read.ok) throw new Error(`${text}: ${read.problem.message}`);
+  if (!read.ok) throw new Error(`${text}: ${read.error.message}`);
   return read.value;
 }
 

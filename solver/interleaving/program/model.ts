@@ -80,8 +80,8 @@ type LoadedProgram = {
 
 function readScenario(text: string): Scenario {
   const decoded = decodeScenario(text);
-  if (decoded.ok) return decoded.scenario;
-  const { position, pointer, message } = decoded.problem;
+  if (decoded.ok) return decoded.value;
+  const { position, pointer, message } = decoded.error;
   const at =
     position === undefined
       ? ({ tag: "question", pointer } as const)

@@ -91,7 +91,7 @@ export function parseSettingsFlags({
 export function parseSettingsFile(path: string, text: string): ApplicationSettings {
   const json = readPlainJson(text);
   if (!json.ok) {
-    const { line, column, message } = json.problem;
+    const { line, column, message } = json.error;
     throw new RaceProblem(`${path}:${line}:${column}: ${message}`);
   }
   return withLocation(path, () => {
