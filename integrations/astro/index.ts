@@ -69,7 +69,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
       "astro:build:start": async ({ logger }) => {
         rerun = await refresh({ log: (line) => logger.info(line) });
       },
-      // The Vercel adapter copies the site in an integration of its own, which runs before `publishing`.
+      // The Vercel adapter copies the site in an integration of its own, which runs before `publishIntegration`.
       "astro:build:done": async ({ dir }) => {
         if (hasAdapter) await publish(dir);
       },

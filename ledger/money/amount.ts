@@ -24,7 +24,7 @@ export function parseAmount(text: string, currency: string): Result<Minor, Money
 }
 
 /**
- * Formats minor units as `1,160.00` in every language. Throws for an unknown currency: check with `exponentOf`
+ * Formats minor units as `1,160.00` in every language. Throws for an unknown currency: check with `getCurrencyExponent`
  * first.
  */
 export function formatAmount(minor: bigint, currency: string): string {

@@ -35,7 +35,7 @@ export function getTakeHomeCommands(run: Run, siteUrl: string): TakeHomeCommands
   };
 }
 
-/** Returns the command that repeats all runs of the site at `place`, or undefined if no build has made its packages. */
+/** Returns the command that repeats all runs of the site at `siteUrl`, or undefined if no build has made its packages. */
 export function rerunAllCommand(siteUrl: string): string | undefined {
   const digests = readDigests();
   const programs = downloadablePrograms.map((program) =>

@@ -32,7 +32,7 @@ export type CommitOutcome = {
   readonly alreadyApplied: ReadonlySet<BatchEntry>;
   /** The operations whose ids were applied earlier with different contents, each with an error message. */
   readonly reused: ReadonlyMap<BatchEntry, string>;
-  /** The remaining operations. Indexes in `judged` refer to this list. */
+  /** The remaining operations. Indexes in `batchDecision` refer to this list. */
   readonly fresh: readonly BatchEntry[];
   readonly batchDecision: BatchDecision;
   readonly isCommitted: boolean;

@@ -66,7 +66,7 @@ function plainExternal(fn: Fn): External {
   return { tag: "plain", value: fn };
 }
 
-/** Type-checks an object literal as an `Action`, where only a `Value` is expected. */
+/** Type-checks an object literal as an `IoAction`, where only a `Value` is expected. */
 function action(literal: IoAction): IoAction {
   return literal;
 }

@@ -1,6 +1,6 @@
 /**
  * Returns the decimal digits of an integer in any notation, such as `30.0` or `1e2`. Returns undefined for a fraction,
- * a non-number, or more than `maxDigits` digits.
+ * a non-number, or more than `digitsMax` digits.
  */
 export function toIntegerDigits(text: string): string | undefined {
   const [, sign = "", integerPart = "", fractionPart = "", exponent = "0"] =

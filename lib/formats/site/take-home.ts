@@ -55,7 +55,7 @@ export function formatRerunCommand(
 }
 
 /**
- * Returns the command that audits the site at `place` and repeats all its runs with only Node and npm.
+ * Returns the command that audits the site at `baseUrl` and repeats all its runs with only Node and npm.
  * `packages` are the paths and digests of the programs and of `siteAuditFile`.
  */
 export function siteAuditCommand(

@@ -2,7 +2,7 @@
 export const quotedLengthMax = 200;
 
 /**
- * Quotes user input for a message, as a JSON string truncated to `maxQuotedLength`. Invisible characters and those
+ * Quotes user input for a message, as a JSON string truncated to `quotedLengthMax`. Invisible characters and those
  * that change text direction are escaped.
  */
 export function quoteInput(text: string): string {

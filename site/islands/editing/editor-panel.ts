@@ -75,7 +75,7 @@ export function createEditorPanel<Name extends string>(
     isOpen: () => editor !== undefined && !host.hidden,
     select: tabs.select,
     swap: tabs.swap,
-    /** Reloads files from `textOf`, after the caller has changed them outside the editor. */
+    /** Reloads files from `getText`, after the caller has changed them outside the editor. */
     refresh: (names: Iterable<Name>) => {
       for (const name of names) editor?.replace(name, getText(name));
     },

@@ -16,7 +16,7 @@ const sumScale = 18;
 
 /**
  * Detects a spreadsheet's row of sums, which would repeat the whole batch as one operation. The label alone
- * is no proof, because "total" can be an id or a key. Both checks throw a `InputError`.
+ * is no proof, because "total" can be an id or a key. Both checks throw an `InputError`.
  */
 export function createTotalRowDetector(
   path: string,

@@ -63,7 +63,7 @@ function computePrefixSums(list: HolderList): readonly Int[] {
 
 export type MinimalHolderSet = {
   readonly count: number;
-  /** Positions in the list; `undefined` when there are more than `maxNamedHolders`. */
+  /** Positions in the list; `undefined` when there are more than `namedHoldersMax`. */
   readonly members: readonly number[] | undefined;
 };
 

@@ -18,7 +18,7 @@ import type { FileLayout } from "./layout.ts";
 export type AmountFields = "itself" | ReadonlySet<string>;
 
 /**
- * Returns the amounts that `--scale` applies to in a value of this type. Throws a `InputError` unless that
+ * Returns the amounts that `--scale` applies to in a value of this type. Throws an `InputError` unless that
  * is certain, because scaling the wrong number changes it by a power of ten.
  */
 export function findAmountFields(type: Type, types: ValueTypes, layout: FileLayout): AmountFields {
@@ -46,7 +46,7 @@ export function findAmountFields(type: Type, types: ValueTypes, layout: FileLayo
   return new Set(chosen.map(({ name }) => name));
 }
 
-/** Returns the amounts in each operation's input. Throws a `InputError` if `--amount-field` names no field. */
+/** Returns the amounts in each operation's input. Throws an `InputError` if `--amount-field` names no field. */
 export function findAmountFieldsByOperation(
   program: AdmissionProgram,
   layout: FileLayout,

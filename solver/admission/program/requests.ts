@@ -91,7 +91,7 @@ export function readRequests(
 
 /** Reads operations one at a time, for callers that decide many batches with one program. */
 export type RequestReader = Pick<ParsedBatch, "inputToJson"> & {
-  /** Throws a `InputError` if the operation does not fit its handler. */
+  /** Throws an `InputError` if the operation does not fit its handler. */
   readonly read: (operation: BatchOperation, errorAt: ErrorFactory) => OperationRequest;
 };
 

@@ -27,7 +27,7 @@ export function* formatAdmissionLines(
 }
 
 /**
- * A terminal lists up to `maxListedOperations`. For a larger batch, it explains the first `maxExplainedOperations`
+ * A terminal lists up to `listedOperationsMax`. For a larger batch, it explains the first `explainedOperationsMax`
  * that were not admitted.
  */
 const listedOperationsMax = 40;

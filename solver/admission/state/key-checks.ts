@@ -44,7 +44,7 @@ export function checkBoundKeys(
 }
 
 /**
- * Throws a `InputError` if the batch would create a key that is blank, or that differs from an existing key
+ * Throws an `InputError` if the batch would create a key that is blank, or that differs from an existing key
  * only by surrounding spaces. Nobody would see that it is another account.
  */
 export function assertNoLookalikeKeys(

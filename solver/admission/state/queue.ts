@@ -28,7 +28,7 @@ type LoadedQueue = DeferredQueue & {
 };
 
 /**
- * Reads the queue of deferred operations. Throws a `InputError` if the file is invalid or belongs to
+ * Reads the queue of deferred operations. Throws an `InputError` if the file is invalid or belongs to
  * another state, because the last write's amounts would then be spent twice.
  */
 export function readQueue(

@@ -36,7 +36,7 @@ export type ParsedState = {
 
 type ReadContext = EntrySchema & { readonly amounts: AmountFields };
 
-/** Reads a table of keys and their entries, row by row. Throws a `InputError` that names the row. */
+/** Reads a table of keys and their entries, row by row. Throws an `InputError` that names the row. */
 export function readStateTable(source: Source, context: ReadContext): ParsedState {
   const { path } = source;
   const { entry, types, layout } = context;

@@ -11,7 +11,7 @@ export function asData(value: Value): Data {
   return value;
 }
 
-/** Returns field `at` of data, counted from 1. */
+/** Returns field `index` of data, counted from 1. */
 export function getField(data: Data, index: number): Value {
   const field = data[index];
   if (field === undefined)

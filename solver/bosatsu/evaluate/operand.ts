@@ -55,7 +55,7 @@ export function matchIncrement({
   return { slot: sum.slot, by: sum.sign * sum.amount };
 }
 
-/** Returns an operand. All are made here, so that they have one shape, which `read` depends on for its speed. */
+/** Returns an operand. All are made here, so that they have one shape, which `readOperand` depends on for its speed. */
 function createOperand(kind: Operand["kind"], run: Run, from: Partial<Operand> = {}): Operand {
   const { index = 0, value = false, cell, sum } = from;
   return { kind, index, value, cell, sum, run };

@@ -44,8 +44,7 @@ function canDrawInProcess(executable: string): boolean {
 }
 
 /**
- * Starts the Chromium of this machine, with a profile of its own that is thrown away. `more` are further
- * options of its command line.
+ * Starts the installed Chromium with a temporary profile. `extraArgs` are added to its command line.
  */
 export async function openBrowser(extraArgs: readonly string[] = []): Promise<Browser> {
   const browser = await chromium.launch({

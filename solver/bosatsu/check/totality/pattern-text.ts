@@ -4,7 +4,7 @@ import { predef } from "../../tree/type.ts";
 import type { PatternSpace } from "./space.ts";
 import { characterKey, consKey, emptyListKey, emptyStringKey } from "./space.ts";
 
-/** Returns a set of values as a source pattern, for messages. `nameOf` names constructors. */
+/** Returns a set of values as a source pattern, for messages. `getName` names constructors. */
 export function formatPattern(
   space: PatternSpace,
   getName: (ref: ConstructorRef) => string,

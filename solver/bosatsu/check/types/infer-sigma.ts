@@ -62,7 +62,7 @@ export function checkSigma(
   recordExpr(inference, expr, type);
 }
 
-/** Does what `checkSigma` does as a `InferenceStep`, so that long chains need no stack. */
+/** Does what `checkSigma` does as an `InferenceStep`, so that long chains need no stack. */
 export function checkSigmaStep(
   inference: Inference,
   expr: Expr,
