@@ -1,7 +1,7 @@
 import { access, constants, readFile, writeFile } from "node:fs/promises";
 import { loadavg } from "node:os";
 import path from "node:path";
-import { parseArgs } from "node:util";
+import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import {
   type BenchmarkReport,
@@ -11,6 +11,7 @@ import {
 } from "@receipts/formats/site/benchmark.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { commitOf, machine } from "receipts/runs/index.ts";
+import { runAsScript } from "../scripts/run-command.ts";
 import { listInstallations } from "../scripts/servers/postgres.ts";
 import { compareResults, formatComparison } from "./harness/compare.ts";
 import { measureAll } from "./harness/measure.ts";
@@ -19,24 +20,14 @@ import { createProgressReporter } from "./harness/progress.ts";
 import { type SubjectSelection, selectBenchmarks } from "./harness/subjects.ts";
 import { formatFigureTable, formatTally } from "./harness/table.ts";
 
-const usage = `npm run bench [-- SUBJECT…] [--rounds N] [--quick] [--out FILE] [--onto OLD] [--compare OLD]
-
-Runs the benchmarks. Each figure is measured in the same rounds as its baseline, and reported with its
-median, its interquartile range and whether it meets its target. A run takes several minutes. Other work
-on the machine distorts the figures, so the load before and after is reported too.
-
-  SUBJECT        ${benchmarkSubjects.join(", ")}, or one part such as
-                 admission/batch (default: all)
-  --rounds N     maximum number of rounds (default 5; slow parts use fewer)
-  --quick        skip parts that take more than a few seconds
-  --out FILE     write the results as JSON (schemas/receipts.benchmark-1.json); the Benchmarks page
-                 shows bench/results/published.json
-  --onto OLD     also keep the other figures of OLD, an earlier result file from this machine
-  --compare OLD  report figures that are slower than in OLD by more than the spread
-
-A part that needs a missing program, such as PostgreSQL, is reported as unavailable.
-
-Exit codes: 0 measured; 1 a measurement failed, or --compare found a regression; 2 nothing was measured.`;
+type BenchArgs = {
+  readonly names: readonly string[];
+  readonly rounds: string;
+  readonly quick: boolean;
+  readonly out: string | undefined;
+  readonly onto: string | undefined;
+  readonly compare: string | undefined;
+};
 
 type BenchOptions = {
   readonly rounds: number;
@@ -47,15 +38,51 @@ type BenchOptions = {
   readonly earlier: BenchmarkReport | undefined;
 };
 
-process.exitCode = await bench(process.argv.slice(2));
+await runAsScript(
+  command({
+    name: "bench",
+    description:
+      "Runs the benchmarks. Each figure is measured in the same rounds as its baseline, and reported with its median, its interquartile range and whether it meets its target. A run takes several minutes. Other work on the machine distorts the figures, so the load before and after is reported too.",
+    notes: `A part that needs a missing program, such as PostgreSQL, is reported as
+unavailable.
 
-async function bench(argv: readonly string[]): Promise<number> {
-  const args = readArguments(argv);
-  if (typeof args === "string") return fail(args);
-  if (args.help) {
-    printLine(usage);
-    return 0;
-  }
+Exit codes: 0 measured; 1 a measurement failed, or --compare found a regression;
+2 nothing was measured.`,
+    operands: {
+      names: {
+        valueName: "subject",
+        description: `${benchmarkSubjects.join(", ")}, or one part such as admission/batch (default: all)`,
+        isOptional: true,
+        isMany: true,
+      },
+    },
+    flags: {
+      rounds: {
+        valueName: "n",
+        description: "maximum number of rounds; slow parts use fewer",
+        default: "5",
+      },
+      quick: { description: "skip parts that take more than a few seconds" },
+      out: {
+        valueName: "file",
+        description:
+          "write the results as JSON (schemas/receipts.benchmark-1.json); the Benchmarks page shows bench/results/published.json",
+      },
+      onto: {
+        valueName: "old",
+        description: "also keep the other figures of this earlier result file from this machine",
+      },
+      compare: {
+        valueName: "old",
+        description:
+          "report figures that are slower than in this result file by more than the spread",
+      },
+    },
+    run: bench,
+  }),
+);
+
+async function bench(args: BenchArgs): Promise<number> {
   const rounds = Number(args.rounds);
   if (!Number.isSafeInteger(rounds) || rounds < 1) {
     return fail(`--rounds must be a positive integer, such as --rounds 5, not "${args.rounds}"`);
@@ -107,26 +134,6 @@ async function measure(
     ({ outcome }) => outcome.status === "unavailable" && outcome.why === "failed",
   );
   return failed.length > 0 || (comparison?.worse.length ?? 0) > 0 ? 1 : 0;
-}
-
-function readArguments(args: readonly string[]) {
-  try {
-    const { values, positionals } = parseArgs({
-      args: [...args],
-      allowPositionals: true,
-      options: {
-        rounds: { type: "string", default: "5" },
-        quick: { type: "boolean", default: false },
-        out: { type: "string" },
-        compare: { type: "string" },
-        onto: { type: "string" },
-        help: { type: "boolean", short: "h", default: false },
-      },
-    });
-    return { ...values, names: positionals };
-  } catch (error) {
-    return getErrorMessage(error);
-  }
 }
 
 /** Returns the earlier measurement, or a message that says what is wrong with the file. */

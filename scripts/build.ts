@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import * as core from "@actions/core";
+import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
@@ -34,7 +35,6 @@ import {
   UnusableFile,
   writeAll,
 } from "receipts/runs/index.ts";
-import { readArguments } from "./arguments.ts";
 import { buildAllPackages } from "./pack/all-packages.ts";
 import { readBuiltPages } from "./pages/built-pages.ts";
 import { checkSite, type SiteProblem } from "./pages/check-site.ts";
@@ -47,61 +47,67 @@ import { collectSiteExtras } from "./pages/site-extras.ts";
 import { provided } from "./programs/provided.ts";
 import { generateReferencePages } from "./reference/reference-pages.ts";
 import { withheldInputsProblem } from "./require-git.ts";
+import { runAsScript } from "./run-command.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { buildTakeHomeFiles, hashTakeHomeFiles } from "./take-home/files.ts";
-
-const usage = `npm run build [-- --out DIR] [-- --all] [-- --twice] [-- --evidence]
-
-Executes the runs whose inputs, program or tools changed since the last build (in CI, every run) and
-compares their outputs with the accepted results. Then renders the site into dist/, together with the raw
-outputs, sources, schemas, manifest, checksums and audit.mjs.
-
-Nothing is rendered unless every run is good or unavailable. A run is unavailable when this machine lacks
-something that it requires; its pages then say that it did not run. The build also fails on a broken link,
-anchor or asset, a duplicate id, or a run that no page shows.
-
-  --out DIR          output directory (default dist)
-  --all              execute and render everything, even if unchanged, as a deploy does
-  --twice            execute each run twice, in the default and in a varied environment
-  --elsewhere        execute each run only in the varied environment; a run that differs from its accepted
-                     result is then executed in both, to find the cause
-  --previous URL|DIR the previous deploy: continue its history, list the changes in diff.json, and keep
-                     its scripts and styles for readers with an old page open (30 days, 40 MB)
-  --joined DIR       use the outputs of npm run rerun -- --shard I/N --save instead of executing; each
-                     run must appear exactly once, and is compared again
-  --builder FILE     verdicts from another machine, published in builders.json; repeatable
-  --evidence         check the pages with axe in a browser and publish the report as
-                     evidence/accessibility.json; a violation fails the build
-
-Environment:
-  RECEIPTS_BASE        base path of the site (default /); robots.txt is written only for /
-  RECEIPTS_SITE        origin of the site, for absolute links
-  RECEIPTS_REPOSITORY  URL of the source repository, linked from every page; detected in GitHub Actions
-  RECEIPTS_DEPLOY      set to 1 when publishing: an unavailable run then fails the build
-
-Exit codes: 0 built; 1 a run is not good, or the site check failed; 2 could not run.`;
 
 /** The path that the site is served under, as Astro reads it. */
 const base = (process.env["RECEIPTS_BASE"] ?? "/").replace(/\/*$/, "/");
 /** GitHub shows at most ten annotations per step. The log lists every problem. */
 const annotationsMax = 9;
 
-const { values } = readArguments("build", {
-  options: {
-    out: { type: "string", default: "dist" },
-    all: { type: "boolean", default: false },
-    twice: { type: "boolean", default: false },
-    elsewhere: { type: "boolean", default: false },
-    previous: { type: "string" },
-    joined: { type: "string" },
-    builder: { type: "string", multiple: true, default: [] },
-    evidence: { type: "boolean", default: false },
-    help: { type: "boolean", short: "h", default: false },
-  },
-});
+await runAsScript(
+  command({
+    name: "build",
+    description:
+      "Executes the runs whose inputs, program or tools changed since the last build (in CI, every run) and compares their outputs with the accepted results. Then renders the site into dist/, together with the raw outputs, sources, schemas, manifest, checksums and audit.mjs.",
+    notes: `Nothing is rendered unless every run is good or unavailable. A run is
+unavailable when this machine lacks something that it requires; its pages then
+say that it did not run. The build also fails on a broken link, anchor or asset,
+a duplicate id, or a run that no page shows.
 
-if (values.help) printLine(usage);
-else process.exitCode = await catchInputErrors(() => build(values));
+Environment:
+  RECEIPTS_BASE        base path of the site (default /); robots.txt is written
+                       only for /
+  RECEIPTS_SITE        origin of the site, for absolute links
+  RECEIPTS_REPOSITORY  URL of the source repository, linked from every page;
+                       detected in GitHub Actions
+  RECEIPTS_DEPLOY      set to 1 when publishing: an unavailable run then fails
+                       the build
+
+Exit codes: 0 built; 1 a run is not good, or the site check failed; 2 could not
+run.`,
+    flags: {
+      out: { valueName: "dir", description: "output directory", default: "dist" },
+      all: { description: "execute and render everything, even if unchanged, as a deploy does" },
+      twice: { description: "execute each run twice, in the default and in a varied environment" },
+      elsewhere: {
+        description:
+          "execute each run only in the varied environment; a run that differs from its accepted result is then executed in both, to find the cause",
+      },
+      previous: {
+        valueName: "url|dir",
+        description:
+          "the previous deploy: continue its history, list the changes in diff.json, and keep its scripts and styles for readers with an old page open (30 days, 40 MB)",
+      },
+      joined: {
+        valueName: "dir",
+        description:
+          "use the outputs of `npm run rerun -- --shard I/N --save` instead of executing; each run must appear exactly once, and is compared again",
+      },
+      builder: {
+        valueName: "file",
+        description: "verdicts from another machine, published in builders.json",
+        many: "repeated",
+      },
+      evidence: {
+        description:
+          "check the pages with axe in a browser and publish the report as evidence/accessibility.json; a violation fails the build",
+      },
+    },
+    run: (options) => catchInputErrors(() => build(options)),
+  }),
+);
 
 type BuildOptions = {
   readonly out: string;
@@ -109,8 +115,8 @@ type BuildOptions = {
   readonly twice: boolean;
   readonly elsewhere: boolean;
   readonly evidence: boolean;
-  readonly previous?: string;
-  readonly joined?: string;
+  readonly previous: string | undefined;
+  readonly joined: string | undefined;
   readonly builder: readonly string[];
 };
 

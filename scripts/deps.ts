@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
+import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { parsedJson } from "receipts/runs/index.ts";
 import * as z from "zod";
-import { readArguments } from "./arguments.ts";
 import {
   type Dependencies,
   listDependencies,
@@ -11,41 +11,37 @@ import {
 } from "./dependencies/direct.ts";
 import { findFloatingVersionsInRepository } from "./dependencies/floating-versions.ts";
 import { inRoot } from "./paths.ts";
-
-const usage = `npm run deps [-- --check]
-
-Lists each direct dependency with its licence, size and reason (scripts/dependencies/reasons.json). Also
-reports transitive dependencies, install scripts and the registry's security advisories.
-
-  --check   report only dependencies without a reason, reasons without a dependency, and lock file
-            entries that request a tag, which can resolve to a different version later
-
-Exit codes: 0 no problems; 1 one of these problems, or an advisory, was found.`;
-
-const { values } = readArguments("deps", {
-  options: {
-    check: { type: "boolean", default: false },
-    help: { type: "boolean", short: "h", default: false },
-  },
-});
+import { runAsScript } from "./run-command.ts";
 
 const auditSchema = z.object({
   vulnerabilities: z.record(z.string(), z.object({ severity: z.string() })),
 });
 
-if (values.help) {
-  printLine(usage);
-} else {
-  const all = listDependencies(readDependencyFiles());
-  process.exitCode = values.check ? reportProblems(all) : printAll(all);
-}
+await runAsScript(
+  command({
+    name: "deps",
+    description:
+      "Lists each direct dependency with its licence, size and reason (scripts/dependencies/reasons.json). Also reports transitive dependencies, install scripts and the registry's security advisories.",
+    notes: "Exit codes: 0 no problems; 1 one of these problems, or an advisory, was found.",
+    flags: {
+      check: {
+        description:
+          "report only dependencies without a reason, reasons without a dependency, and lock file entries that request a tag, which can resolve to a different version later",
+      },
+    },
+    run: ({ check }) => {
+      const all = listDependencies(readDependencyFiles());
+      return check ? reportProblems(all) : printAll(all);
+    },
+  }),
+);
 
 function reportProblems({ direct, staleReasons }: Dependencies): number {
   const file = "scripts/dependencies/reasons.json";
   const unexplained = direct.filter(({ reason }) => reason === undefined);
   const problems = [
-    ...unexplained.map(({ name }) => `${name} has no reason. Add one to ${file}.`),
-    ...staleReasons.map((name) => `${name} is no longer a dependency. Remove it from ${file}.`),
+    ...unexplained.map(({ name }) => `${name} has no reason. Add one to ${file}`),
+    ...staleReasons.map((name) => `${name} is no longer a dependency. Remove it from ${file}`),
     ...findFloatingVersionsInRepository().map((message) => `${message}: name a version`),
   ];
   for (const message of problems) printError(`deps: ${message}.`);

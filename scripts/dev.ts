@@ -1,3 +1,4 @@
+import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { dev } from "astro";
@@ -10,31 +11,28 @@ import {
   staleRuns,
   watchFiles,
 } from "receipts/runs/index.ts";
-import { readArguments } from "./arguments.ts";
 import { createLivePages } from "./dev-server/live-pages.ts";
 import { openRunQueue } from "./dev-server/run-queue.ts";
 import { provided } from "./programs/provided.ts";
+import { runAsScript } from "./run-command.ts";
 
-const usage = `npm run dev [-- --port PORT]
+await runAsScript(
+  command({
+    name: "dev",
+    description:
+      "Starts the development server. When an input of a run changes, the run is executed again and the pages show the new result, with the verdict `edited` until you accept it. If a run fails, the error appears in the terminal and on the page, which keeps its last good result.",
+    notes: `Runs without a current result are executed in the background. Until then, pages
+show their accepted results as not run. Only a run that has no accepted result
+for its current inputs is executed before the server starts.
 
-Starts the development server. When an input of a run changes, the run is executed again and the pages
-show the new result, with the verdict \`edited\` until you accept it. If a run fails, the error appears in
-the terminal and on the page, which keeps its last good result.
-
-Runs without a current result are executed in the background. Until then, pages show their accepted results
-as not run. Only a run that has no accepted result for its current inputs is executed before the server starts.
-
-A change in solver/ or ledger/ takes effect the next time a run is executed.`;
-
-const { values } = readArguments("dev", {
-  options: {
-    port: { type: "string", default: "4321" },
-    help: { type: "boolean", short: "h", default: false },
-  },
-});
-
-if (values.help) printLine(usage);
-else await startDevServer(Number(values.port));
+A change in solver/ or ledger/ takes effect the next time a run is executed.`,
+    flags: { port: { valueName: "port", description: "the port to listen on", default: "4321" } },
+    run: async ({ port }) => {
+      await startDevServer(Number(port));
+      return 0;
+    },
+  }),
+);
 
 async function startDevServer(port: number): Promise<void> {
   const pages = createLivePages();

@@ -2,26 +2,16 @@ import { execFile } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
+import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { z } from "zod";
-import { readArguments } from "./arguments.ts";
 import { findOrInstallBrowser } from "./browser.ts";
 import { installOnDemand } from "./dependencies/install-on-demand.ts";
 import { pageKinds } from "./pages/page-kinds.ts";
 import { startPreview } from "./pages/preview.ts";
 import { inRoot } from "./paths.ts";
-
-const usage = `npm run lighthouse [-- --runs N] [-- --only TEXT]
-
-Runs Lighthouse with mobile emulation on one page of each kind in dist/. Accessibility, best practices and
-SEO must score 100 in every run, and the median performance score must be at least 99. The scores are
-written to build/lighthouse.json. Lighthouse is installed on first use.
-
-  --runs N      number of runs per page (default 5)
-  --only TEXT   only pages whose path contains TEXT
-
-Exit codes: 0 every threshold is met; 1 a threshold is missed; 2 nothing could be measured.`;
+import { runAsScript } from "./run-command.ts";
 
 const categories = ["performance", "accessibility", "best-practices", "seo"] as const;
 type Scores = Readonly<Record<(typeof categories)[number], number>>;
@@ -42,16 +32,20 @@ const reportSchema = z.object({
   audits: z.record(z.string(), z.object({ title: z.string(), score: z.number().nullable() })),
 });
 
-const { values } = readArguments("lighthouse", {
-  options: {
-    runs: { type: "string", default: "5" },
-    only: { type: "string", default: "" },
-    help: { type: "boolean", short: "h", default: false },
-  },
-});
-
-if (values.help) printLine(usage);
-else process.exitCode = await measureAll(Number(values.runs), values.only);
+await runAsScript(
+  command({
+    name: "lighthouse",
+    description:
+      "Runs Lighthouse with mobile emulation on one page of each kind in dist/. Accessibility, best practices and SEO must score 100 in every run, and the median performance score must be at least 99. The scores are written to build/lighthouse.json. Lighthouse is installed on first use.",
+    notes: `Exit codes: 0 every threshold is met; 1 a threshold is missed; 2 nothing could
+be measured.`,
+    flags: {
+      runs: { valueName: "n", description: "number of runs per page", default: "5" },
+      only: { valueName: "text", description: "only pages whose path contains this text" },
+    },
+    run: ({ runs, only = "" }) => measureAll(Number(runs), only),
+  }),
+);
 
 async function measureAll(runs: number, only: string): Promise<number> {
   const pages = pageKinds.filter((it) => it.includes(only));

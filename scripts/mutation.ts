@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
+import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
-import { readArguments } from "./arguments.ts";
 import {
   findUnknownTitles,
   formatOutcome,
@@ -14,27 +14,30 @@ import {
 import { type LoadedTarget, loadTarget, mutationTargets } from "./mutation/targets.ts";
 import { readTrials } from "./mutation/trials.ts";
 import { inRoot } from "./paths.ts";
+import { runAsScript } from "./run-command.ts";
 
 const names = mutationTargets.map(({ name }) => name);
 
-const usage = `npm run mutation [-- TARGET…]
-
-Runs mutation tests: applies one small change (a mutant) at a time to a target and checks that its tests
-fail. The counts are written to scripts/mutation/results.json.
-
-Targets (default: all): ${names.join(", ")}
-
-Exit codes: 0 at least 90% of the mutants are detected, and scripts/mutation/survivors.json explains every
-survivor; 1 otherwise, and the survivors are listed; 2 a test fails without any mutant, or
-scripts/mutation/targets.ts names a test that does not exist.`;
-
-const { values, positionals } = readArguments("mutation", {
-  options: { help: { type: "boolean", short: "h", default: false } },
-  allowPositionals: true,
-});
-
-if (values.help) printLine(usage);
-else process.exitCode = await testTargets(positionals);
+await runAsScript(
+  command({
+    name: "mutation",
+    description:
+      "Runs mutation tests: applies one small change (a mutant) at a time to a target and checks that its tests fail. The counts are written to scripts/mutation/results.json.",
+    notes: `Exit codes: 0 at least 90% of the mutants are detected, and
+scripts/mutation/survivors.json explains every survivor; 1 otherwise, and the
+survivors are listed; 2 a test fails without any mutant, or
+scripts/mutation/targets.ts names a test that does not exist.`,
+    operands: {
+      targets: {
+        valueName: "target",
+        description: `${names.join(", ")} (default: all)`,
+        isOptional: true,
+        isMany: true,
+      },
+    },
+    run: ({ targets }) => testTargets(targets),
+  }),
+);
 
 async function testTargets(requested: readonly string[]): Promise<number> {
   const unknown = requested.filter((name) => !names.includes(name));

@@ -1,40 +1,45 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest, type Manifest } from "@receipts/formats/engine/manifest.ts";
 import { inRoot, manifestPath } from "receipts/project.ts";
 import { readManifest } from "receipts/runs/index.ts";
-import { readArguments } from "./arguments.ts";
 import { createDemoPlan, createPostPlan, type ScaffoldPlan } from "./new/plan.ts";
+import { runAsScript } from "./run-command.ts";
 
-const usage = `npm run new -- post NAME [--run ID]
-npm run new -- demo NAME
+await runAsScript(
+  command({
+    name: "new",
+    description:
+      "Creates a post or a demo in both languages and registers it in deploy-manifest.json.",
+    notes: `A post is content/posts/{en,ja}/NAME.mdx, showing the receipt of a run.
 
-Creates a post or a demo in both languages and registers it in deploy-manifest.json. NAME consists of
-lowercase words joined by hyphens, and becomes part of the URL.
+A demo is content/demos/NAME/ with working Bosatsu sources and a batch,
+content/notes/{en,ja}/NAME.mdx, and the run NAME/sample.
 
-  post   content/posts/{en,ja}/NAME.mdx, showing the receipt of a run
-  demo   content/demos/NAME/ with working Bosatsu sources and a batch, content/notes/{en,ja}/NAME.mdx,
-         and the run NAME/sample
+Exit codes: 0 created; 2 nothing was created.`,
+    operands: {
+      kind: { description: "post or demo" },
+      name: { description: "lowercase words joined by hyphens; becomes part of the URL" },
+    },
+    flags: {
+      run: {
+        valueName: "id",
+        description: "the run that the post shows (default: the first run in the manifest)",
+      },
+    },
+    run: ({ kind, name, run }) => scaffold(kind, name, run),
+  }),
+);
 
-  --run ID   the run that the post shows (default: the first run in the manifest)
-
-Exit codes: 0 created; 2 nothing was created.`;
-
-process.exitCode = await scaffold();
-
-async function scaffold(): Promise<number> {
-  const { values, positionals } = readArguments("new", {
-    allowPositionals: true,
-    options: { run: { type: "string" }, help: { type: "boolean", short: "h", default: false } },
-  });
-  const [kind, name = "", ...rest] = positionals;
-  if (values.help) {
-    printLine(usage);
-    return 0;
+async function scaffold(kind: string, name: string, runId: string | undefined): Promise<number> {
+  if (kind !== "post" && kind !== "demo") {
+    return fail(
+      `new: unknown kind "${kind}". Run \`npm run new -- post NAME\` or \`npm run new -- demo NAME\`.`,
+    );
   }
-  if ((kind !== "post" && kind !== "demo") || rest.length > 0) return fail(usage);
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) {
     return fail(
       `new: "${name}" is not a valid name. Use lowercase words joined by hyphens, such as fruit-shelf.`,
@@ -42,7 +47,7 @@ async function scaffold(): Promise<number> {
   }
   const { manifest } = await readManifest();
   const plan =
-    kind === "post" ? await planPost(name, values.run, manifest) : await planDemo(name, manifest);
+    kind === "post" ? await planPost(name, runId, manifest) : await planDemo(name, manifest);
   if (typeof plan === "string") return fail(plan);
   const existingFiles = [...plan.files.keys()].filter((file) => existsSync(inRoot(file)));
   if (existingFiles.length > 0)

@@ -1,33 +1,33 @@
 import { mkdir, writeFile } from "node:fs/promises";
+import { command } from "@receipts/command-line/command-table.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { getPackageFileName } from "@receipts/formats/site/take-home.ts";
 import project from "../package.json" with { type: "json" };
-import { readArguments } from "./arguments.ts";
 import { buildAllPackages } from "./pack/all-packages.ts";
 import { inRoot } from "./paths.ts";
+import { runAsScript } from "./run-command.ts";
 
-const usage = `npm run pack
+await runAsScript(
+  command({
+    name: "pack",
+    description:
+      "Builds four npm packages into build/packages/: yichus, evenly, receipts and receipts-astro (the Astro integration). Each is bundled as JavaScript and includes a README assembled from docs/ and the licences of the bundled code. yichus and evenly also include an example and a man page.",
+    notes: `To install one: npm install ./build/packages/${getPackageFileName("yichus", project.version)}
 
-Builds four npm packages into build/packages/: yichus, evenly, receipts and receipts-astro (the Astro
-integration). Each is bundled as JavaScript and includes a README assembled from docs/ and the licences of
-the bundled code. yichus and evenly also include an example and a man page.
+The packages link to the repository if RECEIPTS_REPOSITORY or GitHub Actions
+provides its URL.
 
-To install one: npm install ./build/packages/${getPackageFileName("yichus", project.version)}
+Exit codes: 0 built; any other code means failure.`,
+    run: writePackages,
+  }),
+);
 
-The packages link to the repository if RECEIPTS_REPOSITORY or GitHub Actions provides its URL.
-
-Exit codes: 0 built; any other code means failure.`;
-
-const { values } = readArguments("pack", {
-  options: { help: { type: "boolean", short: "h", default: false } },
-});
-if (values.help) {
-  printLine(usage);
-} else {
+async function writePackages(): Promise<number> {
   await mkdir(inRoot("build", "packages"), { recursive: true });
   for (const { name, version, bytes } of await buildAllPackages()) {
     const file = getPackageFileName(name, version);
     await writeFile(inRoot("build", "packages", file), bytes);
     printLine(`build/packages/${file}`);
   }
+  return 0;
 }

@@ -1,9 +1,13 @@
 import type { Command } from "@receipts/command-line/command-table.ts";
 import { runInShell } from "@receipts/command-line/run-in-shell.ts";
-import { receipts } from "receipts/command-line.ts";
+import project from "../package.json" with { type: "json" };
 
-/** Runs a command of the engine's table as the npm script of the same name. */
-export function runAsScript(command: Command): Promise<void> {
+const internalErrorExitCode = 3;
+
+/** Runs a command as the npm script of the same name. */
+export async function runAsScript(command: Command): Promise<void> {
   const typedAs = `npm run ${command.name} --`;
-  return runInShell({ ...command, typedAs, version: receipts.version }, {});
+  await runInShell({ ...command, typedAs, version: project.version }, {});
+  // A server or a watcher that the command started must not keep a crashed script alive.
+  if (process.exitCode === internalErrorExitCode) process.exit();
 }

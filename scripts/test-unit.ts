@@ -2,36 +2,45 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { killOnExit } from "@receipts/disk/cleanup-on-exit.ts";
-import { readArguments } from "./arguments.ts";
 import { chromium, findBrowser } from "./browser.ts";
 import { inRoot } from "./paths.ts";
+import { runAsScript } from "./run-command.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { testEnvironment } from "./test-environment.ts";
 import { listTestFiles, needsBuiltSite } from "./test-files.ts";
 
-const usage = `npm run test:unit [PATH...] [-- -t PATTERN]
+await runAsScript(
+  command({
+    name: "test:unit",
+    description:
+      "Runs tests without building the site. Tests that need the built site are left out; npm test runs those.",
+    notes: `PostgreSQL is installed if the machine has none. Other programs that tests use
+are installed only by npm test.
 
-Runs tests without building the site: the files whose path contains a PATH, or else all files except the
-nightly ones. Tests that need the built site are left out; npm test runs those.
-
-PostgreSQL is installed if the machine has none. Other programs that tests use are installed only by npm test.
-
-  -t, --title PATTERN  run only the tests whose title matches this regular expression
-
-Exit codes: 0 passed; 1 a test failed; 2 a PATH selects no test that runs without the site.`;
-
-const { values, positionals } = readArguments("test:unit", {
-  allowPositionals: true,
-  options: {
-    title: { type: "string", short: "t" },
-    help: { type: "boolean", short: "h", default: false },
-  },
-});
-
-if (values.help) printLine(usage);
-else process.exitCode = await runUnitTests(positionals, values.title);
+Exit codes: 0 passed; 1 a test failed; 2 a path selects no test that runs
+without the site.`,
+    operands: {
+      paths: {
+        valueName: "path",
+        description:
+          "run the files whose path contains this text (default: all files except the nightly ones)",
+        isOptional: true,
+        isMany: true,
+      },
+    },
+    flags: {
+      title: {
+        short: "t",
+        valueName: "pattern",
+        description: "run only the tests whose title matches this regular expression",
+      },
+    },
+    run: ({ paths, title }) => runUnitTests(paths, title),
+  }),
+);
 
 async function runUnitTests(paths: readonly string[], title: string | undefined): Promise<number> {
   const files = listTestFiles();

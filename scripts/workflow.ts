@@ -1,50 +1,62 @@
 import { chmodSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
+import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { removeOnExit } from "@receipts/disk/cleanup-on-exit.ts";
-import { readArguments } from "./arguments.ts";
+import { runAsScript } from "./run-command.ts";
 import { dryRun } from "./workflow/dry-run.ts";
 import { listWorkflows } from "./workflow/workflow-file.ts";
 
-const usage = `npm run workflow [-- NAME.yml] [-- --job JOB] [--shards LIST] [--live URL|DIR] [--keep]
+await runAsScript(
+  command({
+    name: "workflow",
+    description:
+      "Runs a workflow from .github/workflows on this machine, in fresh clones of the last commit. Jobs that sign, deploy or write to GitHub are skipped.",
+    notes: `Exit codes: 0 every job that can run locally passed; 1 a job failed; 2 unknown
+workflow.`,
+    operands: {
+      file: {
+        valueName: "name.yml",
+        description: "the workflow (default: deploy.yml)",
+        isOptional: true,
+      },
+    },
+    flags: {
+      job: { valueName: "job", description: "run only this job", many: "repeated" },
+      shards: {
+        valueName: "list",
+        description: `the value of RECEIPTS_SHARDS, such as '["1/2", "2/2"]'`,
+      },
+      live: {
+        valueName: "url|dir",
+        description: "a stand-in for the live site (default: an empty directory)",
+      },
+      keep: { description: "keep the clones and job artifacts, and print their location" },
+    },
+    run: ({ file = "deploy.yml", ...options }) => runWorkflow(file, options),
+  }),
+);
 
-Runs a workflow from .github/workflows (default deploy.yml) on this machine, in fresh clones of the last
-commit. Jobs that sign, deploy or write to GitHub are skipped.
+type WorkflowOptions = {
+  readonly job: readonly string[];
+  readonly shards: string | undefined;
+  readonly live: string | undefined;
+  readonly keep: boolean;
+};
 
-  --job JOB       run only this job; repeatable
-  --shards LIST   the value of RECEIPTS_SHARDS, such as '["1/2", "2/2"]'
-  --live URL|DIR  a stand-in for the live site (default: an empty directory)
-  --keep          keep the clones and job artifacts, and print their location
-
-Exit codes: 0 every job that can run locally passed; 1 a job failed; 2 unknown workflow.`;
-
-const { values, positionals } = readArguments("workflow", {
-  allowPositionals: true,
-  options: {
-    job: { type: "string", multiple: true, default: [] },
-    shards: { type: "string", default: "" },
-    live: { type: "string" },
-    keep: { type: "boolean", default: false },
-    help: { type: "boolean", short: "h", default: false },
-  },
-});
-const [name = "deploy.yml"] = positionals;
-
-if (values.help) {
-  printLine(usage);
-} else if (positionals.length > 1 || !listWorkflows().includes(name)) {
-  printError(
-    `workflow: unknown workflow ${name}. Available workflows: ${listWorkflows().join(", ")}.`,
-  );
-  process.exitCode = 2;
-} else {
-  process.exitCode = run(name);
-}
-
-function run(file: string): number {
+function runWorkflow(
+  file: string,
+  { job: jobs, shards = "", live, keep }: WorkflowOptions,
+): number {
+  if (!listWorkflows().includes(file)) {
+    printError(
+      `workflow: unknown workflow ${file}. Available workflows: ${listWorkflows().join(", ")}.`,
+    );
+    return 2;
+  }
   const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-workflow-"));
-  if (!values.keep) removeOnExit(scratch);
+  if (!keep) removeOnExit(scratch);
   // Under root, PostgreSQL runs as another user, who must be able to reach the clone.
   chmodSync(scratch, 0o755);
   const emptySite = path.join(scratch, "nothing");
@@ -53,18 +65,16 @@ function run(file: string): number {
     const results = dryRun(file, {
       scratch,
       // The path must be absolute, because each job runs in a separate clone.
-      live: /^https?:/.test(values.live ?? "")
-        ? String(values.live)
-        : path.resolve(values.live ?? emptySite),
-      variables: { RECEIPTS_SHARDS: values.shards },
-      only: values.job,
+      live: /^https?:/.test(live ?? "") ? String(live) : path.resolve(live ?? emptySite),
+      variables: { RECEIPTS_SHARDS: shards },
+      only: jobs,
       log: printLine,
     });
     printLine("");
     for (const [job, result] of results) printLine(`${result.padEnd(14)} ${job}`);
     return [...results.values()].includes("failure") ? 1 : 0;
   } finally {
-    if (values.keep) printLine(`The clones and artifacts are in ${scratch}`);
+    if (keep) printLine(`The clones and artifacts are in ${scratch}`);
     else rmSync(scratch, { recursive: true, force: true });
   }
 }

@@ -1,25 +1,25 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { command } from "@receipts/command-line/command-table.ts";
 import { printLine } from "@receipts/command-line/terminal.ts";
-import { readArguments } from "../../scripts/arguments.ts";
 import { inRoot } from "../../scripts/paths.ts";
+import { runAsScript } from "../../scripts/run-command.ts";
 import { packExtension } from "./archive.ts";
 import self from "./package.json" with { type: "json" };
 
-const usage = `npm run vscode
+await runAsScript(
+  command({
+    name: "vscode",
+    description:
+      "Builds build/packages/bosatsu-VERSION.vsix, a VS Code extension that includes the language server.",
+    notes: `Install it with: code --install-extension build/packages/bosatsu-${self.version}.vsix
 
-Builds build/packages/bosatsu-VERSION.vsix, a VS Code extension that includes the language server.
-Install it with: code --install-extension build/packages/bosatsu-${self.version}.vsix
+Exit codes: 0 on success, non-zero on failure.`,
+    run: pack,
+  }),
+);
 
-Exit codes: 0 on success, non-zero on failure.`;
-
-const { values } = readArguments("vscode", {
-  options: { help: { type: "boolean", short: "h", default: false } },
-});
-if (values.help) printLine(usage);
-else await pack();
-
-async function pack(): Promise<void> {
+async function pack(): Promise<number> {
   const target = inRoot("build", "packages");
   await mkdir(target, { recursive: true });
   const file = path.join(target, `${self.name}-${self.version}.vsix`);
@@ -27,4 +27,5 @@ async function pack(): Promise<void> {
   printLine(
     `${path.relative(inRoot(), file)}. Install it with: code --install-extension ${path.relative(inRoot(), file)}`,
   );
+  return 0;
 }

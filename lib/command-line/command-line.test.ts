@@ -117,6 +117,19 @@ test("a subcommand accepts its own and its parent's flags, before or after its n
   }
 });
 
+test("a flag with a short name accepts both names, and help lists both", () => {
+  const flags = { title: { short: "t", valueName: "text", description: "a title" } };
+  const program = {
+    ...command({ name: "find", description: "", flags, run: () => 0 }),
+    version: "1",
+  };
+  for (const name of ["-t", "--title"])
+    expect(parseArguments(program, [name, "a"])).toMatchObject({ args: { title: "a" } });
+  expect(parseArguments(program, ["-h"])).toMatchObject({
+    text: expect.stringContaining("-t, --title <text>"),
+  });
+});
+
 describe("an invalid command line exits with status 2 and prints the reason", () => {
   test.each([
     ["", "Usage: tool [options] <command>"],

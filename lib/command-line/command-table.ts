@@ -55,6 +55,8 @@ export type Operand = FileRole & {
 
 export type Flag = FileRole & {
   readonly description: string;
+  /** A one-letter alias: `t` is typed as `-t`. */
+  readonly short?: string;
   /** The placeholder for its value in help. A flag without one is a switch. */
   readonly valueName?: string;
   readonly choices?: readonly string[];

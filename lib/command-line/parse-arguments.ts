@@ -2,7 +2,7 @@ import { findClosestName } from "./closest-name.ts";
 import type { ArgValues, Command, Flag, Program } from "./command-table.ts";
 import { formatHelp } from "./help.ts";
 import { formatManPage } from "./manual.ts";
-import { builtInFlags, formatFlag, toFlagName, toRootCommand } from "./usage.ts";
+import { builtInFlags, formatFlag, listFlagNames, toFlagName, toRootCommand } from "./usage.ts";
 
 /** The result of parsing a command line. */
 export type ParsedCommand<Extra extends object> =
@@ -113,7 +113,9 @@ function consumeFlag<Extra extends object>(
   if (isBuiltInFlag("version", arg)) return { asks: "text", text: `${program.version}\n` };
   if (isBuiltInFlag("manual", arg)) return { asks: "text", text: formatManPage(program) };
   const [, long = arg, attached] = /^(--[^=]+)=(.*)$/s.exec(arg) ?? [];
-  const flagEntry = getAvailableFlags(path).find(([name]) => toFlagName(name) === long);
+  const flagEntry = getAvailableFlags(path).find(([name, flag]) =>
+    listFlagNames(name, flag).includes(long),
+  );
   if (flagEntry === undefined) return rejectUnknownFlag(long, state);
   const usageError = consumeValues(flagEntry, attached, state);
   return usageError === undefined ? undefined : rejectUsage(state, usageError);

@@ -8,10 +8,17 @@ export function toFlagName(name: string): string {
   return `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
+/** Returns the names under which a flag can be typed: `-t` and `--title`. */
+export function listFlagNames(name: string, { short }: Flag): readonly string[] {
+  return short === undefined ? [toFlagName(name)] : [`-${short}`, toFlagName(name)];
+}
+
 /** Returns a flag as help shows it: `--batch <file>`. */
-export function formatFlag(name: string, { valueName, many }: Flag): string {
-  if (valueName === undefined) return toFlagName(name);
-  return `${toFlagName(name)} <${valueName}${many === "in a row" ? "..." : ""}>`;
+export function formatFlag(name: string, flag: Flag): string {
+  const { valueName, many } = flag;
+  const names = listFlagNames(name, flag).join(", ");
+  if (valueName === undefined) return names;
+  return `${names} <${valueName}${many === "in a row" ? "..." : ""}>`;
 }
 
 /** Returns operands as help shows them: `<value> <path...>`. */

@@ -1,48 +1,52 @@
+import { command } from "@receipts/command-line/command-table.ts";
+import { CannotRunError } from "@receipts/command-line/context.ts";
 import { writeFileAtomic } from "@receipts/disk/write.ts";
 import { encodeFuzz } from "@receipts/formats/site/stress-tests.ts";
-import { readArguments } from "../../scripts/arguments.ts";
+import { runAsScript } from "../../scripts/run-command.ts";
 import { type FuzzResult, type FuzzSubject, fuzz } from "./subject.ts";
 
-const usage = `npm run fuzz -- [--runs N] [--seed S] [--only TEXT] [--out FILE]
+await runAsScript(
+  command({
+    name: "fuzz",
+    description: "Tests each fuzzed parser with generated inputs, most of them nearly valid.",
+    notes: `Exit codes: 0 every input gave a result or one clear error; 1 an input did not,
+and is shown minimized.`,
+    flags: {
+      runs: { valueName: "n", description: "number of inputs per parser", default: "1000" },
+      seed: { valueName: "seed", description: "the same seed gives the same inputs", default: "1" },
+      only: { valueName: "text", description: "only the subjects whose names contain this text" },
+      out: {
+        valueName: "file",
+        description: "write the counts; the Benchmarks page shows tests/results/fuzz.json",
+      },
+    },
+    run: ({ runs, seed, only = "", out }) =>
+      fuzzMatching(only, { runs: Number(runs), seed: Number(seed), out }),
+  }),
+);
 
-Tests each fuzzed parser with N generated inputs (default 1000), most of them nearly valid. The same seed
-gives the same inputs.
+type FuzzOptions = {
+  readonly runs: number;
+  readonly seed: number;
+  readonly out: string | undefined;
+};
 
-  --only TEXT   only the subjects whose names contain TEXT
-  --out FILE    write the counts; the Benchmarks page shows tests/results/fuzz.json
-
-Exit codes: 0 every input gave a result or one clear error; 1 an input did not, and is shown minimized.`;
-
-const { values } = readArguments("fuzz", {
-  options: {
-    runs: { type: "string", default: "1000" },
-    seed: { type: "string", default: "1" },
-    only: { type: "string", default: "" },
-    out: { type: "string" },
-    help: { type: "boolean", short: "h", default: false },
-  },
-});
-
-const [runs, seed] = [Number(values.runs), Number(values.seed)];
-if (values.help) process.stdout.write(`${usage}\n`);
-else if (!Number.isSafeInteger(runs) || runs < 1 || !Number.isSafeInteger(seed)) {
-  fail("--runs and --seed must be integers.");
-} else {
+async function fuzzMatching(only: string, options: FuzzOptions): Promise<number> {
+  const { runs, seed } = options;
+  if (!Number.isSafeInteger(runs) || runs < 1 || !Number.isSafeInteger(seed))
+    throw new CannotRunError("--runs and --seed must be integers.");
   // Import the subjects last, since this loads every parser.
   const { subjects } = await import("./subjects.ts");
-  const selected = subjects.filter(({ name }) => name.includes(values.only));
+  const selected = subjects.filter(({ name }) => name.includes(only));
+  if (selected.length > 0) return fuzzAll(selected, options);
   const names = subjects.map(({ name }) => name).join(", ");
-  if (selected.length === 0)
-    fail(`no subject matches ${values.only}. Available subjects: ${names}.`);
-  else process.exitCode = await fuzzAll(selected);
+  throw new CannotRunError(`no subject matches ${only}. Available subjects: ${names}.`);
 }
 
-function fail(message: string): void {
-  process.stderr.write(`fuzz: ${message}\n`);
-  process.exitCode = 2;
-}
-
-async function fuzzAll(selected: readonly FuzzSubject[]): Promise<number> {
+async function fuzzAll(
+  selected: readonly FuzzSubject[],
+  { runs, seed, out }: FuzzOptions,
+): Promise<number> {
   const results: FuzzResult[] = [];
   process.stdout.write(`${formatRow("reader", "inputs", "taken", "refused", "slowest ms")}\n`);
   for (const subject of selected) {
@@ -56,12 +60,9 @@ async function fuzzAll(selected: readonly FuzzSubject[]): Promise<number> {
   const inputs = results.reduce((sum, each) => sum + each.taken + each.refused, 0);
   process.stdout.write(`${inputs} inputs with seed ${seed}, ${failed} parsers failed\n`);
   const writeError =
-    values.out === undefined
-      ? undefined
-      : writeFileAtomic(values.out, [encodeFuzz({ seed, readers: results })]);
+    out === undefined ? undefined : writeFileAtomic(out, [encodeFuzz({ seed, readers: results })]);
   if (writeError === undefined) return failed === 0 ? 0 : 1;
-  process.stderr.write(`fuzz: ${values.out} cannot be written: ${writeError}.\n`);
-  return 2;
+  throw new CannotRunError(`${out} cannot be written: ${writeError}.`);
 }
 
 function formatRow(name: string, ...cells: readonly (string | number)[]): string {

@@ -1,35 +1,36 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeRace } from "@receipts/formats/solver/race.ts";
-import { readArguments } from "../../scripts/arguments.ts";
 import { inRoot } from "../../scripts/paths.ts";
+import { runAsScript } from "../../scripts/run-command.ts";
 import { parseRaceFile } from "../../solver/race/file/parse-file.ts";
 import { raceFile } from "../../solver/race/race-transactions.ts";
 import { startServer } from "../../solver/race/server/start-server.ts";
 
-const usage = `npm run races -- [NAME…] [--runs N] [--all]
-
-Runs the races in content/demos/race/ repeatedly and checks that the results are identical, byte for byte.
-The check is most useful on a busy machine.
-
-  NAME       a race, such as last-ticket (default: all)
-  --runs N   number of runs per race (default 100)
-  --all      use all three isolation levels instead of only READ COMMITTED
-
-Exit codes: 0 each race has one result; 1 a race has several; 2 unknown race or invalid --runs.`;
-
-const { values, positionals } = readArguments("races", {
-  allowPositionals: true,
-  options: {
-    runs: { type: "string", default: "100" },
-    all: { type: "boolean", default: false },
-    help: { type: "boolean", short: "h", default: false },
-  },
-});
-
-if (values.help) printLine(usage);
-else process.exitCode = await repeat(positionals, Number(values.runs), values.all);
+await runAsScript(
+  command({
+    name: "races",
+    description:
+      "Runs the races in content/demos/race/ repeatedly and checks that the results are identical, byte for byte. The check is most useful on a busy machine.",
+    notes: `Exit codes: 0 each race has one result; 1 a race has several; 2 unknown race or
+invalid --runs.`,
+    operands: {
+      names: {
+        valueName: "name",
+        description: "a race, such as last-ticket (default: all)",
+        isOptional: true,
+        isMany: true,
+      },
+    },
+    flags: {
+      runs: { valueName: "n", description: "number of runs per race", default: "100" },
+      all: { description: "use all three isolation levels instead of only READ COMMITTED" },
+    },
+    run: ({ names, runs, all }) => repeat(names, Number(runs), all),
+  }),
+);
 
 async function repeat(
   requested: readonly string[],

@@ -1,6 +1,6 @@
-import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { escapePointerToken, getAtPointer } from "@receipts/formats/json/json-pointer.ts";
 import type { Result } from "@receipts/formats/result.ts";
+import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import { isTableName, jsonOf, resultValue, tableOf } from "receipts/results/result-value.ts";
 
 /** Selects a value in an output file. */

@@ -1,0 +1,57 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { inRoot } from "./paths.ts";
+
+const { scripts } = JSON.parse(readFileSync(inRoot("package.json"), "utf8"));
+const launcher = "node scripts/start.mjs ";
+const ownScripts = Object.entries<string>(scripts)
+  .filter(([, command]) => command.startsWith(launcher))
+  .map(([name, command]) => ({ name, file: inRoot(command.slice(launcher.length)) }));
+
+test.each([
+  ["--unheard-of", "unknown option --unheard-of"],
+  ["--only", "--only <id> needs a value"],
+  ["a.b", 'unexpected argument "a.b"'],
+])("rerun %s prints a one-sentence error and exits with code 2", (argument, message) => {
+  const result = spawnSync(process.execPath, [inRoot("scripts", "rerun.ts"), argument], {
+    encoding: "utf8",
+  });
+  const stderr = `rerun: ${message}.\nRun \`npm run rerun -- --help\` for usage.\n`;
+  expect(result).toMatchObject({ status: 2, stdout: "", stderr });
+});
+
+// `test` forwards its arguments, and `check` takes none.
+const scriptsWithOptions = ownScripts.filter(({ name }) => name !== "test" && name !== "check");
+
+test("the npm scripts with options are found", () => {
+  expect(scriptsWithOptions.map(({ name }) => name)).toContain("build");
+});
+
+test.each(scriptsWithOptions)(
+  "$name rejects an unknown option under its own name",
+  ({ name, file }) => {
+    const result = spawnSync(process.execPath, [file, "--unheard-of"], { encoding: "utf8" });
+    const stderr = `${name}: unknown option --unheard-of.\nRun \`npm run ${name} -- --help\` for usage.\n`;
+    expect(result).toMatchObject({ status: 2, stdout: "", stderr });
+  },
+);
+
+test("a script that crashes exits with code 3, even while it has work pending", () => {
+  const source = `
+    import { runAsScript } from "./scripts/run-command.ts";
+    const run = () => {
+      setTimeout(() => console.log("still running"), 5000);
+      throw new Error("crashed");
+    };
+    await runAsScript({ name: "crash", description: "", operands: {}, flags: {}, commands: [], run });`;
+  const result = spawnSync(process.execPath, ["--input-type=module", "--eval", source], {
+    cwd: inRoot(),
+    encoding: "utf8",
+  });
+  expect(result).toMatchObject({
+    status: 3,
+    stdout: "",
+    stderr: expect.stringContaining("crashed"),
+  });
+});
