@@ -28,12 +28,15 @@ test.each([
 });
 
 test("every test that reads the built site or its artifacts is listed as needing it", () => {
-  const reader = /^import \{[^}]*\b(?:built(?:Bytes|Files|Pages)|lastingPages|openedSite|dist)\b/m;
+  const reader =
+    /^import \{[^}]*\b(?:readSiteFile|listSite(?:Files|Pages)|listContentPages|setUpSite|dist)\b/m;
   const artifacts = /\bcpSync\((?:path\.join\(root, |inRoot\()"artifacts"/;
   const readers = listTestFiles().filter((file) => {
     const text = readFileSync(inRoot(file), "utf8");
     return reader.test(text) || artifacts.test(text);
   });
-  expect(readers).not.toEqual([]);
+  expect(readers).toEqual(
+    expect.arrayContaining(["tests/site/pages.test.ts", "tests/release/addresses.test.ts"]),
+  );
   expect(readers.filter((file) => !needsBuiltSite(file))).toEqual([]);
 });

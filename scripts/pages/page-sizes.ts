@@ -18,7 +18,7 @@ const parts = [
   { part: "solver", script: "solver.worker", bytesMax: 150_000 },
   { part: "language for the editor", script: "editor.worker", bytesMax: 152_000 },
   { part: "editor", script: "open-editor", bytesMax: 115_000 },
-  { part: "names in the editor", script: "_astro/names.", bytesMax: 130_000 },
+  { part: "names in the editor", script: "_astro/language-features.", bytesMax: 130_000 },
   { part: "race", script: "play-race", bytesMax: 40_000 },
   { part: "database", script: "live-ledger.worker", folder: "database/", bytesMax: 10_000_000 },
 ];
