@@ -1,3 +1,5 @@
+import type { UndecidedReason } from "./undecided.ts";
+
 /** An error that prevents a race from running. Its message is written for the user. */
 export class RaceProblem extends Error {
   override readonly name = "RaceProblem";
@@ -11,9 +13,15 @@ export class RaceProblem extends Error {
   }
 }
 
-/** Stops an exploration without a verdict. Its message is the reason in the result. */
+/** Stops an exploration without a verdict. */
 export class UndecidedError extends Error {
   override readonly name = "Undecided";
+  readonly reason: UndecidedReason;
+
+  constructor(reason: UndecidedReason) {
+    super(reason.message);
+    this.reason = reason;
+  }
 }
 
 /** The failure of an HTTP request or a command. Its message, such as `HTTP 500`, is compared exactly. */

@@ -27,6 +27,7 @@ import {
 } from "./run/run-interleaving.ts";
 import { implicitCommitResponse, implicitCommitText } from "./run/run-step.ts";
 import { getSqlState } from "./sql-state.ts";
+import { createNondeterminismReason } from "./undecided.ts";
 
 /** Returns the indexes of the rules that an interleaving breaks. */
 export type RuleChecker = (executed: ExecutedInterleaving) => Promise<readonly number[]>;
@@ -131,10 +132,18 @@ async function explorePass(
   const comparer = createComparer(dbState, calls, options.varying);
   if (options.isEach === true) return exploreExhaustively(run, runsMax, comparer.learn);
   const onBroken = (graph: () => StepGraph) => {
-    if (stopsAtFirst === true) throw new UndecidedError("stopped at the first violation");
+    if (stopsAtFirst === true)
+      throw new UndecidedError({
+        code: "first_violation",
+        message: "stopped at the first violation",
+      });
     if (progress.isReported || progress.runs < earlyReportRuns) return;
     progress.isReported = true;
-    onViolation?.({ graph: graph(), undecided: "still running", runs: progress.runs });
+    onViolation?.({
+      graph: graph(),
+      undecided: { code: "still_running", message: "still running" },
+      runs: progress.runs,
+    });
   };
   const names = calls.map(({ name }) => name);
   const strictness = { areIdsRead: !progress.isReduced, areStartsRead: !progress.isReduced };
@@ -225,8 +234,9 @@ function createComparer(
 ): StepComparer {
   return {
     learn: (before, current) => {
-      const reason = compareSteps(before, current, varying, schema.tables);
-      return reason && `${calls[before.participantIndex]?.name} is not deterministic: ${reason}`;
+      const difference = compareSteps(before, current, varying, schema.tables);
+      if (difference === undefined) return undefined;
+      return createNondeterminismReason(calls[before.participantIndex]?.name, difference);
     },
     check: (before, current) => {
       const observed: VaryingValues = { columns: new Set(), places: new Set() };

@@ -4,6 +4,7 @@ import { sampleMax } from "../limits.ts";
 import { UndecidedError } from "../problem.ts";
 import type { AccessSet } from "../run/footprint.ts";
 import type { ExecutedStep } from "../run/run-interleaving.ts";
+import { createNondeterminismReason, type UndecidedReason } from "../undecided.ts";
 import { type DependenceStrictness, isDependent } from "./dependence.ts";
 import type {
   CheckedInterleaving,
@@ -74,11 +75,14 @@ export async function exploreClasses(
   };
   const runPrefix = async (interleaving: readonly number[], isObserved = false) => {
     if (exploration.runs >= options.runsMax) {
-      throw new UndecidedError(`the bound of ${options.runsMax} orders is reached`);
+      throw new UndecidedError({
+        code: "run_limit",
+        message: `the bound of ${options.runsMax} orders is reached`,
+      });
     }
     return runAndRecord(exploration, interleaving, isObserved);
   };
-  let undecided: string | undefined;
+  let undecided: UndecidedReason | undefined;
   let preemptions: number | undefined;
   try {
     await runPrefix([]);
@@ -104,7 +108,7 @@ export async function exploreClasses(
   } catch (error) {
     if (error instanceof RestartError) return exploreClasses(run, options, error.strictness);
     if (!(error instanceof UndecidedError)) throw error;
-    undecided = error.message;
+    undecided = error.reason;
   }
   const { states, runs } = exploration;
   const graph = states === undefined ? { steps: [], end: undefined } : toStepGraph(states.root);
@@ -133,7 +137,7 @@ async function runAndRecord(
         executed.enabled.findIndex((isEnabled, index) => isEnabled !== states.root.enabled[index])
       ];
     throw new UndecidedError(
-      `${name} is not deterministic: it sends a statement only in some runs`,
+      createNondeterminismReason(name, "it sends a statement only in some runs"),
     );
   }
   let state = states.root;
@@ -259,7 +263,10 @@ function recordVaryingValues(
   );
   if (participantIndex < 0) return;
   throw new UndecidedError(
-    `${names[participantIndex]} is not deterministic: it sends another statement only in some runs, after: ${current.statement.text}`,
+    createNondeterminismReason(
+      names[participantIndex],
+      `it sends another statement only in some runs, after: ${current.statement.text}`,
+    ),
   );
 }
 

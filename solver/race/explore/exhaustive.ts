@@ -1,6 +1,7 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { UndecidedError } from "../problem.ts";
 import type { ExecutedStep } from "../run/run-interleaving.ts";
+import type { UndecidedReason } from "../undecided.ts";
 import type { ExplorationResult, InterleavingRunner, StepComparer, StepGraph } from "./graph.ts";
 
 type TreeNode = {
@@ -22,18 +23,21 @@ export async function exploreExhaustively(
       choices[index] = enabled;
       return plan[index] ?? enabled[0] ?? -1;
     }, []).catch((error: unknown) => {
-      if (error instanceof UndecidedError) return error.message;
+      if (error instanceof UndecidedError) return error;
       throw error;
     });
-    if (typeof executed === "string") return { graph: toGraph(root), undecided: executed, runs };
+    if (executed instanceof UndecidedError)
+      return { graph: toGraph(root), undecided: executed.reason, runs };
     const { steps, end } = executed;
     const reason = addInterleaving(root, steps, end, compareSteps);
     if (reason !== undefined) return { graph: toGraph(root), undecided: reason, runs };
     const chosen = steps.map(({ participantIndex }) => participantIndex);
     const index = choices.findLastIndex((enabled, turn) => enabled.at(-1) !== chosen[turn]);
     if (index < 0) return { graph: toGraph(root), undecided: undefined, runs };
-    if (runs >= runsMax)
-      return { graph: toGraph(root), undecided: `${runs} orders were run`, runs };
+    if (runs >= runsMax) {
+      const message = `${runs} orders were run`;
+      return { graph: toGraph(root), undecided: { code: "exhaustive_run_limit", message }, runs };
+    }
     const enabled = choices[index] ?? [];
     plan = [...chosen.slice(0, index), enabled[enabled.indexOf(chosen[index] ?? -1) + 1] ?? -1];
   }
@@ -44,7 +48,7 @@ function addInterleaving(
   turns: readonly ExecutedStep[],
   end: RaceEnd,
   compareSteps: StepComparer["learn"],
-): string | undefined {
+): UndecidedReason | undefined {
   let node = root;
   for (const step of turns) {
     const edge = node.steps.get(step.participantIndex) ?? {

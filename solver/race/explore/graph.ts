@@ -1,6 +1,7 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-walk.ts";
 import type { ExecutedStep } from "../run/run-interleaving.ts";
+import type { UndecidedReason } from "../undecided.ts";
 
 /** The steps that are possible from a state. Interleavings that differ by swaps of independent steps may share it. */
 export type StepGraph = {
@@ -12,7 +13,7 @@ export type StepGraph = {
 export type ExplorationResult = {
   readonly graph: StepGraph;
   /** Why the graph is incomplete; `undefined` when it is complete. */
-  readonly undecided: string | undefined;
+  readonly undecided: UndecidedReason | undefined;
   /** How many interleavings were run. */
   readonly runs: number;
   /** In an incomplete graph: every interleaving with at most this many preemptions is in it. */
@@ -22,7 +23,7 @@ export type ExplorationResult = {
 /** Compares a step with an earlier run of it. */
 export type StepComparer = {
   /** Records the values that differ as varying. Returns a reason when more than values differ. */
-  readonly learn: (before: ExecutedStep, current: ExecutedStep) => string | undefined;
+  readonly learn: (before: ExecutedStep, current: ExecutedStep) => UndecidedReason | undefined;
   /** Returns what differs, apart from the values that are known to vary. */
   readonly check: (before: ExecutedStep, current: ExecutedStep) => "nothing" | "values" | "more";
   /** Returns whether only a part of some value varies, so that other parts may vary in other interleavings. */

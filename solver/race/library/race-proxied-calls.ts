@@ -52,7 +52,10 @@ export function raceProxiedCalls(
       before: ({ unfinished: [unfinished], dbState }: BeforeHookContext) => {
         if (unfinished === undefined)
           return runReadOnlyHook(proxy, dbState, () => request.before?.());
-        throw new UndecidedError(`${unfinished} did not finish after its interleaving had ended`);
+        throw new UndecidedError({
+          code: "unfinished_call",
+          message: `${unfinished} did not finish after its interleaving had ended`,
+        });
       },
       silent: (participantIndex: number, { ended }: ExecutedInterleaving) =>
         formatSilentCallError(works[participantIndex]?.name, ended[participantIndex]),

@@ -53,7 +53,7 @@ function getVerdict(
 ): Pick<ReportedPass, "kind" | "verdict"> {
   const { orders, broken, outcomes } = pass;
   if (orders === null) {
-    return isBrokenUncounted(pass)
+    return isBrokenUncounted(race, pass)
       ? { kind: "bad", verdict: `BROKEN, not counted: ${formatUndecided(pass)}` }
       : { kind: "unknown", verdict: `NOT DECIDED: ${formatUndecided(pass)}` };
   }

@@ -1,6 +1,7 @@
 import type { Race, RaceEnd, RaceValue } from "@receipts/formats/solver/race.ts";
 import { buildRaceDocument } from "../result/document.ts";
 import type { CommittedState, LevelResult, RaceNode } from "../result/tree.ts";
+import { createNondeterminismReason, type UndecidedReason } from "../undecided.ts";
 
 /** Calls that each read a wide table `steps - 1` times and then update it, as an ORM does. */
 export type RaceShape = {
@@ -105,7 +106,7 @@ export function buildDecidedRace(shape: RaceShape): Race {
 const safe: RaceShape = { names: ["ana", "ben"], steps: 2 };
 const racy: RaceShape = { ...safe, overlapped: { broken: [0], ends: ["ok", "HTTP 500"] } };
 const completePass = (shape: RaceShape) => ({ root: buildTree(shape), undecided: undefined });
-const buildUndecidedRace = (shape: RaceShape, undecided: string, root: RaceNode) =>
+const buildUndecidedRace = (shape: RaceShape, undecided: UndecidedReason, root: RaceNode) =>
   buildRace(shape, [
     { level: "read committed", root, undecided, notes: ["A poller was not raced."] },
   ]);
@@ -123,19 +124,34 @@ export const results = {
   ]),
   blocked: buildDecidedRace({ ...safe, overlapped: { broken: [], ends: ["ok", "waits"] } }),
   deadlock: buildDecidedRace({ ...safe, overlapped: { broken: [], ends: ["ok", "40P01"] } }),
-  first: buildUndecidedRace(racy, "stopped at the first violation", buildTree(racy, [0])),
-  undecided: buildUndecidedRace(safe, "more than 1 run", buildTree(safe, [0, 0, 1, 1])),
+  first: buildUndecidedRace(
+    racy,
+    { code: "first_violation", message: "stopped at the first violation" },
+    buildTree(racy, [0]),
+  ),
+  undecided: buildUndecidedRace(
+    safe,
+    { code: "run_limit", message: "more than 1 run" },
+    buildTree(safe, [0, 0, 1, 1]),
+  ),
   unsteady: buildUndecidedRace(
     racy,
-    "ana is not deterministic: its SQL differs",
+    createNondeterminismReason("ana", "its SQL differs"),
     buildTree(racy, [0, 1]),
   ),
-  empty: buildUndecidedRace(safe, "the application polls", { steps: [], end: undefined }),
+  empty: buildUndecidedRace(
+    safe,
+    { code: "background_write", message: "the application polls" },
+    { steps: [], end: undefined },
+  ),
   overlapUndecided: buildRace(safe, [
     {
       level: "read committed",
       ...completePass(safe),
-      overlap: { root: buildTree(safe, [0, 0]), undecided: "more than 9 runs" },
+      overlap: {
+        root: buildTree(safe, [0, 0]),
+        undecided: { code: "run_limit", message: "more than 9 runs" },
+      },
     },
   ]),
 };

@@ -51,23 +51,19 @@ export async function exploreProxied(
       onSurprise,
     });
     throwPendingError(proxy);
-    if (
-      [levelResult, levelResult.overlap].some((pass) =>
-        pass?.undecided?.includes(" is not deterministic: "),
-      )
-    )
-      onSurprise();
+    const passes = [levelResult, levelResult.overlap];
+    if (passes.some((pass) => pass?.undecided?.code === "not_deterministic")) onSurprise();
     if (levelResult.undecided === undefined) await checkIdle(raceState);
     if (proxy.isShared && !sharesMemory) throw new StartOverError();
   } catch (error) {
     if (!(error instanceof UndecidedError)) throw error;
     if (error instanceof UnattributedStatementError) await adaptToUnattributed(raceState, error);
-    levelResult = { ...levelResult, undecided: levelResult.undecided ?? error.message };
+    levelResult = { ...levelResult, undecided: levelResult.undecided ?? error.reason };
   }
   const undecided = levelResult.undecided ?? levelResult.overlap?.undecided;
   return {
     ...levelResult,
-    notes: [...(levelResult.notes ?? []), ...getProxyNotes(raceState, undecided)],
+    notes: [...(levelResult.notes ?? []), ...getProxyNotes(raceState, undecided?.code)],
   };
 }
 

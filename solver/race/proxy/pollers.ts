@@ -34,9 +34,10 @@ export function allowPollers(
     .map(toStatementShape)
     .sort();
   if (firstWrite !== undefined) {
-    throw new UndecidedError(
-      `the application writes or locks while no call is running; turn its job runners and pollers off: ${firstWrite}`,
-    );
+    throw new UndecidedError({
+      code: "background_write",
+      message: `the application writes or locks while no call is running; turn its job runners and pollers off: ${firstWrite}`,
+    });
   }
   for (const text of texts) proxy.polled.add(toStatementShape(text));
 }

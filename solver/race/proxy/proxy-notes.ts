@@ -1,7 +1,11 @@
+import type { UndecidedCode } from "../undecided.ts";
 import type { ProxyRaceState } from "./race-state.ts";
 
 /** Returns what qualifies the verdict of a race through the proxy. */
-export function getProxyNotes(raceState: ProxyRaceState, undecided = ""): readonly string[] {
+export function getProxyNotes(
+  raceState: ProxyRaceState,
+  undecided: UndecidedCode | undefined,
+): readonly string[] {
   const { proxy, pacing, options } = raceState;
   const levels = [...proxy.ownLevels].filter((level) => level !== proxy.level).sort();
   const noteIf = (condition: boolean, note: string) => (condition ? [note] : []);
@@ -34,15 +38,15 @@ export function getProxyNotes(raceState: ProxyRaceState, undecided = ""): readon
       "Queries of tables that no call writes took no step, because the application sends some of them at varying times.",
     ),
     ...noteIf(
-      undecided.includes(" is not deterministic: "),
+      undecided === "not_deterministic",
       `The calls may depend on a clock, a random number or state outside the database. ${options.resetHint}`,
     ),
     ...noteIf(
-      / is not deterministic: | on its own, /.test(undecided),
+      undecided === "not_deterministic" || undecided === "unattributed_statement",
       "Run background jobs inline or turn them off, and turn off timed or random housekeeping.",
     ),
     ...noteIf(
-      proxy.isShared && undecided.startsWith("the bound"),
+      proxy.isShared && undecided === "run_limit",
       "The calls share a client, so no interleaving was skipped. Give each call its own client, with urlFor.",
     ),
   ];

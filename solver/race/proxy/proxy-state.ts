@@ -71,9 +71,10 @@ export class UnattributedStatementError extends UndecidedError {
   readonly text: string;
 
   constructor(sender: string, text: string) {
-    super(
-      `${sender} sent a statement on its own, as from a timer, a poller or a background job: ${toStatementShape(text)}`,
-    );
+    super({
+      code: "unattributed_statement",
+      message: `${sender} sent a statement on its own, as from a timer, a poller or a background job: ${toStatementShape(text)}`,
+    });
     this.text = text;
   }
 }
@@ -178,7 +179,10 @@ function reportUndecided(proxy: ProxyState, owner: string | undefined, reason: s
   if (isDraining(proxy) || proxy.callers.every(({ isFinished }) => isFinished)) return;
   failProxy(
     proxy,
-    new UndecidedError(`${findActiveCall(proxy, owner)?.name ?? "a call"} ${reason}`),
+    new UndecidedError({
+      code: "unsupported_by_proxy",
+      message: `${findActiveCall(proxy, owner)?.name ?? "a call"} ${reason}`,
+    }),
   );
 }
 
@@ -201,9 +205,10 @@ function schedule(
   if (isDefinition(text)) {
     failProxy(
       proxy,
-      new UndecidedError(
-        `${caller.name} changes the schema, which cannot be undone while it stays connected: ${text}`,
-      ),
+      new UndecidedError({
+        code: "schema_changed",
+        message: `${caller.name} changes the schema, which cannot be undone while it stays connected: ${text}`,
+      }),
     );
     return rejected;
   }

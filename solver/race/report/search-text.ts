@@ -1,13 +1,18 @@
-import type { RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { isBroken } from "@receipts/formats/solver/race-walk.ts";
 import { formatCount } from "@receipts/formats/text/plural.ts";
+import { decodeUndecidedCode } from "../undecided.ts";
 
 /** Labels the second pass of a level. */
 export const overlapLabel = "with overlapping autocommit writes";
 
 /** Returns whether a level without counts is known to be broken. Code that is not deterministic proves nothing. */
-export function isBrokenUncounted({ undecided, outcomes }: RaceLevel): boolean {
-  return outcomes.some(isBroken) && !undecided?.includes(" is not deterministic: ");
+export function isBrokenUncounted(
+  { transactions }: Race,
+  { undecided, outcomes }: RaceLevel,
+): boolean {
+  const code = undecided === null ? undefined : decodeUndecidedCode(undecided, transactions);
+  return outcomes.some(isBroken) && code !== "not_deterministic";
 }
 
 /** Renders why a level has no counts, and what the search established. */

@@ -47,7 +47,7 @@ export function renderFailureText(race: Race, width: number, isStrict = false): 
   const count = failing.reduce((sum, outcome) => sum + BigInt(outcome.orders ?? 0), 0n);
   const participantNames = race.transactions.join(" and ");
   const pass = race.levels.includes(level) ? "" : ` ${overlapLabel}`;
-  const verdict = isBrokenUncounted(level) ? `fails at ${level.level}` : "is not decided";
+  const verdict = isBrokenUncounted(race, level) ? `fails at ${level.level}` : "is not decided";
   const head =
     orders === null
       ? `The race between ${participantNames} ${verdict}${pass}: ${formatUndecided(level)}`
@@ -78,7 +78,7 @@ function renderLevel(race: Race, pass: RaceLevel, isStrict: boolean): string {
     : `  ${overlapLabel}: `;
   const ends = outcomes.map((outcome) => `    ${formatOutcome(race, outcome)}\n`).join("");
   if (orders === null) {
-    const verdict = isBrokenUncounted(pass) ? "BROKEN, not counted" : "NOT DECIDED";
+    const verdict = isBrokenUncounted(race, pass) ? "BROKEN, not counted" : "NOT DECIDED";
     return `${head}${verdict}: ${formatUndecided(pass)}\n${ends}`;
   }
   const verdict =

@@ -51,7 +51,7 @@ export function buildRaceDocument(
     return {
       orders: isDecided ? String(summary.orders) : null,
       broken: isDecided ? String(summary.broken) : null,
-      undecided: undecided ?? null,
+      undecided: undecided?.message ?? null,
       ...(preemptions === undefined ? {} : { preemptions }),
       outcomes: summary.outcomes.map(({ orders, ...outcome }) => ({
         ...outcome,

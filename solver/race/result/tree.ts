@@ -5,6 +5,7 @@ import type {
   RaceStatement,
   RaceValue,
 } from "@receipts/formats/solver/race.ts";
+import type { UndecidedReason } from "../undecided.ts";
 
 /** The rows of a table, sorted. */
 type TableContents = readonly (readonly RaceValue[])[];
@@ -34,7 +35,7 @@ export type RaceNode = {
 export type PassResult = {
   readonly root: RaceNode;
   /** Why the tree is incomplete; `undefined` when it is complete. */
-  readonly undecided: string | undefined;
+  readonly undecided: UndecidedReason | undefined;
   readonly preemptions?: number | undefined;
 };
 

@@ -146,9 +146,10 @@ async function recordTransactionEnd(
 
 /** Returns why a race is not decided when a statement waits with `lock_timeout` set. */
 export function createLockTimeoutError(name: string, text: string): UndecidedError {
-  return new UndecidedError(
-    `timeouts are not explored, and ${name} waits for a lock with lock_timeout set: ${text}`,
-  );
+  return new UndecidedError({
+    code: "timeout",
+    message: `timeouts are not explored, and ${name} waits for a lock with lock_timeout set: ${text}`,
+  });
 }
 
 /** Throws when a timer has ended a statement, since that depends on the machine's speed. */
@@ -159,9 +160,10 @@ export function assertNoTimeout(name: string, text: string, answer: QueryRespons
   )?.[1];
   if (limit === undefined) return;
   if (limit === "lock") throw createLockTimeoutError(name, text);
-  throw new UndecidedError(
-    `timeouts are not explored, and ${name} reached its ${limit} timeout: ${text}`,
-  );
+  throw new UndecidedError({
+    code: "timeout",
+    message: `timeouts are not explored, and ${name} reached its ${limit} timeout: ${text}`,
+  });
 }
 
 async function hasLockTimeout(

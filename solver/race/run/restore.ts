@@ -66,7 +66,7 @@ export async function prepareRestore(
     for (const oid of written) everWritten.add(oid);
     isCodeChanged ||= codeCatalogs.some((oid) => written.has(oid));
     if (hasUnrefillableWrites && applicationPids !== undefined)
-      throw new UndecidedError(unrestorableMessage);
+      throw new UndecidedError({ code: "schema_changed", message: unrestorableMessage });
     if (
       template !== undefined &&
       (hasUnrefillableWrites || (await template.isClusterChanged(observer)))

@@ -208,7 +208,10 @@ export async function sendCommand(session: RaceSession, text: string): Promise<S
 /** Returns the error for a failed command of the scheduler, as when a timeout has ended the session. */
 export function createSessionError(answer: QueryResponse): UndecidedError {
   const reason = "refused" in answer ? answer.message : answer.done;
-  return new UndecidedError(`a session failed between two statements: ${reason}`);
+  return new UndecidedError({
+    code: "session_failed",
+    message: `a session failed between two statements: ${reason}`,
+  });
 }
 
 type RowDescription = {

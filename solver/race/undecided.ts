@@ -1,0 +1,47 @@
+/** Why an exploration stopped before it covered every interleaving. */
+export type UndecidedCode =
+  /** The reduced search reached its limit of runs. */
+  | "run_limit"
+  /** The search that runs every interleaving reached its limit of runs. */
+  | "exhaustive_run_limit"
+  | "first_violation"
+  /** The result is an early report, and the exploration continues. */
+  | "still_running"
+  | "not_deterministic"
+  | "timeout"
+  | "session_failed"
+  | "schema_changed"
+  | "unfinished_call"
+  /** The application writes or locks while no call is running. */
+  | "background_write"
+  /** A statement arrived while its call was not expected to send one. */
+  | "unattributed_statement"
+  /** A client did something that the proxy cannot schedule. */
+  | "unsupported_by_proxy";
+
+/** Logic reads `code`. Results store only `message`, which `--expect` compares, so its wording must not change. */
+export type UndecidedReason = { readonly code: UndecidedCode; readonly message: string };
+
+/** Returns the reason for a participant that behaved differently in two runs of the same steps. */
+export function createNondeterminismReason(
+  participant: string | undefined,
+  difference: string,
+): UndecidedReason {
+  return {
+    code: "not_deterministic",
+    message: `${participant} is not deterministic: ${difference}`,
+  };
+}
+
+/**
+ * Recovers the code from the `undecided` text of a result document, because `yichus.race/1` has no key for it. Only
+ * the code that changes a verdict is recovered. The text may quote any SQL, so only its start is matched.
+ */
+export function decodeUndecidedCode(
+  storedText: string,
+  participants: readonly string[],
+): Extract<UndecidedCode, "not_deterministic"> | undefined {
+  const matches = (name: string) =>
+    storedText.startsWith(createNondeterminismReason(name, "").message);
+  return participants.some(matches) ? "not_deterministic" : undefined;
+}
