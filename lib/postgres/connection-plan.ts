@@ -129,7 +129,7 @@ function listEndpoints(settings: Settings): readonly Endpoint[] {
   const split = (name: string) =>
     settings.get(name)?.value ? settings.get(name)?.value.split(",") : undefined;
   const reject = (name: string, fix: string) =>
-    unsupported(settings.get(name) ?? { value: "", label: name }, fix);
+    unsupported(settings.get(name) ?? { label: name }, fix);
   const [names, addresses, ports = [""]] = [split("host"), split("hostaddr"), split("port")];
   const entries = addresses ?? names ?? [""];
   if (names !== undefined && names.length !== entries.length)

@@ -3,8 +3,13 @@ export class ConnectionSettingsError extends Error {
   override readonly name = "ConnectionSettingsError";
 }
 
-/** A parameter's value, and a label for messages, such as `PGPORT` or `port in the URL`. */
-export type Setting = { readonly value: string; readonly label: string };
+/** A parameter's value and where it was set. */
+export type Setting = {
+  readonly value: string;
+  readonly origin: "url" | "service file" | "environment";
+  /** Names the setting in messages, such as `PGPORT` or `port in the URL`. */
+  readonly label: string;
+};
 
 export type Settings = ReadonlyMap<string, Setting>;
 
@@ -160,6 +165,9 @@ export function assertSchemaSelected(settings: Settings): void {
 }
 
 /** Returns the error for a setting that cannot be applied. */
-export function unsupported({ label }: Setting, fix: string): ConnectionSettingsError {
+export function unsupported(
+  { label }: Pick<Setting, "label">,
+  fix: string,
+): ConnectionSettingsError {
   return new ConnectionSettingsError(`${label} has an unsupported value. ${fix}`);
 }

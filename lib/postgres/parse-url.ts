@@ -80,7 +80,8 @@ function parseHosts(list: string): readonly Entry[] {
 function toSettings(parts: readonly Entry[], query: string, mayStartInSecret = false): Settings {
   const settings = new Map<string, Setting>();
   for (const [name, value] of parts) {
-    if (value) settings.set(name, { value: decode(value), label: `${name} in the URL` });
+    if (value)
+      settings.set(name, { value: decode(value), origin: "url", label: `${name} in the URL` });
   }
   let followsSecret = mayStartInSecret;
   for (const pair of query.split("&").filter(Boolean)) {
@@ -97,7 +98,11 @@ function toSettings(parts: readonly Entry[], query: string, mayStartInSecret = f
     // Form encoding writes the spaces between options as plus signs.
     const isFormEncoded = name === "options" && !/ |%20/.test(value);
     const decoded = decode(isFormEncoded ? value.replace(/\+(?=-)|(?<=-c)\+/g, " ") : value);
-    settings.set(name, { value: decoded, label: isKnownParameter(name) ? label : unknownLabel });
+    settings.set(name, {
+      value: decoded,
+      origin: "url",
+      label: isKnownParameter(name) ? label : unknownLabel,
+    });
     followsSecret ||= /password|secret/.test(name);
   }
   return settings;

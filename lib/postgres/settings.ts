@@ -19,7 +19,7 @@ export function resolveSettings(url: string, environment: Environment): Settings
   const fromEnvironment = new Map(
     parameterVariables.flatMap(([name, label]) => {
       const value = environment[label];
-      return value ? [[name, { value, label }] as const] : [];
+      return value ? [[name, { value, origin: "environment", label }] as const] : [];
     }),
   );
   const service = fromUrl.get("service") ?? fromEnvironment.get("service");
@@ -36,7 +36,7 @@ export function joinHome(environment: Environment, name: string): string {
 }
 
 /** Reads the file that a setting names. The error names the setting. */
-export function readSettingFile({ value, label }: Setting): string {
+export function readSettingFile({ value, label }: Pick<Setting, "value" | "label">): string {
   try {
     return readFileSync(value, "utf8");
   } catch (error) {
@@ -105,7 +105,7 @@ function parseServiceFile(text: string, service: string, file: string): Settings
     if (line.startsWith("[")) break;
     const location = `${file}:${index + 1}`;
     const [name, value] = parseServiceLine(line, location);
-    const setting = { value, label: `${name} at ${location}` };
+    const setting: Setting = { value, origin: "service file", label: `${name} at ${location}` };
     if (!settings.has(name)) settings.set(name, setting);
   }
   return settings;

@@ -29,7 +29,7 @@ export function listTlsOptions(
   const readFile: FileReader = (parameter, defaultName) => {
     const setting = settings.get(parameter);
     // As in libpq, a variable or a default may name a file that does not exist.
-    if (setting?.value && !setting.label.startsWith("PG")) return readSettingFile(setting);
+    if (setting?.value && setting.origin !== "environment") return readSettingFile(setting);
     const value = setting?.value || joinHome(environment, `.postgresql/${defaultName}`);
     return existsSync(value)
       ? readSettingFile({ value, label: setting?.label ?? parameter })
@@ -45,7 +45,7 @@ export function listTlsOptions(
 /** Combines `sslmode` with the other parameters that imply a mode. */
 function resolveSslMode(settings: Settings): string {
   const get = (name: string) => settings.get(name)?.value;
-  const inUrl = (name: string) => settings.get(name)?.label.endsWith("in the URL") === true;
+  const inUrl = (name: string) => settings.get(name)?.origin === "url";
   const impliesVerification = get("sslnegotiation") === "direct" || get("sslrootcert") === "system";
   const defaultMode = get("requiressl") === "1" ? "require" : "prefer";
   const bySsl = inUrl("sslmode") ? undefined : modesBySsl[get("ssl") ?? ""];
