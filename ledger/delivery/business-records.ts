@@ -27,7 +27,14 @@ type MovementRecord = {
   readonly reversal: string | null;
 };
 
-const MOVEMENT_TYPES = ["settlement", "write_off", "exchange"] as const;
+/** The prefix of the event types of every entry but an expense. It also names the entry's tables. */
+type MovementType<Type = Event["type"]> = Type extends `${infer Prefix}.recorded` ? Prefix : never;
+
+const MOVEMENT_TYPES = Object.values({
+  settlement: "settlement",
+  write_off: "write_off",
+  exchange: "exchange",
+} satisfies { readonly [Type in MovementType]: Type });
 
 /** Reads the records needed to validate these events. `declared` has members that are known to be stored. */
 export async function readBusinessRecords(

@@ -1,6 +1,6 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
+import { isOriginalKind, reversalKinds } from "@receipts/formats/ledger/journal-kinds.ts";
 import type { JournalKind } from "@receipts/formats/ledger/ledger-values.ts";
-import { journalKindSchema } from "@receipts/formats/ledger/ledger-values.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { AppendProblem, AppendResult } from "../journal/append.ts";
 import type { StampedDraft } from "../journal/append-all.ts";
@@ -174,7 +174,8 @@ function draftReversal(
 }
 
 function toReversalKind(kind: JournalKind): JournalKind {
-  return journalKindSchema.parse(`${kind}_REVERSAL`);
+  if (!isOriginalKind(kind)) throw new Error(`a journal of kind ${kind} cannot be reversed`);
+  return reversalKinds[kind];
 }
 
 /** Assigns ids and timestamps to an event's drafts. Fails unless all of them are new or all are already stored. */

@@ -1,4 +1,9 @@
+import {
+  isOriginalKind,
+  type OriginalJournalKind,
+} from "@receipts/formats/ledger/journal-kinds.ts";
 import { formatDecimal } from "@receipts/formats/ledger/minor.ts";
+import { isPayingPosting } from "@receipts/formats/ledger/posting-kinds.ts";
 import type { SnapshotGroup, SnapshotJournal } from "@receipts/formats/ledger/snapshot.ts";
 import { getCurrencyExponent } from "../money/currency.ts";
 import { escapeFormula, formatCsv } from "./csv.ts";
@@ -19,7 +24,8 @@ export function exportTable({ members, journals }: SnapshotGroup): string {
   const reversed = new Set(journals.map(({ reverses }) => reverses));
   const names = buildUniqueNames(members);
   const rows = journals
-    .filter(({ journal, reverses }) => reverses === null && !reversed.has(journal))
+    .filter(isOriginal)
+    .filter(({ journal }) => !reversed.has(journal))
     .toSorted((a, b) => (a.date < b.date ? -1 : Number(a.date > b.date)))
     .flatMap((journal) => {
       const currencies = new Set(journal.postings.map(({ currency }) => currency));
@@ -30,6 +36,12 @@ export function exportTable({ members, journals }: SnapshotGroup): string {
     ["Date", "Description", "Category", "Cost", "Currency", payersHeader, ...people, entryIdHeader],
     ...rows,
   ]);
+}
+
+type OriginalJournal = SnapshotJournal & { readonly kind: OriginalJournalKind };
+
+function isOriginal(journal: SnapshotJournal): journal is OriginalJournal {
+  return journal.reverses === null && isOriginalKind(journal.kind);
 }
 
 /** Returns a unique column heading for each member, sorted by name. */
@@ -49,7 +61,7 @@ function byName(a: { readonly name: string }, b: { readonly name: string }): num
 }
 
 function buildRow(
-  journal: SnapshotJournal,
+  journal: OriginalJournal,
   currency: string,
   names: ReadonlyMap<string, string>,
 ): readonly string[] {
@@ -59,9 +71,7 @@ function buildRow(
   const currencyPostings = postings.filter((posting) => posting.currency === currency);
   for (const { member, minor } of currencyPostings)
     net.set(member, (net.get(member) ?? 0n) + minor);
-  const payerPostings = currencyPostings.filter(({ kind: postingKind }) =>
-    payerPostingKinds.has(postingKind),
-  );
+  const payerPostings = currencyPostings.filter(isPayingPosting);
   const cost = payerPostings.reduce((sum, { minor }) => sum + minor, 0n);
   const payers = payerPostings
     .map(({ member, minor }) => ({ name: names.get(member) ?? member, minor }))
@@ -69,7 +79,7 @@ function buildRow(
   return [
     date,
     escapeFormula(formatTitle(journal, names)),
-    categoryByKind.get(kind) ?? entryCategories.expense,
+    categoryByKind[kind],
     formatDecimal(cost, exponent),
     currency,
     escapeFormula(formatPayers(payers, exponent)),
@@ -78,31 +88,29 @@ function buildRow(
   ];
 }
 
-/** The posting kinds of the paying side. */
-const payerPostingKinds: ReadonlySet<string> = new Set([
-  "EXPENSE_PAID",
-  "SETTLE_PAY",
-  "WRITE_OFF_DEBTOR",
-  "EXCHANGE_GIVE",
-]);
-
-const categoryByKind: ReadonlyMap<string, string> = new Map([
-  ["SETTLEMENT", entryCategories.payment],
-  ["WRITE_OFF", entryCategories.forgiven],
-  ["EXCHANGE", entryCategories.exchange],
-]);
+const categoryByKind: Readonly<Record<OriginalJournalKind, string>> = {
+  EXPENSE: entryCategories.expense,
+  SETTLEMENT: entryCategories.payment,
+  WRITE_OFF: entryCategories.forgiven,
+  EXCHANGE: entryCategories.exchange,
+};
 
 function formatTitle(
-  { kind, title, postings }: SnapshotJournal,
+  { kind, title, postings }: OriginalJournal,
   names: ReadonlyMap<string, string>,
 ): string {
   if (title !== null) return title;
   const [first, second, third] = postings;
   const name = (member = "") => names.get(member) ?? member;
-  if (kind === "EXCHANGE")
-    return formatExchangeTitle(formatPostingAmount(first), formatPostingAmount(third));
-  const verb = kind === "WRITE_OFF" ? "was forgiven by" : "paid";
-  return `${name(first?.member)} ${verb} ${name(second?.member)}`;
+  switch (kind) {
+    case "EXPENSE":
+    case "SETTLEMENT":
+      return `${name(first?.member)} paid ${name(second?.member)}`;
+    case "WRITE_OFF":
+      return `${name(first?.member)} was forgiven by ${name(second?.member)}`;
+    case "EXCHANGE":
+      return formatExchangeTitle(formatPostingAmount(first), formatPostingAmount(third));
+  }
 }
 
 function formatPostingAmount(posting: SnapshotJournal["postings"][number] | undefined): string {

@@ -1,4 +1,5 @@
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
+import { isPayingPosting } from "@receipts/formats/ledger/posting-kinds.ts";
 import type {
   LedgerSnapshot,
   SnapshotGroup,
@@ -105,10 +106,8 @@ function getFeedValues(group: SnapshotGroup, journal: SnapshotJournal): FeedValu
   // The second currency of an exchange is reported separately.
   const postings = journal.postings.filter((posting) => posting.currency === currency);
   const counterPosting = journal.postings.find((posting) => posting.currency !== currency);
-  const payingPostings = postings.filter(({ kind }) =>
-    ["EXPENSE_PAID", "SETTLE_PAY", "WRITE_OFF_DEBTOR", "EXCHANGE_GIVE"].includes(kind),
-  );
-  const receivingPostings = postings.filter((posting) => !payingPostings.includes(posting));
+  const payingPostings = postings.filter(isPayingPosting);
+  const receivingPostings = postings.filter((posting) => !isPayingPosting(posting));
   return {
     title: journal.title ?? "",
     total: payingPostings.reduce((sum, { minor }) => sum + minor * sign, 0n),

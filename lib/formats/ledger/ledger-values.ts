@@ -68,13 +68,22 @@ export const postingKindSchema = z.enum([
   "EXCHANGE_TAKE",
 ]);
 
-/** The kinds that version 1 documents support. */
-export const journalKindV1Schema = journalKindSchema.exclude([
-  "WRITE_OFF_REVERSAL",
-  "EXCHANGE",
-  "EXCHANGE_REVERSAL",
+/** The kinds that version 1 documents support. They are listed so that a new kind does not change that version. */
+export const journalKindV1Schema = journalKindSchema.extract([
+  "EXPENSE",
+  "EXPENSE_REVERSAL",
+  "SETTLEMENT",
+  "SETTLEMENT_REVERSAL",
+  "WRITE_OFF",
 ]);
-export const postingKindV1Schema = postingKindSchema.exclude(["EXCHANGE_GIVE", "EXCHANGE_TAKE"]);
+export const postingKindV1Schema = postingKindSchema.extract([
+  "EXPENSE_PAID",
+  "EXPENSE_SHARE",
+  "SETTLE_PAY",
+  "SETTLE_RECEIVE",
+  "WRITE_OFF_DEBTOR",
+  "WRITE_OFF_CREDITOR",
+]);
 
 export type Money = z.output<typeof moneySchema>;
 export type MemberAmount = z.output<typeof memberAmountSchema>;
