@@ -1,9 +1,11 @@
 import { unified } from "@astrojs/markdown-remark";
 import mdx from "@astrojs/mdx";
 import sitemap from "@astrojs/sitemap";
+import { defaultLanguage, languages } from "@receipts/formats/site/languages.ts";
 import { defineConfig, passthroughImageService } from "astro/config";
 import remarkCjkFriendly from "remark-cjk-friendly";
 import { thirdPartyNotices } from "./scripts/pages/third-party-notices.ts";
+import { bundleTranslations } from "./site/build/bundle-translations.ts";
 import { contentSecurityPolicy } from "./site/build/content-security-policy.ts";
 import { databaseFiles } from "./site/build/database/database-files.ts";
 import { disableZodJit } from "./site/build/disable-zod-jit.ts";
@@ -22,12 +24,12 @@ import { scrollableTables } from "./site/markdown/scrollable-tables.ts";
 // The sitemap needs absolute URLs even if the deployment URL is unknown. `.example` is a reserved placeholder domain.
 const site = process.env.RECEIPTS_SITE ?? "https://receipts.example";
 const base = (process.env.RECEIPTS_BASE ?? "/").replace(/\/*$/, "/");
-const unlistedPages = ["", "404/", "en/hard-use/", "ja/hard-use/"].map(
+const unlistedPages = ["", "404/", ...languages.map((language) => `${language}/hard-use/`)].map(
   (path) => new URL(`${base}${path}`, site).href,
 );
 
 /** Creates the Vite plugins that transform our scripts and their dependencies, in pages and in workers. */
-const createBrowserPlugins = () => [disableZodJit(), stripLibraryComments()];
+const createBrowserPlugins = () => [bundleTranslations(), disableZodJit(), stripLibraryComments()];
 
 export default defineConfig({
   srcDir: "./site",
@@ -35,14 +37,17 @@ export default defineConfig({
   site,
   base,
   i18n: {
-    locales: ["en", "ja"],
-    defaultLocale: "en",
+    locales: [...languages],
+    defaultLocale: defaultLanguage,
     routing: { prefixDefaultLocale: true, redirectToDefaultLocale: false },
   },
   integrations: [
     mdx(),
     sitemap({
-      i18n: { defaultLocale: "en", locales: { en: "en", ja: "ja" } },
+      i18n: {
+        defaultLocale: defaultLanguage,
+        locales: Object.fromEntries(languages.map((language) => [language, language])),
+      },
       // Redirect pages are not listed.
       filter: (url) => !unlistedPages.includes(url),
     }),

@@ -13,11 +13,11 @@ await runAsScript(
   command({
     name: "new",
     description:
-      "Creates a post or a demo in both languages and registers it in deploy-manifest.json.",
-    notes: `A post is content/posts/{en,ja}/NAME.mdx, showing the receipt of a run.
+      "Creates a post or a demo in each language with a template and registers it in deploy-manifest.json.",
+    notes: `A post is content/posts/LANGUAGE/NAME.mdx, showing the receipt of a run.
 
 A demo is content/demos/NAME/ with working Bosatsu sources and a batch,
-content/notes/{en,ja}/NAME.mdx, and the run NAME/sample.
+content/notes/LANGUAGE/NAME.mdx, and the run NAME/sample.
 
 Exit codes: 0 created; 2 nothing was created.`,
     operands: {
@@ -102,7 +102,7 @@ async function write({ files, manifest }: ScaffoldPlan): Promise<void> {
 
 function formatPostNextSteps(name: string): string {
   return `
-Write the post in both languages. \`npm run dev\` previews it at /en/blog/${name}/.`;
+Write the post in each language. \`npm run dev\` previews it at /en/blog/${name}/.`;
 }
 
 function formatDemoNextSteps(name: string): string {

@@ -1,6 +1,9 @@
 import { defineCollection } from "astro:content";
+import { languages } from "@receipts/formats/site/languages.ts";
 import { glob } from "astro/loaders";
 import { z } from "astro/zod";
+
+const pattern = languages.map((language) => `${language}/*.mdx`);
 
 const date = z.string().regex(/^\d{4}-\d{2}-\d{2}$/, "a date like 2026-11-30, in quotes");
 
@@ -12,7 +15,7 @@ const figures = z.record(z.string(), z.string().regex(/^[^#]+#\//)).default({});
 
 /** Dated articles: `content/posts/<language>/<slug>.mdx`. The same slug is the same article. */
 const posts = defineCollection({
-  loader: glob({ base: "./content/posts", pattern: "{en,ja}/*.mdx" }),
+  loader: glob({ base: "./content/posts", pattern }),
   schema: z.strictObject({
     title: z.string(),
     /** Precedes a title that does not name its topic, in the browser's tab, in lists and in feeds. */
@@ -32,7 +35,7 @@ const posts = defineCollection({
 
 /** Undated pages in prose: `content/notes/<language>/<slug>.mdx`. */
 const notes = defineCollection({
-  loader: glob({ base: "./content/notes", pattern: "{en,ja}/*.mdx" }),
+  loader: glob({ base: "./content/notes", pattern }),
   schema: z.strictObject({
     title: z.string(),
     description: z.string(),

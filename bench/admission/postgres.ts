@@ -5,6 +5,7 @@ import { getTemplateFiles } from "../../solver/init/templates.ts";
 import { type Admitter, openAdmitter } from "../../solver/postgres/index.ts";
 import {
   type BenchmarkDefinition,
+  type BilingualText,
   type FigurePlan,
   type Measurements,
   MissingRequirementError,
@@ -21,7 +22,7 @@ type Workload = {
   readonly name: string;
   /** The share of transfers that go to one account. */
   readonly hotShare: number;
-  readonly title: FigurePlan["title"];
+  readonly title: BilingualText;
   /** The throughput to reach, as a multiple of the baseline, by operations in flight. */
   readonly targets: Readonly<Record<number, number>>;
 };

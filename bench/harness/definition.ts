@@ -65,3 +65,6 @@ export function pairSamples(
     return { value, reference };
   });
 }
+
+/** A text in the languages that the benchmarks are written in. The site shows other languages the English one. */
+export type BilingualText = { readonly en: string; readonly ja: string };

@@ -4,6 +4,7 @@ import type { Database } from "../../ledger/store/database.ts";
 import { countFindings } from "../../lib/formats/ledger/verification.ts";
 import {
   type BenchmarkDefinition,
+  type BilingualText,
   type FigurePlan,
   type Measurements,
   pairSamples,
@@ -90,7 +91,7 @@ type TaskName = keyof typeof tasks;
 /** The seconds that each task took in each round. */
 type Times = Readonly<Record<TaskName, readonly number[]>>;
 
-const auditFigures: readonly (FigurePlan["title"] & {
+const auditFigures: readonly (BilingualText & {
   name: Exclude<TaskName, "scan">;
   maxRatio?: number;
 })[] = [

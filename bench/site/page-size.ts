@@ -2,10 +2,10 @@ import { statSync } from "node:fs";
 import path from "node:path";
 import { listBuiltFiles, readBuiltPages } from "../../scripts/pages/built-pages.ts";
 import { measurePageSizes } from "../../scripts/pages/page-sizes.ts";
-import type { BenchmarkDefinition, FigurePlan, Measurements } from "../harness/definition.ts";
+import type { BenchmarkDefinition, BilingualText, Measurements } from "../harness/definition.ts";
 import { ensureSiteBuilt } from "./copy.ts";
 
-type SizeBudget = FigurePlan["title"] & {
+type SizeBudget = BilingualText & {
   readonly id: string;
   readonly maxKilobytes: number;
 };

@@ -58,7 +58,7 @@ async function verifyCertificates(
 function createVerificationRun(name: string): Run {
   return {
     id: "audit/certificate",
-    title: { en: "Certificate", ja: "証明" },
+    title: { en: "Certificate" },
     directory: "audit",
     command: ["yichus", "verify-certificate", `../${name}`],
     exitCode: 0,

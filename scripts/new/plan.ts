@@ -1,5 +1,7 @@
+import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
+import { languages } from "@receipts/formats/site/languages.ts";
 import { inRoot } from "../paths.ts";
 
 /** The files to write, by path relative to the repository root, and the updated manifest. */
@@ -8,7 +10,10 @@ export type ScaffoldPlan = {
   readonly manifest: Manifest;
 };
 
-const languages = ["en", "ja"] as const;
+/** The languages that have templates. The others show the English page until it is translated. */
+const templateLanguages = languages.filter((language) =>
+  existsSync(inRoot("scripts", "new", "post", `page.${language}.mdx`)),
+);
 const sources = ["model.bosatsu", "spec.bosatsu", "handlers.bosatsu"] as const;
 
 /** Plans the files of a new post that shows an existing run. `date` looks like `2026-11-30`. */
@@ -18,7 +23,7 @@ export async function createPostPlan(
   manifest: Manifest,
 ): Promise<ScaffoldPlan> {
   const values = { TITLE: toTitle(name), DATE: date, RUN: run.id };
-  const pages = languages.map(
+  const pages = templateLanguages.map(
     async (language) =>
       [
         `content/posts/${language}/${name}.mdx`,
@@ -46,24 +51,29 @@ export async function createDemoPlan(
         (await readTemplate(`demo/${file}`)).replaceAll("Example/", `${toPackageName(name)}/`),
       ] as const,
   );
-  const pages = languages.map(
+  const pages = templateLanguages.map(
     async (language) =>
       [
         `content/notes/${language}/${name}.mdx`,
         await fillTemplate(`demo/page.${language}.mdx`, values),
       ] as const,
   );
+  const titles = templateLanguages.map(
+    async (language) =>
+      [language, (await fillTemplate(`demo/run-title.${language}.txt`, values)).trim()] as const,
+  );
+  const title = Object.fromEntries(await Promise.all(titles));
   return {
     files: new Map(await Promise.all([...inputs, ...pages])),
-    manifest: { ...manifest, runs: [...manifest.runs, createDemoRun(name, directory)] },
+    manifest: { ...manifest, runs: [...manifest.runs, createDemoRun(name, directory, title)] },
   };
 }
 
 /** Returns the demo's manifest entry, which has no digests until it is accepted. */
-function createDemoRun(name: string, directory: string): Run {
+function createDemoRun(name: string, directory: string, title: Run["title"]): Run {
   return {
     id: `${name}/sample`,
-    title: { en: `${toTitle(name)}: the sample batch`, ja: `${toTitle(name)}：サンプルバッチ` },
+    title,
     directory,
     command: [
       "yichus",

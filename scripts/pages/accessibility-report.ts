@@ -1,3 +1,4 @@
+import { languages } from "@receipts/formats/site/languages.ts";
 import { chromium } from "playwright-core";
 import { findOrInstallBrowser } from "../browser.ts";
 import { runAxe } from "./axe.ts";
@@ -21,7 +22,7 @@ export type AccessibilityReport = {
   readonly pages: readonly PageReport[];
 };
 
-/** Runs axe on one page of each kind, in both languages and colour schemes, with every `<details>` element open. */
+/** Runs axe on one page of each kind, in every language and both colour schemes, with every `<details>` element open. */
 export async function createAccessibilityReport(out: string): Promise<AccessibilityReport> {
   const preview = await startPreview(out);
   const browser = await chromium.launch({
@@ -34,7 +35,7 @@ export async function createAccessibilityReport(out: string): Promise<Accessibil
     for (const colours of ["light", "dark"] as const) {
       const context = await browser.newContext({ colorScheme: colours });
       const tab = await context.newPage();
-      for (const page of inBothLanguages(pageKinds)) {
+      for (const page of inEveryLanguage(pageKinds)) {
         await tab.goto(preview.url + page);
         const result = await runAxe(tab);
         axe = result.testEngine.version;
@@ -58,7 +59,7 @@ export async function createAccessibilityReport(out: string): Promise<Accessibil
   }
 }
 
-function inBothLanguages(pages: readonly string[]): readonly string[] {
+function inEveryLanguage(pages: readonly string[]): readonly string[] {
   const kinds = [...new Set(pages.map((page) => page.replace(/^\w+\//, "")))];
-  return kinds.flatMap((kind) => [`en/${kind}`, `ja/${kind}`]);
+  return kinds.flatMap((kind) => languages.map((language) => `${language}/${kind}`));
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { languages } from "@receipts/formats/site/languages.ts";
 import { type BuiltPage, listBuiltFiles, readBuiltPages } from "./built-pages.ts";
 
 /** A problem in a built site: the file that contains it, and a message. */
@@ -14,7 +15,9 @@ type Site = {
   readonly pages: ReadonlyMap<string, BuiltPage>;
 };
 
-const languages = ["en", "ja"];
+const languagePattern = `(?:${languages.join("|")})`;
+const runPagePattern = new RegExp(`^${languagePattern}/runs/(.+)/index\\.html$`);
+const resultsPagePattern = new RegExp(`^${languagePattern}/(?:blog|demos)/[^/]+/index\\.html$`);
 
 /**
  * Returns the problems of a built site, sorted by file: broken links, anchors and assets, duplicate ids, files loaded
@@ -188,7 +191,7 @@ function findUnlistedPages(
 ): readonly SiteProblem[] {
   return [...runIdsByFile].flatMap(([file, ids]) => {
     const [, pageLanguage, page = ""] =
-      /^(\w+)\/((?:blog|demos|notes)\/[^/]+)\/index\.html$/.exec(file) ?? [];
+      /^([\w-]+)\/((?:blog|demos|notes)\/[^/]+)\/index\.html$/.exec(file) ?? [];
     if (pageLanguage !== language || !ids.has(run.id) || run.pages.includes(page)) return [];
     return [{ file, message: `shows ${run.id}, whose manifest entry does not list ${page}` }];
   });
@@ -199,18 +202,18 @@ function checkPageHasRun(
   linkedRuns: ReadonlySet<string>,
   ids: ReadonlySet<string>,
 ): readonly SiteProblem[] {
-  const id = /^(?:en|ja)\/runs\/(.+)\/index\.html$/.exec(file)?.[1];
+  const id = runPagePattern.exec(file)?.[1];
   if (id !== undefined && !ids.has(id)) {
     return [{ file, message: `is the page of ${id}, which is not in the manifest` }];
   }
-  const describesResults = /^(?:en|ja)\/(?:blog|demos)\/[^/]+\/index\.html$/.test(file);
+  const describesResults = resultsPagePattern.test(file);
   if (!describesResults || linkedRuns.size > 0) return [];
   return [{ file, message: "describes results, but shows no run" }];
 }
 
 function findLinkedRuns(base: string, { url, references }: BuiltPage): ReadonlySet<string> {
   const pageUrl = new URL(url, "https://site.example");
-  const link = new RegExp(`^${pageUrl.origin}${base}(?:en|ja)/runs/([^#]+)/(?:#.*)?$`);
+  const link = new RegExp(`^${pageUrl.origin}${base}${languagePattern}/runs/([^#]+)/(?:#.*)?$`);
   return new Set(
     references.flatMap(
       (reference) => link.exec(URL.parse(reference, pageUrl)?.href ?? "")?.[1] ?? [],

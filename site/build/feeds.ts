@@ -1,11 +1,11 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { type Language, languages } from "@receipts/formats/site/languages.ts";
 import type { AstroIntegration } from "astro";
 import { Feed } from "feed";
-import { layoutMessages } from "../i18n/frame-words.ts";
-import { homeMessages } from "../i18n/home-words.ts";
-import { type Language, languages } from "../i18n/language.ts";
+import { homeMessages } from "../i18n/messages/home.ts";
+import { layoutMessages } from "../i18n/messages/layout.ts";
 import { type FeedArticle, parseArticle } from "./article.ts";
 
 /**

@@ -1,8 +1,8 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { languages } from "@receipts/formats/site/languages.ts";
 import type { AstroIntegration } from "astro";
-import { languages } from "../i18n/language.ts";
 import { extractSections } from "./sections.ts";
 
 /** Writes `<language>/search.json`: the sections of every built page, sorted by URL. */

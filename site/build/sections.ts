@@ -1,3 +1,4 @@
+import { defaultLanguage } from "@receipts/formats/site/languages.ts";
 import { ELEMENT_NODE, type ElementNode, type Node, parse, TEXT_NODE } from "ultrahtml";
 import { querySelector } from "ultrahtml/selector";
 import type { SearchSection } from "../search/search.ts";
@@ -61,7 +62,8 @@ export function extractSections(page: string, url: string): readonly SearchSecti
   const label = /class="docs-sidebar".*?aria-current="page">([^<]*)/s.exec(page)?.[1];
   const also = normalizeText(`${slug?.replaceAll(/[-/]/g, " ") ?? ""} ${label ?? ""}`) || undefined;
   const parts = [{ anchor: "", heading: "", text: "", also }];
-  const isUntranslated = title.type === ELEMENT_NODE && title.attributes["lang"] === "en";
+  const isUntranslated =
+    title.type === ELEMENT_NODE && title.attributes["lang"] === defaultLanguage;
   const headings = url.startsWith("docs/") ? ["h2", "h3"] : ["h2"];
   collect(main, { title, headings, parts }, false);
   return parts
@@ -71,7 +73,7 @@ export function extractSections(page: string, url: string): readonly SearchSecti
       heading,
       text: normalizeText(text),
       ...(also === undefined ? {} : { also }),
-      ...(isUntranslated ? { lang: "en" as const } : {}),
+      ...(isUntranslated ? { lang: defaultLanguage } : {}),
     }))
     .filter(({ text, heading }) => text !== "" || heading !== "");
 }

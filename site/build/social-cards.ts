@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { ledgerSnapshotV1Schema } from "@receipts/formats/ledger/snapshot.ts";
+import { languages } from "@receipts/formats/site/languages.ts";
 import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { renderAsync } from "@resvg/resvg-js";
@@ -11,7 +12,6 @@ import type { AstroIntegration } from "astro";
 import subsetFont from "subset-font";
 import { renderCard, type SocialCard } from "../cards/card.ts";
 import { buildScenes, type CardScene, type RecordedResults } from "../cards/scenes.ts";
-import { languages } from "../i18n/language.ts";
 import { cached } from "./cache.ts";
 import { decodeEntities } from "./entities.ts";
 
@@ -78,7 +78,8 @@ function parseCard(
   const title = /<meta property="og:title" content="([^"]*)"/.exec(html)?.[1];
   if (image === undefined || title === undefined) return undefined;
   const isOwnCard =
-    !image.endsWith("/home.png") || /<meta property="og:url" content="[^"]*\/(en|ja)\/"/.test(html);
+    !image.endsWith("/home.png") ||
+    new RegExp(`<meta property="og:url" content="[^"]*/${language}/"`).test(html);
   return {
     name: image,
     own: isOwnCard,

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { ledgerSnapshotV1Schema } from "@receipts/formats/ledger/snapshot.ts";
+import { languages } from "@receipts/formats/site/languages.ts";
 import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { expect, test } from "vitest";
-import { languages } from "../i18n/language.ts";
 import { renderCard } from "./card.ts";
 import { buildScenes } from "./scenes.ts";
 

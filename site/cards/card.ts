@@ -1,10 +1,12 @@
+import type { Language } from "@receipts/formats/site/languages.ts";
 import { escapeHtml } from "@receipts/formats/text/escape-html.ts";
+import { cardMessages } from "../i18n/messages/cards.ts";
 import type { CardScene } from "./scenes.ts";
 
 /** The content of a social card. */
 export type SocialCard = {
   readonly title: string;
-  readonly language: "en" | "ja";
+  readonly language: Language;
   /** The page's most surprising result. Most pages have none, and show only their title. */
   readonly scene: CardScene | undefined;
 };
@@ -23,7 +25,7 @@ export function renderCard({ title, language, scene }: SocialCard): string {
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
     `<rect width="${width}" height="${height}" fill="#fbfaf7"/>`,
-    `<g font-family="${language === "ja" ? "Zen Antique, " : ""}Source Serif 4" fill="#1c1b19">`,
+    `<g font-family="${cardMessages[language].fontFamily}" fill="#1c1b19">`,
     `<circle cx="${margin + 10}" cy="69" r="10" fill="#1f6f4a"/>`,
     `<text x="${margin + 34}" y="82" font-size="40" font-family="Source Serif 4">Receipts</text>`,
     ...(scene === undefined
@@ -40,11 +42,11 @@ function renderLines(lines: readonly string[], size: number, top: number): reado
       `<text x="${margin}" y="${top + index * size * 1.25}" font-size="${size}">${escapeHtml(line)}</text>`,
   );
 }
-type WrapOptions = { readonly language: "en" | "ja"; readonly ems: number; readonly max: number };
+type WrapOptions = { readonly language: Language; readonly ems: number; readonly max: number };
 
 /** Wraps a text into lines of at most `ems` ems, and ends it with dots where it does not fit. */
 function wrapText(text: string, { language, ems, max }: WrapOptions): readonly string[] {
-  const parts = language === "ja" ? splitJapanese(text) : text.split(/(?<= )/);
+  const parts = cardMessages[language].splitAtBreaks(text);
   if (text === "") return [];
   const lines = [""];
   for (const part of parts) {
@@ -55,11 +57,6 @@ function wrapText(text: string, { language, ems, max }: WrapOptions): readonly s
   const visible = lines.slice(0, max).map((line) => line.trimEnd());
   if (lines.length > max) visible[max - 1] = `${visible[max - 1]}…`;
   return visible;
-}
-
-/** Splits Japanese where a line may break: after punctuation, or anywhere except before it. */
-function splitJapanese(text: string): readonly string[] {
-  return text.match(/.[、。」』）・ー]*/gu) ?? [];
 }
 
 /** Estimates a text's width: one em for a wide letter, about half for others. */

@@ -1,8 +1,9 @@
 import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { walkInterleaving } from "@receipts/formats/solver/race-walk.ts";
-import type { Language } from "../i18n/language.ts";
+import { cardMessages } from "../i18n/messages/cards.ts";
 import { listCompletedInterleavings } from "../views/race-explorer/completed-interleavings.ts";
 import { formatThousands } from "../views/yen.ts";
 
@@ -36,8 +37,7 @@ export function buildScenes(
   language: Language,
   { ticket, relay, admission, bill, forged }: RecordedResults,
 ): Readonly<Record<string, CardScene>> {
-  const isEnglish = language === "en";
-  const lines = (en: CardScene["lines"], ja: CardScene["lines"]) => (isEnglish ? en : ja);
+  const messages = cardMessages[language];
   const interleavings = listCompletedInterleavings(relay);
   const failing = interleavings.flatMap(({ isBroken }, index) => (isBroken ? [index] : []));
   const { operations } = admission;
@@ -50,18 +50,12 @@ export function buildScenes(
         return `${renderSquare(x, 160, 122, colour)}${renderText(id, { x: x + 61, y: 241, size: 62, fill: "#fbfaf7", anchor: "middle" })}`;
       })
       .join(""),
-    lines: lines(
-      [`${admittedCount} of these ${operations.length} transfers`, "need no lock."],
-      [`${operations.length}件の振替のうち${admittedCount}件は、`, "ロックなしで実行できます。"],
-    ),
+    lines: messages.admission(admittedCount, operations.length),
   };
   return {
     home: {
       picture: renderTicketRace(ticket, language),
-      lines: lines(
-        ["The last ticket, sold twice.", "No error was raised."],
-        ["残り1枚が二重販売になりました。", "エラーは1件も出ていません。"],
-      ),
+      lines: messages.home,
     },
     "blog-why-the-watermark": {
       picture: renderGrid(interleavings.length, {
@@ -69,16 +63,7 @@ export function buildScenes(
         size: 64,
         isBad: (index) => failing.includes(index),
       }),
-      lines: lines(
-        [
-          "The usual outbox fix",
-          `fails in ${failing.length} of ${interleavings.length} interleavings.`,
-        ],
-        [
-          "アウトボックスのよくある対策は、",
-          `${interleavings.length}通り中${failing.length}通りで失敗します。`,
-        ],
-      ),
+      lines: messages.watermark(failing.length, interleavings.length),
     },
     "blog-the-append-only-ledger": {
       picture: [
@@ -86,25 +71,20 @@ export function buildScenes(
         `<path d="M${left} 258h400" stroke="${colours.soft}" stroke-width="9"/>`,
         renderText(formatShare(forged), { x: 560, y: 300, size: 170, fill: colours.bad }),
       ].join(""),
-      lines: lines(
-        ["The database calls this clean.", "Mika finds out anyway."],
-        ["データベースの検証は通ります。", "それでもMikaは気づきます。"],
-      ),
+      lines: messages.ledger,
     },
     "blog-admission-without-locks": admitted,
     "demos-admission": admitted,
     audit: {
       picture: renderGrid(126, { columns: 21, size: 42, isBad: (index) => index === 50 }),
-      lines: lines(
-        ["Change one character.", "This page finds it."],
-        ["1文字変えてみてください。", "このページが見つけます。"],
-      ),
+      lines: messages.audit,
     },
   };
 }
 
 /** Draws the two buyers and the stock that each read before either had paid. */
 function renderTicketRace(race: Race, language: Language): string {
+  const messages = cardMessages[language];
   const [level] = race.levels;
   const steps = walkInterleaving(race, level?.start ?? 0, level?.outcomes[0]?.clearest ?? []);
   return race.transactions
@@ -114,8 +94,6 @@ function renderTicketRace(race: Race, language: Language): string {
         .flatMap(({ answers }) => answers)
         .find((it) => it.who === participantIndex && "rows" in it.answer);
       const seen = read !== undefined && "rows" in read.answer ? read.answer.rows?.[0]?.[0] : "";
-      const sees = language === "en" ? `sees ${seen}` : `残り${seen}枚`;
-      const pays = language === "en" ? "pays" : "購入";
       const buyer = name.slice(0, 1).toUpperCase() + name.slice(1);
       return [
         renderText(buyer, { x: left, y: y + 22, size: 64, fill: colours.ink }),
@@ -123,14 +101,14 @@ function renderTicketRace(race: Race, language: Language): string {
         renderBox(300 + participantIndex * 130, {
           y,
           width: 300,
-          label: sees,
+          label: messages.sees(String(seen)),
           fill: "#fbfaf7",
           ink: colours.ink,
         }),
         renderBox(740 + participantIndex * 130, {
           y,
           width: 230,
-          label: pays,
+          label: messages.pays,
           fill: colours.bad,
           ink: "#fbfaf7",
         }),

@@ -1,6 +1,8 @@
 import { type CollectionEntry, getCollection } from "astro:content";
-import { type Language, languages, parseLanguage } from "../i18n/language.ts";
+import { type Language, languages } from "@receipts/formats/site/languages.ts";
+import { locales } from "../i18n/messages/locale.ts";
 import { interpolateFigures } from "./figures-in-text.ts";
+import { getEntryLanguage, getSlug, selectTranslations } from "./translated-entries.ts";
 
 /** An entry of `content/`, whose id is `<language>/<slug>`. */
 export type Post = CollectionEntry<"posts">;
@@ -8,16 +10,17 @@ export type Note = CollectionEntry<"notes">;
 
 /** Returns the articles of a language, newest first, and in reading order within a date. */
 export async function listPosts(language: Language): Promise<readonly Post[]> {
-  const posts = await getCollection("posts", ({ id }) => id.startsWith(`${language}/`));
+  const posts = selectTranslations(await getCollection("posts"), language);
   return posts
     .map(resolveFigures)
     .toSorted((a, b) => compare(b.data.date, a.data.date) || compareWithinDay(a, b));
 }
 
 /** Returns a post's title for use away from its page: with its subject, if it has one. */
-export function formatTitleWithSubject({ id, data: { subject, title } }: Post): string {
+export function formatTitleWithSubject(post: Post): string {
+  const { subject, title } = post.data;
   if (subject === undefined) return title;
-  return `${subject}${id.startsWith("ja/") ? "：" : ": "}${title}`;
+  return `${subject}${locales[getEntryLanguage(post)].subjectSeparator}${title}`;
 }
 
 /** Returns the articles before and after one, in the order in which they are read. */
@@ -30,13 +33,13 @@ export function findAdjacentPosts(post: Post, posts: readonly Post[]) {
 }
 
 function compareWithinDay(a: Post, b: Post): number {
-  return a.data.order - b.data.order || compare(a.id, b.id);
+  return a.data.order - b.data.order || compare(getSlug(a), getSlug(b));
 }
 
 /** Fills the figures into an entry's title, description and standfirst. */
-export function resolveFigures<Entry extends Post | Note>(entry: Entry): Entry {
+function resolveFigures<Entry extends Post | Note>(entry: Entry): Entry {
   const { figures, title, description, standfirst } = entry.data;
-  const language = parseLanguage(entry.id.slice(0, entry.id.indexOf("/")));
+  const language = getEntryLanguage(entry);
   const text = (it: string) =>
     interpolateFigures(it, figures, { language, where: `${entry.id}.mdx` });
   const data = { title: text(title), description: text(description), standfirst: text(standfirst) };
@@ -50,13 +53,12 @@ export type NoteKind = keyof typeof noteDirectories;
 
 /** Returns notes of a kind in one language, in their order. */
 export async function listNotes(language: Language, kind: NoteKind): Promise<readonly Note[]> {
-  const notes = await getCollection(
-    "notes",
-    ({ id, data }) => id.startsWith(`${language}/`) && data.kind === kind,
+  const notes = selectTranslations(await getCollection("notes"), language).filter(
+    ({ data }) => data.kind === kind,
   );
   return notes
     .map(resolveFigures)
-    .toSorted((a, b) => a.data.order - b.data.order || compare(a.id, b.id));
+    .toSorted((a, b) => a.data.order - b.data.order || compare(getSlug(a), getSlug(b)));
 }
 
 /** Returns the title of every post and note, keyed by the path of its page. */
@@ -74,34 +76,26 @@ export function getNotePath(note: Note): string {
   return `${noteDirectories[note.data.kind]}/${getSlug(note)}`;
 }
 
-/** Returns the routes of a kind of note, each with its note. Stops when a translation is missing. */
+/** Returns the routes of a kind of note in every language, each with its note. */
 export async function getNoteRoutes(kind: NoteKind) {
-  const notes = await getCollection("notes", ({ data }) => data.kind === kind);
-  assertTranslated(notes);
-  return notes.map((note) => ({
-    params: { language: note.id.slice(0, note.id.indexOf("/")), slug: getSlug(note) },
-    props: { note: resolveFigures(note) },
-  }));
+  const routes = languages.map(async (language) =>
+    (await listNotes(language, kind)).map((note) => ({
+      params: { language, slug: getSlug(note) },
+      props: { note },
+    })),
+  );
+  return (await Promise.all(routes)).flat();
 }
 
-/** Returns the name that an entry shares with its translations. */
-export function getSlug({ id }: { readonly id: string }): string {
-  return id.slice(id.indexOf("/") + 1);
-}
-
-/**
- * Stops the build when an entry is missing in one of the languages: every page links to its
- * translation.
- */
-export function assertTranslated(entries: readonly { readonly id: string }[]): void {
-  const ids = new Set(entries.map(({ id }) => id));
-  for (const entry of entries) {
-    for (const language of languages) {
-      const translationId = `${language}/${getSlug(entry)}`;
-      if (!ids.has(translationId))
-        throw new Error(`${entry.id}.mdx has no translation ${translationId}.mdx`);
-    }
-  }
+/** Returns the routes of the posts in every language, each with its post. */
+export async function getPostRoutes() {
+  const routes = languages.map(async (language) =>
+    (await listPosts(language)).map((post) => ({
+      params: { language, slug: getSlug(post) },
+      props: { post },
+    })),
+  );
+  return (await Promise.all(routes)).flat();
 }
 
 function compare(a: string, b: string): number {

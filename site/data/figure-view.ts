@@ -1,6 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { parseJsonForDisplay } from "@receipts/formats/json/display-json.ts";
-import type { Language } from "../i18n/language.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
 import { runLink } from "../i18n/links.ts";
 import { element } from "../markup/markup.ts";
 import type { FigureRenderer } from "../views/admission-figures.ts";

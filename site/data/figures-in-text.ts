@@ -1,5 +1,5 @@
-import type { Language } from "../i18n/language.ts";
-import { spellNumber } from "../i18n/number-in-words.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
+import { spellNumber } from "../i18n/messages/locale.ts";
 import { formatThousands } from "../views/yen.ts";
 import { failBuild } from "./fail-build.ts";
 import { loadFigure } from "./figure-view.ts";

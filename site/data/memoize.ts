@@ -1,5 +1,5 @@
 /**
- * Memoizes a function of a text. Both languages, and many pages in each, show the same files. The text itself is the
+ * Memoizes a function of a text. All languages, and many pages in each, show the same files. The text itself is the
  * key, so a file that is edited during development gets a new result.
  */
 export function memoize<Result>(compute: (text: string) => Result): (text: string) => Result {

@@ -1,6 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
 import { type Race, raceSchema } from "@receipts/formats/solver/race.ts";
-import type { Language } from "../i18n/language.ts";
 import { artifactLink, runLink } from "../i18n/links.ts";
 import type { RaceView } from "../views/race/race-view.ts";
 import { createRaceView } from "../views/race/site-race.ts";

@@ -1,5 +1,5 @@
-import type { Language } from "../i18n/language.ts";
-import { runMessages } from "../i18n/run-words.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
+import { runMessages } from "../i18n/messages/run.ts";
 import { wereExecuted } from "./runs.ts";
 
 /** Returns a caption that says these runs were executed for this build, or a notice if one was not. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { layoutMessages } from "../i18n/frame-words.ts";
+import { layoutMessages } from "../i18n/messages/layout.ts";
 import { tally } from "./run-tally.ts";
 
 test.for([

@@ -1,4 +1,4 @@
-import type { Language } from "../i18n/language.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
 import type { BreadcrumbItem } from "./breadcrumbs.ts";
 
 /** A page's machine-readable metadata. URLs are absolute. */

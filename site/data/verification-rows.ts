@@ -1,6 +1,6 @@
 import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
-import type { LedgerMessages } from "../i18n/ledger-words.ts";
+import type { LedgerMessages } from "../i18n/messages/ledger.ts";
 import { formatLedgerAmount, getMemberName } from "../views/ledger-text.ts";
 
 /** One check of a verification, with its findings. */

@@ -1,11 +1,12 @@
 import { site } from "astro:config/server";
+import { getRunTitle } from "@receipts/formats/engine/manifest.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
 import { getNotePath, listNotes, type Note } from "../data/articles.ts";
 import { extractExcerpt } from "../data/excerpt.ts";
 import { readRepositoryFile } from "../data/repository.ts";
 import { getRun } from "../data/runs.ts";
-import type { Language } from "../i18n/language.ts";
 import { pageLink, runLink } from "../i18n/links.ts";
-import { runMessages } from "../i18n/run-words.ts";
+import { runMessages } from "../i18n/messages/run.ts";
 import { conceptToMarkdown } from "./concept-twin.ts";
 import { getDocsPages, renderDocsPage, toMarkdownVersion } from "./pages.ts";
 
@@ -37,7 +38,7 @@ function convertConcept(note: Note, language: Language): MarkdownVersion {
   const body = conceptToMarkdown(note.body ?? "", {
     resolve,
     runLink: (id) =>
-      `${runMessages[language].receipt}: [${getRun(id, note.id).run.title[language]}](${resolve(runLink(language, id))})`,
+      `${runMessages[language].receipt}: [${getRunTitle(getRun(id, note.id).run, language)}](${resolve(runLink(language, id))})`,
     excerpt: (file, from, to) => {
       const result = extractExcerpt(readRepositoryFile(file) ?? "", from, to);
       if (!result.ok) throw new Error(`${note.id}.mdx: ${file}: ${result.error}`);

@@ -2,11 +2,11 @@ import { root, site } from "astro:config/server";
 import { globSync } from "node:fs";
 import { posix } from "node:path";
 import { fileURLToPath } from "node:url";
+import { defaultLanguage, type Language } from "@receipts/formats/site/languages.ts";
 import { parseOutline } from "@receipts/formats/site/markdown-outline.ts";
 import { memoize } from "../data/memoize.ts";
 import { readRepositoryFile } from "../data/repository.ts";
 import { getRepositoryUrl } from "../data/repository-url.ts";
-import type { Language } from "../i18n/language.ts";
 import { fileLink } from "../i18n/links.ts";
 import { addDownloadCommands, type LinkResolvers, rewriteLinks } from "./links.ts";
 import {
@@ -57,11 +57,11 @@ export function getDocsSidebar(language: Language): readonly SidebarSection[] {
   return sidebars(JSON.stringify({ file, text }));
 }
 
-/** Renders a page. Its links are relative, so an untranslated page is rendered once for both languages. */
+/** Renders a page. Its links are relative, so an untranslated page is rendered once for all languages. */
 export async function renderDocsPage(page: DocsPage): Promise<RenderedMarkdown> {
   const relative = (path: string) => `${posix.relative(page.path, path) || "."}/`;
   const rendered = await render(prepareMarkdown(page, { page: relative, published: fileLink }));
-  if (page.language === "en") return rendered;
+  if (page.language === defaultLanguage) return rendered;
   return { ...rendered, html: addOriginalAnchors(rendered, page) };
 }
 
@@ -141,7 +141,14 @@ function readPage(original: string, language: Language): DocsPage {
 function createPage(file: string, text: string): DocsPage {
   const title = /^# (.+)/.exec(text)?.[1]?.replaceAll("`", "");
   if (title === undefined) throw new Error(`${file}:1: start the page with a "# Title" line.`);
-  return { path: getPagePath(file) ?? "", file, title, text, language: "en", isGenerated: false };
+  return {
+    path: getPagePath(file) ?? "",
+    file,
+    title,
+    text,
+    language: defaultLanguage,
+    isGenerated: false,
+  };
 }
 
 function toAbsoluteUrl(file: string): string {

@@ -1,4 +1,4 @@
-import type { Language } from "../i18n/language.ts";
+import { defaultLanguage, type Language, languages } from "@receipts/formats/site/languages.ts";
 
 /** The documentation's index. Its lists are the sidebar. */
 export const indexFile = "docs/README.md";
@@ -16,20 +16,20 @@ export const projectFiles: ReadonlyMap<string, string> = new Map([
  * README.md or quick-start.md is the page of the directory, and a translation has the path of its original.
  */
 export function getPagePath(file: string): string | undefined {
-  const concept = /^content\/notes\/\w+\/([^/]+)\.mdx$/.exec(file)?.[1];
+  const concept = /^content\/notes\/[\w-]+\/([^/]+)\.mdx$/.exec(file)?.[1];
   if (concept !== undefined) return `notes/${concept}`;
   if (!/^docs\/.*\.md$/.test(file)) return projectFiles.get(file);
   return getOriginalFile(file).replace(/(?:\/README|\/quick-start)?\.md$/, "");
 }
 
-/** Returns the English file that a file in docs/ja/ translates. Other files are returned unchanged. */
+/** Returns the English file that a file in docs/LANGUAGE/ translates. Other files are returned unchanged. */
 export function getOriginalFile(file: string): string {
-  return file.replace(/^docs\/ja\//, "docs/");
+  return file.replace(new RegExp(`^docs/(?:${languages.join("|")})/`), "docs/");
 }
 
 /** Returns where the translation of an English file would be. */
 export function getTranslationFile(file: string, language: Language): string {
-  return language === "en" ? file : file.replace(/^docs\//, `docs/${language}/`);
+  return language === defaultLanguage ? file : file.replace(/^docs\//, `docs/${language}/`);
 }
 
 /** Returns the path of a page's published Markdown version, relative to the site's base. */

@@ -13,7 +13,7 @@ export type CodeBlock = {
   readonly anchor?: string | undefined;
 };
 
-/** Caches blocks by name, anchor and text, because both languages and many pages show the same files. */
+/** Caches blocks by name, anchor and text, because all languages and many pages show the same files. */
 const blocks = new Map<string, Promise<string>>();
 
 /** Returns a file as a block of highlighted code. */

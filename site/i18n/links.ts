@@ -1,4 +1,4 @@
-import type { Language } from "./language.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
 
 /** The base path that the site is served from, with slashes at both ends. */
 const base = import.meta.env.BASE_URL.replace(/\/*$/, "/");

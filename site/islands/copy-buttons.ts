@@ -1,4 +1,4 @@
-import { copyMessages } from "../i18n/copy-words.ts";
+import { copyMessages } from "../i18n/messages/copy.ts";
 import { pageLanguage } from "./widget/define.ts";
 import { button, element } from "./widget/elements.ts";
 

@@ -1,4 +1,4 @@
-import { forgeryMessages } from "../i18n/forgery-words.ts";
+import { forgeryMessages } from "../i18n/messages/forgery.ts";
 import { computeCorrectionJournals, renderCorrectionTable } from "../views/correction.ts";
 import { formatThousands } from "../views/yen.ts";
 import { defineWidget, pageLanguage, queryRequired } from "./widget/define.ts";

@@ -1,5 +1,5 @@
 import { artifactLink } from "../i18n/links.ts";
-import { outputLineMessages } from "../i18n/said-line-words.ts";
+import { outputLineMessages } from "../i18n/messages/output-line.ts";
 import { findOutputLine, renderOutputLine } from "../views/output-line.ts";
 import { pageLanguage } from "./widget/define.ts";
 import { button, element } from "./widget/elements.ts";

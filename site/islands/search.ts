@@ -1,4 +1,4 @@
-import { searchMessages } from "../i18n/search-words.ts";
+import { searchMessages } from "../i18n/messages/search.ts";
 import {
   createSearch,
   getExcerpt,
@@ -58,8 +58,7 @@ function formatStatus({ sections, dropped, approximate }: SearchResult): string 
   if (sections.length === 0) return messages.none;
   const count = { 1: messages.one, [resultsMax]: messages.most }[sections.length] ?? messages.some;
   const formatWordList = (template: string, list: readonly string[]) => {
-    const quoted = list.map((word) => (pageLanguage === "ja" ? `「${word}」` : `“${word}”`));
-    const joined = quoted.join(pageLanguage === "ja" ? "" : ", ");
+    const joined = messages.quoteWords(list);
     return list.length === 0 ? [] : [template.replace("#", () => joined)];
   };
   return [

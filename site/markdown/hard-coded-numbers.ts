@@ -1,3 +1,4 @@
+import { locales } from "../i18n/messages/locale.ts";
 import { formatLocation, type TreeFile, type TreeNode, walk } from "./tree.ts";
 
 /**
@@ -6,15 +7,13 @@ import { formatLocation, type TreeFile, type TreeNode, walk } from "./tree.ts";
  */
 const allowedNumberPatterns = [
   /\b(?:19|20)\d\d\b/g, // a year
-  /(?:19|20)\d\d年/g,
-  // Where English has "one", "both" and "a third", Japanese has a digit and its counter.
-  /(?<!\d)[1-3](?=つ|人|枚|件|回|行|度|か所|分|桁)/g,
   /\bISO \d+/g,
   /\bRFC \d+/g,
   /\bSHA-256\b/g,
   /\bUTF-8\b/g,
   /\bint64\b/g,
   /\bUUIDv7\b/g,
+  ...Object.values(locales).flatMap(({ allowedNumbers }) => allowedNumbers),
 ];
 
 /**

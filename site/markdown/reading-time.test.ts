@@ -11,5 +11,5 @@ test.each([
   ["counts English by word even if it contains an ideograph", `字 ${"word ".repeat(1200)}`, 5],
   ["adds the times for Japanese and English", `${"字".repeat(600)} ${"word ".repeat(240)}`, 2],
 ])("the reading time estimate %s", (_, text, minutes) => {
-  expect(estimateReadingMinutes(text)).toBe(minutes);
+  expect(estimateReadingMinutes(text, "ja")).toBe(minutes);
 });

@@ -1,22 +1,15 @@
+import { defaultLanguage, type Language, languages } from "@receipts/formats/site/languages.ts";
+import { locales } from "../i18n/messages/locale.ts";
 import { type TreeFile, type TreeNode, walk } from "./tree.ts";
 
-const charactersPerMinute = 600;
-const wordsPerMinute = 240;
-
-/**
- * Estimates the reading time in minutes, at least one. Counts Han and kana by character and everything else
- * by word.
- */
-export function estimateReadingMinutes(text: string): number {
-  const characters = text.match(/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}ー]/gu) ?? [];
-  const words =
-    text
-      .replaceAll(/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}ー]/gu, " ")
-      .match(/[\p{L}\p{N}][\p{L}\p{N}'’-]*/gu) ?? [];
-  return Math.max(
-    1,
-    Math.round(characters.length / charactersPerMinute + words.length / wordsPerMinute),
-  );
+/** Estimates the reading time in minutes, at least one. Writing without spaces is counted by letter, and the rest by word. */
+export function estimateReadingMinutes(text: string, language: Language): number {
+  const { wordsPerMinute, unspacedReading: unspaced } = locales[language];
+  const letterMinutes =
+    unspaced === undefined ? 0 : (text.match(unspaced.letters)?.length ?? 0) / unspaced.perMinute;
+  const spacedText = unspaced === undefined ? text : text.replaceAll(unspaced.letters, " ");
+  const words = spacedText.match(/[\p{L}\p{N}][\p{L}\p{N}'’-]*/gu) ?? [];
+  return Math.max(1, Math.round(letterMinutes + words.length / wordsPerMinute));
 }
 
 /** Returns a remark plugin that puts the reading time into the frontmatter. Code blocks do not count. */
@@ -27,7 +20,10 @@ export function readingTime(): (tree: TreeNode, file: TreeFile) => void {
       if (node.type === "text" || node.type === "inlineCode") texts.push(node.value ?? "");
       return node.type !== "code";
     });
+    const directory = file.path?.split(/[\\/]/).at(-2);
+    const language = languages.find((code) => code === directory) ?? defaultLanguage;
     const frontmatter = file.data.astro?.frontmatter;
-    if (frontmatter !== undefined) frontmatter["minutes"] = estimateReadingMinutes(texts.join(" "));
+    if (frontmatter !== undefined)
+      frontmatter["minutes"] = estimateReadingMinutes(texts.join(" "), language);
   };
 }

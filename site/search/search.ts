@@ -1,6 +1,7 @@
+import type { Language } from "@receipts/formats/site/languages.ts";
 import MiniSearch from "minisearch";
 import { englishTerms } from "./synonyms.ts";
-import { isJapanese, tokenizeQuery, tokenizeText } from "./tokens.ts";
+import { isUnspaced, tokenizeQuery, tokenizeText } from "./tokens.ts";
 
 /** The unit of search: the text below one heading. */
 export type SearchSection = {
@@ -14,7 +15,7 @@ export type SearchSection = {
   /** Further search terms: earlier headings, the page's label in the sidebar and the words of its URL. */
   readonly also?: string;
   /** Set on the English text of an untranslated page. */
-  readonly lang?: "en";
+  readonly lang?: Language;
 };
 
 export type SearchResult = {
@@ -59,7 +60,7 @@ export function createSearch(sections: readonly SearchSection[]): SearchFunction
       processTerm: (term) => term,
       combineWith: "AND",
       boost: { title: 4, heading: 3, also: 3 },
-      prefix: (term) => !isJapanese(term) || term.length === 1,
+      prefix: (term) => !isUnspaced(term) || term.length === 1,
     },
   });
   index.addAll(
@@ -83,9 +84,9 @@ export function createSearch(sections: readonly SearchSection[]): SearchFunction
   };
 }
 
-/** Allows a typo in an English word. A Japanese phrase has no spaces, so any part of it may match. */
+/** Allows a typo in a word. Any part of a phrase without spaces may match. */
 function getFallbackOptions(word: string) {
-  if (tokenizeQuery(word).some(isJapanese)) return { combineWith: "OR" } as const;
+  if (tokenizeQuery(word).some(isUnspaced)) return { combineWith: "OR" } as const;
   return { fuzzy: (term: string) => (term.length > 4 ? 0.2 : false) };
 }
 
@@ -129,7 +130,7 @@ function getWeight({ address, lang }: SearchSection): number {
 function getPhraseBonus({ title, heading, text }: SearchSection, phrase: string): number {
   if (heading === "" && title.toLowerCase().includes(phrase.toLowerCase())) return 4;
   const tokens = tokenizeQuery(phrase);
-  if (tokens.length < 2 || tokens.some(isJapanese)) return 1;
+  if (tokens.length < 2 || tokens.some(isUnspaced)) return 1;
   const adjacent = new RegExp(String.raw`\b${tokens.join(String.raw`\W+`)}`, "i");
   return adjacent.test(`${heading}\n${text}`) ? 3 : 1;
 }

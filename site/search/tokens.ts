@@ -1,31 +1,35 @@
+import { searchTerms } from "../i18n/messages/search-terms.ts";
 import { normalizeSynonyms } from "./synonyms.ts";
 
-const japaneseLetter = String.raw`\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}ー々〆`;
+// A page may quote any language, so every index uses the rules of all catalogues.
+const unspacedLetters = Object.values(searchTerms)
+  .map((terms) => terms.unspacedLetters)
+  .join("");
 const segmentPattern = new RegExp(
-  `[${japaneseLetter}]+|(?:(?![${japaneseLetter}])[\\p{L}\\p{N}_])+`,
+  `[${unspacedLetters}]+|(?:(?![${unspacedLetters}])[\\p{L}\\p{N}_])+`,
   "gu",
 );
-const japanese = new RegExp(`^[${japaneseLetter}]`, "u");
+const unspacedStart = new RegExp(`^[${unspacedLetters}]`, "u");
 
 /**
- * Returns the index terms of a text: whole words in lower case and, for Japanese, which has no spaces, each
+ * Returns the index terms of a text: whole words in lower case and, for writing without spaces, each
  * pair of adjacent characters plus the last character.
  */
 export function tokenizeText(text: string): readonly string[] {
   return splitSegments(text).flatMap((segment) =>
-    isJapanese(segment) ? [...toBigrams(segment), segment.at(-1) ?? ""] : [segment],
+    isUnspaced(segment) ? [...toBigrams(segment), segment.at(-1) ?? ""] : [segment],
   );
 }
 
-/** Returns the terms of a query. Japanese is split into character pairs, unless it is a single character. */
+/** Returns the terms of a query. Writing without spaces is split into character pairs, unless it is a single character. */
 export function tokenizeQuery(query: string): readonly string[] {
   return splitSegments(query).flatMap((segment) =>
-    isJapanese(segment) && segment.length > 1 ? toBigrams(segment) : [segment],
+    isUnspaced(segment) && segment.length > 1 ? toBigrams(segment) : [segment],
   );
 }
 
-export function isJapanese(token: string): boolean {
-  return japanese.test(token);
+export function isUnspaced(token: string): boolean {
+  return unspacedStart.test(token);
 }
 
 function splitSegments(text: string): readonly string[] {

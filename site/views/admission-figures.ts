@@ -1,5 +1,5 @@
 import type { Admission, AdmissionPrice } from "@receipts/formats/solver/admission.ts";
-import type { AdmissionMessages } from "../i18n/admission-words.ts";
+import type { AdmissionMessages } from "../i18n/messages/admission.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 
 /** Renders the value at a JSON pointer into the admission result. In the build, it links to the value's origin. */

@@ -10,7 +10,7 @@ import {
   layOutEscrowBands,
   listLine,
 } from "../charts/escrow-bands.ts";
-import type { AdmissionMessages } from "../i18n/admission-words.ts";
+import type { AdmissionMessages } from "../i18n/messages/admission.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 
 type BandMessages = AdmissionMessages["bands"];

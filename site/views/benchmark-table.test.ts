@@ -1,6 +1,6 @@
 import { type BenchmarkFigure, countTargets } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
-import { benchmarkMessages } from "../i18n/benchmark-words.ts";
+import { benchmarkMessages } from "../i18n/messages/benchmark.ts";
 import { renderHtml } from "../markup/html.ts";
 import { renderBenchmarkTable } from "./benchmark-table.ts";
 

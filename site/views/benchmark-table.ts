@@ -4,8 +4,8 @@ import {
   formatTarget,
   formatWithUnit,
 } from "@receipts/formats/site/benchmark-format.ts";
-import { type BenchmarkMessages, translateUnit } from "../i18n/benchmark-words.ts";
-import type { Language } from "../i18n/language.ts";
+import { type Language, localize } from "@receipts/formats/site/languages.ts";
+import { type BenchmarkMessages, translateUnit } from "../i18n/messages/benchmark.ts";
 import { element, type Markup, type MarkupElement, verdictBadge } from "../markup/markup.ts";
 import { renderInlineCode } from "./inline-code.ts";
 import { scrollable } from "./table.ts";
@@ -81,7 +81,7 @@ function renderRow(
     element(
       "th",
       { scope: "row", role: "rowheader" },
-      renderInlineCode(title[language]),
+      renderInlineCode(localize(title, language)),
       " ",
       element(
         "a",
@@ -93,7 +93,7 @@ function renderRow(
             "span",
             { class: "beside" },
             messages.baselinePrefix,
-            renderInlineCode(reference[language]),
+            renderInlineCode(localize(reference, language)),
             links,
           )
         : undefined,

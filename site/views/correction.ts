@@ -1,5 +1,5 @@
-import { forgeryMessages } from "../i18n/forgery-words.ts";
-import type { Language } from "../i18n/language.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
+import { forgeryMessages } from "../i18n/messages/forgery.ts";
 import { element, type Markup } from "../markup/markup.ts";
 import { columnHead, row, rowHead, table } from "./table.ts";
 import { formatSignedYen } from "./yen.ts";

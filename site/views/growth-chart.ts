@@ -1,5 +1,6 @@
 import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
 import { formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
+import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import {
   type GrowthFrame,
   type GrowthLayout,
@@ -8,8 +9,7 @@ import {
   getTickLabelY,
   layOutGrowthChart,
 } from "../charts/growth.ts";
-import { type BenchmarkMessages, translateUnit } from "../i18n/benchmark-words.ts";
-import type { Language } from "../i18n/language.ts";
+import { type BenchmarkMessages, translateUnit } from "../i18n/messages/benchmark.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 
 type ChartOptions = {
@@ -35,12 +35,12 @@ export function renderGrowthChart(curve: BenchmarkCurve, options: ChartOptions):
       role: "img",
       "aria-labelledby": `${name}-title ${name}-description`,
     },
-    element("title", { id: `${name}-title` }, stripBackticks(curve.title[language])),
+    element("title", { id: `${name}-title` }, stripBackticks(localize(curve.title, language))),
     element("desc", { id: `${name}-description` }, describeCurve(curve, options)),
     renderAxes(curve, layout, language),
     layout.lines.map((points, seriesIndex) => renderSeries(points, seriesIndex)),
     curve.series.map(({ title }, seriesIndex) =>
-      renderLegendEntry(stripBackticks(title[language]), seriesIndex, layout),
+      renderLegendEntry(stripBackticks(localize(title, language)), seriesIndex, layout),
     ),
   );
 }
@@ -53,9 +53,9 @@ function describeCurve(
     const ends = [points[0], points.at(-1)].map((point) =>
       formatWithUnit(translateUnit(unit, language), point?.value.median ?? 0),
     );
-    return messages.line(stripBackticks(title[language]), ends[0] ?? "", ends[1] ?? "");
+    return messages.line(stripBackticks(localize(title, language)), ends[0] ?? "", ends[1] ?? "");
   });
-  return messages.describe(along[language], descriptions);
+  return messages.describe(localize(along, language), descriptions);
 }
 
 function renderAxes(
@@ -86,7 +86,7 @@ function renderAxes(
     element(
       "text",
       { class: "soft", x: right, y: getAxisTitleY(layout), "text-anchor": "end" },
-      `${along[language]} →`,
+      `${localize(along, language)} →`,
     ),
   ];
 }

@@ -1,8 +1,8 @@
 import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
 import { formatMeasurement, formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
+import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import { narrowGrowthFrame, wideGrowthFrame } from "../charts/growth.ts";
-import { type BenchmarkMessages, translateUnit } from "../i18n/benchmark-words.ts";
-import type { Language } from "../i18n/language.ts";
+import { type BenchmarkMessages, translateUnit } from "../i18n/messages/benchmark.ts";
 import { element, type MarkupElement } from "../markup/markup.ts";
 import { renderGrowthChart } from "./growth-chart.ts";
 import { renderInlineCode } from "./inline-code.ts";
@@ -26,12 +26,15 @@ export function renderGrowthFigure(curve: BenchmarkCurve, context: RenderContext
     { class: "wide growth" },
     element("div", { class: "only-wide" }, renderChart(wideGrowthFrame, "wide")),
     element("div", { class: "only-narrow" }, renderChart(narrowGrowthFrame, "narrow")),
-    element("figcaption", {}, renderInlineCode(curve.title[language])),
+    element("figcaption", {}, renderInlineCode(localize(curve.title, language))),
     element(
       "details",
       { class: "file" },
       element("summary", {}, messages.curve.asTable),
-      scrollable(curve.title[language].replaceAll("`", ""), renderGrowthTable(curve, context)),
+      scrollable(
+        localize(curve.title, language).replaceAll("`", ""),
+        renderGrowthTable(curve, context),
+      ),
     ),
   );
 }
@@ -52,7 +55,7 @@ function renderGrowthTable(
       return row(rowHead(formatMeasurement(size)), cells.map(numberCell));
     });
   const exponents = series.map(({ exponent }) => exponent.toFixed(2).replace("-", "\u2212"));
-  const names = series.map(({ title }) => numberHead(renderInlineCode(title[language])));
+  const names = series.map(({ title }) => numberHead(renderInlineCode(localize(title, language))));
   const foot = row(rowHead(messages.curve.growthExponent), exponents.map(numberCell));
-  return table({ head: [columnHead(along[language]), names], rows, foot });
+  return table({ head: [columnHead(localize(along, language)), names], rows, foot });
 }

@@ -3,9 +3,9 @@ import type {
   SnapshotGroup,
   SnapshotJournal,
 } from "@receipts/formats/ledger/snapshot.ts";
-import { formatDate } from "../i18n/dates.ts";
-import type { Language } from "../i18n/language.ts";
-import { ledgerMessages } from "../i18n/ledger-words.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
+import { ledgerMessages } from "../i18n/messages/ledger.ts";
+import { formatDate } from "../i18n/messages/locale.ts";
 import { type Attributes, element, type Markup } from "../markup/markup.ts";
 import { formatLedgerAmount, getMemberName } from "./ledger-text.ts";
 import { cell, columnHead, numberCell, numberHead, row } from "./table.ts";

@@ -2,7 +2,7 @@ import type {
   InterleavingProperty,
   InterleavingResult,
 } from "@receipts/formats/solver/interleaving.ts";
-import type { InterleavingMessages } from "../i18n/interleaving-words.ts";
+import type { InterleavingMessages } from "../i18n/messages/interleaving.ts";
 import { element, type Markup, type MarkupElement, verdictBadge } from "../markup/markup.ts";
 import { cell, columnHead, row, rowHead, scrollable, table } from "./table.ts";
 

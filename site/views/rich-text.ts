@@ -1,4 +1,4 @@
-import type { RichText } from "../i18n/sentence.ts";
+import type { RichText } from "../i18n/rich-text.ts";
 import { element, type Markup } from "../markup/markup.ts";
 
 /** Renders a sentence with its emphasised parts in bold. */

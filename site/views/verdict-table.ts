@@ -1,6 +1,6 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { buildOperationTable } from "../data/operation-table.ts";
-import type { AdmissionMessages } from "../i18n/admission-words.ts";
+import type { AdmissionMessages } from "../i18n/messages/admission.ts";
 import { element, type Markup, type MarkupElement, verdictBadge } from "../markup/markup.ts";
 import { renderRichText } from "./rich-text.ts";
 import { columnHead, scrollable, table } from "./table.ts";

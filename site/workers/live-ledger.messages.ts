@@ -1,3 +1,4 @@
+import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import type { ConsoleResponse, LedgerView, OpenLedger } from "evenly/worker.ts";
 import type { DatabaseProtocol } from "../islands/database/messages.ts";
 
@@ -6,7 +7,7 @@ export type LedgerCall =
   | { readonly tag: "apply"; readonly events: string }
   | { readonly tag: "record"; readonly events: string }
   | { readonly tag: "relay"; readonly at: string; readonly seed: string }
-  | { readonly tag: "view"; readonly language: "en" | "ja" }
+  | { readonly tag: "view"; readonly language: Feed["language"] }
   | { readonly tag: "book" }
   | { readonly tag: "verify" }
   | { readonly tag: "rebuild" }

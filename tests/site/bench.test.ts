@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
 import { formatTarget, formatWithUnit } from "@receipts/formats/site/benchmark-format.ts";
+import { localize } from "@receipts/formats/site/languages.ts";
 import { describe, expect, test } from "vitest";
 import { base, listContentPages, listSitePages, readSiteFile } from "../support/built-site.ts";
 
@@ -20,7 +21,7 @@ describe.each(["en", "ja"] as const)("the benchmarks page in %s", (language) => 
 
   test.for(figures)("shows $id", ({ id, title, unit, better, target, outcome }) => {
     const row = findElementHtml(html, "tr", id.replaceAll("/", "-")).replaceAll("<code>", "`");
-    expect(row.replaceAll("</code>", "`")).toContain(escapeHtml(title[language]));
+    expect(row.replaceAll("</code>", "`")).toContain(escapeHtml(localize(title, language)));
     if (target !== null && language === "en")
       expect(row).toContain(formatTarget(target, { better, unit }));
     if (outcome.status === "unavailable") return expect(row).toContain("mark unavailable");

@@ -8,7 +8,7 @@ import { checkSite } from "../../scripts/pages/check-site.ts";
 import { pageKinds } from "../../scripts/pages/page-kinds.ts";
 import { findExceededBudgets, measurePageSizes } from "../../scripts/pages/page-sizes.ts";
 import { getRepositoryUrl } from "../../site/data/repository-url.ts";
-import { accessibilityMessages } from "../../site/i18n/accessibility-words.ts";
+import { accessibilityMessages } from "../../site/i18n/messages/accessibility.ts";
 import {
   base,
   dist,

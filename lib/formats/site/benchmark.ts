@@ -1,4 +1,5 @@
 import * as z from "zod";
+import { defaultLanguage } from "./languages.ts";
 
 /** The benchmark subjects, in the order in which they are measured and shown. */
 export const benchmarkSubjects = [
@@ -10,7 +11,10 @@ export const benchmarkSubjects = [
   "site",
 ] as const;
 
-const localizedText = z.strictObject({ en: z.string().min(1), ja: z.string().min(1) });
+/** A text in the default language, and its translations by language code. */
+const localizedText = z
+  .object({ [defaultLanguage]: z.string().min(1) })
+  .catchall(z.string().min(1));
 const id = z.string().regex(/^[a-z]+(\/[a-z0-9-]+)+$/, "a subject, then lower-case words");
 const amount = z.number().positive();
 const instant = z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/);

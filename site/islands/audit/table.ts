@@ -1,5 +1,5 @@
-import { auditMessages } from "../../i18n/audit-words.ts";
 import { runLink } from "../../i18n/links.ts";
+import { auditMessages } from "../../i18n/messages/audit.ts";
 import { verdictBadge } from "../../markup/markup.ts";
 import { columnHead, scrollAttributes, table } from "../../views/table.ts";
 import { createRerunPlan } from "../rerun/rerun-plan.ts";

@@ -1,4 +1,4 @@
-import { editingMessages } from "../../i18n/editing-words.ts";
+import { editingMessages } from "../../i18n/messages/editing.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { button, element } from "../widget/elements.ts";
 

@@ -1,5 +1,5 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { interleavingWidgetMessages } from "../../i18n/interleave-here-words.ts";
+import { interleavingWidgetMessages } from "../../i18n/messages/interleaving-widget.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import {
   button,

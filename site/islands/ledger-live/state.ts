@@ -2,7 +2,6 @@ import type { SnapshotGroup, SnapshotJournal } from "@receipts/formats/ledger/sn
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import type { Attributes } from "../../markup/markup.ts";
 import type { LedgerResponses } from "../../workers/live-ledger.messages.ts";
-import { pageLanguage } from "../widget/define.ts";
 import {
   button,
   type Content,
@@ -55,7 +54,10 @@ export async function createLedgerState(
 ): Promise<LedgerState> {
   const listeners: ((view: LiveLedgerView, newJournals: ReadonlySet<string>) => void)[] = [];
   const fetchView = async (): Promise<LiveLedgerView> => {
-    const { book: snapshot, ...rest } = await session.ask({ tag: "view", language: pageLanguage });
+    const { book: snapshot, ...rest } = await session.ask({
+      tag: "view",
+      language: messages.feedLanguage,
+    });
     // A report may mention a currency that no row uses any more.
     return { ...rest, book: { ...snapshot, currencies: rest.currencies } };
   };

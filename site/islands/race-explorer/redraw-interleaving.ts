@@ -1,5 +1,5 @@
 import { decodeRace } from "@receipts/formats/solver/race.ts";
-import { explorerMessages } from "../../i18n/order-words.ts";
+import { explorerMessages } from "../../i18n/messages/race-explorer.ts";
 import {
   type CompletedInterleaving,
   findBestExampleIndex,

@@ -1,4 +1,4 @@
-import { rerunMessages } from "../../i18n/rerun-words.ts";
+import { rerunMessages } from "../../i18n/messages/rerun.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import {
   buttonRow,

@@ -1,4 +1,4 @@
-import { parseLanguage } from "../../i18n/language.ts";
+import { parseLanguage } from "@receipts/formats/site/languages.ts";
 
 export const pageLanguage = parseLanguage(document.documentElement.lang);
 

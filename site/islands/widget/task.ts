@@ -1,4 +1,4 @@
-import { taskMessages } from "../../i18n/task-words.ts";
+import { taskMessages } from "../../i18n/messages/task.ts";
 import { pageLanguage } from "./define.ts";
 import { element } from "./elements.ts";
 

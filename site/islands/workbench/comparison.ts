@@ -1,5 +1,5 @@
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
-import { workbenchMessages } from "../../i18n/workbench-words.ts";
+import { workbenchMessages } from "../../i18n/messages/workbench.ts";
 import { type Markup, verdictBadge } from "../../markup/markup.ts";
 import { compareBytes } from "../rerun/compare-bytes.ts";
 import { pageLanguage } from "../widget/define.ts";

@@ -1,5 +1,5 @@
-import { admissionMessages } from "../../i18n/admission-words.ts";
-import { workbenchMessages } from "../../i18n/workbench-words.ts";
+import { admissionMessages } from "../../i18n/messages/admission.ts";
+import { workbenchMessages } from "../../i18n/messages/workbench.ts";
 import { element, type Markup, verdictBadge } from "../../markup/markup.ts";
 import {
   type FigureRenderer,

@@ -1,4 +1,4 @@
-import { workbenchMessages } from "../../i18n/workbench-words.ts";
+import { workbenchMessages } from "../../i18n/messages/workbench.ts";
 import { createEditorPanel, type EditorPanel } from "../editing/editor-panel.ts";
 import { createEditorWorker, type EditorWorker } from "../editing/editor-worker.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";

@@ -1,5 +1,5 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
-import { workbenchMessages } from "../../i18n/workbench-words.ts";
+import { workbenchMessages } from "../../i18n/messages/workbench.ts";
 import { debounce } from "../editing/debounce.ts";
 import type { EditorWorker } from "../editing/editor-worker.ts";
 import { copyShareLink, saveToUrl } from "../editing/share-link.ts";

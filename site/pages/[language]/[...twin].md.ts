@@ -1,6 +1,6 @@
+import { languages } from "@receipts/formats/site/languages.ts";
 import type { APIRoute } from "astro";
 import { listMarkdownVersions } from "../../docs/markdown-versions.ts";
-import { languages } from "../../i18n/language.ts";
 
 export async function getStaticPaths() {
   const routes = languages.map(async (language) =>

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
+import { languages } from "@receipts/formats/site/languages.ts";
 import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
 import { admit } from "yichus";
-import { languages } from "../../i18n/language.ts";
 import { renderHtml } from "../../markup/html.ts";
 import { decideTransfers, extractBatch, findViolatingOrder, type Transfer } from "./decide.ts";
 import {

@@ -1,5 +1,5 @@
-import type { Language } from "../../i18n/language.ts";
-import { type LockFreeMessages, lockFreeMessages } from "../../i18n/no-lock-words.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
+import { type LockFreeMessages, lockFreeMessages } from "../../i18n/messages/lock-free.ts";
 import { element, type Markup, verdictBadge } from "../../markup/markup.ts";
 import {
   decideTransfers,

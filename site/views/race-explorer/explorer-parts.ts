@@ -1,9 +1,9 @@
-import type { Language } from "../../i18n/language.ts";
+import type { Language } from "@receipts/formats/site/languages.ts";
 import {
   type ExplorerLabels,
   explorerMessages,
   getExplorerLabels,
-} from "../../i18n/order-words.ts";
+} from "../../i18n/messages/race-explorer.ts";
 import { element, type Markup } from "../../markup/markup.ts";
 import type { CompletedInterleaving, CompletedStep } from "./completed-interleavings.ts";
 
@@ -142,7 +142,7 @@ function renderStatus(view: InterleavingView): Markup {
   const messages = explorerMessages[language];
   const labels = getExplorerLabels(language, run);
   const { steps, isBroken } = getSelected(view);
-  const space = language === "ja" ? "" : " ";
+  const space = messages.sentenceSeparator;
   if (isBroken) {
     // Omit the relay's number: only the writers' numbers explain the failure.
     const numbers = getDrawnIds(labels, steps).slice(0, -1);

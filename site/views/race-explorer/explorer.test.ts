@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
+import { languages } from "@receipts/formats/site/languages.ts";
 import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { describe, expect, test } from "vitest";
-import { languages } from "../../i18n/language.ts";
 import { renderHtml } from "../../markup/html.ts";
 import {
   findBestExampleIndex,

@@ -4,8 +4,8 @@ import {
   type InterleavingCounts,
   type ResolvedStep,
 } from "@receipts/formats/solver/race-walk.ts";
-import type { RaceLabels, WatchedColumn } from "../../i18n/race-labels.ts";
-import type { RaceMessages } from "../../i18n/race-words.ts";
+import type { RaceMessages } from "../../i18n/messages/race.ts";
+import type { RaceLabels, WatchedColumn } from "../../i18n/race-label-types.ts";
 import {
   type InterleavingIndex,
   indexInterleavings,

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
+import { languages } from "@receipts/formats/site/languages.ts";
 import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import { getStepsAt } from "@receipts/formats/solver/race-walk.ts";
 import { describe, expect, test } from "vitest";
-import { languages } from "../../i18n/language.ts";
 import { renderHtml } from "../../markup/html.ts";
 import { resolveSteps, type StepChoices } from "./interleavings.ts";
 import { racePartNames, renderRacePart } from "./race-parts.ts";

@@ -1,8 +1,8 @@
+import type { Language } from "@receipts/formats/site/languages.ts";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { countInterleavings } from "@receipts/formats/solver/race-walk.ts";
-import type { Language } from "../../i18n/language.ts";
-import { getRaceLabels } from "../../i18n/race-stories.ts";
-import { raceMessages } from "../../i18n/race-words.ts";
+import { raceMessages } from "../../i18n/messages/race.ts";
+import { getRaceLabels } from "../../i18n/messages/race-labels.ts";
 import { findChangingColumns, type RaceView } from "./race-view.ts";
 
 export type RaceViewOptions = {

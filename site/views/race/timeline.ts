@@ -4,8 +4,8 @@ import {
   getCommittedTables,
   type ResolvedStep,
 } from "@receipts/formats/solver/race-walk.ts";
-import type { WatchedColumn } from "../../i18n/race-labels.ts";
-import type { StatementLabels } from "../../i18n/race-words.ts";
+import type { StatementLabels } from "../../i18n/messages/race.ts";
+import type { WatchedColumn } from "../../i18n/race-label-types.ts";
 import { getLevel, getRemainingCounts, type PlayerState, type RaceView } from "./race-view.ts";
 
 /** The box that describes what one transaction did in a step. */

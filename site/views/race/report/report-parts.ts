@@ -1,7 +1,7 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import type { RaceReport, ReportedPass } from "@receipts/formats/solver/race-report.ts";
 import { isBroken } from "@receipts/formats/solver/race-walk.ts";
-import { raceMessages } from "../../../i18n/race-words.ts";
+import { messages as englishMessages } from "../../../i18n/en/race.ts";
 import { element, type Markup, verdictBadge } from "../../../markup/markup.ts";
 import { renderBoard } from "../board.ts";
 import { renderControl } from "../controls.ts";
@@ -24,7 +24,7 @@ export function renderReportFrame({ passes, opening: initialLevel }: RaceReport)
       label,
     );
   };
-  const legend = element("legend", {}, raceMessages.en.levels);
+  const legend = element("legend", {}, englishMessages.levels);
   return element(
     "div",
     { class: "played" },
@@ -39,7 +39,7 @@ export function renderReportFrame({ passes, opening: initialLevel }: RaceReport)
     element(
       "details",
       { class: "log" },
-      element("summary", {}, raceMessages.en.log),
+      element("summary", {}, englishMessages.log),
       element("div", { "data-part": "log" }),
     ),
   );

@@ -1,7 +1,7 @@
 import type { Race, RaceStatement } from "@receipts/formats/solver/race.ts";
 import { countInterleavings, getCommittedTables } from "@receipts/formats/solver/race-walk.ts";
-import type { WatchedColumn } from "../../../i18n/race-labels.ts";
-import { raceMessages, type StatementLabels } from "../../../i18n/race-words.ts";
+import { messages as englishMessages, type StatementLabels } from "../../../i18n/en/race.ts";
+import type { WatchedColumn } from "../../../i18n/race-label-types.ts";
 import { findChangingColumns, type RaceView } from "../race-view.ts";
 import { formatWatchedValues } from "../timeline.ts";
 
@@ -15,7 +15,7 @@ export function createReportRaceView(race: Race): RaceView {
   const wide = findWideStatements(race);
   return {
     race,
-    messages: { ...raceMessages.en, isAborted: "fails", wasAborted: "is done, after an error" },
+    messages: { ...englishMessages, isAborted: "fails", wasAborted: "is done, after an error" },
     labels: {
       statements: race.statements
         .map((statement, index) => createStatementLabel(race, statement, wide.has(index)))
@@ -49,7 +49,7 @@ function createStatementLabel(
 ): StatementLabels {
   const prefix = text.trimStart().toLowerCase();
   const sql = prefix.replace(/^(?:\s|\/\*.*?\*\/|--[^\n]*\n)+/s, "");
-  const genericLabel = raceMessages.en.statements.find(
+  const genericLabel = englishMessages.statements.find(
     (candidate) => candidate.prefix !== "" && sql.startsWith(candidate.prefix),
   );
   if (genericLabel === undefined) {

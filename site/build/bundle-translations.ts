@@ -1,0 +1,20 @@
+import { languages } from "@receipts/formats/site/languages.ts";
+
+/**
+ * Returns a Vite plugin that replaces `importTranslations("NAME")` with static imports of that one module from each
+ * catalogue, so that a bundle contains only the messages that it uses. Node cannot run `import.meta.glob` itself.
+ */
+export function bundleTranslations() {
+  return {
+    name: "bundle-translations",
+    enforce: "pre" as const,
+    transform(code: string, id: string) {
+      if (!id.includes("/site/i18n/messages/")) return undefined;
+      const replaced = code.replaceAll(/importTranslations\("([\w-]+)"\)/g, (_, name: string) => {
+        const files = languages.map((language) => `../${language}/${name}.ts`);
+        return `import.meta.glob(${JSON.stringify(files)}, { eager: true })`;
+      });
+      return { code: replaced, map: null };
+    },
+  };
+}

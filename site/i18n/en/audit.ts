@@ -1,0 +1,112 @@
+import type { AuditMark, FileGroup } from "../../islands/audit/verdicts.ts";
+
+export const messages = {
+  start: "Audit the whole site",
+  options: "Audit options",
+  runAgain: "Run the audit again",
+  withPages: "Include pages, scripts and styles",
+  withDatabase: (size: string) => `Include the ledger runs (loads PostgreSQL, ${size})`,
+  manifestDigest: "Expected SHA-256 of the manifest (optional; take it from a checkout)",
+  executionDigest:
+    "Expected SHA-256 of execution.json, which also covers the pages (optional; use a recorded or signed value)",
+  invalidDigest: "A SHA-256 is 64 hexadecimal digits.",
+  edit: "Edit an input first",
+  editHelp:
+    "Test the audit itself: edit one input, and every run that reads it uses your version. These runs are marked as edited, because their output says nothing about the published result.",
+  editWhich: "Input to edit",
+  editText: "Your version",
+  editUnreachable: "The input could not be fetched.",
+  editedBy: (path: string) => `You edited ${path}, so this run has no verdict.`,
+  editedSame: "The output is still identical.",
+  runsEdited: (count: number) =>
+    count === 1
+      ? "1 run used an input that you edited."
+      : `${count} runs used an input that you edited.`,
+  starting: "Fetching the audit program and the manifest…",
+  readingFiles: "Downloading files and comparing digests…",
+  running: "Rerunning programs in this browser…",
+  fileProgress: (done: number, total: number) => `Files: ${done} of ${total}`,
+  runProgress: (done: number, total: number) => `Runs: ${done} of ${total}`,
+  caption: "Audit results",
+  itemColumn: "Item",
+  publishedColumn: "Published files",
+  rerunColumn: "Rerun",
+  groups: {
+    lists: "Manifest, checksum list and tools",
+    sources: "Inputs",
+    schemas: "Schemas",
+    pages: "Pages, scripts and styles",
+  } satisfies Record<FileGroup, string>,
+  marks: {
+    good: "good",
+    bad: "bad",
+    unknown: "unknown",
+    unavailable: "unavailable",
+    edited: "edited",
+  } satisfies Record<AuditMark, string>,
+  kinds: {
+    changed: "changed",
+    "line endings": "line endings",
+    missing: "missing",
+    extra: "not listed",
+    "could not check": "could not be read",
+    "other result": "different result",
+    "wrong certificate": "invalid certificate",
+  },
+  files: (count: number) => (count === 1 ? "1 file" : `${count} files`),
+  waiting: "…",
+  noRun: "–",
+  needs: {
+    server: "needs a PostgreSQL server",
+    program: "its program does not run in a browser",
+    database:
+      "needs the in-browser database: include the ledger runs above, or use the run’s own page",
+  },
+  inputsDiffer: (names: string) =>
+    `This host serves a version of ${names} that differs from the manifest, so the rerun has no verdict.`,
+  sentenceSeparator: " ",
+  done: (mark: AuditMark) => `Result: ${mark}.`,
+  allFilesGood: (count: number) => `All ${count} files checked match their digests.`,
+  fileProblems: (count: number) =>
+    count === 1 ? "1 file problem was found." : `${count} file problems were found.`,
+  runsGood: (good: number, total: number) =>
+    `${good} of ${total} runs were rerun here and match the manifest.`,
+  runsBad: (count: number) =>
+    count === 1 ? "1 run produced different output." : `${count} runs produced different output.`,
+  runsUnknown: (count: number) =>
+    count === 1 ? "1 run has no verdict." : `${count} runs have no verdict.`,
+  runsUnavailable: (count: number) =>
+    `${count === 1 ? "1 run" : `${count} runs`} cannot run in a browser.`,
+  stopped: "You stopped the audit, so it is incomplete.",
+  noProgram: (reason: string) =>
+    `The audit program could not be loaded, so nothing was checked: ${reason}`,
+  notChecked: "Not checked",
+  gaps: {
+    origin: (manifest: string) =>
+      `Whether this manifest matches the repository. An attacker who controls the host can recompute every digest. This manifest has SHA-256 ${manifest}; enter the digest from a checkout under “Audit options” to compare them.`,
+    signature: () => "The publisher: no signature was verified.",
+    rerun: () =>
+      "Runs marked unavailable or skipped. To rerun one in a checkout, use npm run rerun -- --only ID.",
+    certificates: () => "The certificates inside the results. npm run audit verifies them.",
+    clocks: () =>
+      "Timings, memory, machine and tool versions in execution.json, which have no expected values.",
+    unlisted: () => "Unlisted files on the host: a browser cannot list directories.",
+    "pages not held": (_: string, execution: string) =>
+      `Whether the pages are the ones that were published. The manifest does not cover pages, and anyone who changes one can also rewrite execution.json. Its SHA-256 is ${execution}; enter a digest that you trust under “Audit options” to compare them.`,
+    "kept by the host": () =>
+      "_headers or 404.html: like many hosts, this one does not serve the file, so it cannot be compared.",
+    pages: () => "Pages, scripts and styles: their digest list is missing.",
+    skipped: () => "Pages, scripts and styles: you excluded them.",
+  },
+  copyText: "Copy the report as text",
+  copyJson: "Copy as JSON",
+  copied: "Copied.",
+  notCopied: "The browser blocked clipboard access. The report is selected below:",
+  durationNotice: `The audit downloads every published file and reruns programs in this tab. It can take a minute or more, and you can stop it at any time.`,
+  runSkipped: (size: string) => `Audit again with the skipped runs (loads PostgreSQL, ${size})`,
+  skipped: "skipped",
+  runsSkipped: (count: number) =>
+    `${count === 1 ? "1 ledger run was" : `${count} ledger runs were`} skipped to avoid downloading PostgreSQL.`,
+};
+
+export type AuditMessages = typeof messages;

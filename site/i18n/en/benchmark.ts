@@ -1,0 +1,104 @@
+import type { BenchmarkAbsence, BenchmarkSubject } from "@receipts/formats/site/benchmark.ts";
+
+type SubjectLabels = Readonly<Record<BenchmarkSubject, string>>;
+
+type ReasonLabels = Readonly<Record<BenchmarkAbsence["why"], string>>;
+
+export const messages = {
+  title: "Benchmarks",
+  description:
+    "How the solver, the race checker, the ledger and this site compare with other tools and with their own targets.",
+  lede: "Each result is measured next to a baseline in the same rounds, so a slow machine affects both.",
+  notAudited:
+    "These results were measured before the site was built. Timings are not reproducible, so the audit does not cover them.",
+  auditLink: "See what the audit covers",
+  file: "Download the results",
+  targetSummary: (met: string, missed: string, absent: string) =>
+    absent === "0"
+      ? `Targets: ${met} met, ${missed} missed.`
+      : `Targets: ${met} met, ${missed} missed, ${absent} not measured.`,
+  facts: {
+    measuredOn: "Measured on",
+    machine: "Machine",
+    machineText: (processor: string, processors: string, gigabytes: string) =>
+      `${processor}, ${processors} cores, ${gigabytes} GB`,
+    system: "System",
+    programs: "Node and PostgreSQL",
+    noServer: "no PostgreSQL",
+    load: "Load average",
+    loadText: (before: string, after: string) => `${before} before, ${after} after`,
+    commit: "Commit",
+    changed: (sha: string) => `${sha}, with uncommitted changes`,
+  },
+  headlineTitle: "Comparisons with other tools",
+  models: "The Promela models for SPIN:",
+  rounds: (count: number) => (count === 1 ? "measured once" : `${count} rounds`),
+  methodTitle: "Method",
+  method: [
+    "Each result states its number of rounds. With several rounds, the value is the median, and the range under the ratio is the interquartile range.",
+    "The ratio is the measured value divided by the baseline, round by round. Lower is better for time and size; higher is better for throughput.",
+    "Single-threaded work is measured in CPU time, and multi-process work in wall-clock time.",
+  ],
+  rerunTitle: "Run the benchmarks",
+  rerunHelp:
+    "Run these commands in a clone of the repository, on an otherwise idle machine. With --compare, the command reports regressions and exits with an error.",
+  columns: {
+    figure: "Benchmark",
+    measured: "Measured",
+    reference: "Baseline",
+    ratio: "Ratio",
+    target: "Target",
+  },
+  baselinePrefix: "baseline: ",
+  linkTo: (id: string) => `Link to ${id}`,
+  range: (low: string, high: string) => `${low} to ${high}`,
+  met: "met",
+  missed: "missed",
+  unavailable: "not measured",
+  reasons: {
+    "no-pgledger": "PGLEDGER was not set to a pgledger checkout",
+    "no-server": "PostgreSQL was not installed",
+    "no-isolationtester": "isolationtester was not installed",
+    "no-pgbench": "pgbench was not installed",
+    "no-browser": "no browser was installed",
+    "no-spin": "SPIN or a C compiler was not installed",
+    "no-dvc": "DVC was not installed",
+    quick: "skipped by --quick",
+    failed: "the measurement failed",
+  } satisfies ReasonLabels,
+  subjects: {
+    language: "Bosatsu",
+    admission: "Batch admission",
+    interleaving: "Races and interleavings",
+    ledger: "Ledger",
+    manifest: "Reruns",
+    site: "Site",
+  } satisfies SubjectLabels,
+  notes: {
+    language:
+      "Bosatsu programs run as JavaScript closures, without code generation. Their baseline is the same algorithm in plain TypeScript.",
+    admission:
+      "The solver parses a batch, decides it, explains each deferral and replays the result. The greedy baseline is a lower bound: it starts from parsed numbers, and neither explains nor replays.",
+    interleaving:
+      "Models are compared with SPIN on an equivalent Promela model, and races with running every interleaving. SPIN runs without partial-order reduction and with its default hash table; a smaller table makes it faster on small models.",
+    ledger:
+      "Each append is one function call to a PostgreSQL server with durable commits. Journals are spread over 2,000 groups and pgledger transfers over 50 accounts, so with several clients pgledger waits for more locks.",
+    manifest: "Each run starts in an empty directory, and its outputs are compared byte for byte.",
+    site: "Measured in a fresh clone. Sizes are compressed, as served.",
+  } satisfies SubjectLabels,
+  curve: {
+    describe: (along: string, lines: readonly string[]) =>
+      `Both axes are logarithmic. Horizontal axis: ${along}. ${lines.join(" ")}`,
+    line: (name: string, from: string, to: string) => `${name}: from ${from} to ${to}.`,
+    asTable: "View as a table",
+    growthExponent: "growth exponent",
+  },
+  headlineNote:
+    "Each row compares one of the programs with another tool, or with the usual way to do the same job. The sections below describe each setup and its caveats.",
+  allTitle: "Targets and remaining results",
+  allNote: "Every other result is listed below by subject, including each missed target.",
+  /** Translations of the units in the results. Other units are shown unchanged. */
+  unitNames: {} as Readonly<Record<string, string>>,
+};
+
+export type BenchmarkMessages = typeof messages;

@@ -1,0 +1,23 @@
+type Caption = readonly [string, string];
+
+export const messages = {
+  /** The fonts must be among those that `build/social-cards.ts` loads. */
+  fontFamily: "Source Serif 4",
+  /** Splits a title where a line may break. */
+  splitAtBreaks: (text: string): readonly string[] => text.split(/(?<= )/),
+  admission: (admitted: number, all: number): Caption => [
+    `${admitted} of these ${all} transfers`,
+    "need no lock.",
+  ],
+  home: ["The last ticket, sold twice.", "No error was raised."] as Caption,
+  watermark: (failing: number, all: number): Caption => [
+    "The usual outbox fix",
+    `fails in ${failing} of ${all} interleavings.`,
+  ],
+  ledger: ["The database calls this clean.", "Mika finds out anyway."] as Caption,
+  audit: ["Change one character.", "This page finds it."] as Caption,
+  sees: (stock: string) => `sees ${stock}`,
+  pays: "pays",
+};
+
+export type CardMessages = typeof messages;

@@ -1,0 +1,12 @@
+export const messages = {
+  menu: "Documentation menu",
+  neighbours: "Previous and next page",
+  previous: "Previous",
+  next: "Next",
+  edit: "Edit this page",
+  markdown: "View as Markdown",
+  generated: "This page is generated from the program’s source at build time.",
+  untranslated: "This page has not been translated yet.",
+};
+
+export type DocsMessages = typeof messages;

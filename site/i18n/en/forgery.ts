@@ -1,0 +1,98 @@
+/** The messages for one forgery attempt. */
+type AttemptMessages = {
+  /** The label of the button for the next attempt. `{forged}` and `{less}` are amounts from the runs. */
+  readonly next: string;
+  readonly message: string;
+  /** An optional verdict that precedes the message. */
+  readonly verdict?: { readonly mark: "good" | "bad"; readonly text: string };
+};
+
+export type ForgeryMessages = {
+  readonly bill: string;
+  readonly paid: (name: string) => string;
+  readonly yourShare: string;
+  readonly share: (name: string) => string;
+  readonly sum: string;
+  readonly safeguardsTitle: string;
+  readonly bypassed: string;
+  readonly stopped: string;
+  /** The name and description of each safeguard, in the order in which the reader meets them. */
+  readonly safeguards: readonly (readonly [string, string])[];
+  /** Between a safeguard's name and its description. */
+  readonly colon: string;
+  readonly startOver: string;
+  /** The initial state, followed by one entry for each run. */
+  readonly attempts: readonly AttemptMessages[];
+  readonly provenance: string;
+  readonly commands: string;
+  readonly liveLink: string;
+  readonly correction: {
+    readonly price: string;
+    readonly yen: (amount: string) => string;
+    readonly journal: string;
+    readonly sum: string;
+    readonly rows: readonly [string, string, string];
+    readonly owed: string;
+  };
+};
+
+export const messages: ForgeryMessages = {
+  bill: "Ryokan, two nights and dinner, in yen",
+  paid: (name) => `${name} paid`,
+  yourShare: "your share",
+  share: (name) => `${name}’s share`,
+  sum: "must sum to 0",
+  safeguardsTitle: "Safeguards",
+  bypassed: "Bypassed.",
+  stopped: "This one stops you.",
+  safeguards: [
+    ["Privileges", "the application can only read and append"],
+    ["Trigger", "rejects updates, even from the owner"],
+    ["Double-entry", "every journal must sum to zero"],
+    ["Hash chain", "each journal’s digest covers the previous one"],
+    ["External anchor", "Mika keeps the latest digest out of your reach"],
+  ],
+  colon: ": ",
+  startOver: "Start over",
+  attempts: [
+    { next: "Make your share {forged}", message: "You are Asha. One UPDATE should do it." },
+    {
+      next: "Log in as the owner",
+      message: "The application can’t change a posting. But you own the database.",
+    },
+    {
+      next: "Disable the trigger",
+      message: "The owner can’t either. But the owner can disable a trigger.",
+    },
+    {
+      next: "Cut Mika’s payment by {less}",
+      message: "The update works, but the journal no longer sums to zero.",
+    },
+    {
+      next: "Recompute the hash chain",
+      message: "The sums are right now, but the digest still covers the old amounts.",
+    },
+    {
+      next: "Settle up with Mika",
+      verdict: { mark: "bad", text: "Verification passes." },
+      message: "Nothing in this database shows that you were here.",
+    },
+    {
+      next: "Correct the expense properly ↓",
+      verdict: { mark: "good", text: "Caught." },
+      message:
+        "One digest on Mika’s phone was enough. Keep yours where the database owner can’t reach it.",
+    },
+  ],
+  provenance: "PostgreSQL and the verifier printed these lines when this site was built.",
+  commands: "Runs:",
+  liveLink: "Forge it yourself in this tab",
+  correction: {
+    price: "Corrected amount",
+    yen: (amount) => `${amount} yen`,
+    journal: "journal",
+    sum: "sum",
+    rows: ["Original expense", "Reversal", "Corrected expense"],
+    owed: "Balance",
+  },
+};

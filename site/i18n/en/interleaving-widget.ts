@@ -1,0 +1,26 @@
+export const messages = {
+  demo: "Scenario",
+  edit: "Edit the sources",
+  run: "Run it here",
+  reset: "Reset to the published files",
+  fetching: "Fetching the sources…",
+  ready: "Edit the files, then run the checker.",
+  unreachable: (reason: string) => `The sources could not be fetched: ${reason}`,
+  running: "Running…",
+  stopped: "Stopped before the checker finished.",
+  tookTooLong: (seconds: number) =>
+    `Timed out after ${seconds} seconds. Use fewer operations or steps to reduce the number of interleavings.`,
+  broken: (reason: string) => `The checker could not run in this browser: ${reason}`,
+  refused: "The program or the scenario has an error, so nothing ran:",
+  same: "The output matches the published result byte for byte.",
+  other: "The sources are unchanged, but the output differs from the published result.",
+  edited: "edited",
+  editedDetail: "You edited the sources, so there is no published result to compare with.",
+  good: "reproduced",
+  bad: "different",
+  violated: (properties: readonly string[]) => `Violated: ${properties.join("; ")}.`,
+  holds: "Every property holds.",
+  undecided: "Some properties could not be decided.",
+};
+
+export type InterleavingWidgetMessages = typeof messages;

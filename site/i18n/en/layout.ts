@@ -1,0 +1,48 @@
+import type { RunTally } from "../../data/run-tally.ts";
+
+export const messages = {
+  siteName: "Receipts",
+  tagline: "An engineering site whose numbers are computed at build time, never typed.",
+  skip: "Skip to content",
+  siteNavigation: "Site",
+  home: "Home",
+  docs: "Docs",
+  blog: "Blog",
+  demos: "Demos",
+  notes: "Concepts",
+  audit: "Audit",
+  search: "Search",
+  repository: "Repository",
+  runs: "Runs",
+  engineering: "Engineering",
+  breadcrumb: "Breadcrumb",
+  contents: "On this page",
+  theme: {
+    system: "Theme: system. Switch to light.",
+    light: "Theme: light. Switch to dark.",
+    dark: "Theme: dark. Switch to system.",
+  },
+  runSummary: ({ all, good, notRun, mark }: RunTally) =>
+    [
+      ...(mark === "unavailable" ? [] : [`${all} ${all === 1 ? "run" : "runs"}`]),
+      `${good} reproduced`,
+      ...(notRun > 0 ? [`${notRun} not run`] : []),
+    ].join(", "),
+  readingTime: (minutes: number) => `${minutes} min read`,
+  team: "the Receipts team",
+  byline: (authors: readonly string[]) => `By ${authors.join(", ")}`,
+  footer:
+    "Every number with a dotted underline was computed at build time. The programs are published here with their inputs and outputs.",
+  footerNotRun:
+    "Every number with a dotted underline is a program’s output. Some runs were not executed for this build, and show their accepted results.",
+  footerRepository: "Source repository",
+  footerManifest: "Manifest",
+  footerSums: "Checksums",
+  latest: "Latest posts",
+  previousPost: "Previous",
+  nextPost: "Next",
+  notFound: "Page not found",
+  notFoundHelp: "The page may have moved, or the link may contain a typo.",
+};
+
+export type LayoutMessages = typeof messages;

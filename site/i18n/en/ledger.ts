@@ -1,0 +1,89 @@
+import type { JournalKind, PostingKind } from "@receipts/formats/ledger/ledger-values.ts";
+import type { DeepFindings } from "@receipts/formats/ledger/verification.ts";
+
+type DeepCheck = keyof DeepFindings;
+
+export const messages = {
+  journals: {
+    EXPENSE: "Expense",
+    EXPENSE_REVERSAL: "Expense reversal",
+    SETTLEMENT: "Payment",
+    SETTLEMENT_REVERSAL: "Payment reversal",
+    WRITE_OFF: "Write-off",
+    WRITE_OFF_REVERSAL: "Write-off reversal",
+    EXCHANGE: "Exchange",
+    EXCHANGE_REVERSAL: "Exchange reversal",
+  } satisfies Record<JournalKind, string>,
+  postings: {
+    EXPENSE_PAID: "paid",
+    EXPENSE_SHARE: "share",
+    SETTLE_PAY: "pays",
+    SETTLE_RECEIVE: "receives",
+    WRITE_OFF_DEBTOR: "owes less",
+    WRITE_OFF_CREDITOR: "is owed less",
+    EXCHANGE_GIVE: "gives",
+    EXCHANGE_TAKE: "receives",
+  } satisfies Record<PostingKind, string>,
+  journalTable: (group: string) => `Journals for ${group}, oldest first`,
+  journalsTitle: (group: string) => `Journals for ${group}`,
+  balanceTable: (group: string) => `Balances for ${group}`,
+  unnamed: "an unnamed group",
+  line: "Type",
+  member: "Member",
+  credit: "Credit",
+  debit: "Debit",
+  balance: "Balance",
+  currency: "Currency",
+  reverses: (sequence: number) => `reverses journal ${sequence}`,
+  scanned: (journals: number, postings: number, balances: number) =>
+    `Scanned ${journals} journals, ${postings} postings and ${balances} balances.`,
+  check: "Check",
+  findingsColumn: "Findings",
+  noFindings: "none",
+  report: "Verification checks and their findings",
+  findings: "Findings",
+  checks: {
+    unbalancedJournals: "journals that do not sum to zero in a currency",
+    unbalancedGroups: "groups that do not sum to zero in a currency",
+    driftedBalances: "balances that differ from the sum of their postings",
+    parkedEvents: "parked events",
+  },
+  deep: {
+    unsealedJournals: "journals with more or fewer postings than they declare",
+    strayPostings: "postings without a journal, or in the wrong group",
+    faultyReversals: "reversals that do not negate exactly one journal",
+    faultyVersions: "expenses with a missing version, or two active versions",
+    misstampedBalances: "balances that point to the wrong last journal",
+    brokenChains: "journals that break the hash chain",
+    eventlessJournals: "journals without an event",
+    futureEvents: "events that this database cannot have written",
+    exponentFaults: "currencies whose exponent differs between the database and the program",
+    weakGuards: "missing or altered triggers and privileges",
+  } satisfies Record<DeepCheck, string>,
+  fields: {
+    group: "group",
+    journal: "journal",
+    member: "member",
+    currency: "currency",
+    sum: "sum",
+    projected: "projected",
+    computed: "from postings",
+    before: "before",
+    after: "after",
+    event: "event",
+    reason: "reason",
+    problem: "problem",
+    since: "since",
+  },
+  noRow: "no row",
+  rebuilt: (groups: number, rows: number, changed: number) =>
+    `Groups: ${groups}. Balances: ${rows}. Corrected: ${changed}.`,
+  rebuildTable: "Balances that differed from their postings",
+  refused: "rejected",
+  rejectedAtCommit: "rejected at COMMIT",
+  attempt: (number: number) => `step ${number} of the run`,
+  /** Translates the title of a sample journal. */
+  title: (text: string): string => text,
+};
+
+export type LedgerMessages = typeof messages;

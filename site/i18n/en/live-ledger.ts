@@ -1,0 +1,253 @@
+import type { Feed } from "@receipts/formats/ledger/feed.ts";
+import type { CorruptionName, TamperingName } from "../../islands/ledger-live/corruptions.ts";
+import type { TourStepName } from "../../islands/ledger-live/steps.ts";
+
+export const messages = {
+  same: (bytes: number) =>
+    `This tab’s ledger matches the published book.json byte for byte (${bytes} bytes).`,
+  other: "This tab’s ledger differs from the published book.json.",
+  unknown: "The published book.json could not be fetched, so nothing was compared.",
+  replayFailed:
+    "Your earlier steps could not be replayed, perhaps because the site has changed. The ledger has been reset.",
+  truncated: (text: string, length: number) => `${text}… (${length} characters)`,
+  published: "While PostgreSQL starts, here is the published ledger:",
+  opened: "PostgreSQL is running in this tab.",
+  equal: "identical",
+  good: "clean",
+  bad: "problems found",
+  yes: "as predicted",
+  no: "not as predicted",
+  refused: "rejected",
+  done: "done",
+  working: "Working…",
+  databaseRestarted: (message: string) =>
+    `The database stopped: ${message}. It was restarted, and your steps were replayed.`,
+  databaseLost: (message: string) => `The database stopped and could not be restarted: ${message}`,
+  unexpectedError: (message: string) => `Unexpected error: ${message}`,
+  timedOut: (seconds: number) => `timed out after ${seconds} seconds`,
+  stoppedByReader: "you stopped it",
+  program: "evenly:",
+  database: "PostgreSQL:",
+  hint: "Hint:",
+  statementAccepted: "The database accepted the statement.",
+
+  tourTitle: "Things to try",
+  tourIntro: "Run the steps in order. Each one predicts its outcome, then shows what happened.",
+  runStepFirst: (step: number) => `Run step ${step} first.`,
+
+  steps: {
+    spend: {
+      title: "Asha and Jonas pay for dinner together",
+      action: "Record the dinner",
+      prediction:
+        "The ledger appends one journal: two postings for the payers and three for the shares. They sum to zero.",
+    },
+    amend: {
+      title: "The bill was misread",
+      action: "Amend the expense",
+      prediction:
+        "Nothing is updated. The ledger appends two journals: a reversal of the first version, and the new version.",
+    },
+    remove: {
+      title: "Dinner was on the house",
+      action: "Delete the expense",
+      prediction:
+        "Another journal reverses the second version, and the balances return to their earlier values.",
+    },
+    settle: {
+      title: "Jonas pays Mika 1,000 yen",
+      action: "Record the payment",
+      prediction: "The ledger appends a journal with two postings. Only those two balances change.",
+    },
+    unsettle: {
+      title: "The transfer bounced",
+      action: "Reverse the transfer",
+      prediction: "The ledger appends a journal that negates each posting of the payment.",
+    },
+    forgive: {
+      title: "Mika forgives 500 yen of Jonas’s debt",
+      action: "Write off 500 yen",
+      prediction:
+        "The amounts look like a payment, but the journal type is WRITE_OFF. The activity feed shows that no money moved.",
+    },
+    rewrite: {
+      title: "The application tries to update a posting",
+      action: "Update as the application",
+      prediction:
+        "PostgreSQL returns “permission denied”: the application’s role lacks the privilege.",
+    },
+    force: {
+      title: "The table owner tries the same update",
+      action: "Update as the owner",
+      prediction: "The owner has the privilege, but a trigger rejects the update.",
+    },
+    drift: {
+      title: "The owner edits a balance",
+      action: "Edit and verify",
+      prediction:
+        "No trigger protects this table, because balances are a projection. The verifier reports the balance and its drift.",
+    },
+    heal: {
+      title: "The projection is rebuilt from the postings",
+      action: "Rebuild and verify",
+      prediction: "The rebuild corrects one row, and verification passes.",
+    },
+    forge: {
+      title: "The owner moves money inside a journal",
+      action: "Forge and verify",
+      prediction:
+        "The owner disables the triggers, edits two postings and the balances, and re-enables the triggers. Every sum is correct, but the hash chain breaks, and the verifier reports the journal.",
+    },
+    remains: {
+      title: "A rebuild can’t repair history",
+      action: "Rebuild again",
+      prediction:
+        "The rebuild changes nothing, and the finding remains. Postings can’t be derived from anything else.",
+    },
+  } satisfies Record<TourStepName, Readonly<Record<"title" | "action" | "prediction", string>>>,
+
+  record: "Record your own events",
+  expense: "Expense",
+  description: "Description",
+  date: "Date",
+  currency: "Currency",
+  mode: "Split",
+  modes: {
+    equal: "equally",
+    exact: "by exact amounts",
+    shares: "by shares",
+    percent: "by percentage",
+    adjustments: "equally, with adjustments",
+  },
+  parts: {
+    equal: "Included",
+    exact: "Amount owed",
+    shares: "Shares (integer)",
+    percent: "Percent",
+    adjustments: "Adjustment",
+  },
+  member: "Member",
+  paid: "Paid",
+  memberField: (name: string, field: string) => `${name}: ${field}`,
+  add: "Add the expense",
+  amendTo: (version: number) => `Save as version ${version}`,
+  newExpense: "Start a new expense",
+  correct: "Amend an expense",
+  expenseToChange: "Expense to change",
+  load: "Edit in the form",
+  delete: "Delete",
+  none: "none",
+  version: (title: string, amount: string, version: number) =>
+    `${title}, ${amount} (version ${version})`,
+  transfer: "Payment or write-off",
+  from: "Debtor",
+  to: "Creditor",
+  amount: "Amount",
+  pay: "Record a payment",
+  writeOff: "Write off the debt",
+  payment: "Payment to reverse",
+  paymentLabel: (from: string, to: string, amount: string) => `${from} to ${to}, ${amount}`,
+  reversePayment: "Reverse the payment",
+  newMember: "New member",
+  name: "Name",
+  join: "Add the member",
+  joined: (name: string) => `${name} is now a member. No money moved, so there is no journal.`,
+  relay: "Relay",
+  autoRelay: "Deliver events immediately",
+  deliver: "Deliver pending events",
+  deliveredCount: (count: number) =>
+    count === 0 ? "No events were pending." : `Events delivered: ${count}.`,
+  invalidAmount: (name: string, text: string, currency: string, exponent: number) =>
+    `${name}: “${text}” is not a valid ${currency} amount. ${currency} has ${exponent} decimal places.`,
+  eventPending:
+    "The event is in the outbox. The relay has not delivered it, so there is no journal yet.",
+  duplicateEvent: "The ledger already has this idempotency key, so nothing was appended.",
+  show: "Show",
+  appended: (sequence: number, kind: string, title: string, lines: number) =>
+    `Appended journal ${sequence}: ${kind}${title === "" ? "" : ` “${title}”`}, ${lines} postings.`,
+
+  tamper: "Try to rewrite history",
+  tamperIntro:
+    "Each button runs one transaction against the real tables. PostgreSQL rejects all of them.",
+  tamperings: {
+    update: "The application updates an amount",
+    delete: "The application deletes a journal",
+    truncate: "The application truncates the outbox",
+    unguard: "The application disables a trigger",
+    unbalanced: "The application appends an unbalanced journal",
+    late: "The application adds a posting to an old journal",
+    owner: "The owner updates an amount",
+  } satisfies Record<TamperingName, string>,
+
+  corruptTitle: "Corrupt it as the owner",
+  corruptIntro:
+    "The owner can disable every safeguard in the database, but the verifier still detects these changes. Corrupt something, then verify.",
+  corruptions: {
+    balance: "Edit a balance",
+    balances: "Delete all balances",
+    amount: "Double one posting",
+    posting: "Delete a posting",
+    forged: "Forge an unbalanced journal",
+    middle: "Delete a journal from the middle",
+    moved: "Move money inside a journal, keeping the sums",
+    chain: "Break the hash chain",
+    guard: "Leave a trigger disabled",
+    grant: "Let the application update postings",
+  } satisfies Record<CorruptionName, string>,
+  corrupted: "Done. Nothing detects the change until you verify the ledger.",
+  verify: "Verify the ledger",
+  rebuild: "Rebuild the balances",
+  clean: "No problems found.",
+  failedChecks: (count: number) => `Failed checks: ${count}.`,
+  repaired: "The balances match the postings again.",
+  notRepaired:
+    "A rebuild recomputes balances from postings. It cannot repair postings, journals, triggers or privileges. On a server you would restore a backup; here you can undo the step.",
+
+  console: "SQL console",
+  consoleIntro: (seconds: number) =>
+    `Runs one statement as the application’s role, in a read-only transaction. Try to escape it. If a statement takes more than ${seconds} seconds, the page restarts the database and replays your steps.`,
+  statement: "SQL statement",
+  runQuery: "Run",
+  stop: "Stop",
+  examples: "Examples",
+  rows: (visible: number, all: number) =>
+    visible === all ? `Rows: ${all}.` : `Rows: ${all} (showing the first ${visible}).`,
+  noRows: "The query returned no rows.",
+  nullValue: "null",
+
+  undoTitle: "Undo and reset",
+  undoIntro:
+    "This tab saves your steps and replays them on a fresh database after a reload. Nothing is uploaded, and closing the tab discards them.",
+  savedSteps: (count: number) => `Saved steps: ${count}.`,
+  undo: "Undo the last step",
+  reset: "Start over",
+  undone: "The last step was undone. The others were replayed on a fresh database.",
+  nothingToUndo: "There is nothing to undo.",
+  resetDone: "The ledger was reset to its initial state.",
+
+  ledger: "Current ledger",
+  balances: "Balances",
+  sum: "Sum",
+  journals: "Journals, oldest first",
+  reversedBy: (sequence: number) => `reversed by journal ${sequence}`,
+  outbox: "Outbox and relay",
+  event: "Event",
+  transaction: "Transaction",
+  state: "State",
+  keys: "Journals",
+  states: {
+    undelivered: "pending",
+    delivered: "delivered",
+    waiting: "waiting for an earlier version",
+    parked: "parked",
+  },
+  backlog: (undelivered: number, waiting: number, parked: number) =>
+    `Pending: ${undelivered}. Waiting: ${waiting}. Parked: ${parked}.`,
+  watermark: (id: string) =>
+    `The watermark is ${id}: every transaction with a lower ID has finished, so the relay can read its rows.`,
+  feed: "Activity feed",
+  /** The language in which evenly describes the entries. It supports only some. */
+  feedLanguage: "en" as Feed["language"],
+};
+
+export type LiveLedgerMessages = typeof messages;

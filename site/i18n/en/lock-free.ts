@@ -1,0 +1,27 @@
+export const messages = {
+  table: "Eight transfers between four accounts",
+  transfer: "transfer",
+  amount: "amount",
+  amountLabel: (id: string) => `Amount of ${id}`,
+  anyOrder: "any order",
+  force: "force it",
+  forceLabel: (id: string) => `${id}: force it`,
+  undo: "undo",
+  chartLabel: "Each account’s lowest, highest and current balance",
+  floorLabel: "0",
+  capLabel: (limit: number) => `max ${limit}`,
+  count: (fit: number, all: number) =>
+    fit === all ? `All ${all} need no lock.` : `${fit} of ${all} need no lock.`,
+  low: (id: string, account: string, shortfall: number, maxAmount: number) =>
+    `${id} is deferred: ${account} could fall ${shortfall} below zero. ${maxAmount > 0 ? `Up to ${maxAmount} would fit.` : ""}`,
+  high: (id: string, account: string, shortfall: number, maxAmount: number) =>
+    `${id} is deferred: ${account} could exceed its cap by ${shortfall}. ${maxAmount > 0 ? `Up to ${maxAmount} would fit.` : ""}`,
+  violation: (order: string, account: string, balance: string): readonly [string, string] => [
+    `${account} is at ${balance}.`,
+    `It happens in this order: ${order}. This transfer does need a lock.`,
+  ],
+  provenance: "The solver computed these verdicts when this site was built.",
+  run: "View the run",
+};
+
+export type LockFreeMessages = typeof messages;

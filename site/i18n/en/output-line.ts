@@ -1,0 +1,10 @@
+export const messages = {
+  title: "Source of this number",
+  printed: "The run printed:",
+  wrote: (file: string) => `The run wrote to ${file}:`,
+  entries: (count: string) => `The list has ${count} entries.`,
+  run: "Run details",
+  close: "Close",
+};
+
+export type OutputLineMessages = typeof messages;

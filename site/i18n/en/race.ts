@@ -1,0 +1,115 @@
+/** Short labels for a statement's box in the player. `#` is a placeholder for the values that it read. */
+export type StatementLabels = {
+  /** The prefix of the statements that this describes. */
+  readonly prefix: string;
+  /** The label before the statement runs. */
+  readonly next: string;
+  readonly done: string;
+  /** The label after the statement runs, if it affected no rows. */
+  readonly noRows: string;
+};
+
+export const statementLabel = (prefix: string, next: string, noRows = next): StatementLabels => ({
+  prefix,
+  next,
+  done: next,
+  noRows,
+});
+
+export const messages = {
+  /** Between two sentences. */
+  space: " ",
+  /** Between two words of a list. */
+  comma: ", ",
+  levels: "Isolation",
+  fixes: "Fix",
+  noFix: "none",
+  players: "Who goes next?",
+  steps: "Steps so far",
+  waits: "blocked",
+  waiting: "is blocked on a lock",
+  isDone: "is done",
+  wasAborted: "was aborted",
+  isAborted: "is aborted",
+  committed: "committed state",
+  late: "too late from here",
+  undo: "Undo",
+  startOver: "Start over",
+  showFailure: "Show a failure",
+  example: "Show an example",
+  link: "Copy link",
+  reveal: "Reveal all outcomes",
+  untried: (all: string) => `All ${all} interleavings. Select one to replay it.`,
+  tried: (tried: number, all: string) =>
+    `You have tried ${tried} of the ${all} interleavings. Select one to replay it.`,
+  outcomes: (all: string) => `All ${all} interleavings and their outcomes.`,
+  slider: (all: string, canFail: boolean) =>
+    `All ${all} interleavings. ${canFail ? "Failures are red." : "None fails."} Drag to explore them.`,
+  interleavingLabel: (number: string, ending: string) => `Interleaving ${number}: ${ending}`,
+  notTried: "not tried",
+  log: "SQL log",
+  nothingSent: "No statement has run yet.",
+  provenance:
+    "Nothing here is simulated: these responses were recorded from PostgreSQL when this site was built.",
+  someFail: <Piece>(broken: Piece, all: Piece, fail: string): readonly (Piece | string)[] => [
+    broken,
+    " of the ",
+    all,
+    ` interleavings ${fail}.`,
+  ],
+  noneFails: <Piece>(all: Piece, fails: string): readonly (Piece | string)[] => [
+    "None of the ",
+    all,
+    ` interleavings ${fails}.`,
+  ],
+  findPassing: (passing: bigint) =>
+    passing === 1n ? "Find the one that doesn’t." : `Find the ${passing} that don’t.`,
+  someAborted: (orders: bigint) => `In ${orders} of them, PostgreSQL aborts a transaction instead.`,
+  instructions: (names: readonly string[]) =>
+    `Choose ${names.join(", ").replace(/, (\w+)$/, " or $1")}. Each click runs one SQL statement.`,
+  someLeftFail: (broken: bigint, all: bigint, { one, many }: FailurePhrase) =>
+    `${broken} of the ${all} remaining interleavings ${broken === 1n ? one : many}.`,
+  tooLate: "Too late.",
+  allLeftFail: (all: bigint, { one, many }: FailurePhrase) =>
+    all === 1n
+      ? `The only remaining interleaving ${one}.`
+      : `All ${all} remaining interleavings ${many}.`,
+  safe: "Safe.",
+  noneLeftFails: ({ one }: FailurePhrase) => `No remaining interleaving ${one}.`,
+  waitsFor: (name: string) => `${name} is blocked on a lock.`,
+  noError: "PostgreSQL reported no error.",
+  aborted: (name: string, reason: string, code: string) =>
+    `${name} was aborted: ${reason} (${code}).`,
+  stuck: (name: string) => `${name} is blocked forever.`,
+  errorNames: {
+    "40001": "serialization failure",
+    "40P01": "deadlock detected",
+    "23505": "unique violation",
+  } as Readonly<Record<string, string>>,
+  otherError: "PostgreSQL returned an error",
+  broken: (rule: string) => `Violated: ${rule}.`,
+  passed: (rule: string) => `Holds: ${rule}.`,
+  failing: { one: "violates the rule", many: "violate the rule" } as FailurePhrase,
+  statements: [
+    { prefix: "select", next: "reads", done: "sees #", noRows: "sees no rows" },
+    statementLabel("update", "updates", "updates no rows"),
+    statementLabel("insert", "inserts", "inserts no rows"),
+    statementLabel("delete", "deletes", "deletes no rows"),
+    statementLabel("commit", "commits"),
+    statementLabel("rollback", "rolls back"),
+    statementLabel("", "continues"),
+  ] as readonly StatementLabels[],
+  table: "Number of interleavings that show each anomaly. Select a cell to replay it.",
+  anomaly: "Anomaly",
+  never: "never",
+  failureCount: (broken: string, all: string) => `${broken} of ${all}`,
+  notLoaded: "The recorded responses could not be fetched. Try again in a moment.",
+  badLink: "The steps in this link are not valid for this race, so it starts from the beginning.",
+  /** Between a transaction's name and its next step. */
+  afterName: " ",
+};
+
+/** The verb phrase that describes a failing interleaving, in singular and plural. */
+export type FailurePhrase = { readonly one: string; readonly many: string };
+
+export type RaceMessages = typeof messages;

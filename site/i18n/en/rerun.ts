@@ -1,0 +1,55 @@
+/** Progress messages, by the name of the stage. */
+const stages: Readonly<Record<string, string>> = {
+  fetching: "Fetching the inputs and the published result…",
+  comparing: "Comparing bytes…",
+  loading: "Loading PostgreSQL for this browser…",
+  migrating: "Migrating the database…",
+  compile: "Compiling the sources…",
+  read: "Reading the batch…",
+  decide: "Deciding…",
+  replay: "Replaying through the handlers…",
+  unfold: "Splitting the programs into steps…",
+  explore: "Exploring the interleavings…",
+  judge: "Checking the properties…",
+  test: "Running the tests…",
+  result: "Writing the result…",
+};
+
+export const messages = {
+  run: "Run it here",
+  runAgain: "Run it again",
+  running: "Running the same program in this browser…",
+  stage: stages,
+  good: "reproduced",
+  bad: "different",
+  unknown: "unknown",
+  equal: (name: string, bytes: number) =>
+    `The output matches the published ${name} byte for byte (${bytes} bytes).`,
+  differs: (name: string, offset: number) =>
+    `The output differs from the published ${name}, starting at byte ${offset}.`,
+  pointer: (pointer: string, before: string, after: string) =>
+    `At ${pointer === "" ? "the root" : pointer}: published ${before}, here ${after}.`,
+  absent: "nothing",
+  deployed: "published",
+  here: "here",
+  digest: "SHA-256",
+  saveDeployed: (name: string) => `Download the published ${name}`,
+  saveLocal: (name: string) => `Download this browser’s ${name}`,
+  served: (files: number) =>
+    `All ${files} files that this host serves for the run match the build.`,
+  servedDiffers: (name: string) => `The ${name} that this host serves does not match the build.`,
+  built: "built",
+  exitCodeDiffers: (expected: number, actual: number) =>
+    `The exit code was ${actual} here, but ${expected} in the published run.`,
+  notWritten: (name: string) => `The rerun did not produce ${name}.`,
+  tookTooLong: (seconds: number) =>
+    `Timed out after ${seconds} seconds, so there is no verdict. Try again, or run the command above on your machine.`,
+  stopped: "Stopped before the run finished, so there is no verdict.",
+  broken: (message: string) =>
+    `The program could not run in this browser, so there is no verdict: ${message}`,
+  unreachable: (message: string) =>
+    `The files could not be fetched, so there is no verdict: ${message}`,
+  insecure: (reason: string) => `${reason} There is no verdict.`,
+};
+
+export type RerunMessages = typeof messages;

@@ -1,0 +1,6 @@
+export const messages = {
+  insecure:
+    "This page was loaded over plain http, where browsers block the clipboard, digests and the database. Use https or localhost.",
+};
+
+export type SecureOriginMessages = typeof messages;

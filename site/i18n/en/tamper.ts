@@ -1,0 +1,33 @@
+export const messages = {
+  pageTitle: "Audit: verify every published result",
+  title: ["Don’t trust the green light.", "Make it turn red."],
+  description:
+    "Change one character of a published result and watch your browser detect it. Then audit every file, and see how this page could still mislead you.",
+  fact: "Change one character in any file on this site, and this page detects it.",
+  invitation: "Try it on this one.",
+  label: (file: string): readonly [string, string] => [file, ": a program’s output. Edit it."],
+  same: "Output matches",
+  sameDetail: "The accepted output of the program has exactly these bytes.",
+  changed: (line: number) => `Changed on line ${line}`,
+  changedDetail: (digits: number, all: number) =>
+    `${digits} of ${all} digits now differ. No SHA-256 collision is known.`,
+  currentDigest: "SHA-256 of the current text",
+  accepted: "SHA-256 of the accepted result",
+  restore: "Restore the original",
+  changedByReader: (file: string) => `You changed ${file} yourself.`,
+  caveatsTitle: "Three ways this page could still mislead you",
+  caveatServer: [
+    "The server could forge a file and its digest together.",
+    "Its manifest would then differ from the one in the repository. Compare the two:",
+  ],
+  caveatPage: [
+    "This page could lie about what it checked.",
+    "Run the audit without it. The program is a single file and needs only Node:",
+  ],
+  caveatProgram: [
+    "A program could be reproducibly wrong.",
+    "A digest can’t detect that. Read the source, change the input and run it here:",
+  ],
+};
+
+export type TamperMessages = typeof messages;

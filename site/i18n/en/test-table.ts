@@ -1,0 +1,12 @@
+export const messages = {
+  table: "Test packages, with their passed and failed assertions",
+  package: "Package",
+  covers: "Covers",
+  passed: "Passed",
+  failed: "Failed",
+  none: "none",
+  total: "Total",
+  list: (names: readonly string[]) => names.join(", "),
+};
+
+export type TestMessages = typeof messages;

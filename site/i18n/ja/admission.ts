@@ -1,0 +1,62 @@
+import { withoutRepeatedRange } from "@receipts/formats/solver/repeated-range.ts";
+import type { AdmissionMessages } from "../en/admission.ts";
+import { describeIndependence, describeReplay, explainVerdict } from "./admission-explanations.ts";
+import { toJapaneseName } from "./model-names.ts";
+
+export const messages: AdmissionMessages = {
+  translateName: toJapaneseName,
+  verdicts: { admitted: "受理", deferred: "見送り", inconclusive: "判定不能", refused: "却下" },
+  table: "届いた順のバッチと判定",
+  operation: "操作",
+  verdict: "判定",
+  fields: { source: "出金元", target: "入金先", amount: "金額", input: "入力" },
+  list: (ids) => ids.join("、"),
+  explainVerdict: (operation) => explainVerdict(withoutRepeatedRange(operation)),
+  independence: describeIndependence,
+  replay: describeReplay,
+  bands: {
+    title: "エスクロー区間",
+    describe: (key, low, high, initial) =>
+      `${key} は ${initial} から始まり、どの順でも ${low} から ${high} の間に収まる。`,
+    floor: (limit) => `下限 ${limit}`,
+    cap: (limit) => `上限 ${limit}`,
+    short: (id, shortfall) => `${id}：${shortfall} 不足`,
+    over: (id, shortfall) => `${id}：${shortfall} 超過`,
+    more: (count) => `ほかに ${count} 件を見送り`,
+    debits: (items) => `出金：${items.join("、")}`,
+    credits: (items) => `入金：${items.join("、")}`,
+    caption:
+      "口座ごとのエスクロー区間です。太い縦線が初期残高です。受理した操作をどの順序で実行しても、残高は区間の外に出ません。下の破線は見送った操作で、限度を超える金額を示します。",
+    asTable: "表で表示",
+    key: "口座",
+    initial: "初期値",
+    low: "最低",
+    high: "最高",
+    final: "最終値",
+    limits: "限度",
+    atLeast: (name, limit) => `${toJapaneseName(name)}：${limit} 以上`,
+    atMost: (name, limit) => `${toJapaneseName(name)}：${limit} 以下`,
+  },
+  rounds: {
+    serial: "回の書き込み（1件ずつの場合）",
+    escrow: "回の書き込み（まとめた場合）",
+    admitted: "件を受理（どの順序でも安全）",
+    best: "件が、どの順序でも安全な最大の数",
+    bestAtMost: "件が、同じ保証での上界（最大はもっと少ないかもしれない）",
+    arrival: "件（届いた順に1件ずつ処理する場合）",
+    fixed: "件（順序を1つに決めた場合の最大）",
+    fixedAtMost: "件が、順番を一つに決めるときの上界（最大はもっと少ないかもしれない）",
+  },
+  witness: {
+    property: "不変条件",
+    reads: "参照する口座：",
+    candidates: "影響する操作",
+    admitted: "受理",
+    order: "見つかった順序",
+    orders: "安全な順序の数",
+    orderCount: (safe, all) => `${all} 通りのうち ${safe} 通り`,
+    bound: "探索の上限",
+    none: "なし",
+    tooLarge: "上限を超えるため、判定しない",
+  },
+};

@@ -1,0 +1,101 @@
+import type { BenchmarkMessages } from "../en/benchmark.ts";
+
+export const messages: BenchmarkMessages = {
+  title: "ベンチマーク",
+  description: "ソルバー、台帳、このサイトの速度を基準と比べ、達成していない目標も示します。",
+  lede: "このプロジェクトの各部分の速度と、目標を達成したかどうかです。同時に計測した基準と比べるので、マシンが遅いときは両方が遅くなります。",
+  notAudited:
+    "サイトのビルドより前に、下のコマンドで計測しました。時間は毎回変わるため、監査の対象ではありません。",
+  auditLink: "監査の対象は、監査ページにあります",
+  file: "計測のファイル",
+  targetSummary: (met, missed, absent) =>
+    absent === "0"
+      ? `目標のうち ${met} 件に届き、${missed} 件に届いていません。`
+      : `目標のうち ${met} 件に届き、${missed} 件に届かず、${absent} 件は測れませんでした。`,
+  facts: {
+    measuredOn: "計測日",
+    machine: "マシン",
+    machineText: (processor, processors, gigabytes) =>
+      `${processor}、プロセッサー ${processors} 個、${gigabytes} GB`,
+    system: "システム",
+    programs: "Node と PostgreSQL",
+    noServer: "PostgreSQL なし",
+    load: "負荷",
+    loadText: (before, after) =>
+      `計測前 ${before}、計測後 ${after}（実行を待つプロセスの一分間の平均）`,
+    commit: "コミット",
+    changed: (sha) => `${sha}（変更あり）`,
+  },
+  headlineTitle: "ほかのツールとの比較",
+  models: "SPIN に渡すモデル（Promela）：",
+  rounds: (count) => `${count} 回計測`,
+  methodTitle: "読み方",
+  method: [
+    "計測の回数は数値の下にあります。複数回の場合は中央値で、比の下の範囲は第1四分位数から第3四分位数までです。1回だけの計測には範囲がありません。",
+    "比は、各回の計測値を基準で割った値です。時間とサイズは小さいほど、スループットは大きいほどよい結果です。",
+    "1つのスレッドの処理はCPU時間で、複数のプロセスの処理は経過時間で測っています。",
+  ],
+  rerunTitle: "自分で測る",
+  rerunHelp:
+    "クローンしたリポジトリで次のコマンドを実行すると、数分ですべてを計測します。その間は、ほかの処理を実行しないでください。以前のファイルを渡すと、遅くなった項目を示して失敗で終わります。",
+  columns: {
+    figure: "項目",
+    measured: "測った値",
+    reference: "基準",
+    ratio: "比",
+    target: "目標",
+  },
+  baselinePrefix: "基準：",
+  linkTo: (id) => `${id}へのリンク`,
+  range: (low, high) => `${low}～${high}`,
+  met: "達成",
+  missed: "未達",
+  unavailable: "計測なし",
+  reasons: {
+    "no-pgledger": "PGLEDGER に pgledger のチェックアウトが指定されていなかった",
+    "no-server": "マシンに PostgreSQL がなかった",
+    "no-isolationtester": "マシンに isolationtester がなかった",
+    "no-pgbench": "マシンに pgbench がなかった",
+    "no-browser": "マシンにブラウザーがなかった",
+    "no-spin": "マシンに SPIN または C コンパイラーがなかった",
+    "no-dvc": "マシンに DVC がなかった",
+    quick: "--quick により省いた",
+    failed: "計測に失敗した",
+  },
+  subjects: {
+    language: "言語",
+    admission: "受理",
+    interleaving: "インターリービング",
+    ledger: "台帳",
+    manifest: "マニフェスト",
+    site: "サイト",
+  },
+  notes: {
+    language:
+      "Bosatsuのプログラムは、コードを生成せず、JavaScriptのクロージャーとして動きます。基準は、同じアルゴリズムをTypeScriptで書いたものです。",
+    admission:
+      "ソルバーはバッチを読み、判定し、見送りの理由を説明し、結果をリプレイします。基準は、数値をすべて事前に与えた単純なループで、説明もリプレイもしません。",
+    interleaving:
+      "モデルはPromelaで書いた同じモデルのSPINと、レースはすべての順序の実行と比べます。SPINは半順序簡約なし、既定のハッシュテーブルで実行しています。小さいモデルでは、テーブルを小さくするとSPINは速くなります。",
+    ledger:
+      "コミットがディスクに書き込まれるPostgreSQLサーバーで計測しました。どの方法も、関数を1回呼び出します。仕訳は2,000グループに、pgledgerの振替は50口座に分散するため、クライアントが複数の場合はpgledgerのロック待ちが多くなります。",
+    manifest: "空のフォルダーで実行し、出力をバイト単位で比べます。",
+    site: "新しくクローンしたリポジトリでビルドしました。サイズは、サーバーが送信するときと同じ圧縮後の値です。",
+  },
+  curve: {
+    describe: (along, lines) => `どちらの軸も対数です。横軸は${along}。${lines.join("")}`,
+    line: (name, from, to) => `${name}は ${from} から ${to} まで。`,
+    asTable: "表で見る",
+    growthExponent: "増え方のべき指数",
+  },
+  headlineNote:
+    "各行は、ほかのツールや一般的な方法との比較です。計測の条件と注意点は、下の各節にあります。",
+  allTitle: "目標とそのほかの結果",
+  allNote: "残りの結果は、未達の目標も含め、すべて分野別に示します。",
+  unitNames: {
+    s: "秒",
+    "per second": "件/秒",
+    operations: "件",
+    runs: "回",
+  },
+};

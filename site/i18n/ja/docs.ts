@@ -1,0 +1,12 @@
+import type { DocsMessages } from "../en/docs.ts";
+
+export const messages: DocsMessages = {
+  menu: "ドキュメントの目次",
+  neighbours: "前後のページ",
+  previous: "前のページ",
+  next: "次のページ",
+  edit: "このページを編集する",
+  markdown: "Markdownで表示する",
+  generated: "このページは、ビルド時にプログラムのソースから生成しています。",
+  untranslated: "このページはまだ翻訳されていないため、英語版を表示しています。",
+};

@@ -1,0 +1,28 @@
+import type { InterleavingWidgetMessages } from "../en/interleaving-widget.ts";
+import { toJapaneseName } from "./model-names.ts";
+
+export const messages: InterleavingWidgetMessages = {
+  demo: "シナリオ",
+  edit: "ソースを取得する",
+  run: "ここで実行する",
+  reset: "公開中のものに戻す",
+  fetching: "ソースを取得しています…",
+  ready: "好きなように書き換えて、実行してください。",
+  unreachable: (reason) => `ソースを取得できませんでした：${reason}`,
+  running: "実行しています…",
+  stopped: "答えが出る前に止めました。",
+  tookTooLong: (seconds) =>
+    `${seconds} 秒以内に答えが出ませんでした。操作やステップを減らすと、インターリービングも減ります。`,
+  broken: (reason) => `このブラウザーではチェッカーを実行できませんでした：${reason}`,
+  refused: "プログラムかシナリオに誤りがあり、何も調べていません。",
+  same: "このブラウザーが書いたバイト列は、公開中のものと一致しました。",
+  other: "何も書き換えていないのに、このブラウザーは公開中のものと違うバイト列を書きました。",
+  edited: "編集済み",
+  editedDetail: "書き換えたものの結果なので、公開中の結果とは比べていません。",
+  good: "一致",
+  bad: "不一致",
+  violated: (properties) =>
+    `破れた性質：${properties.map((it) => `「${toJapaneseName(it)}」`).join("、")}。`,
+  holds: "どの性質も成り立ちます。",
+  undecided: "判定できなかった性質があります。",
+};

@@ -1,0 +1,44 @@
+import type { LayoutMessages } from "../en/layout.ts";
+
+export const messages: LayoutMessages = {
+  siteName: "Receipts",
+  tagline: "数字を書き込まない技術ノート。数字はすべて、プログラムの実行結果です。",
+  skip: "本文へ",
+  siteNavigation: "サイト内",
+  home: "ホーム",
+  docs: "ドキュメント",
+  blog: "ブログ",
+  demos: "デモ",
+  notes: "仕組み",
+  audit: "監査",
+  search: "検索",
+  repository: "リポジトリ",
+  runs: "実行記録",
+  engineering: "エンジニアリング",
+  breadcrumb: "現在位置",
+  contents: "このページの内容",
+  theme: {
+    system: "配色はシステムに合わせています。ライトに切り替える",
+    light: "配色はライトです。ダークに切り替える",
+    dark: "配色はダークです。システムに合わせる",
+  },
+  runSummary: ({ all, good, notRun, mark }) =>
+    notRun === 0
+      ? `${all}件の実行、一致${good}件`
+      : `${mark === "unavailable" ? "" : `${all}件中、`}一致${good}件、未実行${notRun}件`,
+  readingTime: (minutes) => `読了 約 ${minutes} 分`,
+  team: "Receipts 編集部",
+  byline: (authors) => `文 ${authors.join("、")}`,
+  footer:
+    "点線の付いた数字は、サイトのビルド時にプログラムが出力したものです。プログラムと入力と結果を、すべて公開しています。",
+  footerNotRun:
+    "点線の付いた数字は、プログラムが出力したものです。このビルドで実行していないものは、承認済みの結果を表示しています。",
+  footerRepository: "ソースのリポジトリ",
+  footerManifest: "マニフェスト",
+  footerSums: "チェックサム",
+  latest: "新しい記事",
+  previousPost: "前の記事",
+  nextPost: "次の記事",
+  notFound: "このURLにページはありません",
+  notFoundHelp: "ページが移動したか、リンクが間違っている可能性があります。",
+};

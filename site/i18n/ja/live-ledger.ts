@@ -1,0 +1,244 @@
+import type { LiveLedgerMessages } from "../en/live-ledger.ts";
+
+export const messages: LiveLedgerMessages = {
+  same: (bytes) =>
+    `このタブが書いた${bytes}バイトは、公開中のbook.jsonと一致しました。台帳は、このページの台帳と同じ状態から始まります。`,
+  other: "このタブの台帳は、公開中のbook.jsonと一致しません。",
+  unknown: "公開中のbook.jsonを取得できなかったため、比較していません。",
+  replayFailed:
+    "以前の操作を再現できませんでした。サイトが更新された可能性があります。台帳を最初の状態から始めます。",
+  truncated: (text, length) => `${text}…（全 ${length} 文字）`,
+  published: "公開中の台帳です。PostgreSQL が起動するまで、こちらをご覧ください。",
+  opened: "このタブで PostgreSQL が動いています。",
+  equal: "一致",
+  good: "異常なし",
+  bad: "指摘あり",
+  yes: "予告どおり",
+  no: "予告と違う",
+  refused: "拒否",
+  done: "実行",
+  working: "実行しています…",
+  databaseRestarted: (message) =>
+    `データベースが停止しました（${message}）。新しいデータベースで、これまでの操作を再現しました。`,
+  databaseLost: (message) => `データベースが停止し、再起動できませんでした（${message}）`,
+  unexpectedError: (message) => `このページで問題が発生しました：${message}`,
+  timedOut: (seconds) => `${seconds}秒以内に応答がありませんでした`,
+  stoppedByReader: "操作によって停止しました",
+  program: "プログラムのメッセージ：",
+  database: "データベースのメッセージ：",
+  hint: "ヒント：",
+  statementAccepted: "データベースは受け付けました。",
+
+  tourTitle: "試してみること",
+  tourIntro: "上から順に押してください。ボタンの横に予想を、押した後に実際の結果を表示します。",
+  runStepFirst: (step) => `先に${step}番を実行してください。`,
+
+  steps: {
+    spend: {
+      title: "夕食代を Asha と Jonas が一緒に払う",
+      prediction:
+        "台帳に仕訳が1件追記されます。払った人の明細が2行、食べた人の明細が3行で、合計はゼロです。",
+      action: "夕食代を記録する",
+    },
+    amend: {
+      title: "金額を読み間違えていたので、訂正する",
+      prediction:
+        "台帳は何も書き換えません。最初の版の打ち消しと、新しい版の2件の仕訳を追記します。",
+      action: "支出を訂正する",
+    },
+    remove: {
+      title: "宿のおごりだったので、削除する",
+      prediction: "2つ目の版を打ち消す仕訳が1件増え、残高は元に戻ります。",
+      action: "支出を削除する",
+    },
+    settle: {
+      title: "Jonas が Mika に 1,000 円払う",
+      prediction: "2行の仕訳が追記されます。変わるのは2人の残高だけです。",
+      action: "1,000円を支払う",
+    },
+    unsettle: {
+      title: "振り込みが戻ってきたので、取り消す",
+      prediction: "支払いを1行ずつ打ち消す仕訳が追記されます。",
+      action: "振り込みを取り消す",
+    },
+    forgive: {
+      title: "MikaがJonasの500円を貸倒れにする",
+      prediction:
+        "金額は支払いと同じですが、仕訳の種類が違います。フィードには、お金は動いていないと表示されます。",
+      action: "500円を貸倒れにする",
+    },
+    rewrite: {
+      title: "アプリケーションが明細を変更する",
+      prediction: "PostgreSQLが拒否します。アプリケーションのロールに権限がないためです。",
+      action: "アプリケーションとして更新する",
+    },
+    force: {
+      title: "テーブルの所有者が同じことをする",
+      prediction: "所有者には権限がありますが、トリガーが拒否します。",
+      action: "所有者として更新する",
+    },
+    drift: {
+      title: "所有者が残高を1件変更する",
+      prediction:
+        "残高は再構築できるため、このテーブルにトリガーはありません。検証が、該当する残高とずれの金額を示します。",
+      action: "変更して検証する",
+    },
+    heal: {
+      title: "残高を再構築する",
+      prediction: "1行が修正され、検証では何も見つからなくなります。",
+      action: "再構築して検証する",
+    },
+    forge: {
+      title: "所有者が仕訳の中でお金を動かす",
+      prediction:
+        "所有者がトリガーを無効にし、明細2行と残高を変更し、トリガーを有効に戻します。合計はすべて合いますが、ダイジェストが一致しません。検証が該当する仕訳を示します。",
+      action: "改ざんして検証する",
+    },
+    remains: {
+      title: "もう一度、残高を再構築する",
+      prediction:
+        "修正するものはなく、検出された問題は残ります。履歴は、ほかのデータから計算できません。",
+      action: "もう一度再構築する",
+    },
+  },
+
+  record: "自分で記録する",
+  expense: "支出",
+  description: "内容",
+  date: "日付",
+  currency: "通貨",
+  mode: "分け方",
+  modes: {
+    equal: "等分",
+    exact: "金額を決める",
+    shares: "口数で",
+    percent: "割合で",
+    adjustments: "等分してから調整",
+  },
+  parts: {
+    equal: "分ける人",
+    exact: "負担する額",
+    shares: "口数（整数）",
+    percent: "パーセント",
+    adjustments: "余分に負担する額",
+  },
+  member: "メンバー",
+  paid: "払った額",
+  memberField: (name, field) => `${name}：${field}`,
+  add: "支出を追加する",
+  amendTo: (version) => `版${version}に訂正する`,
+  newExpense: "新しい支出にする",
+  correct: "支出を訂正する",
+  expenseToChange: "どの支出",
+  load: "フォームに読み込む",
+  delete: "削除する",
+  none: "ありません",
+  version: (title, amount, version) => `${title}、${amount}（版${version}）`,
+  transfer: "支払いと貸倒れ",
+  from: "借りている人",
+  to: "貸している人",
+  amount: "金額",
+  pay: "支払いを記録する",
+  writeOff: "貸倒れにする",
+  payment: "どの支払い",
+  paymentLabel: (from, to, amount) => `${from}から${to}へ、${amount}`,
+  reversePayment: "取り消す",
+  newMember: "メンバーの追加",
+  name: "名前",
+  join: "メンバーを追加する",
+  joined: (name) => `${name}がメンバーになりました。お金は動いていないため、仕訳はありません。`,
+  relay: "リレー",
+  autoRelay: "イベントをすぐに配信する",
+  deliver: "アウトボックスを配信する",
+  deliveredCount: (count) =>
+    count === 0 ? "配信するイベントはありません。" : `イベントを${count}件配信しました。`,
+  invalidAmount: (name, text, currency, exponent) =>
+    `${name}：「${text}」は ${currency} の金額として読めません。${currency} の小数は ${exponent} 桁です。`,
+  eventPending: "イベントはアウトボックスにあります。まだ配信されていないため、仕訳はありません。",
+  duplicateEvent: "すでに台帳にあるため、何も追記しませんでした。",
+  show: "表示",
+  appended: (sequence, kind, title, lines) =>
+    `追記：仕訳 ${sequence}、${kind}${title === "" ? "" : `「${title}」`}、${lines} 行。`,
+
+  tamper: "履歴を書き換えてみる",
+  tamperIntro:
+    "ボタンごとに、本物のテーブルでトランザクションを1つ実行します。データベースはすべて拒否します。",
+  tamperings: {
+    update: "アプリケーションが金額を変更する",
+    delete: "アプリケーションが仕訳を削除する",
+    truncate: "アプリケーションがアウトボックスを空にする",
+    unguard: "アプリケーションがトリガーを無効にする",
+    unbalanced: "アプリケーションが、合計がゼロにならない仕訳を追記する",
+    late: "アプリケーションが、既存の仕訳に明細を追加する",
+    owner: "所有者が金額を変更する",
+  },
+
+  corruptTitle: "所有者として壊す",
+  corruptIntro:
+    "所有者はデータベースのトリガーや権限をすべて無効にできますが、変更は検証で見つかります。何かを壊してから、検証してください。",
+  corruptions: {
+    balance: "残高を1件変更する",
+    balances: "残高をすべて削除する",
+    amount: "明細を1行、2倍の金額にする",
+    posting: "明細を1行削除する",
+    forged: "合計がゼロにならない仕訳を偽造する",
+    middle: "途中の仕訳を削除する",
+    moved: "合計を変えずに、仕訳の中でお金を動かす",
+    chain: "ハッシュチェーンを壊す",
+    guard: "トリガーを無効のままにする",
+    grant: "アプリケーションに明細の変更を許可する",
+  },
+  corrupted: "実行しました。台帳は自動では検出しません。検証してください。",
+  verify: "台帳を検証する",
+  rebuild: "残高を再構築する",
+  clean: "何も見つかりませんでした。",
+  failedChecks: (count) => `問題が見つかった検査：${count}件。`,
+  repaired: "残高は、明細の合計と一致しました。",
+  notRepaired:
+    "再構築は、明細から残高を計算します。明細、仕訳、トリガーは修復できません。サーバーではバックアップから復元します。ここでは、操作を取り消してください。",
+
+  console: "データベースに問い合わせる",
+  consoleIntro: (seconds) =>
+    `SQL文を1つ、アプリケーションのロールで、読み取り専用のトランザクションで実行します。制限を破れるかどうか、試してみてください。${seconds}秒を超えると、データベースを終了し、新しいデータベースで操作を再現します。`,
+  statement: "SQL文",
+  runQuery: "実行する",
+  stop: "止める",
+  examples: "例",
+  rows: (visible, all) =>
+    visible === all ? `${all} 行。` : `${all} 行のうち、はじめの ${visible} 行。`,
+  noRows: "結果に行はありません。",
+  nullValue: "null",
+
+  undoTitle: "取り消す、やり直す",
+  undoIntro:
+    "このタブは操作の一覧を保存し、再読み込みの後に新しいデータベースで再現します。外部には送信しません。タブを閉じると消えます。",
+  savedSteps: (count) => `残っている操作：${count} 件。`,
+  undo: "最後の操作を取り消す",
+  reset: "はじめからやり直す",
+  undone: "最後の操作を取り消しました。新しいデータベースで、ほかの操作を再現しました。",
+  nothingToUndo: "取り消す操作がありません。",
+  resetDone: "台帳は、開いたときの状態に戻りました。",
+
+  ledger: "いまの台帳",
+  balances: "残高",
+  sum: "合計",
+  journals: "仕訳（新しいものが下）",
+  reversedBy: (sequence) => `仕訳${sequence}が打ち消し済み`,
+  outbox: "アウトボックスとリレー",
+  event: "イベント",
+  transaction: "トランザクション",
+  state: "状態",
+  keys: "仕訳",
+  states: {
+    undelivered: "アウトボックスの中",
+    delivered: "配信済み",
+    waiting: "元の支出を待機中",
+    parked: "待避中（人が確認）",
+  },
+  backlog: (undelivered, waiting, parked) =>
+    `未配信：${undelivered}件。待機中：${waiting}件。待避中：${parked}件。`,
+  watermark: (id) =>
+    `リレーは、トランザクションIDが${id}より小さい行を読みます。それより前のトランザクションは、すべて終わっています。`,
+  feed: "フィード",
+  feedLanguage: "ja",
+};

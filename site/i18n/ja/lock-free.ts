@@ -1,0 +1,27 @@
+import type { LockFreeMessages } from "../en/lock-free.ts";
+
+export const messages: LockFreeMessages = {
+  table: "4つの口座の間の8件の振替",
+  transfer: "振替",
+  amount: "金額",
+  amountLabel: (id) => `${id}の金額`,
+  anyOrder: "順不同で可",
+  force: "強制実行",
+  forceLabel: (id) => `${id}：強制実行`,
+  undo: "取り消す",
+  chartLabel: "各口座の最小の残高、最大の残高、現在の残高",
+  floorLabel: "0",
+  capLabel: (limit) => `上限${limit}`,
+  count: (fit, all) =>
+    fit === all ? `${all}件ともロックは不要です。` : `${all}件のうち${fit}件はロックが不要です。`,
+  low: (id, account, shortfall, maxAmount) =>
+    `${id}は見送ります。${account}の残高が${shortfall}不足する可能性があります。${maxAmount > 0 ? `${maxAmount}までなら実行できます。` : ""}`,
+  high: (id, account, shortfall, maxAmount) =>
+    `${id}は見送ります。${account}の残高が上限を${shortfall}超える可能性があります。${maxAmount > 0 ? `${maxAmount}までなら実行できます。` : ""}`,
+  violation: (order, account, balance) => [
+    `${account}の残高が${balance}になりました。`,
+    `${order}の順に実行した場合です。ロックは、この順序を防ぐためにあります。`,
+  ],
+  provenance: "サイトのビルド時に、ソルバーが同じ判定をしました。",
+  run: "実行記録",
+};

@@ -1,0 +1,70 @@
+import { type ExplorerMessages, statementLabel } from "../en/race-explorer.ts";
+
+const japaneseNames = ["支出", "訂正", "リレー"];
+
+const japaneseValues = { expense: "支出", correction: "訂正" };
+
+export const messages: ExplorerMessages = {
+  failureCount: (broken, all) => `${all}通り中${broken}通りで失敗`,
+  variants: "リレーが新しい行を読む方法",
+  steps: "この順に実行されます",
+  blocked: "待機",
+  next: "→",
+  correct: "正常です。",
+  passed: [
+    "まだ何も配信されていませんが、失われてもいません。次に読むときに見つかります。",
+    "1件が配信されました。あとから現れるイベントは、次に読むときに見つかります。",
+    "2件とも正しい順に配信されました。",
+  ],
+  drag: "すべての実行順序を動かして確認できます",
+  position: (index, all) => `${index}/${all}`,
+  positionAnnouncement: (index, all, isBroken) =>
+    `${all}通りの${index}番目：${isBroken ? "失敗" : "正常"}`,
+  provenance: "どの順序も、サイトのビルド時にPostgreSQLで実行しました。",
+  runsLink: "その応答",
+  labelsByRace: {
+    "relay-by-number": {
+      variant: "最後に読んだ番号より大きい行をすべて読む",
+      names: ["Asha", "Ben", "リレー"],
+      statements: [
+        statementLabel("insert into events", "番号#を取得"),
+        statementLabel("insert into delivered", "#を配信", "新しい行なし"),
+        statementLabel("commit", "コミット"),
+      ],
+      broken: "イベントが失われました。",
+      explainFailure: (numbers) => {
+        const [low, high] = numbers.toSorted();
+        return `リレーは番号${high}まで読みました。番号${low}はそのあとで現れますが、リレーは${high}以下を二度と読みません。`;
+      },
+      missed: (number) => `${number}は読まれない`,
+    },
+    "relay-below-watermark": {
+      variant: "よくある対策。実行中のどのトランザクションよりも古い行だけを読む",
+      names: japaneseNames,
+      values: japaneseValues,
+      statements: [
+        statementLabel("insert into requests", "ID #を取得"),
+        statementLabel("select append", "ロックを取得", "訂正対象なし"),
+        statementLabel("insert into delivered", "#", "配信なし"),
+        statementLabel("commit", "コミット"),
+      ],
+      broken: "訂正が先に届きました。",
+      explainFailure: ([expense, correction]) =>
+        `訂正はID ${correction}を取ってからロックを待ちました。その間に支出がID ${expense}を取ってコミットしました。リレーはIDの順に配信します。`,
+    },
+    "relay-lock-first": {
+      variant: "さらに、書き込む側はIDを取る前にロックを待つ",
+      names: japaneseNames,
+      values: japaneseValues,
+      statements: [
+        statementLabel("select pg_advisory", "ロックを取得"),
+        statementLabel("insert into events", "ID #を取得", "訂正対象なし"),
+        statementLabel("insert into delivered", "#", "配信なし"),
+        statementLabel("commit", "コミット"),
+      ],
+      broken: "訂正が先に届きました。",
+      explainFailure: () => "",
+    },
+  },
+  sentenceSeparator: "",
+};

@@ -1,0 +1,51 @@
+import type { RerunMessages } from "../en/rerun.ts";
+
+export const messages: RerunMessages = {
+  run: "ここで実行する",
+  runAgain: "もう一度実行する",
+  running: "同じプログラムをこのブラウザーで実行しています…",
+  stage: {
+    fetching: "入力と公開中の結果を取得しています…",
+    comparing: "バイト列を比べています…",
+    loading: "ブラウザー用の PostgreSQL を読み込んでいます…",
+    migrating: "新しいデータベースを最新のスキーマにしています…",
+    compile: "ソースをコンパイルしています…",
+    read: "バッチを読んでいます…",
+    decide: "判定しています…",
+    replay: "ハンドラーでリプレイしています…",
+    unfold: "プログラムをステップに展開しています…",
+    explore: "インターリービングを調べています…",
+    judge: "性質を判定しています…",
+    test: "テストを実行しています…",
+    result: "結果を書いています…",
+  },
+  good: "一致",
+  bad: "不一致",
+  unknown: "不明",
+  equal: (name, bytes) =>
+    `このブラウザーが書いた ${bytes} バイトは、公開中の ${name} と一致しました。`,
+  differs: (name, offset) =>
+    `このブラウザーが書いたものは、公開中の ${name} と違います。最初に違うのは ${offset} バイト目です。`,
+  pointer: (pointer, before, after) =>
+    `${pointer === "" ? "最上位" : pointer} では、公開中が ${before}、ここでは ${after}。`,
+  absent: "なし",
+  deployed: "公開中",
+  here: "ここ",
+  digest: "SHA-256",
+  saveDeployed: (name) => `公開中の ${name} を保存`,
+  saveLocal: (name) => `ここで書かれた ${name} を保存`,
+  served: (files) =>
+    `この実行のためにサーバーが配る ${files} 個のファイルは、どれもビルドが作ったものと同じです。`,
+  servedDiffers: (name) => `このサーバーが配る ${name} は、ビルドが作ったものと違います。`,
+  built: "ビルド時",
+  exitCodeDiffers: (expected, actual) =>
+    `ここでの終了コードは ${actual} でした。公開中の実行は ${expected} で終わっています。`,
+  notWritten: (name) => `ここでは ${name} が書かれませんでした。`,
+  tookTooLong: (seconds) =>
+    `${seconds} 秒以内に答えが出なかったので、判定できません。もう一度試すか、上のコマンドを手元で実行してください。`,
+  stopped: "答えが出る前に止めたので、判定できません。",
+  broken: (message) =>
+    `このブラウザーではプログラムを実行できなかったので、判定できません：${message}`,
+  unreachable: (message) => `ファイルを取得できなかったので、判定できません：${message}`,
+  insecure: (reason) => `${reason}そのため、判定できません。`,
+};

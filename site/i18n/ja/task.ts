@@ -1,0 +1,7 @@
+import type { TaskMessages } from "../en/task.ts";
+
+export const messages: TaskMessages = {
+  stop: "止める",
+  noReason: "理由は不明です",
+  tookTooLong: (seconds) => `${seconds} 秒以内に答えが出ませんでした。`,
+};

@@ -1,0 +1,95 @@
+import type { InputChange } from "../../islands/workbench/texts.ts";
+import type { WorkbenchMessages } from "../en/workbench.ts";
+
+const changeLabels: Readonly<Record<InputChange, string>> = {
+  batch: "バッチ",
+  spec: "仕様",
+  policy: "仕様",
+  handlers: "ハンドラー",
+  ledger: "台帳",
+  generated: "生成したバッチ",
+  "search bound": "探索の上限",
+};
+
+export const messages: WorkbenchMessages = {
+  settings: "設定",
+  batch: "バッチ",
+  sample: "サンプル",
+  generated: "生成する",
+  ownBatch: "下で編集したもの",
+  generatorSettings: "生成の設定",
+  count: "操作の数",
+  hotShare: "ホット口座（D）の割合",
+  seed: "シード",
+  parity: "偶数ポリシー：D は偶数のまま",
+  searchBound: "探索の上限",
+  edits: "ハンドラーの編集",
+  edit: {
+    "credit-twice": "2回入金する",
+    "drop-the-debit": "出金を忘れる",
+    "delete-the-guard": "ガードを外す",
+  },
+  reset: "編集をすべて戻す",
+  run: "判定する",
+  openEditor: "エディターを開く",
+  closeEditor: "エディターを閉じる",
+  tabs: {
+    batch: "バッチ",
+    spec: "仕様",
+    policy: "仕様",
+    handlers: "ハンドラー",
+    ledger: "台帳",
+  },
+  fetching: "公開中のファイルを取得しています…",
+  stages: {
+    compile: "ソースを確認しています…",
+    read: "バッチを読んでいます…",
+    decide: "判定しています…",
+    replay: "受理したものをハンドラーで実行しています…",
+    result: "結果を書いています…",
+  },
+  stopped: "判定の途中で停止しました。",
+  broken: (reason) => `このブラウザーでは実行できなかったので、判定できません：${reason}`,
+  editorBroken: (reason) => `エディターを読み込めませんでした：${reason}`,
+  outOfRange: (name, min, max) => `${name}：${min} から ${max} までの整数が必要です。`,
+  counts: ({ admitted, deferred, inconclusive, refused }) =>
+    `受理 ${admitted} 件、見送り ${deferred} 件、判定不能 ${inconclusive} 件${refused > 0 ? `、却下 ${refused} 件` : ""}。`,
+  elapsed: (milliseconds) => `このブラウザーで ${milliseconds} ミリ秒。`,
+  couldNotRun: "実行できず",
+  same: "公開中と同じバイト列",
+  sameText: (name, bytes) => `公開中の ${name} の ${bytes} バイトと同じです。`,
+  other: "公開中と違うバイト列",
+  otherText: (name) => `公開中のファイルから、公開中の ${name} とは違うバイト列が出ました。`,
+  edited: "編集あり",
+  changedInputs: (changes) =>
+    `公開中と違うもの：${[...new Set(changes.map((it) => changeLabels[it]))].join("、")}。`,
+  onlyDigests: "判定はすべて公開中の結果と同じです。違うのは入力のダイジェストだけです。",
+  firstDifference: (pointer, before, after) =>
+    `公開中の結果との最初の違いは ${pointer}。公開中が ${before}、ここでは ${after}。`,
+  absent: "なし",
+  showLine: "該当する行を表示",
+  truncatedList: (visible, all) => `${all} 件のうち、はじめの ${visible} 件：`,
+  accounts: "口座ごとのバッチ",
+  accountColumns: {
+    key: "口座",
+    operations: "操作",
+    admitted: "受理",
+    deferred: "見送り",
+    turnedAway: "ここで見送り",
+    inconclusive: "判定不能",
+    band: "エスクロー区間",
+  },
+  headings: {
+    verdicts: "判定",
+    bands: "エスクロー区間",
+    cost: "書き込みの回数と受理の数",
+    search: "探索したもの",
+  },
+  certifying: "結果を検算しています…",
+  certificateHolds: (checked) =>
+    `ソルバーと何も共有しないコードで結果を検算しました。足し算で確かめられる ${checked} 件の主張は、すべて成り立ちます。`,
+  certificateFails: (pointer, found, expected) =>
+    `検算の結果、${pointer} が誤りでした。${found} とあるが、正しくは ${expected}。`,
+  rerunOnly: "もう一度動かさなければ確かめられないこと",
+  save: "結果を保存",
+};

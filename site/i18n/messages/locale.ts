@@ -1,0 +1,21 @@
+import type { Language } from "@receipts/formats/site/languages.ts";
+import { importTranslations } from "../catalogues.ts";
+import { messages } from "../en/locale.ts";
+import { withFallback } from "../fallback.ts";
+
+/** The name, formats and reading speed of each language. */
+export const locales = withFallback(messages, importTranslations("locale"));
+
+/** Formats a calendar date such as `2026-11-30` for readers, without using a clock, time zone or locale data. */
+export function formatDate(date: string, language: Language): string {
+  const [year, month, day] = date.split("-").map(Number);
+  if (year === undefined || month === undefined || day === undefined) {
+    throw new Error(`${date} is not a date like 2026-11-30`);
+  }
+  return locales[language].formatDate(year, month, day);
+}
+
+/** Formats a small number as it is written in a sentence. */
+export function spellNumber(number: number, language: Language): string {
+  return locales[language].numberWords[number] ?? String(number);
+}

@@ -1,0 +1,46 @@
+import { globSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { defaultLanguage, languages } from "@receipts/formats/site/languages.ts";
+import { expect, test } from "vitest";
+import { inRoot } from "../../scripts/paths.ts";
+
+/** The files outside the catalogues that may name a translated language, each with its reason. */
+const exceptions = {
+  "lib/formats/site/languages.ts": "defines the list",
+  "scripts/pages/axe.ts": "loads ICU's Japanese dictionary",
+  "scripts/pages/page-kinds.ts": "lists the sample pages that are measured",
+};
+
+const listFiles = (...patterns: string[]) =>
+  globSync(patterns, { cwd: inRoot() }).map((file) => file.replaceAll(path.sep, "/"));
+const read = (file: string) => readFileSync(inRoot(file), "utf8");
+
+test("no source outside the catalogues names a translated language or compares with a language code", () => {
+  const translated = languages.filter((language) => language !== defaultLanguage).join("|");
+  // A code as a string, path segment, alternative, selector, property or key.
+  const code = new RegExp(
+    `["'\`/|(](?:${translated})["'\`/|)]|\\.(?:${translated})\\b(?!-)|[{,] (?:${translated})(?::| \\})|^ *(?:${translated}):|[=!]== "${defaultLanguage}"`,
+    "m",
+  );
+  const offenders = listFiles(
+    "{site,scripts,lib/formats/site}/**/*.{ts,astro,mjs,css}",
+    "astro.config.mjs",
+  )
+    .filter((file) => !file.endsWith(".test.ts"))
+    .filter((file) => !languages.some((language) => file.startsWith(`site/i18n/${language}/`)))
+    .filter((file) => code.test(read(file)));
+  expect(offenders.sort()).toEqual(Object.keys(exceptions));
+});
+
+test("every module of a catalogue is loaded, so a misspelled file name cannot fall back to English", () => {
+  const modules = listFiles("site/i18n/*/*.ts").filter((file) =>
+    /^export const messages\b/m.test(read(file)),
+  );
+  const loaders = listFiles("site/i18n/messages/*.ts").map(read).join("");
+  expect(modules).not.toEqual([]);
+  expect(
+    modules.filter(
+      (file) => !loaders.includes(`importTranslations("${path.basename(file, ".ts")}")`),
+    ),
+  ).toEqual([]);
+});
