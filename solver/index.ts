@@ -1,3 +1,4 @@
+import { success } from "@receipts/formats/result.ts";
 import { boundDefault, searchBoundDefault } from "./limits.ts";
 
 // The public API of `yichus`. The functions take and return plain data, and use no file system or clock. Each loads
@@ -196,14 +197,14 @@ export async function admit({
   const resolvedOptions = { lints: "error", searchBound: searchBoundDefault, ...options } as const;
   const declared = sources.some(({ path }) => path.toLowerCase().endsWith(".json"))
     ? await (await import("./admission/tables.ts")).tables.programsOf(sources, layout)
-    : { sources };
-  if (typeof declared === "string") {
+    : success({ sources });
+  if (!declared.ok) {
     const { createErrorFinding } = await import("./program/findings.ts");
-    const { diagnostics, problems } = createErrorFinding("UnfitProgram", declared);
+    const { diagnostics, problems } = createErrorFinding("UnfitProgram", declared.error);
     return { ok: false, problems: diagnostics, printed: problems };
   }
   const outcome = await engine.admit({
-    ...declared,
+    ...declared.value,
     batch: toJsonSource(batch, "batch.json"),
     carried,
     state,
@@ -328,12 +329,13 @@ export type Certificate =
  */
 export async function verifyCertificate(document: string): Promise<Certificate> {
   const { tryVerifyCertificate } = await import("./certificate/try-verify.ts");
-  const verification = tryVerifyCertificate(document);
-  if (typeof verification === "string") {
-    return { ok: false, pointer: "", found: verification, expected: "an admission result" };
+  const parsed = tryVerifyCertificate(document);
+  if (!parsed.ok) {
+    return { ok: false, pointer: "", found: parsed.error, expected: "an admission result" };
   }
-  if (verification.ok) return verification;
-  const { pointer, found: actual, expected } = verification.claim;
+  const verification = parsed.value;
+  if (verification.ok) return { ok: true, ...verification.value };
+  const { pointer, found: actual, expected } = verification.error;
   return { ok: false, pointer, found: String(actual), expected: String(expected) };
 }
 

@@ -157,8 +157,8 @@ and no result was written.`,
 
 const readBytes: RaceCommandContext["read"] = (path) => {
   try {
-    return { ok: true, bytes: readFileSync(path) };
+    return { ok: true, value: readFileSync(path) };
   } catch (error) {
-    return { ok: false, why: describeFsError(error) };
+    return { ok: false, error: describeFsError(error) };
   }
 };

@@ -70,7 +70,7 @@ export const raceFileBenchmark: BenchmarkDefinition = {
     const race = (text: string, isEach: boolean) => async () => {
       const parsed = parseRaceFile(text);
       if (!parsed.ok) throw new Error("the benchmark's race can't be read");
-      await raceFile(server.directory, parsed.file, {
+      await raceFile(server.directory, parsed.value.file, {
         source: { path: "race.sql", sha256: "0".repeat(64) },
         levels: ["read committed"],
         runsMax: 2000,

@@ -1,3 +1,4 @@
+import type { Result } from "@receipts/formats/result.ts";
 import type { AdmissionView } from "./admission-view.ts";
 
 /** A file's text, with the path that diagnostics and results show. */
@@ -68,16 +69,10 @@ type Completions = {
   }[];
 };
 
-export type RenameResponse =
-  | {
-      readonly ok: true;
-      readonly edits: readonly {
-        readonly path: string;
-        readonly region: Region;
-        readonly text: string;
-      }[];
-    }
-  | { readonly ok: false; readonly reason: string };
+export type RenameResponse = Result<
+  readonly { readonly path: string; readonly region: Region; readonly text: string }[],
+  string
+>;
 
 export type SolverStage = "compile" | "read" | "decide" | "replay" | "result";
 

@@ -45,11 +45,11 @@ function renameInPrograms({
   programs,
   ...request
 }: Extract<LanguageCall, { tag: "rename" }>): RenameResponse {
-  const edits = new Map<string, Extract<RenameResult, { ok: true }>["edits"][number]>();
+  const edits = new Map<string, Extract<RenameResult, { ok: true }>["value"][number]>();
   for (const sources of programs) {
     const result = renameSymbol(sources, request);
     if (!result.ok) return result;
-    for (const edit of result.edits) edits.set(`${edit.region.start} ${edit.path}`, edit);
+    for (const edit of result.value) edits.set(`${edit.region.start} ${edit.path}`, edit);
   }
-  return { ok: true, edits: [...edits.values()] };
+  return { ok: true, value: [...edits.values()] };
 }

@@ -32,12 +32,18 @@ test.for<readonly [string, readonly string[]]>([
   ["drift in the witness", [...searchClaims.slice(1), driftClaim, replayClaim]],
 ])("lists the claims that need a rerun for the result with %s", async ([name, extraClaims]) => {
   const verification = verifyCertificate(await getFixtureResult(name));
-  expect(verification).toMatchObject({ ok: true, rerun: [...commonClaims, ...extraClaims] });
+  expect(verification).toMatchObject({
+    ok: true,
+    value: { rerun: [...commonClaims, ...extraClaims] },
+  });
 });
 
 test("reports the number of verified claims before listing those that need a rerun", async () => {
   const verification = verifyCertificate(await getFixtureResult("all admitted"));
-  expect(verification).toEqual({ ok: true, checked: 71, rerun: [...commonClaims, replayClaim] });
+  expect(verification).toEqual({
+    ok: true,
+    value: { checked: 71, rerun: [...commonClaims, replayClaim] },
+  });
   expect(formatCertificateResult(verification)).toBe(
     `71 claims hold. Only a rerun can verify the following:\n- ${[...commonClaims, replayClaim].join("\n- ")}\n`,
   );
@@ -51,6 +57,9 @@ test.for([12, 13])(
     );
     const [priceClaim] = searchClaims;
     const extraClaims = count === 12 ? [replayClaim] : [priceClaim, replayClaim];
-    expect(verification).toMatchObject({ ok: true, rerun: [...commonClaims, ...extraClaims] });
+    expect(verification).toMatchObject({
+      ok: true,
+      value: { rerun: [...commonClaims, ...extraClaims] },
+    });
   },
 );

@@ -1,4 +1,5 @@
 import { parsePlainJson } from "@receipts/formats/json/plain-json.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { type Admission, anyAdmissionSchema } from "@receipts/formats/solver/admission.ts";
 import { assertSameJson, type ClaimCheck, RefutationError, type RefutedClaim } from "./claim.ts";
 import { checkComponents } from "./components.ts";
@@ -9,12 +10,11 @@ import { checkKeys } from "./keys.ts";
 import { checkPrice, isEnumerated } from "./price.ts";
 import { checkTotals } from "./totals.ts";
 
-/** The outcome of checking a result. */
-export type CertificateResult =
-  /** Every claim that arithmetic can verify holds. `rerun` lists the claims that only a rerun can verify. */
-  | { readonly ok: true; readonly checked: number; readonly rerun: readonly string[] }
-  /** The first false claim: its location, its value and the expected value. */
-  | { readonly ok: false; readonly claim: RefutedClaim };
+/** Every claim that arithmetic can verify holds. `rerun` lists the claims that only a rerun can verify. */
+type VerifiedClaims = { readonly checked: number; readonly rerun: readonly string[] };
+
+/** The outcome of checking a result. A failure is the first false claim. */
+export type CertificateResult = Result<VerifiedClaims, RefutedClaim>;
 
 const checkGroups: readonly CheckGroup[] = [
   checkKeys,
@@ -43,10 +43,10 @@ export function verifyAdmission(admission: Admission): CertificateResult {
   try {
     const indexed = indexResult(admission, check);
     for (const checkGroup of checkGroups) checkGroup(indexed, check);
-    return { ok: true, checked, rerun: listRerunClaims(indexed) };
+    return success({ checked, rerun: listRerunClaims(indexed) });
   } catch (error) {
     if (!(error instanceof RefutationError)) throw error;
-    return { ok: false, claim: error.claim };
+    return failure(error.claim);
   }
 }
 

@@ -233,7 +233,7 @@ test.for<readonly [string, string, Readonly<Record<string, unknown>>, string, st
   for (const [editPointer, value] of Object.entries(edits))
     json = withValue(json, editPointer, value);
   const claim = { pointer, ...(expected === undefined ? {} : { expected }) };
-  expect(verifyCertificate(JSON.stringify(json))).toMatchObject({ ok: false, claim });
+  expect(verifyCertificate(JSON.stringify(json))).toMatchObject({ ok: false, error: claim });
 });
 
 const repeat = (count: number, transfer: string): string =>
@@ -260,6 +260,6 @@ test.for([
     expect(verifyCertificate(result)).toMatchObject({ ok: true });
     const pointer = `/price/${best}/size`;
     const changed = JSON.stringify(withValue(JSON.parse(result), pointer, size));
-    expect(verifyCertificate(changed)).toMatchObject({ ok: false, claim: { pointer } });
+    expect(verifyCertificate(changed)).toMatchObject({ ok: false, error: { pointer } });
   },
 );

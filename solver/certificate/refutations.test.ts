@@ -223,7 +223,7 @@ test.for([
     const changed = JSON.stringify(withValue(json, pointer, tampered));
     expect(verifyCertificate(changed)).toMatchObject({
       ok: false,
-      claim: { pointer: `${pointer}/ids` },
+      error: { pointer: `${pointer}/ids` },
     });
   },
 );

@@ -259,8 +259,9 @@ async function computeDeclaredResult(): Promise<string> {
     operations: { transfer: { takes: ["source"], adds: ["target"], amount: "amount" } },
     limits: { floor: { atLeast: 0 } },
   };
-  const source = await convertRules({ path: "rules.json", text: JSON.stringify(rules) });
-  if (typeof source === "string") throw new Error(source);
+  const converted = await convertRules({ path: "rules.json", text: JSON.stringify(rules) });
+  if (!converted.ok) throw new Error(converted.error);
+  const source = converted.value;
   const { result, problems } = await admitWithText({
     sources: [source],
     isDeclared: true,

@@ -31,7 +31,7 @@ test.for(fixtureNames)(
     const result = await getFixtureResult(name);
     const verification = verifyCertificate(result);
     expect(verification).toMatchObject({ ok: true });
-    const { rerun } = "rerun" in verification ? verification : { rerun: [] };
+    const rerun = verification.ok ? verification.value.rerun : [];
     const applicableClaims = rerunOnlyClaims.filter(([claimPrefix]) =>
       rerun.some((each) => each.startsWith(claimPrefix)),
     );
@@ -43,8 +43,8 @@ test.for(fixtureNames)(
       const outcome = verifyTampered(json, `${pointer.replaceAll(/\/\d+/g, "/*")}: ${description}`);
       if (outcome?.ok === true && !needsRerun(pointer))
         undetected.push(`${pointer}: ${description}`);
-      if (outcome?.ok === false && !pointsToFoundValue(outcome.claim, json)) {
-        misreported.push(`${pointer}: ${description}: ${JSON.stringify(outcome.claim)}`);
+      if (outcome?.ok === false && !pointsToFoundValue(outcome.error, json)) {
+        misreported.push(`${pointer}: ${description}: ${JSON.stringify(outcome.error)}`);
       }
     }
     expect(undetected).toEqual([]);

@@ -1,19 +1,22 @@
 import { parsePlainJson } from "@receipts/formats/json/plain-json.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { $ZodError } from "zod/v4/core";
 import { type CertificateResult, verifyCertificate } from "./certificate.ts";
 
-/** Checks a result, or returns a message if the text is not one. */
-export function tryVerifyCertificate(text: string): CertificateResult | string {
+/** Checks a result, or fails with a message if the text is not one. */
+export function tryVerifyCertificate(text: string): Result<CertificateResult, string> {
   try {
-    return verifyCertificate(text);
+    return success(verifyCertificate(text));
   } catch (error) {
-    if (error instanceof SyntaxError) return `invalid JSON: ${error.message}`;
+    if (error instanceof SyntaxError) return failure(`invalid JSON: ${error.message}`);
     if (error instanceof $ZodError) {
       if (isCompact(text)) {
-        return "not a full admission result: --compact omits the claims to verify. Run yichus admit without --compact.";
+        return failure(
+          "not a full admission result: --compact omits the claims to verify. Run yichus admit without --compact.",
+        );
       }
       const [issue] = error.issues;
-      return `not an admission result: ${issue?.message} at /${issue?.path.join("/")}`;
+      return failure(`not an admission result: ${issue?.message} at /${issue?.path.join("/")}`);
     }
     throw error;
   }

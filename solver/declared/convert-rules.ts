@@ -1,3 +1,4 @@
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import type { InputFile } from "../admission/input-file.ts";
 import type { FileLayout } from "../admission/layout/layout.ts";
@@ -14,28 +15,30 @@ import { findNameClash } from "./name-clash.ts";
 export async function convertRules(
   source: Source,
   { scale }: Pick<FileLayout, "scale"> = {},
-): Promise<InputFile | string> {
+): Promise<Result<InputFile, string>> {
   const { path, text } = source;
-  if (!path.toLowerCase().endsWith(".json")) return source;
+  if (!path.toLowerCase().endsWith(".json")) return success(source);
   const declaration = readDeclaration(text, scale);
-  if (typeof declaration === "string") return `${path}:${declaration}.`;
+  if (!declaration.ok) return failure(`${path}:${declaration.error}.`);
   const options = { package: "Declared", description: "Generated from JSON rules." };
-  const generated = { path, text: generateProgram(declaration, options) };
+  const generated = { path, text: generateProgram(declaration.value, options) };
   // Whether a name clashes depends on the other rules, so the compiler decides.
-  const clash = findNameClash(declaration);
+  const clash = findNameClash(declaration.value);
   if (clash !== undefined && compile([generated], { lints: "error" }).failed) {
-    return `${path}:${clash}.`;
+    return failure(`${path}:${clash}.`);
   }
-  return { ...generated, sha256: await sha256OfText(text) };
+  return success({ ...generated, sha256: await sha256OfText(text) });
 }
 
 /** Converts the JSON rules among the sources. Returns a message on error. */
 export async function convertRuleSources(
   inputs: readonly Source[],
   layout: Pick<FileLayout, "scale"> = {},
-): Promise<{ readonly sources: readonly InputFile[]; readonly isDeclared: boolean } | string> {
+): Promise<
+  Result<{ readonly sources: readonly InputFile[]; readonly isDeclared: boolean }, string>
+> {
   const converted = await Promise.all(inputs.map((source) => convertRules(source, layout)));
-  const sources = converted.filter((each) => typeof each !== "string");
+  const sources = converted.flatMap((each) => (each.ok ? [each.value] : []));
   const isDeclared = inputs.some(({ path }) => path.toLowerCase().endsWith(".json"));
-  return converted.find((each) => typeof each === "string") ?? { sources, isDeclared };
+  return converted.find((each) => !each.ok) ?? success({ sources, isDeclared });
 }

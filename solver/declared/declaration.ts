@@ -1,4 +1,5 @@
 import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import * as z from "zod";
 import { parseJsonAmount } from "../admission/layout/amounts.ts";
 
@@ -72,28 +73,30 @@ export type RulesDeclaration = Omit<RawDeclaration, "operations"> & {
 };
 
 /** Reads a declaration whose numbers have `scale` decimal places, or returns an error message with its location. */
-export function readDeclaration(text: string, scale = 0): RulesDeclaration | string {
+export function readDeclaration(text: string, scale = 0): Result<RulesDeclaration, string> {
   const parsed = readPlainJson(text);
-  if (!parsed.ok) return `${parsed.error.line}:${parsed.error.column}: ${parsed.error.message}`;
+  if (!parsed.ok)
+    return failure(`${parsed.error.line}:${parsed.error.column}: ${parsed.error.message}`);
   const declared = declarationSchema.safeParse(parsed.value);
   if (declared.success) return scaleDeclaration(declared.data, scale);
   const [issue] = declared.error.issues;
   const pointer = issue?.path.map((step) => `/${String(step)}`).join("") ?? "";
   const prefix = ` at ${pointer || "the top level"}: `;
-  if (issue?.code === "unrecognized_keys") return `${prefix}unknown field ${issue.keys.join(", ")}`;
+  if (issue?.code === "unrecognized_keys")
+    return failure(`${prefix}unknown field ${issue.keys.join(", ")}`);
   const { message = "" } = (issue?.code === "invalid_key" ? issue.issues[0] : issue) ?? {};
-  return `${prefix}expected ${message.replace(/^(?:Invalid input: )?(?:expected )?/, "")}`;
+  return failure(`${prefix}expected ${message.replace(/^(?:Invalid input: )?(?:expected )?/, "")}`);
 }
 
 function scaleDeclaration(
   { operations, limits, newKeys }: RawDeclaration,
   scale: number,
-): RulesDeclaration | string {
+): Result<RulesDeclaration, string> {
   const problems: string[] = [];
   const toUnits = (raw: string | number | bigint, pointer: string): bigint => {
     const parsed = parseJsonAmount(Number.isSafeInteger(raw) ? BigInt(raw) : raw, scale);
-    if (!parsed.ok) problems.push(` at ${pointer}: ${parsed.reason}`);
-    return parsed.ok ? BigInt(String(parsed.json)) : 0n;
+    if (!parsed.ok) problems.push(` at ${pointer}: ${parsed.error}`);
+    return parsed.ok ? BigInt(String(parsed.value)) : 0n;
   };
   const toOptionalUnits = (raw: RawDeclaration["newKeys"], pointer: string) =>
     raw === undefined ? undefined : toUnits(raw, pointer);
@@ -109,7 +112,8 @@ function scaleDeclaration(
     })),
     newKeys: toOptionalUnits(newKeys, "/newKeys"),
   };
-  return problems[0] ?? declaration;
+  const [problem] = problems;
+  return problem === undefined ? success(declaration) : failure(problem);
 }
 
 function mapValues<From, To>(

@@ -18,8 +18,9 @@ const rules = `{
 }`;
 
 test("operations declared as JSON rules are decided, explained and certified without handlers", async () => {
-  const source = await convertRules({ path: "rules.json", text: rules });
-  if (typeof source === "string") throw new Error(source);
+  const converted = await convertRules({ path: "rules.json", text: rules });
+  if (!converted.ok) throw new Error(converted.error);
+  const source = converted.value;
   const batch = {
     path: "batch.csv",
     text: "id,operation,from,to,size,by\nm1,move,a,b,5,ann\nm2,move,a,b,2,\nv,visit,,c,,\nm3,move,a,b,-1,\nm4,move,a,c,8,\n",
@@ -78,7 +79,7 @@ test.each([
     ' at /newKeys: "0.25" is not an integer; for decimal amounts, pass --scale 2',
   ],
 ])("rejects the invalid rules %s and reports the location", (text, message) => {
-  expect(readDeclaration(text)).toBe(message);
+  expect(readDeclaration(text)).toEqual({ ok: false, error: message });
 });
 
 test.each([
@@ -90,10 +91,16 @@ test.each([
   ],
 ])("a name that breaks the generated program is reported: %j", async (operations, message) => {
   const text = JSON.stringify({ operations });
-  expect(await convertRules({ path: "r.json", text })).toBe(`r.json: at ${message}.`);
+  expect(await convertRules({ path: "r.json", text })).toEqual({
+    ok: false,
+    error: `r.json: at ${message}.`,
+  });
 });
 
 test("a reserved name is accepted if the generated program does not use it", async () => {
   const text = '{"operations": {"inc": {"takes": ["k"]}}}';
-  expect(await convertRules({ path: "r.json", text })).toMatchObject({ path: "r.json" });
+  expect(await convertRules({ path: "r.json", text })).toMatchObject({
+    ok: true,
+    value: { path: "r.json" },
+  });
 });

@@ -18,7 +18,7 @@ test.each(templateNames)(
     const files = getTemplateFiles(name);
     const file = (path: string) => ({ path, text: files.get(path) ?? "" });
     const program = file(`${name}.bosatsu`);
-    expect(format(program)).toMatchObject({ ok: true, text: program.text });
+    expect(format(program)).toMatchObject({ ok: true, value: program.text });
     const result = await admit({
       sources: [program],
       batch: file("batch.csv"),

@@ -1,3 +1,4 @@
+import type { Result } from "@receipts/formats/result.ts";
 import { compile } from "../bosatsu/compile.ts";
 import { format } from "../bosatsu/format/format.ts";
 import { getCommentAbove, getDeclarationLine } from "../bosatsu/inspect/comment-above.ts";
@@ -90,9 +91,7 @@ export function getCompletions(
   };
 }
 
-export type RenameResult =
-  | { readonly ok: true; readonly edits: readonly (SourceLocation & { readonly text: string })[] }
-  | { readonly ok: false; readonly reason: string };
+export type RenameResult = Result<readonly (SourceLocation & { readonly text: string })[], string>;
 
 /**
  * Returns the edits that rename the name at an offset in every source. Compiles the edited texts first, and rejects a
@@ -109,26 +108,26 @@ export function renameSymbol(
     (use) => use.path === definition?.path && use.region.start === definition.region.start,
   );
   if (definition === undefined || defined === undefined) {
-    return { ok: false, reason: "Only names defined in this project can be renamed." };
+    return { ok: false, error: "Only names defined in this project can be renamed." };
   }
   const oldName = defined.text;
   if (!/^[A-Za-z]\w*$/.test(oldName) || !/^[A-Za-z]\w*$/.test(name)) {
     return {
       ok: false,
-      reason: `\`${name}\` is not a valid name: use a letter, then letters, digits and \`_\`.`,
+      error: `\`${name}\` is not a valid name: use a letter, then letters, digits and \`_\`.`,
     };
   }
   if (isUpper(oldName) !== isUpper(name)) {
     const requiredCase = isUpper(oldName) ? "an uppercase" : "a lowercase";
     return {
       ok: false,
-      reason: `\`${oldName}\` needs a name that starts with ${requiredCase} letter.`,
+      error: `\`${oldName}\` needs a name that starts with ${requiredCase} letter.`,
     };
   }
   // An alias from `import … as` keeps its name.
   const edits = uses.filter(({ text }) => text === oldName).map((use) => ({ ...use, text: name }));
   const error = findNewError(sources, edits);
-  return error === undefined ? { ok: true, edits } : { ok: false, reason: error };
+  return error === undefined ? { ok: true, value: edits } : { ok: false, error: error };
 }
 
 function isUpper(name: string): boolean {
@@ -170,5 +169,5 @@ function applyEdits(
 /** Returns the formatted text, or `undefined` if it does not parse. */
 export function formatSource(source: Source): string | undefined {
   const result = format(source);
-  return result.ok ? result.text : undefined;
+  return result.ok ? result.value : undefined;
 }

@@ -24,7 +24,7 @@ export function renameInProject(
   );
   const text = definition && getText(project, definition.path);
   if (definition === undefined || text === undefined || project.isLibraryCopy(definition.path)) {
-    return { ok: false, reason: "Only names defined in this project can be renamed." };
+    return { ok: false, error: "Only names defined in this project can be renamed." };
   }
   const { start, end } = definition.region;
   const edits: Edit[] = [];
@@ -36,7 +36,7 @@ export function renameInProject(
       name: request.name,
     });
     if (!renamed.ok) return renamed;
-    edits.push(...renamed.edits);
+    edits.push(...renamed.value);
     unchecked.push(...findUncompiledFiles(sources));
   }
   const edited = [...new Set(edits.map((it) => it.path))];
@@ -53,8 +53,8 @@ export function renameInProject(
     return canSeeName && mentions.length > fileEdits.length;
   };
   const blocker = unchecked.find(mayMissUse) ?? findAmbiguousFiles(project, edited)[0];
-  if (blocker === undefined) return { ok: true, edits: allEdits };
-  return { ok: false, reason: `Cannot rename: ${path.basename(blocker.path)}: ${blocker.reason}.` };
+  if (blocker === undefined) return { ok: true, value: allEdits };
+  return { ok: false, error: `Cannot rename: ${path.basename(blocker.path)}: ${blocker.reason}.` };
 }
 
 /** Converts edits to the protocol's form. With versions, the editor rejects edits to a newer text. */

@@ -80,9 +80,9 @@ export function registerRequestHandlers(
     const cursor = resolveCursor(params);
     if (cursor === undefined) return null;
     const renamed = renameInProject(project, { ...cursor, name: params.newName }, files);
-    if (!renamed.ok) return new ResponseError(ErrorCodes.InvalidRequest, renamed.reason);
+    if (!renamed.ok) return new ResponseError(ErrorCodes.InvalidRequest, renamed.error);
     const hasVersions = capabilities.workspace?.workspaceEdit?.documentChanges === true;
-    return toWorkspaceEdit(project, renamed.edits, hasVersions);
+    return toWorkspaceEdit(project, renamed.value, hasVersions);
   });
   connection.onCompletion((params) => {
     const cursor = resolveCursor(params);

@@ -34,8 +34,9 @@ export async function admitToDatabase(
   context: CommandContext,
 ): Promise<number> {
   const tableOptions = requireTableOptions(flags);
-  const inputs = await readAdmitInputs(flags, context.files);
-  if (Array.isArray(inputs)) return reportErrors(context, inputs);
+  const read = await readAdmitInputs(flags, context.files);
+  if (!read.ok) return reportErrors(context, read.error);
+  const inputs = read.value;
   const onNotice = (message: string): void => context.error(`${message}\n`);
   let model: TableModel | undefined;
   let target: CommitTarget | undefined;

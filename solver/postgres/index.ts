@@ -35,8 +35,8 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
     onNotice = (message) => void process.stderr.write(`yichus: ${message}\n`),
   } = options;
   const declared = await convertRuleSources(options.sources, options);
-  if (typeof declared === "string") throw new AdmissionError("setup", declared);
-  const model = compileModel(declared, lints, onNotice);
+  if (!declared.ok) throw new AdmissionError("setup", declared.error);
+  const model = compileModel(declared.value, lints, onNotice);
   let readOperation: ReturnType<typeof createOperationReader>;
   try {
     readOperation = createOperationReader(model, options);

@@ -20,8 +20,8 @@ async function raceBatches(
   edit = (sql: string): string => sql,
 ) {
   const declared = await convertRuleSources([rules(ruleOverrides)]);
-  if (typeof declared === "string") throw new Error(declared);
-  const model = compileModel(declared, "error", () => undefined);
+  if (!declared.ok) throw new Error(declared.error);
+  const model = compileModel(declared.value, "error", () => undefined);
   const read = createOperationReader(model, {});
   let tables: Pick<CommitTarget, "table" | "ids"> | undefined;
   const schema = (pool: pg.Pool) =>

@@ -46,7 +46,7 @@ const names = [...source.matchAll(/^(\w+)(?:: .*)? = /gm)].map(([, name = ""]) =
 
 test.for(names)("toResultJson encodes %s as its regular JSON with numbers as strings", (name) => {
   const text = valueToJson(value(name), type(name), types);
-  const parsed = readExactJson(text.ok ? text.text : "");
+  const parsed = readExactJson(text.ok ? text.value : "");
   if (!parsed.ok) throw new Error(parsed.error.message);
   const actual = toResultJson(value(name), type(name), types);
   expect(actual).toEqual(oracle(parsed.value));

@@ -1,5 +1,6 @@
 import { type ExactJson, readExactJson } from "@receipts/formats/json/exact-json.ts";
 import { toIntegerDigits } from "@receipts/formats/json/integer-digits.ts";
+import { type Result, success } from "@receipts/formats/result.ts";
 import { type DecimalMark, normalizeNumber } from "@receipts/formats/tables/normalize-number.ts";
 import {
   getAmbiguousReadings,
@@ -11,9 +12,7 @@ import { getTypeShape, type TypeShape, type ValueTypes } from "../bosatsu/evalua
 import type { Type } from "../bosatsu/tree/type.ts";
 
 /** The value of a table cell, or a failure reason that follows a prefix such as "row 7, column amount: ". */
-export type CellResult =
-  | { readonly ok: true; readonly json: ExactJson | undefined }
-  | { readonly ok: false; readonly reason: string };
+export type CellResult = Result<ExactJson | undefined, string>;
 
 /** How the numbers of a column are written. */
 export type NumberStyle = {
@@ -67,10 +66,6 @@ export function formatTooManyDecimals(
     : `${quoteTruncated(text)} ${scale === 0 ? "is not an integer" : `has more decimal places than --scale ${scale}`}`;
 }
 
-function success(json: ExactJson | undefined): CellResult {
-  return { ok: true, json };
-}
-
 function readUnits(text: string, style: NumberStyle): CellResult {
   const { scale = 0 } = style;
   if (/^-?\d+(?:e\d+)?$/.test(text)) {
@@ -83,18 +78,18 @@ function readUnits(text: string, style: NumberStyle): CellResult {
     const fix = `pass --decimal-mark . or --decimal-mark , to name the file's decimal mark`;
     return {
       ok: false,
-      reason: `${quoteTruncated(text)} is ambiguous (${readings.join(" or ")}); ${fix}`,
+      error: `${quoteTruncated(text)} is ambiguous (${readings.join(" or ")}); ${fix}`,
     };
   }
   const parsed = parseScaledNumber(text, { scale, point });
   if (parsed.ok) return success(String(parsed.value));
   if (parsed.error.code === "decimals") {
-    return { ok: false, reason: formatTooManyDecimals(text, parsed.error.plain, style.scale) };
+    return { ok: false, error: formatTooManyDecimals(text, parsed.error.plain, style.scale) };
   }
   const reason = /^-?\d[.,]\d+E\+\d+$/i.test(text)
     ? "was rounded by a spreadsheet; format the column to show every digit"
     : `is not ${scale === 0 ? "an integer" : "a number"}`;
-  return { ok: false, reason: `${quoteTruncated(text)} ${reason}` };
+  return { ok: false, error: `${quoteTruncated(text)} ${reason}` };
 }
 
 /**
@@ -115,7 +110,7 @@ function guessDecimalMark(
 function readNumber(text: string, { mark, usualMark }: NumberStyle): CellResult {
   const number = normalizeNumber(text) ?? normalizeNumber(text, mark() ?? usualMark);
   return number === undefined
-    ? { ok: false, reason: `${quoteTruncated(text)} is not a number` }
+    ? { ok: false, error: `${quoteTruncated(text)} is not a number` }
     : success(Number(number));
 }
 
@@ -127,7 +122,7 @@ const booleanWords: ReadonlyMap<string, boolean> = new Map([
 function readBool(text: string): CellResult {
   const truth = booleanWords.get(text.toLowerCase());
   return truth === undefined
-    ? { ok: false, reason: `${quoteTruncated(text)} is neither true nor false` }
+    ? { ok: false, error: `${quoteTruncated(text)} is neither true nor false` }
     : success(truth);
 }
 

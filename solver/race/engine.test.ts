@@ -21,10 +21,10 @@ afterEach(() => void vi.unstubAllEnvs());
 
 function raceCase(name: string, options: Partial<RaceFileOptions> = {}): Promise<Race> {
   const parsed = parseRaceFile(readFileSync(new URL(`cases/${name}.sql`, import.meta.url), "utf8"));
-  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   const source = { path: name, sha256: "0".repeat(64) };
   const defaults = { source, levels: ["read committed"], runsMax: 2000 } as const;
-  return raceFile(server.directory, parsed.file, { ...defaults, ...options });
+  return raceFile(server.directory, parsed.value.file, { ...defaults, ...options });
 }
 
 const race = (options: RaceOptions) => raceCalls(server.directory, options);
@@ -310,7 +310,7 @@ select n = 0 from seen;`);
   if (!parsed.ok) throw new Error("the race file is invalid");
   const source = { path: "begin", sha256: "0".repeat(64) };
   const options = { source, levels: ["read committed"], runsMax: 2000 } as const;
-  const result = await raceFile(server.directory, parsed.file, options);
+  const result = await raceFile(server.directory, parsed.value.file, options);
   expect(getCounts(result)).toEqual(["3 of 4"]);
   expect(result.levels[0]?.notes).toBeUndefined();
   expect(result.contents).toContainEqual([["1"]]);

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { dirname } from "node:path";
+import type { Result } from "@receipts/formats/result.ts";
 import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import {
   type ApplicationFlags,
@@ -15,11 +16,7 @@ import { RaceProblem } from "./problem.ts";
 /** The files and the error stream that reading the input needs. */
 export type InputContext = {
   /** Reads a file. `why` completes the message "cannot be read: ". */
-  readonly read: (
-    path: string,
-  ) =>
-    | { readonly ok: true; readonly bytes: Uint8Array }
-    | { readonly ok: false; readonly why: string };
+  readonly read: (path: string) => Result<Uint8Array, string>;
   readonly error: (text: string) => void;
 };
 
@@ -88,11 +85,12 @@ function readSql(path: string, text: string, { error }: InputContext): RaceFile 
   const parsed = parseRaceFile(text);
   if (!parsed.ok) {
     throw new RaceProblem(
-      parsed.problems.map(({ line, message }) => `${path}:${line}: ${message}.`).join("\n"),
+      parsed.error.map(({ line, message }) => `${path}:${line}: ${message}.`).join("\n"),
     );
   }
-  for (const { line, message } of parsed.warnings) error(`${path}:${line}: warning: ${message}.\n`);
-  return parsed.file;
+  for (const { line, message } of parsed.value.warnings)
+    error(`${path}:${line}: warning: ${message}.\n`);
+  return parsed.value.file;
 }
 
 function readText(
@@ -100,9 +98,9 @@ function readText(
   { read }: InputContext,
 ): { readonly text: string; readonly sha256: string } {
   const file = read(path);
-  const decoded = file.ok ? decodeText(file.bytes) : file;
-  if (!decoded.ok) throw new RaceProblem(`${path}: cannot be read: ${decoded.why}.`);
-  return { text: decoded.text, sha256: hashSha256(file.ok ? file.bytes : "") };
+  const decoded = file.ok ? decodeText(file.value) : file;
+  if (!decoded.ok) throw new RaceProblem(`${path}: cannot be read: ${decoded.error}.`);
+  return { text: decoded.value, sha256: hashSha256(file.ok ? file.value : "") };
 }
 
 function hashSha256(data: string | Uint8Array): string {

@@ -250,7 +250,7 @@ function createComparer(
 function formatOutcome(ended: ExecutedInterleaving["ended"][number]): RaceEnd["ends"][number] {
   if (ended === undefined) return "waits";
   if (ended.ok) return "ok";
-  const { thrown } = ended;
+  const thrown = ended.error;
   const code = getSqlState(thrown);
   if (code !== undefined) return code;
   const message = getErrorMessage(thrown);

@@ -27,9 +27,14 @@ function race(
   { directory }: Pick<Server, "directory"> = server,
 ): Promise<Race> {
   const parsed = parseRaceFile(text);
-  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   const source = { path: "race.sql", sha256: "0".repeat(64) };
-  return raceFile(directory, parsed.file, { source, levels: allLevels, runsMax: 2000, ...options });
+  return raceFile(directory, parsed.value.file, {
+    source,
+    levels: allLevels,
+    runsMax: 2000,
+    ...options,
+  });
 }
 
 const demoResults = new Map<string, Promise<Race>>();

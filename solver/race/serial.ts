@@ -75,7 +75,7 @@ export function createExceptionCheck(
   const runSerialOrders = createSerialRunner(dbState, calls, options);
   return async (ran) => {
     const thrown = [...ran.ended.entries()].filter(
-      ([, outcome]) => outcome?.ok === false && getSqlState(outcome.thrown) === undefined,
+      ([, outcome]) => outcome?.ok === false && getSqlState(outcome.error) === undefined,
     );
     if (thrown.length === 0) return false;
     const serial = await runSerialOrders([...calls.keys()]);
@@ -102,7 +102,7 @@ export function withErrorRule(race: Race): Race {
 /** Identifies a failure by its SQLSTATE, or by its message without the ids, times and amounts in it. */
 function toFailureKey(ended: CallOutcome | undefined): string | undefined {
   if (ended?.ok !== false) return undefined;
-  const { thrown } = ended;
+  const thrown = ended.error;
   if (thrown instanceof CallFailure) return getSqlState(thrown) ?? thrown.message;
   const text = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : inspect(thrown);
   return getSqlState(thrown) ?? text.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "#" : word));

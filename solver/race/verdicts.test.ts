@@ -18,9 +18,9 @@ function race({ setup, ana, ben = ana, rule }: RaceFileParts): Promise<Race> {
   const rules = rule === undefined ? "" : `-- rule: it is right\n${rule}`;
   const text = `-- setup\n${setup}\n-- transaction ana\n${ana}\n-- transaction ben\n${ben}\n${rules}`;
   const parsed = parseRaceFile(text);
-  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
   const source = { path: "race.sql", sha256: "0".repeat(64) };
-  return raceFile(server.directory, parsed.file, {
+  return raceFile(server.directory, parsed.value.file, {
     source,
     levels: ["read committed"],
     runsMax: 200,

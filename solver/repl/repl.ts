@@ -18,10 +18,10 @@ export async function runRepl(
 ): Promise<number> {
   const loaded = readSources(context.files, paths);
   if (!loaded.ok) {
-    for (const message of loaded.errors) context.error(`${message}\n`);
+    for (const message of loaded.error) context.error(`${message}\n`);
     return 2;
   }
-  const { sources } = loaded;
+  const sources = loaded.value;
   await evaluateLines(
     { sources: sources.length === 0 ? [emptySource] : sources, pendingInput: "" },
     context,
@@ -43,7 +43,7 @@ async function evaluateLines(start: ReplSession, context: CommandContext): Promi
     if (line.trim() === ":quit") break;
     const response = handleReplLine(session, line, (traced) => context.error(`${traced}\n`));
     session = response.session.sources.length === 0 ? start : response.session;
-    context.error(response.fault ?? "");
+    context.error(response.error ?? "");
     context.out(response.text ?? "");
     showPrompt(session.pendingInput === "" ? "> " : ". ");
   }

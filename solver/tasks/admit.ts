@@ -1,4 +1,5 @@
 import type { CommandContext, FileReader } from "@receipts/command-line/context.ts";
+import { type Result, success } from "@receipts/formats/result.ts";
 import {
   type LazyAdmission,
   streamAdmissionJson,
@@ -10,7 +11,7 @@ import type { InputFile } from "../admission/input-file.ts";
 import type { FileLayout } from "../admission/layout/layout.ts";
 import type { ReplayMode } from "../admission/replay/orders.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import { reportErrors } from "./failure.ts";
+import { createFailure, reportErrors, type TaskResult } from "./failure.ts";
 import { type ReadTextResult, readSources, readText } from "./sources.ts";
 
 export type AdmitFlags = FileLayout & {
@@ -34,10 +35,10 @@ export type AdmitFlags = FileLayout & {
 /** Runs `yichus admit` and returns its exit status. */
 export async function admitBatch(options: AdmitFlags, context: CommandContext): Promise<number> {
   const inputs = await readAdmitInputs(options, context.files);
-  if (Array.isArray(inputs)) return reportErrors(context, inputs);
+  if (!inputs.ok) return reportErrors(context, inputs.error);
   const { searchBound, mode, replay } = options;
   const outcome = await admit({
-    ...inputs,
+    ...inputs.value,
     nextState: options.nextState,
     acceptState: options.acceptState,
     layout: options,
@@ -116,32 +117,35 @@ export type AdmitInputs = Pick<
 export async function readAdmitInputs(
   options: AdmitFlags,
   files: FileReader,
-): Promise<AdmitInputs | string[]> {
+): Promise<TaskResult<AdmitInputs>> {
   const loaded = readSources(files, options.paths);
-  if (!loaded.ok) return [...loaded.errors];
+  if (!loaded.ok) return loaded;
   const { tables } = options;
-  const declared = await compileJsonRules(loaded.sources, options);
-  if (typeof declared === "string") return [declared];
+  const declared = await compileJsonRules(loaded.value, options);
+  if (!declared.ok) return createFailure(declared.error);
   const batch = await readWithFallbackEncoding(files, options.batch, tables);
-  if (!batch.ok) return [batch.error];
+  if (!batch.ok) return createFailure(batch.error);
   const carried = options.carry === undefined ? undefined : await readCarried(files, options.carry);
-  if (carried?.ok === false) return [carried.error];
+  if (carried?.ok === false) return createFailure(carried.error);
   const state =
     options.state === undefined
       ? undefined
       : await readWithFallbackEncoding(files, options.state, tables);
-  if (state?.ok === false) return [state.error];
-  return { ...declared, batch: batch.source, carried: carried?.source, state: state?.source };
+  if (state?.ok === false) return createFailure(state.error);
+  return success({
+    ...declared.value,
+    batch: batch.value,
+    carried: carried?.value,
+    state: state?.value,
+  });
 }
-
-type DecodedFileResult = ReadTextResult | { readonly ok: true; readonly source: InputFile };
 
 /** Reads a file, falling back to the encodings that spreadsheets and shells use. */
 async function readWithFallbackEncoding(
   files: FileReader,
   path: string,
   load: AdmissionSubmission["tables"],
-): Promise<DecodedFileResult> {
+): Promise<Result<InputFile, string>> {
   const read = readText(files, path);
   const raw = read.ok || load === undefined ? undefined : files.readBytes(path);
   if (raw?.ok !== true || load === undefined) return read;
@@ -151,7 +155,7 @@ async function readWithFallbackEncoding(
   const sha256 = await sha256Hex(Uint8Array.from(raw.value));
   return {
     ok: true,
-    source: { path: path.replaceAll("\\", "/"), text: decoded.value.text, sha256 },
+    value: { path: path.replaceAll("\\", "/"), text: decoded.value.text, sha256 },
   };
 }
 
@@ -161,14 +165,14 @@ type ProgramSources = Pick<AdmissionSubmission, "sources" | "isDeclared">;
 async function compileJsonRules(
   sources: readonly Source[],
   { tables: load, scale }: AdmitFlags,
-): Promise<ProgramSources | string> {
+): Promise<Result<ProgramSources, string>> {
   const isDeclared = sources.some(({ path }) => path.toLowerCase().endsWith(".json"));
-  if (load === undefined || !isDeclared) return { sources };
+  if (load === undefined || !isDeclared) return success({ sources });
   return (await load()).tables.programsOf(sources, { scale });
 }
 
 async function readCarried(files: FileReader, path: string): Promise<ReadTextResult> {
   if (files.kind(path) !== undefined) return readText(files, path);
   const { encodeDeferred } = await import("@receipts/formats/solver/deferred.ts");
-  return { ok: true, source: { path: path.replaceAll("\\", "/"), text: encodeDeferred([]) } };
+  return { ok: true, value: { path: path.replaceAll("\\", "/"), text: encodeDeferred([]) } };
 }

@@ -114,7 +114,7 @@ test("readSources sorts by code unit, drops duplicates and skips hidden director
   const names = ["b", "B", "a/z", ".git/x", "node_modules/y"].map((name) => `@/${name}.bosatsu`);
   const files = createMemoryFiles([...names, "@/notes.txt"].map((name) => ({ name, text: "" })));
   const loaded = readSources(files, ["@/", "@/./b.bosatsu"]);
-  if (!loaded.ok) throw new Error(loaded.errors.join());
-  const read = loaded.sources.map(({ path }) => path);
+  if (!loaded.ok) throw new Error(loaded.error.join());
+  const read = loaded.value.map(({ path }) => path);
   expect(read).toEqual(["@/B.bosatsu", "@/a/z.bosatsu", "@/b.bosatsu"]);
 });

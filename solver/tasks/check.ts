@@ -18,10 +18,10 @@ type CheckOptions = {
 /** Prints the errors and lints of packages and returns the exit status. */
 export function runCheckCommand(options: CheckOptions, context: CommandContext): 0 | 2 {
   const loaded = readSources(context.files, options.paths);
-  if (!loaded.ok) return reportErrors(context, loaded.errors);
-  const compilation = compile(loaded.sources, { lints: options.warn ? "warn" : "error" });
+  if (!loaded.ok) return reportErrors(context, loaded.error);
+  const compilation = compile(loaded.value, { lints: options.warn ? "warn" : "error" });
   if (options.format === "json") context.out(formatDiagnosticsJson(compilation));
-  else printTextReport(compilation, loaded.sources, context);
+  else printTextReport(compilation, loaded.value, context);
   return compilation.failed ? 2 : 0;
 }
 

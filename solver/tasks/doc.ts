@@ -12,7 +12,7 @@ import { didYouMean } from "../bosatsu/report/suggest.ts";
 import { findSimilarNames } from "../bosatsu/resolve/near-names.ts";
 import { loadLibraryPackage } from "../bosatsu/shipped-library.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
-import { reportErrors, type TaskFailure } from "./failure.ts";
+import { reportErrors, type TaskResult } from "./failure.ts";
 import { readSources } from "./sources.ts";
 
 type DocOptions = {
@@ -35,9 +35,9 @@ export function documentPackages(
     ...names.map(documentLibraryPackage),
     ...(paths.length > 0 ? [documentSources(paths, context)] : []),
   ];
-  const messages = results.flatMap((it) => (it.ok ? [] : it.errors));
+  const messages = results.flatMap((it) => (it.ok ? [] : it.error));
   if (messages.length > 0) return reportErrors(context, messages);
-  const packages = results.flatMap((it) => (it.ok ? it.packages : []));
+  const packages = results.flatMap((it) => (it.ok ? it.value : []));
   const text = format === "json" ? formatJson(packages) : packages.map(formatReference).join("\n");
   if (result === undefined) context.out(text);
   else context.write([{ path: result, text }]);
@@ -55,33 +55,31 @@ function formatJson(packages: readonly PackageReference[]): string {
   });
 }
 
-type ReferenceResult =
-  | { readonly ok: true; readonly packages: readonly PackageReference[] }
-  | TaskFailure;
+type ReferenceResult = TaskResult<readonly PackageReference[]>;
 
 function documentLibraryPackage(name: string): ReferenceResult {
   if (libraryNames().includes(name)) {
     return {
       ok: true,
-      packages: [buildReference(loadLibraryPackage(name), librarySource(name).text)],
+      value: [buildReference(loadLibraryPackage(name), librarySource(name).text)],
     };
   }
   const suggestion = didYouMean(findSimilarNames(name, libraryNames())) ?? "";
-  return { ok: false, errors: [`The library has no package ${name}. ${suggestion}`.trimEnd()] };
+  return { ok: false, error: [`The library has no package ${name}. ${suggestion}`.trimEnd()] };
 }
 
 function documentSources(paths: readonly string[], { files }: CommandContext): ReferenceResult {
   const loaded = readSources(files, paths);
   if (!loaded.ok) return loaded;
-  const { problems, packages, texts } = compile(loaded.sources, { lints: "warn" });
+  const { problems, packages, texts } = compile(loaded.value, { lints: "warn" });
   const errors = problems.filter((problem) => !isLint(problem));
   if (errors.length > 0) {
-    return { ok: false, errors: errors.map((it) => renderProblem(it, texts.get(it.path) ?? "")) };
+    return { ok: false, error: errors.map((it) => renderProblem(it, texts.get(it.path) ?? "")) };
   }
-  const sourcePaths = new Set(loaded.sources.map(({ path }) => path));
+  const sourcePaths = new Set(loaded.value.map(({ path }) => path));
   return {
     ok: true,
-    packages: packages
+    value: packages
       .filter(({ resolved }) => sourcePaths.has(resolved.path))
       .map((checked) => buildReference(checked, texts.get(checked.resolved.path) ?? "")),
   };

@@ -1,4 +1,5 @@
 import type { CommandContext } from "@receipts/command-line/context.ts";
+import { success } from "@receipts/formats/result.ts";
 import { evaluate, findMissingExternals } from "../bosatsu/evaluate/evaluate.ts";
 import { libraryExternals } from "../bosatsu/evaluate/externals.ts";
 import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
@@ -7,7 +8,7 @@ import { valueToJson } from "../bosatsu/evaluate/value-json.ts";
 import { formatValueLiteral } from "../bosatsu/evaluate/value-text.ts";
 import { createValueTypes } from "../bosatsu/evaluate/value-types.ts";
 import { ioExternals } from "../program/actions.ts";
-import { createFailure, reportErrors, type TaskFailure } from "./failure.ts";
+import { createFailure, reportErrors, type TaskResult } from "./failure.ts";
 import { findValue, type ResolvedValue } from "./find-value.ts";
 import { readSources } from "./sources.ts";
 
@@ -24,12 +25,12 @@ type EvalOptions = {
 /** Evaluates and prints a top-level value or an expression, and returns the exit status. */
 export async function evalValue(options: EvalOptions, context: CommandContext): Promise<0 | 2> {
   const formatted = await evaluateAndFormat(options, context);
-  if (!formatted.ok) return reportErrors(context, formatted.errors);
-  context.out(`${formatted.text}\n`);
+  if (!formatted.ok) return reportErrors(context, formatted.error);
+  context.out(`${formatted.value}\n`);
   return 0;
 }
 
-type FormattedValue = { readonly ok: true; readonly text: string } | TaskFailure;
+type FormattedValue = TaskResult<string>;
 
 async function evaluateAndFormat(
   { value: name, paths, warn, format, numbers, steps }: EvalOptions,
@@ -39,7 +40,7 @@ async function evaluateAndFormat(
     ? findValue(files, name, paths, warn ? (lint) => error(`${lint}\n`) : undefined)
     : await findExpression(files, name, paths);
   if (!target.ok) return target;
-  const printers = createValuePrinters(target, { name, steps }, (line) => error(`${line}\n`));
+  const printers = createValuePrinters(target.value, { name, steps }, (line) => error(`${line}\n`));
   return format === "text" ? printers.text() : printers.json(numbers ? "numbers" : "text");
 }
 
@@ -53,10 +54,10 @@ async function findExpression(
   files: CommandContext["files"],
   expression: string,
   paths: readonly string[],
-): Promise<ResolvedValue | TaskFailure> {
+): Promise<TaskResult<ResolvedValue>> {
   const { compileExpression } = await import("../bosatsu/expression/compile-expression.ts");
   const loaded = readSources(files, paths);
-  return loaded.ok ? compileExpression(loaded.sources, expression) : loaded;
+  return loaded.ok ? compileExpression(loaded.value, expression) : loaded;
 }
 
 /** Formats a value as a Bosatsu literal or as JSON, on demand. */
@@ -75,7 +76,7 @@ export function createValuePrinters(
   const needed = collectTransitiveImports(packages, owner.resolved.name);
   const externals = new Map([...libraryExternals(trace), ...ioExternals]);
   const missing = findMissingExternals(needed, externals);
-  const createFailingPrinters = (failure: TaskFailure): ValuePrinters => ({
+  const createFailingPrinters = (failure: TaskResult<never>): ValuePrinters => ({
     text: () => failure,
     json: () => failure,
   });
@@ -85,7 +86,7 @@ export function createValuePrinters(
     );
   }
   // Values are lazy, so formatting one may also reach a limit.
-  const catchLimit = <Result>(work: () => Result): Result | TaskFailure => {
+  const catchLimit = <Value>(work: () => TaskResult<Value>): TaskResult<Value> => {
     try {
       return work();
     } catch (thrown) {
@@ -96,17 +97,17 @@ export function createValuePrinters(
   const evaluated = catchLimit(() => {
     const evaluation = evaluate(needed, externals, steps === undefined ? {} : { stepsMax: steps });
     const value = evaluation.value(owner.resolved.name, target.name);
-    return { ok: true, value, types: createValueTypes(packages, evaluation) } as const;
+    return success({ value, types: createValueTypes(packages, evaluation) });
   });
   if (!evaluated.ok) return createFailingPrinters(evaluated);
-  const { value, types } = evaluated;
+  const { value, types } = evaluated.value;
   return {
-    text: () => catchLimit(() => ({ ok: true, text: formatValueLiteral(value, type, types) })),
+    text: () => catchLimit(() => ({ ok: true, value: formatValueLiteral(value, type, types) })),
     json: (ints) =>
       catchLimit(() => {
         const encoded = valueToJson(value, type, types, { ints });
         if (encoded.ok) return encoded;
-        const { pointer, message } = encoded.problem;
+        const { pointer, message } = encoded.error;
         return createFailure(`${pointer === "" ? "The value" : pointer}: ${message}.`);
       }),
   };

@@ -38,15 +38,15 @@ export function evaluateSources(
   const target = isValueName(value, paths)
     ? findCompiledValue(value, packages)
     : compileExpression(sources, value);
-  if (!target.ok) return toFailure("NoSuchValue", target.errors);
+  if (!target.ok) return toFailure("NoSuchValue", target.error);
   const traced: string[] = [];
-  const printers = createValuePrinters(target, { name: value, steps: stepsMax }, (line) =>
+  const printers = createValuePrinters(target.value, { name: value, steps: stepsMax }, (line) =>
     traced.push(line),
   );
   const text = printers.text();
-  if (!text.ok) return toFailure("NoValue", text.errors);
+  if (!text.ok) return toFailure("NoValue", text.error);
   const json = printers.json("text");
-  return { ok: true, text: text.text, json: json.ok ? json.text : undefined, traced };
+  return { ok: true, text: text.value, json: json.ok ? json.value : undefined, traced };
 }
 
 function toFailure(code: string, messages: readonly string[]): SourcesEvaluation {

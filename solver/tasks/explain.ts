@@ -1,5 +1,6 @@
 import { CannotRunError, type CommandContext } from "@receipts/command-line/context.ts";
 import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import {
   type Admission,
   type AdmissionOperation,
@@ -20,8 +21,9 @@ export function runExplainCommand(
 ): 0 {
   const read = readText(files, result);
   if (!read.ok) throw new CannotRunError(read.error);
-  const admission = parseAdmission(read.source.text);
-  if (typeof admission === "string") throw new CannotRunError(`${result}: ${admission}.`);
+  const parsed = parseAdmission(read.value.text);
+  if (!parsed.ok) throw new CannotRunError(`${result}: ${parsed.error}.`);
+  const admission = parsed.value;
   const selected = ids.map(
     (id) => findExplainedOperation(admission, id) ?? throwUnknownId(admission, id, result),
   );
@@ -47,11 +49,11 @@ function formatVerdict(operation: AdmissionOperation, admission: Admission): rea
 }
 
 /** Reads a full or compact result, or returns an error message. */
-function parseAdmission(text: string): Admission | string {
+function parseAdmission(text: string): Result<Admission, string> {
   const read = readPlainJson(text);
-  if (!read.ok) return `invalid JSON: ${read.error.message}`;
+  if (!read.ok) return failure(`invalid JSON: ${read.error.message}`);
   const compact = compactSchema.safeParse(read.value);
-  if (compact.success) return expandCompact(compact.data);
+  if (compact.success) return success(expandCompact(compact.data));
   const full = anyAdmissionSchema.safeParse(read.value);
-  return full.success ? full.data : "not an admission result";
+  return full.success ? success(full.data) : failure("not an admission result");
 }

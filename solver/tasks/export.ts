@@ -20,17 +20,23 @@ export function exportBatch(
   context: CommandContext,
 ): number {
   const loaded = readSources(context.files, paths);
-  if (!loaded.ok) return reportErrors(context, loaded.errors);
+  if (!loaded.ok) return reportErrors(context, loaded.error);
   const batch = readText(context.files, path);
   if (!batch.ok) return reportErrors(context, [batch.error]);
-  return withCompiled({ ...loaded, batchPath: batch.source.path }, context, (compiled) => {
-    const batchDecision = decideBatch(compiled, batch.source.text, {
-      searchBound: searchBoundDefault,
-    });
-    const text =
-      to === "tla" ? exportTlaModule(batchDecision, "Admission") : exportTigerBeetle(batchDecision);
-    context.write([{ path: out, text }]);
-    if (out === undefined) context.out(text);
-    return 0;
-  });
+  return withCompiled(
+    { sources: loaded.value, batchPath: batch.value.path },
+    context,
+    (compiled) => {
+      const batchDecision = decideBatch(compiled, batch.value.text, {
+        searchBound: searchBoundDefault,
+      });
+      const text =
+        to === "tla"
+          ? exportTlaModule(batchDecision, "Admission")
+          : exportTigerBeetle(batchDecision);
+      context.write([{ path: out, text }]);
+      if (out === undefined) context.out(text);
+      return 0;
+    },
+  );
 }

@@ -1,10 +1,11 @@
 import type { CommandContext } from "@receipts/command-line/context.ts";
+import { failure, type Result } from "@receipts/formats/result.ts";
 
-/** The messages that explain why a command has no result. */
-export type TaskFailure = { readonly ok: false; readonly errors: readonly string[] };
+/** The value of a task, or the messages that explain why it has none. */
+export type TaskResult<Value> = Result<Value, readonly string[]>;
 
-export function createFailure(...errors: readonly string[]): TaskFailure {
-  return { ok: false, errors };
+export function createFailure(...errors: readonly string[]): TaskResult<never> {
+  return failure(errors);
 }
 
 /** Prints each message on standard error and returns the exit status for "could not run". */

@@ -1,4 +1,5 @@
 import type { FileReader } from "@receipts/command-line/context.ts";
+import { success } from "@receipts/formats/result.ts";
 import { findNeededValues } from "../bosatsu/check/lints/unused-top-level.ts";
 import { type Compilation, compile } from "../bosatsu/compile.ts";
 import { findMismatchedExternals } from "../bosatsu/host-types.ts";
@@ -8,12 +9,11 @@ import { findSimilarNames } from "../bosatsu/resolve/near-names.ts";
 import type { CheckedPackage } from "../bosatsu/tree/checked.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
 import type { Type } from "../bosatsu/tree/type.ts";
-import { createFailure, type TaskFailure } from "./failure.ts";
+import { createFailure, type TaskResult } from "./failure.ts";
 import { readSources } from "./sources.ts";
 
 /** A top-level value of compiled packages. `name` is unique in its package. */
 export type ResolvedValue = {
-  readonly ok: true;
   readonly package: CheckedPackage;
   readonly name: string;
   readonly type: Type;
@@ -29,14 +29,14 @@ export function findValue(
   name: string,
   paths: readonly string[],
   warn: ((lint: string) => void) | undefined,
-): ResolvedValue | TaskFailure {
+): TaskResult<ResolvedValue> {
   const loaded = readSources(files, paths);
   if (!loaded.ok) return loaded;
-  const compilation = compile(loaded.sources, { lints: "warn" });
+  const compilation = compile(loaded.value, { lints: "warn" });
   const { packages } = compilation;
   const hasErrors = compilation.problems.some((problem) => !isLint(problem));
   const match = hasErrors ? undefined : lookUp(name, packages);
-  const problems = renderProblems(compilation, match?.ok === true ? match : undefined);
+  const problems = renderProblems(compilation, match?.ok === true ? match.value : undefined);
   if (hasErrors || (warn === undefined && problems.length > 0)) return createFailure(...problems);
   for (const problem of problems) warn?.(problem);
   return findCompiledValue(name, packages);
@@ -46,7 +46,7 @@ export function findValue(
 export function findCompiledValue(
   name: string,
   packages: readonly CheckedPackage[],
-): ResolvedValue | TaskFailure {
+): TaskResult<ResolvedValue> {
   const mismatched = findMismatchedExternals(packages);
   return mismatched.length > 0
     ? createFailure(formatExternalMismatch(mismatched))
@@ -72,7 +72,7 @@ function renderProblems(
 }
 
 /** Finds the last value with the name, which shadows earlier ones. */
-function lookUp(name: string, packages: readonly CheckedPackage[]): ResolvedValue | TaskFailure {
+function lookUp(name: string, packages: readonly CheckedPackage[]): TaskResult<ResolvedValue> {
   const [packageName = "", requestedName] = name.split("::");
   const owner = packages.find(({ resolved }) => resolved.name === packageName);
   if (owner === undefined) {
@@ -96,7 +96,7 @@ function lookUp(name: string, packages: readonly CheckedPackage[]): ResolvedValu
   }
   const type = owner.valueTypes.get(value.unique);
   if (type === undefined) throw new Error(`${name} was checked without a type`);
-  return { ok: true, package: owner, name: value.unique, type, packages };
+  return success({ package: owner, name: value.unique, type, packages });
 }
 
 /** The maximum number of names in a hint. */

@@ -15,19 +15,19 @@ type FormatOptions = { readonly paths: readonly string[]; readonly check: boolea
 export function formatSources({ paths, check }: FormatOptions, context: CommandContext): 0 | 1 | 2 {
   const { files, out, write } = context;
   const loaded = readSources(files, paths);
-  if (!loaded.ok) return reportErrors(context, loaded.errors);
-  const results = loaded.sources.map((source) => ({ source, result: format(source) }));
+  if (!loaded.ok) return reportErrors(context, loaded.error);
+  const results = loaded.value.map((source) => ({ source, result: format(source) }));
   const errors = results.flatMap(({ source, result }) => {
     if (result.ok) return [];
     const { text } = normalizeSource(source);
-    return result.problems.map((problem) => renderProblem(problem, text));
+    return result.error.map((problem) => renderProblem(problem, text));
   });
   if (errors.length > 0) return reportErrors(context, errors);
   const changed = results.flatMap(({ source: { path, text }, result }) =>
-    result.ok && result.text !== text ? [{ path, text: result.text }] : [],
+    result.ok && result.value !== text ? [{ path, text: result.value }] : [],
   );
   for (const { path } of changed) out(`${path}\n`);
-  const fileCount = formatCount(loaded.sources.length, "file");
+  const fileCount = formatCount(loaded.value.length, "file");
   if (check) {
     out(`${changed.length} of ${fileCount} to be formatted\n`);
     return changed.length === 0 ? 0 : 1;

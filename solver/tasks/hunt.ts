@@ -19,8 +19,8 @@ export function huntDrift(
   context: CommandContext,
 ): number {
   const loaded = readSources(context.files, paths);
-  if (!loaded.ok) return reportErrors(context, loaded.errors);
-  return withCompiled(loaded, context, (compiled) => {
+  if (!loaded.ok) return reportErrors(context, loaded.error);
+  return withCompiled({ sources: loaded.value }, context, (compiled) => {
     const outcome = huntForDrift(compiled, { runs, seed, searchBound: searchBoundDefault });
     for (const line of formatHuntReport(outcome, seed)) context.out(`${line}\n`);
     if (outcome.found === undefined) return 0;

@@ -20,15 +20,15 @@ export async function runInterleaveCommand(
 ): Promise<number> {
   const { files } = context;
   const loaded = readSources(files, options.paths);
-  if (!loaded.ok) return reportErrors(context, loaded.errors);
+  if (!loaded.ok) return reportErrors(context, loaded.error);
   const scenario = readText(files, options.scenario);
   if (!scenario.ok) return reportErrors(context, [scenario.error]);
   const replay = options.replay === undefined ? undefined : readText(files, options.replay);
   if (replay !== undefined && !replay.ok) return reportErrors(context, [replay.error]);
   const { problems, result, text, status } = await runInterleavingCheck({
-    sources: loaded.sources,
-    scenario: scenario.source,
-    replay: replay?.source,
+    sources: loaded.value,
+    scenario: scenario.value,
+    replay: replay?.value,
     options: {
       lints: options.warn ? "warn" : "error",
       bound: options.bound,

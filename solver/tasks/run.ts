@@ -6,7 +6,7 @@ import { libraryExternals } from "../bosatsu/evaluate/externals.ts";
 import { runProg } from "../bosatsu/evaluate/hosts/prog.ts";
 import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
 import { collectTransitiveImports } from "../bosatsu/evaluate/transitive-imports.ts";
-import { createFailure, reportErrors, type TaskFailure } from "./failure.ts";
+import { createFailure, reportErrors, type TaskResult } from "./failure.ts";
 import { findValue, type ResolvedValue } from "./find-value.ts";
 
 type RunOptions = {
@@ -19,10 +19,10 @@ type RunOptions = {
 /** Runs a Bosatsu program and returns its exit status. */
 export function runProgram(options: RunOptions, context: CommandContext): number {
   const outcome = findAndRun(options, context);
-  return outcome.ok ? outcome.status : reportErrors(context, outcome.errors);
+  return outcome.ok ? outcome.value : reportErrors(context, outcome.error);
 }
 
-type RunOutcome = { readonly ok: true; readonly status: number } | TaskFailure;
+type RunOutcome = TaskResult<number>;
 
 function findAndRun(
   { value: name, paths, warn, args }: RunOptions,
@@ -37,7 +37,7 @@ function findAndRun(
   );
   if (!target.ok) return target;
   try {
-    return runMain(target, [name, ...args], context);
+    return runMain(target.value, [name, ...args], context);
   } catch (thrown) {
     if (!(thrown instanceof EvaluationLimit)) throw thrown;
     return createFailure(`${name}: ${thrown.message}.`);
@@ -64,7 +64,7 @@ function runMain(
   const program = evaluation.call(asFn(getField(main, 1)), toList(argv));
   const outcome = runProg(program, streams, evaluation.call);
   if (!outcome.ok) return createFailure(`${label} failed with an uncaught error.`);
-  return { ok: true, status: toExitStatus(outcome.value) };
+  return { ok: true, value: toExitStatus(outcome.value) };
 }
 
 /** Keeps the low eight bits, which are all that a shell sees. */

@@ -1,12 +1,11 @@
 import type { FileReader } from "@receipts/command-line/context.ts";
 import { listFilesUnder, normalizePath } from "@receipts/command-line/files.ts";
+import type { Result } from "@receipts/formats/result.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import type { TaskFailure } from "./failure.ts";
+import type { TaskResult } from "./failure.ts";
 
 /** The sources passed to a command, or one error message for each that cannot be read. */
-export type ReadSourcesResult =
-  | { readonly ok: true; readonly sources: readonly Source[] }
-  | TaskFailure;
+export type ReadSourcesResult = TaskResult<readonly Source[]>;
 
 /** The extension of source files. */
 const extension = ".bosatsu";
@@ -18,36 +17,32 @@ const extension = ".bosatsu";
 export function readSources(files: FileReader, paths: readonly string[]): ReadSourcesResult {
   const expansions = paths.map((typed) => expandPath(files, typed.replaceAll("\\", "/")));
   const byNormalizedPath = new Map<string, string>();
-  for (const path of expansions.flatMap((it) => (it.ok ? it.paths : []))) {
+  for (const path of expansions.flatMap((it) => (it.ok ? it.value : []))) {
     const normalizedPath = normalizePath(path);
     if (!byNormalizedPath.has(normalizedPath)) byNormalizedPath.set(normalizedPath, path);
   }
   const read = [...byNormalizedPath.values()].map((path) => readText(files, path));
   const errors = [...expansions, ...read].flatMap((it) => (it.ok ? [] : [it.error]));
-  if (errors.length > 0) return { ok: false, errors };
-  return { ok: true, sources: read.flatMap((it) => (it.ok ? [it.source] : [])) };
+  if (errors.length > 0) return { ok: false, error: errors };
+  return { ok: true, value: read.flatMap((it) => (it.ok ? [it.value] : [])) };
 }
 
-type PathExpansion =
-  | { readonly ok: true; readonly paths: readonly string[] }
-  | { readonly ok: false; readonly error: string };
+type PathExpansion = Result<readonly string[], string>;
 
 function expandPath(files: FileReader, path: string): PathExpansion {
   const kind = files.kind(path);
   if (kind === undefined) return { ok: false, error: `${path}: no such file or directory.` };
-  if (kind === "file") return { ok: true, paths: [path] };
+  if (kind === "file") return { ok: true, value: [path] };
   const paths = listFilesUnder(path, extension, files);
-  if (paths.length > 0) return { ok: true, paths };
+  if (paths.length > 0) return { ok: true, value: paths };
   return { ok: false, error: `${path}: this directory contains no ${extension} files.` };
 }
 
-export type ReadTextResult =
-  | { readonly ok: true; readonly source: Source }
-  | { readonly ok: false; readonly error: string };
+export type ReadTextResult = Result<Source, string>;
 
 /** Reads a UTF-8 file. Its path stays as typed, with `/` as the separator. */
 export function readText(files: FileReader, path: string): ReadTextResult {
   const read = files.read(path);
-  if (read.ok) return { ok: true, source: { path: path.replaceAll("\\", "/"), text: read.value } };
+  if (read.ok) return { ok: true, value: { path: path.replaceAll("\\", "/"), text: read.value } };
   return { ok: false, error: `${path}: cannot be read: ${read.error}.` };
 }

@@ -44,9 +44,9 @@ export function runTests(
 ): number {
   const { files, out, error, write, progress, watched } = context;
   const loaded = readSources(files, paths);
-  if (!loaded.ok) return reportErrors(context, loaded.errors);
+  if (!loaded.ok) return reportErrors(context, loaded.error);
   progress("compile");
-  const compilation = compile(loaded.sources, { lints: warn ? "warn" : "error" });
+  const compilation = compile(loaded.value, { lints: warn ? "warn" : "error" });
   for (const problem of compilation.problems) {
     error(`${renderProblem(problem, compilation.texts.get(problem.path) ?? "")}\n`);
   }
@@ -59,11 +59,7 @@ export function runTests(
   progress("test");
   const isInteractive = watched !== undefined && format === "text";
   const locations = isInteractive ? createAssertionTracker() : undefined;
-  const pending = prepareTestRuns(
-    compilation,
-    { sources: loaded.sources, filter, locations },
-    error,
-  );
+  const pending = prepareTestRuns(compilation, { sources: loaded.value, filter, locations }, error);
   const finish = (outcomes: readonly TestedPackage[]): 0 | 1 | 2 => {
     const status = reportExitStatus(outcomes, error);
     if (status !== 2) write([{ path: result, text: encodeResultFile(outcomes) }]);

@@ -11,8 +11,8 @@ export function runVerifyCommand(
 ): 0 | 1 | 2 {
   const read = readText(context.files, file);
   if (!read.ok) return reportErrors(context, [read.error]);
-  const verification = tryVerifyCertificate(read.source.text);
-  if (typeof verification === "string") return reportErrors(context, [`${file}: ${verification}`]);
-  context.out(formatCertificateResult(verification));
-  return verification.ok ? 0 : 1;
+  const verification = tryVerifyCertificate(read.value.text);
+  if (!verification.ok) return reportErrors(context, [`${file}: ${verification.error}`]);
+  context.out(formatCertificateResult(verification.value));
+  return verification.value.ok ? 0 : 1;
 }

@@ -29,14 +29,14 @@ select "a;b" from t;
 function checkRaceFile(text: string): FuzzVerdict {
   const parsed = parseRaceFile(text);
   const lines = text.split(/\r\n?|\n/).length;
-  for (const { line, message } of parsed.ok ? parsed.warnings : parsed.problems) {
+  for (const { line, message } of parsed.ok ? parsed.value.warnings : parsed.error) {
     assertThat(line >= 1 && line <= lines && /\S/.test(message), `line ${line}: ${message}`);
   }
   if (!parsed.ok) {
-    assertThat(parsed.problems.length > 0, "refused without a problem");
+    assertThat(parsed.error.length > 0, "refused without a problem");
     return "refused";
   }
-  const { transactions, rules } = parsed.file;
+  const { transactions, rules } = parsed.value.file;
   assertThat(transactions.length >= 2, "fewer than two transactions");
   for (const statement of [...transactions.flatMap(({ statements }) => statements), ...rules]) {
     const { items, problems } = readScript(statement.text);

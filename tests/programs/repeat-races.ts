@@ -59,7 +59,7 @@ async function repeat(
       for (let run = 0; run < runs; run += 1) {
         const source = { path: name, sha256: "0".repeat(64) };
         const levels = ["read committed", ...others] as const;
-        const race = await raceFile(server.directory, parsed.file, {
+        const race = await raceFile(server.directory, parsed.value.file, {
           source,
           levels,
           runsMax: 2000,

@@ -81,8 +81,8 @@ function createLanguageCommands(
     rename: async (offset, name) => {
       const request = { programs: findProgramsWithFile(sources, path), path, offset, name };
       const response = await worker.ask<"rename">({ tag: "rename", ...request });
-      if (!response.ok) return response.reason;
-      applyEdits(response.edits);
+      if (!response.ok) return response.error;
+      applyEdits(response.value);
       return undefined;
     },
     format: async () => {

@@ -241,9 +241,9 @@ function buildInput(
     if (isBlank(cell) && (field === undefined || field.default !== undefined)) continue;
     if (field === undefined) throw createUnknownFieldError(name, index, rowError);
     const parsed = readCell(cell, field.type, types, style);
-    if (!parsed.ok) throw rowError(`column ${quoteInput(name)}: ${parsed.reason}`);
-    if (parsed.json !== undefined) input.set(field.name, parsed.json);
-    if (parsed.json === cell && isBlank(cell)) blank ??= name;
+    if (!parsed.ok) throw rowError(`column ${quoteInput(name)}: ${parsed.error}`);
+    if (parsed.value !== undefined) input.set(field.name, parsed.value);
+    if (parsed.value === cell && isBlank(cell)) blank ??= name;
   }
   return { input, blank };
 }

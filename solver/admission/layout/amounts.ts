@@ -76,8 +76,8 @@ export function toMinorUnits(
 ): ExactJson {
   return mapAmounts(json, amounts, (amount, pointer) => {
     const parsed = parseJsonAmount(amount, scale);
-    if (!parsed.ok) throw createError(pointer, parsed.reason);
-    return parsed.json ?? amount;
+    if (!parsed.ok) throw createError(pointer, parsed.error);
+    return parsed.value ?? amount;
   });
 }
 
@@ -102,18 +102,18 @@ const exactDigitsMax = 15;
 
 /** Converts a JSON number, or a plain number in a string, to minor units. Leaves other values to the caller. */
 export function parseJsonAmount(json: ExactJson | undefined, scale: number): CellResult {
-  if (typeof json === "bigint") return { ok: true, json: String(json * 10n ** BigInt(scale)) };
-  if (typeof json !== "number" && typeof json !== "string") return { ok: true, json };
+  if (typeof json === "bigint") return { ok: true, value: String(json * 10n ** BigInt(scale)) };
+  if (typeof json !== "number" && typeof json !== "string") return { ok: true, value: json };
   const text = String(json);
   if (typeof json === "number" && Number(json.toPrecision(exactDigitsMax)) !== json) {
-    return { ok: false, reason: `${text} may have lost digits; write the amount as a string` };
+    return { ok: false, error: `${text} may have lost digits; write the amount as a string` };
   }
   const isPlain = typeof json === "number" || /^-?\d+(?:\.\d+)?$/.test(text);
   const parsed = isPlain ? parseScaledNumber(text, { scale, point: "." }) : undefined;
-  if (parsed?.ok === true) return { ok: true, json: String(parsed.value) };
+  if (parsed?.ok === true) return { ok: true, value: String(parsed.value) };
   return parsed?.error.code === "decimals"
-    ? { ok: false, reason: formatTooManyDecimals(text, parsed.error.plain, scale || undefined) }
-    : { ok: false, reason: 'expected a number such as 12.5 or "12.50"' };
+    ? { ok: false, error: formatTooManyDecimals(text, parsed.error.plain, scale || undefined) }
+    : { ok: false, error: 'expected a number such as 12.5 or "12.50"' };
 }
 
 function isInt(type: Type, types: ValueTypes): boolean {

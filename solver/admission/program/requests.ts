@@ -181,7 +181,7 @@ function toRequest(
   if (value !== undefined) return { id, handler: name, input: value };
   const decoded = valueFromJson(input, handler.input, types);
   if (decoded.ok) return { id, handler: name, input: decoded.value };
-  const [first] = decoded.problems;
+  const [first] = decoded.error;
   if (first === undefined) throw new Error("an input was refused without a problem");
   return errorAt(`/input${first.pointer}`, first.message);
 }

@@ -1,3 +1,4 @@
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { quoteInput } from "@receipts/formats/text/quote-input.ts";
 import { getTypeShape, type ValueTypes } from "../../bosatsu/evaluate/value-types.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
@@ -51,26 +52,31 @@ export function getUnreadColumns({ heading, key, entry }: StateColumns): readonl
 export function resolveColumns(
   heading: readonly string[],
   entries: EntrySchema,
-): StateColumns | string {
+): Result<StateColumns, string> {
   const { keyColumn, balanceColumn, ignoreColumn = [] } = entries.layout;
   for (const name of [keyColumn, balanceColumn]) {
     const problem = name === undefined ? undefined : checkColumnUnique(heading, name);
-    if (problem !== undefined) return problem;
+    if (problem !== undefined) return failure(problem);
   }
   const [chosenKey] = keyColumn === undefined ? [] : findColumnIndices(heading, keyColumn);
   const ignored = ignoreColumn.flatMap((name) => findColumnIndices(heading, name));
   const free = [...heading.keys()].filter(
     (index) => index !== chosenKey && !ignored.includes(index),
   );
-  const entry = resolveEntryColumns(heading, { ...entries, free, hasKey: chosenKey !== undefined });
-  if (typeof entry === "string") return entry;
-  if (entry === chosenKey) return "--key-column and --balance-column name the same column";
+  const resolved = resolveEntryColumns(heading, {
+    ...entries,
+    free,
+    hasKey: chosenKey !== undefined,
+  });
+  if (!resolved.ok) return resolved;
+  const entry = resolved.value;
+  if (entry === chosenKey) return failure("--key-column and --balance-column name the same column");
   const others = free.filter((index) => ![entry].flat().includes(index));
   const [key, other] = chosenKey === undefined ? others : [chosenKey];
-  if (key === undefined) return `the key column is missing; found ${formatNames(heading)}`;
-  if (other === undefined) return { heading, key, entry };
+  if (key === undefined) return failure(`the key column is missing; found ${formatNames(heading)}`);
+  if (other === undefined) return success({ heading, key, entry });
   const candidates = formatNames(others.map((index) => heading[index] ?? ""));
-  return `the key could be any of ${candidates}; choose one with --key-column`;
+  return failure(`the key could be any of ${candidates}; choose one with --key-column`);
 }
 
 function resolveEntryColumns(
@@ -82,7 +88,7 @@ function resolveEntryColumns(
     free,
     hasKey,
   }: EntrySchema & { free: readonly number[]; hasKey: boolean },
-): StateColumns["entry"] | string {
+): Result<StateColumns["entry"], string> {
   const fields = getStruct(entry, types)?.fields;
   if (fields !== undefined) {
     const used = fields.filter(
@@ -91,16 +97,19 @@ function resolveEntryColumns(
     const problem = used
       .map(({ name }) => checkColumnUnique(heading, name))
       .find((item) => item !== undefined);
-    return problem ?? fields.map(({ name }) => findColumnIndices(heading, name)[0]);
+    if (problem !== undefined) return failure(problem);
+    return success(fields.map(({ name }) => findColumnIndices(heading, name)[0]));
   }
   const [chosen] =
     layout.balanceColumn === undefined ? [] : findColumnIndices(heading, layout.balanceColumn);
   const named = free.filter((index) => normalizeName(heading[index] ?? "") === "balance");
   const last = free.length === (hasKey ? 1 : 2) ? free.at(-1) : undefined;
   const balance = chosen ?? (named.length === 1 ? named[0] : last);
-  if (balance !== undefined) return balance;
+  if (balance !== undefined) return success(balance);
   const fix = free.length > 1 ? "; choose them with --key-column and --balance-column" : "";
-  return `expected two columns, the key and its balance; found ${formatNames(heading)}${fix}`;
+  return failure(
+    `expected two columns, the key and its balance; found ${formatNames(heading)}${fix}`,
+  );
 }
 
 /** Returns the columns with exactly this name, or else those that differ only in case and spacing. */

@@ -94,8 +94,8 @@ function encodeObject(state: Value, { type, types, amounts, layout }: WriteConte
 
 function encodeValue(value: Value, type: Type, types: ValueTypes): string {
   const encoded = valueToJson(value, type, types);
-  if (encoded.ok) return encoded.text;
-  throw createInputError(`The state cannot be written: ${encoded.problem.message}.`);
+  if (encoded.ok) return encoded.value;
+  throw createInputError(`The state cannot be written: ${encoded.error.message}.`);
 }
 
 /** Converts an Int in JSON, a string of digits, to a decimal amount. */

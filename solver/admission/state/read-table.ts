@@ -42,9 +42,9 @@ export function readStateTable(source: Source, context: ReadContext): ParsedStat
   const { entry, types, layout } = context;
   const header = findStateHeader(source, context);
   const { heading, separator } = header;
-  const columns = resolveColumns(heading, context);
-  if (typeof columns === "string")
-    throw createInputError(`${path}: row ${header.row}: ${columns}.`);
+  const resolved = resolveColumns(heading, context);
+  if (!resolved.ok) throw createInputError(`${path}: row ${header.row}: ${resolved.error}.`);
+  const columns = resolved.value;
   const rows = createRowIterator(source, header);
   const numeric = [columns.entry].flat().filter((index) => index !== undefined);
   const style = inferNumberStyle(rows, numeric, { ...layout, separator });
@@ -87,8 +87,8 @@ function findStateHeader({ path, text }: Source, entries: EntrySchema): TableHea
   }
   if (result.code !== "heading") throw createQuoteError(path, result.row);
   const columns = resolveColumns(result.found, entries);
-  if (typeof columns === "string" && !result.found.some(isNumber)) {
-    throw createInputError(`${path}: row ${result.row}: ${columns}.`);
+  if (!columns.ok && !result.found.some(isNumber)) {
+    throw createInputError(`${path}: row ${result.row}: ${columns.error}.`);
   }
   throw createInputError(
     `${path}: row ${result.row}: the header row is missing.`,
@@ -99,8 +99,7 @@ function findStateHeader({ path, text }: Source, entries: EntrySchema): TableHea
 /** Finds the header row: preferably a candidate row with numbers below it, otherwise the first candidate. */
 function findBestHeading(text: string, entries: EntrySchema): ReturnType<typeof findHeader> {
   const { keyColumn, balanceColumn } = entries.layout;
-  const hasColumns = (cells: readonly string[]) =>
-    typeof resolveColumns(cells, entries) === "object";
+  const hasColumns = (cells: readonly string[]) => resolveColumns(cells, entries).ok;
   if (keyColumn !== undefined || balanceColumn !== undefined) return findHeader(text, hasColumns);
   const isCandidate = (cells: readonly string[]): boolean =>
     hasColumns(cells) && !cells.some(isNumber);
@@ -126,8 +125,9 @@ export function readStateRecords(
   context: ReadContext,
 ): ParsedState {
   const heading = collectFieldNames(rows);
-  const columns = resolveColumns(heading, context);
-  if (typeof columns === "string") throw createInputError(`${path}: at /0: ${columns}.`);
+  const resolved = resolveColumns(heading, context);
+  if (!resolved.ok) throw createInputError(`${path}: at /0: ${resolved.error}.`);
+  const columns = resolved.value;
   const builder = createStateBuilder(path, columns, context);
   const others = new Map<string, readonly ExactJson[]>();
   const hasOthers = getUnreadColumns(columns).length > 0;
@@ -141,7 +141,7 @@ export function readStateRecords(
     if (cells !== undefined) others.set(key, cells);
     builder.add(
       (column, _, isAmount) =>
-        isAmount ? parseJsonAmount(cell(column), scale) : { ok: true, json: cell(column) },
+        isAmount ? parseJsonAmount(cell(column), scale) : { ok: true, value: cell(column) },
       key,
       `at /${index}`,
     );
@@ -182,7 +182,7 @@ function createStateBuilder(
       if (isBlank(key)) throw rowError(`the column ${formatColumnName(columns.key)} is empty`);
       const value = valueFromJson(read(cell, rowError), entry, types);
       if (!value.ok) {
-        const [problem] = value.problems;
+        const [problem] = value.error;
         const [balance = ""] = columns.heading.filter((_, index) => index === columns.entry);
         throw rowError(`${problem?.pointer.slice(1) || balance}: ${problem?.message}`);
       }
@@ -199,8 +199,8 @@ function createStateBuilder(
     column: number,
     rowError: RowErrorFactory,
   ): ExactJson | undefined {
-    if (!result.ok) throw rowError(`column ${formatColumnName(column)}: ${result.reason}`);
-    return result.json;
+    if (!result.ok) throw rowError(`column ${formatColumnName(column)}: ${result.error}`);
+    return result.value;
   }
 
   function createNumberReader(column: number) {

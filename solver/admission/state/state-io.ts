@@ -116,7 +116,7 @@ function readState({ path, text }: Source, stateType: StateType): ParsedState {
       : parsed.value;
   const decoded = valueFromJson(json, type, types);
   if (decoded.ok) return { state: decoded.value, form: { tag: "object" } };
-  const [problem] = decoded.problems;
+  const [problem] = decoded.error;
   throw createInputError(
     `${path}: at ${problem?.pointer || "the top level"}: ${problem?.message}.`,
   );

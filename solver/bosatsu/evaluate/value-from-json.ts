@@ -1,3 +1,4 @@
+import type { Result } from "../tree/result.ts";
 import type { Type } from "../tree/type.ts";
 import { none, some, type Value } from "../tree/value.ts";
 import { toList } from "./data.ts";
@@ -11,9 +12,7 @@ import {
 } from "./json-tree.ts";
 import { getTypeShape, type TypeShape, type ValueTypes, type Variant } from "./value-types.ts";
 
-export type DecodedValue =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly problems: readonly JsonProblem[] };
+export type DecodedValue = Result<Value, readonly JsonProblem[]>;
 
 /**
  * Decodes JSON as a value of the type; the inverse of `valueToJson`, which lists the forms. Nothing is rounded,
@@ -22,7 +21,9 @@ export type DecodedValue =
 export function valueFromJson(json: JsonTree, type: Type, types: ValueTypes): DecodedValue {
   const problems: JsonProblem[] = [];
   const value = decode(json, type, { types, problems, above: undefined, step: "" });
-  return value === undefined || problems.length > 0 ? { ok: false, problems } : { ok: true, value };
+  return value === undefined || problems.length > 0
+    ? { ok: false, error: problems }
+    : { ok: true, value };
 }
 
 type DecodeContext = {

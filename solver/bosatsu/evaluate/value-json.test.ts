@@ -69,7 +69,7 @@ function decoded(name: string, json: JsonTree): string {
   const type = running.type(name);
   const result = valueFromJson(json, type, running.types);
   if (result.ok) return formatValueLiteral(result.value, type, running.types);
-  return result.problems.map((each) => `${each.code} ${each.pointer}: ${each.message}`).join("; ");
+  return result.error.map((each) => `${each.code} ${each.pointer}: ${each.message}`).join("; ");
 }
 
 /** Both the value that the JSON is read as and, from that value, the JSON without its white space. */
@@ -107,8 +107,8 @@ describe("JSON forms of values", () => {
     const result = valueFromJson(tree(json), running.type(name), running.types);
     if (!result.ok) throw new Error("seen above");
     const back = valueToJson(result.value, running.type(name), running.types);
-    if (!back.ok) throw new Error(back.problem.message);
-    expect(tree(back.text)).toEqual(tree(json));
+    if (!back.ok) throw new Error(back.error.message);
+    expect(tree(back.value)).toEqual(tree(json));
   });
 
   test.for([
@@ -127,7 +127,7 @@ describe("JSON forms of values", () => {
     const encoded = valueToJson(program.value("v"), program.type("v"), program.types);
     expect(encoded).toEqual({
       ok: true,
-      text: `{
+      value: `{
   "k": [
     [
       "1",
@@ -150,7 +150,7 @@ describe("JSON forms of values", () => {
   test("a dictionary with non-string keys is encoded as pairs in key order", () => {
     const program = run("v = empty_Dict(Order(cmp_Int)).add_key(10, 1).add_key(9, 2)");
     const encoded = valueToJson(program.value("v"), program.type("v"), program.types);
-    expect(encoded.ok && tree(encoded.text)).toEqual([
+    expect(encoded.ok && tree(encoded.value)).toEqual([
       ["9", "2"],
       ["10", "1"],
     ]);
@@ -160,7 +160,7 @@ describe("JSON forms of values", () => {
     const program = run("v = [(1, x -> add(x, 1))]");
     expect(valueToJson(program.value("v"), program.type("v"), program.types)).toEqual({
       ok: false,
-      problem: {
+      error: {
         code: "no JSON form",
         pointer: "/0/1",
         message: "cannot represent a function in JSON",
@@ -229,11 +229,11 @@ test("property: arbitrary string keys, numbers and strings round-trip through JS
       const json = new Map(entries);
       const type = running.type("dict");
       const result = valueFromJson(json, type, running.types);
-      if (!result.ok) throw new Error(JSON.stringify(result.problems));
+      if (!result.ok) throw new Error(JSON.stringify(result.error));
       const back = valueToJson(result.value, type, running.types);
-      if (!back.ok) throw new Error(back.problem.message);
+      if (!back.ok) throw new Error(back.error.message);
       const expected = new Map([...json].map(([key, value]) => [key, String(value)]));
-      expect(tree(back.text)).toEqual(expected);
+      expect(tree(back.value)).toEqual(expected);
     }),
   );
 });

@@ -1,3 +1,4 @@
+import type { Result } from "../tree/result.ts";
 import { type Type, tupleType } from "../tree/type.ts";
 import type { Value } from "../tree/value.ts";
 import { assemble } from "./assemble.ts";
@@ -5,9 +6,7 @@ import { asData, getField, listToArray } from "./data.ts";
 import { appendPointer, type JsonProblem } from "./json-tree.ts";
 import { getTypeShape, type TypeShape, type ValueTypes, type Variant } from "./value-types.ts";
 
-export type EncodedValue =
-  | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly problem: JsonProblem };
+export type EncodedValue = Result<string, JsonProblem>;
 
 /**
  * The JSON text of a value: two-space indent, LF, no final newline.
@@ -38,7 +37,7 @@ export function valueToJson(
     if (pieces === undefined) problem ??= createUnrepresentableProblem(part, shape);
     return pieces ?? [];
   });
-  return problem === undefined ? { ok: true, text } : { ok: false, problem };
+  return problem === undefined ? { ok: true, value: text } : { ok: false, error: problem };
 }
 
 type EncodeItem = {

@@ -18,15 +18,15 @@ test.each([
   ["get_Array", "forall a. (Array[a], Int64) -> Option[a]"],
 ])("%s has the type %s", (expression, type) => {
   const result = compileExpression([shop], expression);
-  if (!result.ok) throw new Error(result.errors.join());
-  expect(formatType(result.type)).toBe(type);
+  if (!result.ok) throw new Error(result.error.join());
+  expect(formatType(result.value.type)).toBe(type);
 });
 
 test("an error is located relative to the expression", () => {
   const result = compileExpression([shop], "price.add(pirce)");
   expect(result).toEqual({
     ok: false,
-    errors: [
+    error: [
       expect.stringMatching(
         /^expression:1:11: VarNotInScope\n[\s\S]*1 \| price.add\(pirce\)[\s\S]*`price`/,
       ),
@@ -36,10 +36,10 @@ test("an error is located relative to the expression", () => {
 
 test("a name that several packages export is not imported automatically", () => {
   const result = compileExpression([], "map(Some(1), x -> x)");
-  expect(result.ok ? "" : result.errors.join()).toMatch(/export it\. Import it from one of them/);
+  expect(result.ok ? "" : result.error.join()).toMatch(/export it\. Import it from one of them/);
 });
 
 test("an error in a source is located in that source", () => {
   const result = compileExpression([{ path: "a.bosatsu", text: "package A\nx = nope" }], "1");
-  expect(result).toEqual({ ok: false, errors: [expect.stringMatching(/^a.bosatsu:2:5: VarNot/)] });
+  expect(result).toEqual({ ok: false, error: [expect.stringMatching(/^a.bosatsu:2:5: VarNot/)] });
 });

@@ -7,20 +7,18 @@ import { getPackageExports } from "../resolve/interface.ts";
 import { loadLibraryPackage } from "../shipped-library.ts";
 import type { CheckedPackage } from "../tree/checked.ts";
 import { isLint, type Problem } from "../tree/problem.ts";
+import type { Result } from "../tree/result.ts";
 import { normalizeSource, type Source } from "../tree/source.ts";
 import type { Type } from "../tree/type.ts";
 
 /** An expression that was compiled as the last value of a package. */
 export type CompiledExpression = {
-  readonly ok: true;
   readonly package: CheckedPackage;
   readonly packages: readonly CheckedPackage[];
   /** The unique name of its value in that package. */
   readonly name: string;
   readonly type: Type;
 };
-
-export type ExpressionFailure = { readonly ok: false; readonly errors: readonly string[] };
 
 /** The file name that messages show for an expression. */
 const expressionPath = "expression";
@@ -35,7 +33,7 @@ export const emptySource: Source = { path: expressionPath, text: "package Expres
 export function compileExpression(
   sources: readonly Source[],
   expression: string,
-): CompiledExpression | ExpressionFailure {
+): Result<CompiledExpression, readonly string[]> {
   const around = normalizeSource(sources.at(-1) ?? emptySource);
   const others = sources.slice(0, -1);
   const name = pickUnusedName(around.text);
@@ -47,13 +45,14 @@ export function compileExpression(
     const compilation = compile([...others, extendedSource], { lints: "warn" });
     const from = start.length + name.length + " = ".length;
     const errors = compilation.problems.filter((problem) => !isLint(problem));
-    if (errors.length === 0) return lookUp(compilation, extendedSource.path, name);
+    if (errors.length === 0)
+      return { ok: true, value: lookUp(compilation, extendedSource.path, name) };
     const missing = errors.flatMap(
       (problem) => findMissingImport(compilation, problem, from) ?? [],
     );
     const [first] = missing;
     if (first === undefined)
-      return { ok: false, errors: renderErrors(compilation, errors, extendedSource, from) };
+      return { ok: false, error: renderErrors(compilation, errors, extendedSource, from) };
     const edit = createImportEdit(text, first);
     text = text.slice(0, edit.at) + edit.text + text.slice(edit.at);
   }
@@ -74,7 +73,7 @@ function lookUp({ packages }: Compilation, path: string, written: string): Compi
   if (found === undefined || value === undefined || type === undefined) {
     throw new Error(`${written} was compiled without a value`);
   }
-  return { ok: true, package: found, packages, name: value.name, type };
+  return { package: found, packages, name: value.name, type };
 }
 
 type Export = { readonly name: string; readonly from: string };

@@ -5,6 +5,7 @@ import { collectTransitiveImports } from "../evaluate/transitive-imports.ts";
 import { formatValueLiteral } from "../evaluate/value-text.ts";
 import { createValueTypes } from "../evaluate/value-types.ts";
 import { formatType } from "../report/type-text.ts";
+import type { Result } from "../tree/result.ts";
 import type { Source } from "../tree/source.ts";
 import { compileExpression } from "./compile-expression.ts";
 
@@ -13,17 +14,20 @@ export function evaluateExpression(
   sources: readonly Source[],
   expression: string,
   trace: (line: string) => void,
-): { readonly text: string } | { readonly fault: string } {
+): Result<string, string> {
   const compiledExpression = compileExpression(sources, expression);
   if (!compiledExpression.ok)
-    return { fault: compiledExpression.errors.map((it) => `${it}\n`).join("") };
-  const { name, packages, type } = compiledExpression;
-  const owner = compiledExpression.package.resolved.name;
+    return { ok: false, error: compiledExpression.error.map((it) => `${it}\n`).join("") };
+  const { name, packages, type } = compiledExpression.value;
+  const owner = compiledExpression.value.package.resolved.name;
   const needed = collectTransitiveImports(packages, owner);
   const externals = libraryExternals(trace);
   const missing = findMissingExternals(needed, externals);
   if (missing.length > 0)
-    return { fault: `No implementation is available for the external ${missing.join(", ")}.\n` };
+    return {
+      ok: false,
+      error: `No implementation is available for the external ${missing.join(", ")}.\n`,
+    };
   try {
     const evaluation = evaluate(needed, externals);
     const value = formatValueLiteral(
@@ -31,9 +35,9 @@ export function evaluateExpression(
       type,
       createValueTypes(packages, evaluation),
     );
-    return { text: `${value}: ${formatType(type)}\n` };
+    return { ok: true, value: `${value}: ${formatType(type)}\n` };
   } catch (thrown) {
     if (!(thrown instanceof EvaluationLimit)) throw thrown;
-    return { fault: `${thrown.message}.\n` };
+    return { ok: false, error: `${thrown.message}.\n` };
   }
 }

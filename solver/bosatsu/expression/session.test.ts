@@ -11,7 +11,7 @@ function runLines(...lines: readonly string[]): readonly string[] {
       answer.session.sources.length === 0
         ? { sources: [emptySource], pendingInput: "" }
         : answer.session;
-    return answer.text?.trim() ?? answer.fault?.split("\n")[0] ?? "";
+    return answer.text?.trim() ?? answer.error?.split("\n")[0] ?? "";
   });
 }
 

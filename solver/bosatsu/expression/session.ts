@@ -17,7 +17,7 @@ export type ReplResponse = {
   /** Has no sources after `:forget`. */
   readonly session: ReplSession;
   readonly text?: string;
-  readonly fault?: string;
+  readonly error?: string;
 };
 
 /** Handles one line of REPL input: a definition, an import, an expression or a `:command`. */
@@ -33,7 +33,7 @@ export function handleReplLine(
   if (input.trim() === ":forget") return { session: { sources: [], pendingInput: "" } };
   const [, typed] = /^:type\s+([\s\S]+)$/.exec(input.trim()) ?? [];
   if (typed === undefined && input.startsWith(":")) {
-    return { session: done, fault: "Unknown command. Use :type EXPRESSION, :forget or :quit.\n" };
+    return { session: done, error: "Unknown command. Use :type EXPRESSION, :forget or :quit.\n" };
   }
   // A line that opens a block goes on until an empty one.
   if (line.trim() !== "" && (pendingInput !== "" || /[:([{=]$|->$|\\$/.test(line.trimEnd()))) {
@@ -42,17 +42,18 @@ export function handleReplLine(
   if (typed !== undefined) return { session: done, ...describeType(sources, typed) };
   const defined = define(sources, input);
   if (defined !== undefined) return { ...defined, session: { ...done, ...defined.session } };
-  return { session: done, ...evaluateExpression(sources, input.trim(), trace) };
+  const result = evaluateExpression(sources, input.trim(), trace);
+  return result.ok ? { session: done, text: result.value } : { session: done, error: result.error };
 }
 
 function describeType(
   sources: readonly Source[],
   expression: string,
-): Pick<ReplResponse, "text" | "fault"> {
+): Pick<ReplResponse, "text" | "error"> {
   const compiledExpression = compileExpression(sources, expression);
   if (!compiledExpression.ok)
-    return { fault: compiledExpression.errors.map((it) => `${it}\n`).join("") };
-  return { text: `${formatType(compiledExpression.type)}\n` };
+    return { error: compiledExpression.error.map((it) => `${it}\n`).join("") };
+  return { text: `${formatType(compiledExpression.value.type)}\n` };
 }
 
 const definition =
@@ -79,5 +80,5 @@ function define(
   const errors = problems.filter((problem) => !isLint(problem));
   if (errors.length === 0) return { session: { sources: changed } };
   const errorText = errors.map((it) => `${renderProblem(it, texts.get(it.path) ?? "")}\n`).join("");
-  return { session: {}, fault: errorText };
+  return { session: {}, error: errorText };
 }

@@ -6,8 +6,8 @@ import { format } from "./format.ts";
 
 function formatText(text: string): string {
   const result = format({ path: "a.bosatsu", text });
-  if (!result.ok) throw new Error(result.problems.map(({ code }) => code).join());
-  return result.text;
+  if (!result.ok) throw new Error(result.error.map(({ code }) => code).join());
+  return result.value;
 }
 
 const texts = `x = 'a  =b \${ f( 1 ) }  # no'\ny = "\n   z"`;
@@ -74,6 +74,6 @@ test("a library source formats to the same text regardless of its spacing", () =
 test("a source that does not parse is rejected with its problems", () => {
   expect(format({ path: "a.bosatsu", text: "package A\nx = (" })).toMatchObject({
     ok: false,
-    problems: [{ code: "ParseFailure" }],
+    error: [{ code: "ParseFailure" }],
   });
 });

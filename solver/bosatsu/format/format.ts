@@ -1,14 +1,13 @@
 import { parse } from "../parse/parse.ts";
 import type { Problem } from "../tree/problem.ts";
+import type { Result } from "../tree/result.ts";
 import { normalizeSource, type Source } from "../tree/source.ts";
 import type { PackageSyntax } from "../tree/syntax.ts";
 import { computeIndentLevels } from "./indents.ts";
 import { joinTokens } from "./spaces.ts";
 import { tokenizeLines } from "./tokens.ts";
 
-export type FormatResult =
-  | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly problems: readonly Problem[] };
+export type FormatResult = Result<string, readonly Problem[]>;
 
 /**
  * Formats a source: two spaces per level, normalized spacing, no repeated blank lines. Keeps line
@@ -18,12 +17,12 @@ export type FormatResult =
 export function format(source: Source): FormatResult {
   const plain = normalizeSource(source);
   const before = parse(plain);
-  if (!before.ok) return { ok: false, problems: before.problems };
+  if (!before.ok) return { ok: false, error: before.problems };
   const text = formatText(plain.text);
-  if (text === plain.text) return { ok: true, text };
+  if (text === plain.text) return { ok: true, value: text };
   const after = parse({ path: plain.path, text });
   const isSame = after.ok && serializeTree(after.product) === serializeTree(before.product);
-  return { ok: true, text: isSame ? text : plain.text };
+  return { ok: true, value: isSame ? text : plain.text };
 }
 
 function formatText(text: string): string {

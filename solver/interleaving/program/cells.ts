@@ -95,12 +95,12 @@ function createSharedCell(cell: Cell, exported: ExportedValue, types: ValueTypes
       if (!json.ok) {
         throw createSourceError(
           exported.location,
-          `Two states cannot be compared: ${json.problem.message}, which the cell "${cell.name}" holds.`,
+          `Two states cannot be compared: ${json.error.message}, which the cell "${cell.name}" holds.`,
         );
       }
-      const number = numbers.get(json.text) ?? values.length;
+      const number = numbers.get(json.value) ?? values.length;
       if (number === values.length) {
-        numbers.set(json.text, number);
+        numbers.set(json.value, number);
         values.push(value);
       }
       if (shapeId !== undefined) numbersByShape.set(shapeId, number);

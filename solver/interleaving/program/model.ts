@@ -114,7 +114,7 @@ function buildOperations(
     }
     const value = valueFromJson(input, handler.input, types);
     if (!value.ok) {
-      const [first] = value.problems;
+      const [first] = value.error;
       if (first === undefined) throw new Error("an input was refused without a problem");
       throw createPointerError(`/operations/${index}/input${first.pointer}`, first.message);
     }
@@ -157,7 +157,7 @@ function buildInitialState({ cells, types }: LoadedProgram, { initial }: Scenari
     if (json === undefined) return intern(cell.initial);
     const value = valueFromJson(json, valueType, types);
     if (value.ok) return intern(value.value);
-    const [first] = value.problems;
+    const [first] = value.error;
     throw createPointerError(`/initial/${name}${first?.pointer ?? ""}`, first?.message ?? "");
   });
 }

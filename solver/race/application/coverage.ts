@@ -21,7 +21,7 @@ export function watchCoverage(calls: readonly ApplicationCall[]): CallCoverage {
   const record = ({ ended, steps }: ExecutedInterleaving) => {
     for (const [participantIndex, stats] of callStats.entries()) {
       const outcome = ended[participantIndex];
-      if (outcome?.ok === true) stats.statuses.add(getCallStatus(outcome.returned));
+      if (outcome?.ok === true) stats.statuses.add(getCallStatus(outcome.value));
       stats.hasWritten ||= steps.some((step) => hasWrittenInStep(step, participantIndex));
     }
   };
@@ -91,7 +91,7 @@ function hasWrittenInStep(
 
 /** Returns how a call ended, such as `HTTP 409` or `exit code 0`. */
 export function formatCallStatus(outcome: CallOutcome): string {
-  if (!outcome.ok) return getErrorMessage(outcome.thrown);
-  const status = getCallStatus(outcome.returned);
+  if (!outcome.ok) return getErrorMessage(outcome.error);
+  const status = getCallStatus(outcome.value);
   return status === 0 ? "exit code 0" : `HTTP ${status}`;
 }

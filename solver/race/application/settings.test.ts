@@ -9,7 +9,7 @@ function readTestInput(
   path = "races/shop.json",
 ) {
   const bytes = typeof file === "string" ? Buffer.from(file) : (file ?? new Uint8Array());
-  const context = { read: () => ({ ok: true, bytes }) as const, error: () => undefined };
+  const context = { read: () => ({ ok: true, value: bytes }) as const, error: () => undefined };
   return readInput(file === undefined ? undefined : path, { ...defaultFlags, ...flags }, context);
 }
 

@@ -1,15 +1,15 @@
-export type DecodeResult =
-  | { readonly ok: true; readonly text: string }
-  /** `why` completes the message "cannot be read: ". */
-  | { readonly ok: false; readonly why: string };
+import type { Result } from "@receipts/formats/result.ts";
+
+/** The error completes the message "cannot be read: ". */
+export type DecodeResult = Result<string, string>;
 
 /** Reads a text as editors save it: UTF-8, or UTF-16 with or without a byte order mark. */
 export function decodeText(bytes: Uint8Array): DecodeResult {
   const encoding = detectEncoding(bytes);
   try {
-    return { ok: true, text: new TextDecoder(encoding, { fatal: true }).decode(bytes) };
+    return { ok: true, value: new TextDecoder(encoding, { fatal: true }).decode(bytes) };
   } catch {
-    return { ok: false, why: `it is not valid ${encoding.toUpperCase()}; save it as UTF-8` };
+    return { ok: false, error: `it is not valid ${encoding.toUpperCase()}; save it as UTF-8` };
   }
 }
 

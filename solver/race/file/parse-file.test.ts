@@ -19,8 +19,8 @@ select count(*) = 1 from t;
 
 function parseAndSummarize(text: string) {
   const result = parseRaceFile(text);
-  if (!result.ok) throw new Error(JSON.stringify(result.problems));
-  const { title, setup, transactions, rules } = result.file;
+  if (!result.ok) throw new Error(JSON.stringify(result.error));
+  const { title, setup, transactions, rules } = result.value.file;
   return {
     title,
     setup: setup.map((statement) => statement.text),
@@ -74,7 +74,7 @@ const fileVariants: readonly (readonly [string, Uint8Array])[] = [
 
 test.for(fileVariants)("a file with %s parses to the same race", ([, bytes]) => {
   const decoded = decodeText(bytes);
-  expect(parseAndSummarize(decoded.ok ? decoded.text : decoded.why)).toEqual(expected);
+  expect(parseAndSummarize(decoded.ok ? decoded.value : decoded.error)).toEqual(expected);
 });
 
 /** Each case has a name, the text to replace, its replacement, and the expected error with its line number. */
@@ -188,7 +188,7 @@ const comments: readonly (readonly [string, string])[] = [
 test.for(comments)("the comment %j before %j is not a marker", ([comment, before]) => {
   const text = baseFile.replace(before, `${comment}\n${before}`);
   expect(parseAndSummarize(text)).toEqual(expected);
-  expect(parseRaceFile(text)).toMatchObject({ warnings: [] });
+  expect(parseRaceFile(text)).toMatchObject({ value: { warnings: [] } });
 });
 
 test("a marker inside a function body, a column list or COPY data is not a marker", () => {
@@ -207,7 +207,7 @@ test.for([
   const text = baseFile.replace(before, `${lines}${before}`);
   expect(parseAndSummarize(text).transactions).toHaveLength(count);
   expect(parseRaceFile(text)).toMatchObject({
-    warnings: [{ message: expect.stringContaining(warning) }],
+    value: { warnings: [{ message: expect.stringContaining(warning) }] },
   });
 });
 
@@ -215,9 +215,7 @@ test.for(invalidFiles)(
   "a file with %s is rejected with the line number",
   ([, from, to, expectedError]) => {
     const result = parseRaceFile(baseFile.replace(from, to));
-    const errors = result.ok
-      ? []
-      : result.problems.map(({ line, message }) => `${line}: ${message}`);
+    const errors = result.ok ? [] : result.error.map(({ line, message }) => `${line}: ${message}`);
     expect(errors.join("\n")).toContain(expectedError);
   },
 );

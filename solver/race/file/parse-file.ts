@@ -1,3 +1,4 @@
+import type { Result } from "@receipts/formats/result.ts";
 import { retriesMax } from "../limits.ts";
 import { findName, findPlaceholders } from "./placeholders.ts";
 import type { FileProblem, FileTransaction, RaceFile } from "./race-file.ts";
@@ -9,9 +10,10 @@ import {
   transactionMarkerPattern,
 } from "./sections.ts";
 
-export type ParsedFile =
-  | { readonly ok: true; readonly file: RaceFile; readonly warnings: readonly FileProblem[] }
-  | { readonly ok: false; readonly problems: readonly FileProblem[] };
+export type ParsedFile = Result<
+  { readonly file: RaceFile; readonly warnings: readonly FileProblem[] },
+  readonly FileProblem[]
+>;
 
 type ReportProblem = (line: number, message: string) => void;
 
@@ -45,11 +47,11 @@ export function parseRaceFile(source: string): ParsedFile {
   }
   if (problems.length > 0) return toFailure(problems);
   const file = { title: race?.rest ?? "", setup: setup?.statements ?? [], transactions, rules };
-  return { ok: true, file, warnings };
+  return { ok: true, value: { file, warnings } };
 }
 
 function toFailure(problems: readonly FileProblem[]): ParsedFile {
-  return { ok: false, problems: problems.toSorted((one, other) => one.line - other.line) };
+  return { ok: false, error: problems.toSorted((one, other) => one.line - other.line) };
 }
 
 /** Reports a null character, since the wire protocol would end the statement there. */

@@ -24,7 +24,7 @@ export function createFileRuleChecker(
     const getValueReadBy = (transactionName: string, column: string, line: number): TypedValue => {
       const participantIndex = names.indexOf(findName(names, transactionName) ?? "");
       const outcome = ended[participantIndex];
-      if (outcome?.ok === true) lastValues.set(participantIndex, outcome.returned as ColumnValues);
+      if (outcome?.ok === true) lastValues.set(participantIndex, outcome.value as ColumnValues);
       const values = lastValues.get(participantIndex);
       if (values === undefined) return { text: null, type: undefined };
       const value = getColumnValue(

@@ -30,7 +30,7 @@ export function trackParticipation(names: readonly string[]): {
     if (outcome === undefined || steps.some(({ participantIndex }) => participantIndex === index))
       call.isSilent = false;
     if (outcome === undefined || outcome.ok) call.hasSucceeded = true;
-    else call.thrown ??= { error: outcome.thrown };
+    else call.thrown ??= { error: outcome.error };
   };
   return {
     wrapChecker: (checkRules) => (executed) => {

@@ -96,6 +96,6 @@ function formatSilentCallError(
   name: string | undefined,
   outcome: ExecutedInterleaving["ended"][number],
 ): string {
-  const thrown = outcome?.ok === false ? ` It threw: ${outcome.thrown}` : "";
+  const thrown = outcome?.ok === false ? ` It threw: ${outcome.error}` : "";
   return `"${name}" sent no statement to the race's database, so nothing was tested. Check that its client uses the connection string from raceDatabase(), and that it returns its promise.${thrown}`;
 }

@@ -31,7 +31,7 @@ export function createRuleCheck(
   return async ({ ended }) => {
     const results = names.map((name, index) => {
       const outcome = ended[index];
-      return [name, outcome?.ok === true ? outcome.returned : undefined] as const;
+      return [name, outcome?.ok === true ? outcome.value : undefined] as const;
     });
     const db = createRacePool(driver, open, 1);
     try {

@@ -174,7 +174,7 @@ function submitExplicitStep(board: ProxyState, caller: ActiveCall, name: string)
     const submit = (onAnswer: (delivery: DriverResult) => void) =>
       void caller.controls
         .step(name)
-        .finally(() => onAnswer({ ok: true, result: undefined }))
+        .finally(() => onAnswer({ ok: true, value: undefined }))
         .then(resolve, reject);
     if (deliverRequest(caller, { text, rank: "", submit })) return;
     if (!isDraining(board)) failProxy(board, new UnattributedStatementError(caller.name, text));

@@ -46,7 +46,7 @@ export function parseReply(
 ): StatementReply {
   const answer = parseResult(serverMessages, description, formats);
   const bytes = serverMessages.find(isError);
-  if (bytes === undefined) return [answer, { ok: true, result: undefined }];
+  if (bytes === undefined) return [answer, { ok: true, value: undefined }];
   const error = new WireError(bytes);
   const constraint = parseErrorFields(bytes).get("n");
   return [

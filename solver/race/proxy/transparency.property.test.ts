@@ -146,7 +146,7 @@ test("a client whose statements are scheduled receives the same replies as from 
         const expected = await runScript({ ...direct, close: () => undefined }, script);
         await direct.send([serialize.query("select pg_stat_force_next_flush()")]);
         direct.close();
-        expect(ended).toEqual([{ ok: true, returned: expected }]);
+        expect(ended).toEqual([{ ok: true, value: expected }]);
       },
     );
     await fc.assert(property, { numRuns: 40 * Number(process.env["RACE_PROGRAMS"] ?? 1) });

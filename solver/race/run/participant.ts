@@ -1,3 +1,4 @@
+import type { Result } from "@receipts/formats/result.ts";
 import type pg from "pg";
 import type { DriverResult, RaceSession, StatementReply } from "./session.ts";
 
@@ -64,9 +65,7 @@ export type StatementRequest = ScheduledStatement & {
 };
 
 /** How the code of a participant ended. */
-export type CallOutcome =
-  | { readonly ok: true; readonly returned: unknown }
-  | { readonly ok: false; readonly thrown: unknown };
+export type CallOutcome = Result<unknown, unknown>;
 
 /** One participant in one interleaving. */
 export type Participant = {

@@ -166,7 +166,7 @@ async function attemptInterleaving(
 /** Rethrows a participant's `RaceProblem`, which is an error in the race and not an outcome. */
 function rethrowRaceProblems(participants: readonly Participant[]): void {
   for (const { ended } of participants) {
-    if (ended?.ok === false && ended.thrown instanceof RaceProblem) throw ended.thrown;
+    if (ended?.ok === false && ended.error instanceof RaceProblem) throw ended.error;
   }
 }
 

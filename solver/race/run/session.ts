@@ -1,4 +1,5 @@
 import type { EventEmitter } from "node:events";
+import type { Result } from "@receipts/formats/result.ts";
 import pg from "pg";
 import { UndecidedError } from "../problem.ts";
 import { addLogListener, isLogAvailable, parseAwaitedLock } from "../server/server-log.ts";
@@ -28,9 +29,7 @@ type ErrorResponse = {
 export type QueryResponse = SuccessResponse | ErrorResponse;
 
 /** The driver's result or error, for the code that sent the statement. */
-export type DriverResult =
-  | { readonly ok: true; readonly result: unknown }
-  | { readonly ok: false; readonly error: unknown };
+export type DriverResult = Result<unknown, unknown>;
 
 /** The state of a session's transaction. */
 export type SessionState = "none" | "open" | "failed";
@@ -157,7 +156,7 @@ export async function openSession(address: DatabaseAddress): Promise<ManagedSess
       onReady = resolve;
     });
     const delivery = await client.query(query).then(
-      (result): DriverResult => ({ ok: true, result }),
+      (result): DriverResult => ({ ok: true, value: result }),
       (error: unknown): DriverResult => ({ ok: false, error }),
     );
     if (delivery.ok || isServerError(delivery.error)) await ready;

@@ -99,8 +99,8 @@ export function startParticipant(
   const controls = { step, setRunning: setWaiting, submit, setBusy, fail, isOver: () => isOver };
   const run = async () => call.run(connect, controls);
   void run().then(
-    (returned) => end({ ok: true, returned }),
-    (thrown: unknown) => end({ ok: false, thrown }),
+    (returned) => end({ ok: true, value: returned }),
+    (thrown: unknown) => end({ ok: false, error: thrown }),
   );
   return {
     side: participant,
@@ -135,7 +135,7 @@ function submitAndWait(
 ): Promise<unknown> {
   return new Promise((resolve, reject) => {
     const settle: ScheduledStatement["settle"] = (delivery) =>
-      delivery.ok ? resolve(delivery.result) : reject(delivery.error);
+      delivery.ok ? resolve(delivery.value) : reject(delivery.error);
     submit({ ...statement, settle });
   });
 }
@@ -151,7 +151,7 @@ async function sendBegin(
   const opening = earlier === undefined ? undefined : `${earlier}\n;${query.text}`;
   pendingBegins.set(session, { begin: query.text, opening });
   const [, delivery] = await session.send(query);
-  if (delivery.ok) return delivery.result;
+  if (delivery.ok) return delivery.value;
   pendingBegins.delete(session);
   throw delivery.error;
 }

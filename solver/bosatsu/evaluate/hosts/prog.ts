@@ -1,3 +1,4 @@
+import type { Result } from "../../tree/result.ts";
 import type { External, Fn, Opaque, Value } from "../../tree/value.ts";
 import { unit } from "../../tree/value.ts";
 import { asData, getField } from "../data.ts";
@@ -16,9 +17,7 @@ export type Effect = (host: ProgHost, call: Call) => ProgOutcome;
 
 export type Call = (fn: Fn, ...args: readonly Value[]) => Value;
 
-export type ProgOutcome =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly error: Value };
+export type ProgOutcome = Result<Value, Value>;
 
 /** The standard streams, which are a program's only input and output. */
 export type ProgHost = {
