@@ -3,6 +3,7 @@ import { loadavg } from "node:os";
 import path from "node:path";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import {
   type BenchmarkReport,
   benchmarkSubjects,
@@ -88,16 +89,22 @@ async function bench(args: BenchArgs): Promise<number> {
     return fail(`--rounds must be a positive integer, such as --rounds 5, not "${args.rounds}"`);
   }
   const before = args.compare === undefined ? undefined : await readResultFile(args.compare);
-  if (typeof before === "string") return fail(before);
+  if (before?.ok === false) return fail(before.error);
   const earlier = args.onto === undefined ? undefined : await readResultFile(args.onto);
-  if (typeof earlier === "string") return fail(earlier);
+  if (earlier?.ok === false) return fail(earlier.error);
   if (args.out !== undefined && !(await canWrite(args.out))) {
     return fail(`--out ${args.out} is not writable`);
   }
   // This check comes last because it imports the benchmarks.
   const selection = await selectBenchmarks(args.names);
-  if (typeof selection === "string") return fail(selection);
-  return measure(selection, { rounds, quick: args.quick, out: args.out, before, earlier });
+  if (!selection.ok) return fail(selection.error);
+  return measure(selection.value, {
+    rounds,
+    quick: args.quick,
+    out: args.out,
+    before: before?.value,
+    earlier: earlier?.value,
+  });
 }
 
 async function measure(
@@ -123,11 +130,11 @@ async function measure(
     figures: [...results.figures],
     curves: [...results.curves],
   };
-  const merged = earlier === undefined ? benchmark : mergeResults(earlier, benchmark);
+  const merged = earlier === undefined ? success(benchmark) : mergeResults(earlier, benchmark);
   printLine(`${formatFigureTable(benchmark.figures)}\n`);
   printLine(formatTally(benchmark.figures));
-  if (typeof merged === "string") return fail(`--onto: ${merged}`);
-  if (out !== undefined) await writeFile(out, encodeBenchmark(merged));
+  if (!merged.ok) return fail(`--onto: ${merged.error}`);
+  if (out !== undefined) await writeFile(out, encodeBenchmark(merged.value));
   const comparison = before === undefined ? undefined : compareResults(before, benchmark);
   if (comparison !== undefined) printLine(`\n${formatComparison(comparison)}`);
   const failed = benchmark.figures.filter(
@@ -137,11 +144,11 @@ async function measure(
 }
 
 /** Returns the earlier measurement, or a message that says what is wrong with the file. */
-async function readResultFile(file: string): Promise<BenchmarkReport | string> {
+async function readResultFile(file: string): Promise<Result<BenchmarkReport, string>> {
   try {
-    return decodeBenchmark(await readFile(file, "utf8"));
+    return success(decodeBenchmark(await readFile(file, "utf8")));
   } catch (error) {
-    return `${file} is not a benchmark result file: ${getErrorMessage(error)}`;
+    return failure(`${file} is not a benchmark result file: ${getErrorMessage(error)}`);
   }
 }
 

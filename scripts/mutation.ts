@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import {
   findUnknownTitles,
   formatOutcome,
@@ -49,11 +50,12 @@ async function testTargets(requested: readonly string[]): Promise<number> {
   }
   let status = 0;
   for (const target of (requested.length === 0 ? names : requested).map(loadTarget)) {
-    const outcome = await testTarget(target);
-    if (typeof outcome === "string") {
-      printError(`mutation: ${outcome}.`);
+    const result = await testTarget(target);
+    if (!result.ok) {
+      printError(`mutation: ${result.error}.`);
       return 2;
     }
+    const outcome = result.value;
     printLine(formatOutcome(outcome));
     saveOutcome(outcome, names);
     const problems = listOutcomeProblems(outcome);
@@ -64,7 +66,7 @@ async function testTargets(requested: readonly string[]): Promise<number> {
 }
 
 /** Tests every mutant of a target. Returns an error message if the mutants cannot be counted. */
-async function testTarget(target: LoadedTarget): Promise<MutationOutcome | string> {
+async function testTarget(target: LoadedTarget): Promise<Result<MutationOutcome, string>> {
   const directory = inRoot("build", "mutation");
   mkdirSync(directory, { recursive: true });
   const trials = `${directory}/${target.name.replaceAll(" ", "-")}.jsonl`;
@@ -75,11 +77,15 @@ async function testTarget(target: LoadedTarget): Promise<MutationOutcome | strin
     MUTATION_COUNT: String(target.mutants.length),
   });
   if (status !== 0)
-    return `the tests of ${target.name} fail on the instrumented files, with no mutant active`;
+    return failure(
+      `the tests of ${target.name} fail on the instrumented files, with no mutant active`,
+    );
   const log = readTrials(trials);
   const unknown = findUnknownTitles(target.skipped, log).map((title) => JSON.stringify(title));
-  if (unknown.length === 0) return summarizeTrials(target, log, readReasons());
-  return `${target.name} has no test called ${unknown.join(" or ")}: update scripts/mutation/targets.ts`;
+  if (unknown.length === 0) return success(summarizeTrials(target, log, readReasons()));
+  return failure(
+    `${target.name} has no test called ${unknown.join(" or ")}: update scripts/mutation/targets.ts`,
+  );
 }
 
 function runTests(env: Readonly<Record<string, string>>): Promise<number> {

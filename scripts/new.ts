@@ -4,6 +4,7 @@ import path from "node:path";
 import { command } from "@receipts/command-line/command-table.ts";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { encodeManifest, type Manifest } from "@receipts/formats/engine/manifest.ts";
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { inRoot, manifestPath } from "receipts/project.ts";
 import { readManifest } from "receipts/runs/index.ts";
 import { createDemoPlan, createPostPlan, type ScaffoldPlan } from "./new/plan.ts";
@@ -48,13 +49,13 @@ async function scaffold(kind: string, name: string, runId: string | undefined): 
   const { manifest } = await readManifest();
   const plan =
     kind === "post" ? await planPost(name, runId, manifest) : await planDemo(name, manifest);
-  if (typeof plan === "string") return fail(plan);
-  const existingFiles = [...plan.files.keys()].filter((file) => existsSync(inRoot(file)));
+  if (!plan.ok) return fail(plan.error);
+  const existingFiles = [...plan.value.files.keys()].filter((file) => existsSync(inRoot(file)));
   if (existingFiles.length > 0)
     return fail(
       `new: ${existingFiles.join(", ")} already exists. Choose another name. Nothing was created.`,
     );
-  await write(plan);
+  await write(plan.value);
   printLine(kind === "post" ? formatPostNextSteps(name) : formatDemoNextSteps(name));
   return 0;
 }
@@ -63,18 +64,22 @@ async function planPost(
   name: string,
   id: string | undefined,
   manifest: Manifest,
-): Promise<ScaffoldPlan | string> {
+): Promise<Result<ScaffoldPlan, string>> {
   const run = manifest.runs.find((each) => id === undefined || each.id === id);
   if (run === undefined)
-    return `new: unknown run ${id ?? ""}. See ${manifestPath} for the run IDs.`;
-  return createPostPlan(name, { run, date: new Date().toISOString().slice(0, 10) }, manifest);
+    return failure(`new: unknown run ${id ?? ""}. See ${manifestPath} for the run IDs.`);
+  return success(
+    await createPostPlan(name, { run, date: new Date().toISOString().slice(0, 10) }, manifest),
+  );
 }
 
-async function planDemo(name: string, manifest: Manifest): Promise<ScaffoldPlan | string> {
+async function planDemo(name: string, manifest: Manifest): Promise<Result<ScaffoldPlan, string>> {
   if (manifest.runs.some(({ id }) => id.startsWith(`${name}/`))) {
-    return `new: ${manifestPath} already has runs under ${name}. Choose another name. Nothing was created.`;
+    return failure(
+      `new: ${manifestPath} already has runs under ${name}. Choose another name. Nothing was created.`,
+    );
   }
-  return createDemoPlan(name, (await findLastOrder()) + 1, manifest);
+  return success(await createDemoPlan(name, (await findLastOrder()) + 1, manifest));
 }
 
 /** Returns the highest `order` among the demos. */

@@ -18,8 +18,8 @@ test("replaces remeasured figures and keeps the others, grouped by subject", () 
     finishedOn: "2026-11-30T12:06:00.000Z",
   };
   const merged = mergeResults(earlier, now);
-  if (typeof merged === "string") throw new Error(merged);
-  const { startedOn, finishedOn, figures } = merged;
+  if (!merged.ok) throw new Error(merged.error);
+  const { startedOn, finishedOn, figures } = merged.value;
   expect([startedOn, finishedOn]).toEqual([earlier.startedOn, now.finishedOn]);
   const medians = figures.map(({ id, outcome }) => [
     id,
@@ -36,13 +36,18 @@ test("replaces remeasured figures and keeps the others, grouped by subject", () 
 test("marks the commit as not clean when merging results from different commits", () => {
   const commit = { sha: "a".repeat(40), clean: true };
   const other = { sha: "b".repeat(40), clean: true };
-  expect(mergeResults({ ...earlier, commit }, { ...earlier, commit })).toMatchObject({ commit });
+  expect(mergeResults({ ...earlier, commit }, { ...earlier, commit })).toMatchObject({
+    value: { commit },
+  });
   expect(mergeResults({ ...earlier, commit }, { ...earlier, commit: other })).toMatchObject({
-    commit: { ...other, clean: false },
+    value: { commit: { ...other, clean: false } },
   });
 });
 
 test("refuses to merge results from different machines", () => {
   const machine = { ...earlier.machine, processors: earlier.machine.processors + 1 };
-  expect(mergeResults(earlier, { ...earlier, machine })).toMatch(/a different machine/);
+  expect(mergeResults(earlier, { ...earlier, machine })).toEqual({
+    ok: false,
+    error: expect.stringContaining("a different machine"),
+  });
 });

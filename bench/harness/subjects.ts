@@ -1,3 +1,4 @@
+import { failure, type Result, success } from "@receipts/formats/result.ts";
 import { type BenchmarkSubject, benchmarkSubjects } from "@receipts/formats/site/benchmark.ts";
 import type { BenchmarkDefinition } from "./definition.ts";
 
@@ -31,7 +32,7 @@ export type SubjectSelection = {
  */
 export async function selectBenchmarks(
   names: readonly string[],
-): Promise<readonly SubjectSelection[] | string> {
+): Promise<Result<readonly SubjectSelection[], string>> {
   const subjectNames = names.map((name) => name.split("/")[0]);
   const all = await load(
     benchmarkSubjects.filter((it) => names.length === 0 || subjectNames.includes(it)),
@@ -39,16 +40,17 @@ export async function selectBenchmarks(
   const unknownName = names.find((name) => !listNames(all).includes(name));
   if (unknownName !== undefined) {
     const known = listNames(await load(benchmarkSubjects));
-    return `unknown subject "${unknownName}". Available subjects: ${known.join(" ")}`;
+    return failure(`unknown subject "${unknownName}". Available subjects: ${known.join(" ")}`);
   }
   const isSelected = (subject: string, part: string) =>
     names.length === 0 || names.includes(subject) || names.includes(`${subject}/${part}`);
-  return all
+  const selection = all
     .map(({ subject, parts }) => ({
       subject,
       parts: parts.filter(({ name }) => isSelected(subject, name)),
     }))
     .filter(({ parts }) => parts.length > 0);
+  return success(selection);
 }
 
 function load(subjects: readonly BenchmarkSubject[]): Promise<readonly SubjectSelection[]> {
