@@ -205,7 +205,3 @@ export const evenlyInShell: Program<LedgerServices> = {
   ...evenly,
   commands: [groups, add, pay, forgive, edit, remove, undo, ...evenly.commands, executeSchedules],
 };
-
-export const shellCommands = evenlyInShell.commands.filter(
-  (shellCommand) => !evenly.commands.includes(shellCommand),
-);

@@ -8,7 +8,7 @@ import type { PostingTuple } from "../testing/sample-snapshot.ts";
 import { listPostings, sampleSnapshot, TRICKY_NAME } from "../testing/sample-snapshot.ts";
 import { escapeFormula, formatCsvLine, unescapeFormula } from "./csv.ts";
 import { exportLedger } from "./export.ts";
-import { importSplitwise } from "./splitwise.ts";
+import { importSplitwise } from "../testing/import-splitwise.ts";
 
 function parseMinor(text: string, currency: string): bigint {
   const parsed = parseAmount(text, currency);

@@ -1,28 +1,14 @@
 import type { Event, EventsFile } from "@receipts/formats/ledger/events.ts";
 import { labelSchema } from "@receipts/formats/ledger/events.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
-import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { isFact } from "../journal/build-postings.ts";
 import { createUuidv7Generator, seededBits } from "../journal/uuidv7.ts";
 import { type EntryContent, getEntryContent } from "./entry-content.ts";
 import { entryToEvents } from "./entry-events.ts";
 import type { ImportProblem, RowProblem } from "./import-problem.ts";
-import type { ImportHints, ParsedExport } from "./read-splitwise.ts";
-import { readSplitwise } from "./read-splitwise.ts";
+import type { ParsedExport } from "./read-splitwise.ts";
 import { buildRoundingEntries } from "./rounding.ts";
 import type { ImportEntry } from "./splitwise-entry.ts";
-
-/** Parses an export and turns it into a file of events for a new group. */
-export async function importSplitwise(
-  text: string,
-  groupName: string,
-  hints: ImportHints = {},
-): Promise<Result<EventsFile, ImportProblem>> {
-  const parsed = readSplitwise(text, hints);
-  if (!parsed.ok) return parsed;
-  const converted = exportToEvents(parsed.value, groupName, await sha256OfText(text));
-  return converted.ok ? success(converted.value.events) : converted;
-}
 
 /** `rounding` describes the events that offset the rounding of fractional amounts. */
 type ConvertedExport = { readonly events: EventsFile; readonly rounding: readonly EntryContent[] };

@@ -1,7 +1,7 @@
 import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
 import { decodeEvents } from "../../ledger/delivery/decode-events.ts";
-import { importSplitwise } from "../../ledger/exchange/splitwise.ts";
+import { importSplitwise } from "../../ledger/testing/import-splitwise.ts";
 import { formatAmount } from "../../ledger/money/amount.ts";
 import { parseAmountInput } from "../../ledger/operations/parse-amount.ts";
 import { parseDateInput } from "../../ledger/operations/parse-date.ts";

@@ -85,6 +85,8 @@ describe("a rerun in the browser", () => {
   test("can be started a second time", async () => {
     const status = await startRerun(runPage);
     await waitForVerdict(status, "good");
+    // Without the first verdict, only a second run can produce a mark.
+    await status.evaluate((element) => element.replaceChildren());
     await page.locator("rerun-here button.go").first().press("Enter");
     await waitForVerdict(status, "good");
   });
