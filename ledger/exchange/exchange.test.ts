@@ -4,11 +4,11 @@ import { buildPostings, isFact } from "../journal/build-postings.ts";
 import { parseAmount } from "../money/amount.ts";
 import { formatImportProblem } from "../report/import-messages.ts";
 import { parseCsvRows } from "../testing/csv-rows.ts";
+import { importSplitwise } from "../testing/import-splitwise.ts";
 import type { PostingTuple } from "../testing/sample-snapshot.ts";
 import { listPostings, sampleSnapshot, TRICKY_NAME } from "../testing/sample-snapshot.ts";
 import { escapeFormula, formatCsvLine, unescapeFormula } from "./csv.ts";
 import { exportLedger } from "./export.ts";
-import { importSplitwise } from "../testing/import-splitwise.ts";
 
 function parseMinor(text: string, currency: string): bigint {
   const parsed = parseAmount(text, currency);

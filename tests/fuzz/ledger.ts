@@ -1,11 +1,11 @@
 import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
 import { decodeEvents } from "../../ledger/delivery/decode-events.ts";
-import { importSplitwise } from "../../ledger/testing/import-splitwise.ts";
 import { formatAmount } from "../../ledger/money/amount.ts";
 import { parseAmountInput } from "../../ledger/operations/parse-amount.ts";
 import { parseDateInput } from "../../ledger/operations/parse-date.ts";
 import { formatImportProblem } from "../../ledger/report/import-messages.ts";
+import { importSplitwise } from "../../ledger/testing/import-splitwise.ts";
 import { readRepositoryFile } from "./corpus.ts";
 import { mutatedTexts } from "./mutate.ts";
 import { assertThat, type FuzzSubject } from "./subject.ts";

@@ -56,7 +56,7 @@ const variableSchema = z.strictObject({
 });
 
 /** A file that a run writes; `name` is relative to the run's directory. */
-export const outputSchema = z.strictObject({
+const outputSchema = z.strictObject({
   name: pathSchema,
   digest: digestSchema.optional(),
   bytes: z.int().nonnegative().optional(),
@@ -65,12 +65,12 @@ export const outputSchema = z.strictObject({
   schema: z.string().optional(),
 });
 
-export const byproductSchema = z.strictObject({
+const byproductSchema = z.strictObject({
   name: z.enum(["stdout", "stderr"]),
   digest: digestSchema.optional(),
 });
 
-export const toolSchema = z.strictObject({ name: z.string().min(1), version: z.string().min(1) });
+const toolSchema = z.strictObject({ name: z.string().min(1), version: z.string().min(1) });
 
 /** One process: its inputs, its command and its expected outputs. */
 const runV2Schema = z.strictObject({

@@ -3,7 +3,7 @@ import { toCanonicalJson } from "../json/canonical-json.ts";
 import { idSchema } from "./ledger-values.ts";
 
 /** The outcome of one event in a file. */
-export const applicationSchema = z.strictObject({
+const applicationSchema = z.strictObject({
   event: idSchema,
   type: z.string(),
   /**

@@ -17,7 +17,7 @@ const stepFields = {
 };
 
 /** One action to try on a ledger. */
-export const stepSchema = z.union([
+const stepSchema = z.union([
   /** Statements in one transaction, as the application or as the owner. */
   z.strictObject({
     ...stepFields,
@@ -46,7 +46,7 @@ export const scriptSchema = z.strictObject({
   steps: z.array(stepSchema).min(1),
 });
 
-export const attemptSchema = z.strictObject({
+const attemptSchema = z.strictObject({
   title: z.string(),
   expected: stepFields.expect,
   outcome: stepFields.expect,

@@ -105,10 +105,10 @@ const expenseAmendedV1Schema = z.strictObject({
   ...expenseContent,
 });
 
-export const expenseCreatedSchema = expenseCreatedV1Schema.extend({ split: splitSchema });
-export const expenseAmendedSchema = expenseAmendedV1Schema.extend({ split: splitSchema });
+const expenseCreatedSchema = expenseCreatedV1Schema.extend({ split: splitSchema });
+const expenseAmendedSchema = expenseAmendedV1Schema.extend({ split: splitSchema });
 
-export const expenseDeletedSchema = z.strictObject({
+const expenseDeletedSchema = z.strictObject({
   type: z.literal("expense.deleted"),
   ...eventHeader,
   expense: idSchema,
@@ -118,7 +118,7 @@ export const expenseDeletedSchema = z.strictObject({
 
 const paymentFields = { date: dateSchema, amount: moneySchema };
 
-export const settlementRecordedSchema = z.strictObject({
+const settlementRecordedSchema = z.strictObject({
   type: z.literal("settlement.recorded"),
   ...eventHeader,
   settlement: idSchema,
@@ -127,13 +127,13 @@ export const settlementRecordedSchema = z.strictObject({
   ...paymentFields,
 });
 
-export const settlementReversedSchema = z.strictObject({
+const settlementReversedSchema = z.strictObject({
   type: z.literal("settlement.reversed"),
   ...eventHeader,
   settlement: idSchema,
 });
 
-export const writeOffRecordedSchema = z.strictObject({
+const writeOffRecordedSchema = z.strictObject({
   type: z.literal("write_off.recorded"),
   ...eventHeader,
   writeOff: idSchema,
@@ -142,7 +142,7 @@ export const writeOffRecordedSchema = z.strictObject({
   ...paymentFields,
 });
 
-export const writeOffReversedSchema = z.strictObject({
+const writeOffReversedSchema = z.strictObject({
   type: z.literal("write_off.reversed"),
   ...eventHeader,
   writeOff: idSchema,
@@ -152,7 +152,7 @@ export const writeOffReversedSchema = z.strictObject({
  * `from` gives `amount` to `to` and receives its value in another currency, at an agreed rate. A debt is converted to
  * another currency in the same way, with the debtor giving the amount owed.
  */
-export const exchangeRecordedSchema = z.strictObject({
+const exchangeRecordedSchema = z.strictObject({
   type: z.literal("exchange.recorded"),
   ...eventHeader,
   exchange: idSchema,
@@ -167,7 +167,7 @@ export const exchangeRecordedSchema = z.strictObject({
   ),
 });
 
-export const exchangeReversedSchema = z.strictObject({
+const exchangeReversedSchema = z.strictObject({
   type: z.literal("exchange.reversed"),
   ...eventHeader,
   exchange: idSchema,

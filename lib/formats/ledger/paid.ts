@@ -4,7 +4,7 @@ import { currencySchema, dateSchema, idSchema } from "./ledger-values.ts";
 import { bigIntSchema } from "./minor.ts";
 
 /** A transfer of an amount from one member to another. */
-export const transferSchema = z.strictObject({
+const transferSchema = z.strictObject({
   from: idSchema,
   fromName: z.string().nullable(),
   to: idSchema,

@@ -3,7 +3,7 @@ import { toCanonicalJson } from "../json/canonical-json.ts";
 import { idSchema, instantSchema } from "./ledger-values.ts";
 
 /** An event that the ledger could not apply, and that needs manual attention. */
-export const parkedDetailSchema = z.strictObject({
+const parkedDetailSchema = z.strictObject({
   event: idSchema,
   group: idSchema,
   /** The entry that the event concerns, such as `expense:…`. Later events for the same subject wait behind it. */

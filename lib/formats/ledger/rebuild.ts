@@ -7,7 +7,7 @@ import { bigIntSchema } from "./minor.ts";
  * A row of the balances table that disagreed with its postings. Null means that there was no row before, or must be
  * none after. Equal amounts mean that only the row's last journal was wrong.
  */
-export const changedBalanceSchema = z.strictObject({
+const changedBalanceSchema = z.strictObject({
   group: idSchema,
   member: idSchema,
   currency: currencySchema,

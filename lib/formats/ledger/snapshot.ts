@@ -15,7 +15,7 @@ import { minorSchema } from "./minor.ts";
 
 const sha256Schema = z.string().regex(/^[0-9a-f]{64}$/, { error: "64 lowercase hex digits" });
 
-export const snapshotPostingSchema = z.strictObject({
+const snapshotPostingSchema = z.strictObject({
   line: z.int().min(1),
   member: idSchema,
   kind: postingKindSchema,
@@ -24,7 +24,7 @@ export const snapshotPostingSchema = z.strictObject({
   minor: minorSchema,
 });
 
-export const snapshotJournalSchema = z.strictObject({
+const snapshotJournalSchema = z.strictObject({
   journal: idSchema,
   /** 1, 2, 3 … within the group, in the order of appending. */
   sequence: z.int().min(1),
@@ -41,14 +41,14 @@ export const snapshotJournalSchema = z.strictObject({
   postings: z.array(snapshotPostingSchema),
 });
 
-export const snapshotBalanceSchema = z.strictObject({
+const snapshotBalanceSchema = z.strictObject({
   member: idSchema,
   currency: currencySchema,
   minor: minorSchema,
   lastJournal: idSchema,
 });
 
-export const snapshotGroupSchema = z.strictObject({
+const snapshotGroupSchema = z.strictObject({
   group: idSchema,
   /** Null for a group that only the ledger knows. */
   name: z.string().nullable(),

@@ -12,21 +12,21 @@ const currency = z.string();
 const count = z.int().min(0);
 
 /** A journal whose postings in this currency do not cancel out. */
-export const unbalancedJournalSchema = z.strictObject({
+const unbalancedJournalSchema = z.strictObject({
   group: idSchema,
   journal: idSchema,
   currency,
   sum: bigIntSchema,
 });
 
-export const unbalancedGroupSchema = z.strictObject({
+const unbalancedGroupSchema = z.strictObject({
   group: idSchema,
   currency,
   sum: bigIntSchema,
 });
 
 /** Null: the table has no such row, or no posting explains the row. */
-export const driftedBalanceSchema = z.strictObject({
+const driftedBalanceSchema = z.strictObject({
   group: idSchema,
   member: idSchema,
   currency,
@@ -34,7 +34,7 @@ export const driftedBalanceSchema = z.strictObject({
   computed: bigIntSchema.nullable(),
 });
 
-export const parkedEventSchema = z.strictObject({
+const parkedEventSchema = z.strictObject({
   group: idSchema,
   event: idSchema,
   reason: z.string(),
@@ -42,7 +42,7 @@ export const parkedEventSchema = z.strictObject({
 });
 
 /** Deeper invariants, on which the four main checks rely. */
-export const deepFindingsSchema = z.strictObject({
+const deepFindingsSchema = z.strictObject({
   /** The number of lines is not the one the journal declared when it was sealed. */
   unsealedJournals: z.array(
     z.strictObject({ group: idSchema, journal: idSchema, declared: count, found: count }),
@@ -114,7 +114,7 @@ export const deepFindingsSchema = z.strictObject({
 });
 
 /** The number of externally stored chain heads, and those that the ledger no longer contains. */
-export const anchorSchema = z.strictObject({
+const anchorSchema = z.strictObject({
   heads: count,
   /** `found` is the digest now at that position, or null if the chain ends before it. */
   lost: z.array(z.strictObject({ ...headSchema.shape, found: z.string().nullable() })),

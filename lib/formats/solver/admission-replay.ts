@@ -26,7 +26,7 @@ const driftFields = {
 
 const driftOrders = ["start", "witness", "reverse", "debits first", "subset"] as const;
 
-export const driftSchema = z.strictObject({ order: z.enum(driftOrders), ...driftFields });
+const driftSchema = z.strictObject({ order: z.enum(driftOrders), ...driftFields });
 
 const replayFields = {
   status: z.enum(["verified", "drift", "not run"]),

@@ -19,7 +19,7 @@ const boundSchema = z.strictObject({
   limit: integerSchema,
 });
 
-export const keySchema = z.strictObject({
+const keySchema = z.strictObject({
   key: z.string(),
   /** For a sum that is bounded like a key and named after its bound: the keys that it adds up. */
   sumOf: z.optional(z.array(z.string())),
@@ -43,7 +43,7 @@ export const keySchema = z.strictObject({
   credits: z.array(reservationSchema),
 });
 
-export const componentSchema = z.strictObject({
+const componentSchema = z.strictObject({
   /** The keys that its properties read. */
   keys: z.array(z.string()),
   properties: z.array(z.string()),
@@ -69,7 +69,7 @@ const bestSizeSchema = z.strictObject({
   proof: z.enum(["table", "sorted prefix", "bound"]),
 });
 
-export const priceSchema = z.strictObject({
+const priceSchema = z.strictObject({
   admitted: countSchema,
   bestAnyOrder: bestSizeSchema,
   arrivalSerial: countSchema,

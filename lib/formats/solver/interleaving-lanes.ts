@@ -18,7 +18,7 @@ export type ScheduleLanes = {
   }[];
 };
 
-export type Lane = {
+type Lane = {
   readonly operation: string;
   /** The columns, from 0, at which the operation steps or is seen to wait. */
   readonly marks: readonly LaneMark[];

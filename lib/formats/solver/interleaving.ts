@@ -7,7 +7,7 @@ import "../json/zod-messages.ts";
 /** A cell's value. Integers are decimal strings. */
 const cellValueSchema = z.strictObject({ cell: z.string(), value: z.json() });
 
-export const stepSchema = z.strictObject({
+const stepSchema = z.strictObject({
   /** The id of the operation that takes the step, and the step's number within that operation, from 1. */
   operation: z.string(),
   step: z.int().check(z.positive()),
@@ -24,7 +24,7 @@ export const stepSchema = z.strictObject({
   holds: z.array(z.string()),
 });
 
-export const scheduleSchema = z.strictObject({
+const scheduleSchema = z.strictObject({
   property: z.string(),
   /** Whether it violates an `always` property or witnesses a `sometimes` property. */
   shows: z.enum(["violation", "witness"]),
@@ -34,7 +34,7 @@ export const scheduleSchema = z.strictObject({
   steps: z.array(stepSchema),
 });
 
-export const propertySchema = z.strictObject({
+const propertySchema = z.strictObject({
   name: z.string(),
   expect: z.enum(["always", "sometimes"]),
   moment: z.enum(["every step", "end"]),

@@ -11,7 +11,7 @@ import "../json/zod-messages.ts";
  * of its steps. `observe` maps each cell name to a query whose single value is the cell's value as JSON. Statements
  * run one at a time, so that a blocked statement can be detected.
  */
-export const databaseSchema = z.strictObject({
+const databaseSchema = z.strictObject({
   /** Statements that create the tables, run before each schedule in a separate schema. */
   setup: z.array(z.string()),
   steps: z.record(z.string(), z.array(z.array(z.string()))),
@@ -29,7 +29,7 @@ export type Scenario = {
   readonly properties: readonly string[] | undefined;
 };
 
-export type ScenarioProblem = {
+type ScenarioProblem = {
   /** An RFC 6901 pointer into the scenario. */
   readonly pointer: string;
   /** One-based, for a syntax error. */
