@@ -45,7 +45,7 @@ const slowestFiles = [
 ];
 
 /** Slow tests of rarely changed paths. `npm test` skips these files unless `TEST_ALL` is set or they are named. */
-const nightly = [
+const nightlyFiles = [
   "tests/clients/more-applications.test.ts",
   "tests/clients/orms.test.ts",
   "tests/deploy/author.test.ts",
@@ -55,9 +55,9 @@ const nightly = [
   "tests/site/firefox.test.ts",
   "tests/site/zoom.test.ts",
 ];
-const excludedFiles = process.env["TEST_WITHOUT_NIGHTLY"] === "1" ? nightly : [];
+const excludedFiles = process.env["TEST_WITHOUT_NIGHTLY"] === "1" ? nightlyFiles : [];
 
-const missingFiles = [...slowestFiles, ...nightly].filter(
+const missingFiles = [...slowestFiles, ...nightlyFiles].filter(
   (name) => !existsSync(path.join(import.meta.dirname, name)),
 );
 if (missingFiles.length > 0)

@@ -21,16 +21,18 @@ function runBench(...args: readonly string[]) {
 
 describe("npm run bench", () => {
   // This is the fastest benchmark.
-  const part = ["language/starting", "--rounds", "1"];
-  const [now, slow, quick] = ["now.json", "slow.json", "quick.json"].map(toTempPath);
+  const benchmarkArgs = ["language/starting", "--rounds", "1"];
+  const [measuredFile, slowerFile, fasterFile] = ["now.json", "slow.json", "quick.json"].map(
+    toTempPath,
+  );
 
   test("runs one benchmark, prints its figures and writes them to --out", () => {
-    const { status, stdout, stderr } = runBench(...part, "--out", now ?? "");
+    const { status, stdout, stderr } = runBench(...benchmarkArgs, "--out", measuredFile ?? "");
     expect(stderr).toMatch(/^language\/starting {2}1 figure(, 1 target not met)?\n$/);
     expect(status).toBe(0);
     expect(stdout).toMatch(/`yichus admit`.* ms .*×.* {2}≤ 3×/);
     expect(stdout).toMatch(/[01] of 1 targets met/);
-    const { figures, machine } = decodeBenchmark(readFileSync(now ?? "", "utf8"));
+    const { figures, machine } = decodeBenchmark(readFileSync(measuredFile ?? "", "utf8"));
     expect(figures.map(({ id, outcome }) => `${id} ${outcome.status}`)).toEqual([
       "language/cold-start measured",
     ]);
@@ -39,7 +41,7 @@ describe("npm run bench", () => {
 
   /** Writes a copy of the measured results with every ratio multiplied by `factor`, and returns its path. */
   function writeScaledResults(file: string | undefined, factor: number): string {
-    const measured = decodeBenchmark(readFileSync(now ?? "", "utf8"));
+    const measured = decodeBenchmark(readFileSync(measuredFile ?? "", "utf8"));
     const scaled: BenchmarkReport = {
       ...measured,
       figures: measured.figures.map((figure) => {
@@ -55,13 +57,21 @@ describe("npm run bench", () => {
   }
 
   test("--compare reports a regression and exits with code 1", () => {
-    const { status, stdout } = runBench(...part, "--compare", writeScaledResults(quick, 0.001));
+    const { status, stdout } = runBench(
+      ...benchmarkArgs,
+      "--compare",
+      writeScaledResults(fasterFile, 0.001),
+    );
     expect(stdout).toContain("slower language/cold-start: was 0.00");
     expect(status).toBe(1);
   });
 
   test("--compare reports an improvement and exits with code 0", () => {
-    const { status, stdout } = runBench(...part, "--compare", writeScaledResults(slow, 1000));
+    const { status, stdout } = runBench(
+      ...benchmarkArgs,
+      "--compare",
+      writeScaledResults(slowerFile, 1000),
+    );
     expect(stdout).toContain("faster language/cold-start");
     expect(status).toBe(0);
   });

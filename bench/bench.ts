@@ -34,9 +34,12 @@ type BenchOptions = {
   readonly rounds: number;
   readonly quick: boolean;
   readonly out: string | undefined;
-  /** `before` is the result for `--compare`, and `earlier` is the result that `--onto` merges the new figures into. */
-  readonly before: BenchmarkReport | undefined;
-  readonly earlier: BenchmarkReport | undefined;
+  /**
+   * `compareWith` is the earlier result named by `--compare`. `mergeInto` is the one that `--onto` merges the new
+   * figures into.
+   */
+  readonly compareWith: BenchmarkReport | undefined;
+  readonly mergeInto: BenchmarkReport | undefined;
 };
 
 await runAsScript(
@@ -88,10 +91,10 @@ async function bench(args: BenchArgs): Promise<number> {
   if (!Number.isSafeInteger(rounds) || rounds < 1) {
     return fail(`--rounds must be a positive integer, such as --rounds 5, not "${args.rounds}"`);
   }
-  const before = args.compare === undefined ? undefined : await readResultFile(args.compare);
-  if (before?.ok === false) return fail(before.error);
-  const earlier = args.onto === undefined ? undefined : await readResultFile(args.onto);
-  if (earlier?.ok === false) return fail(earlier.error);
+  const compareWith = args.compare === undefined ? undefined : await readResultFile(args.compare);
+  if (compareWith?.ok === false) return fail(compareWith.error);
+  const mergeInto = args.onto === undefined ? undefined : await readResultFile(args.onto);
+  if (mergeInto?.ok === false) return fail(mergeInto.error);
   if (args.out !== undefined && !(await canWrite(args.out))) {
     return fail(`--out ${args.out} is not writable`);
   }
@@ -102,14 +105,14 @@ async function bench(args: BenchArgs): Promise<number> {
     rounds,
     quick: args.quick,
     out: args.out,
-    before: before?.value,
-    earlier: earlier?.value,
+    compareWith: compareWith?.value,
+    mergeInto: mergeInto?.value,
   });
 }
 
 async function measure(
   selection: readonly SubjectSelection[],
-  { rounds, quick, out, before, earlier }: BenchOptions,
+  { rounds, quick, out, compareWith, mergeInto }: BenchOptions,
 ): Promise<number> {
   const startedOn = new Date().toISOString();
   const load = getLoadAverage();
@@ -130,17 +133,17 @@ async function measure(
     figures: [...results.figures],
     curves: [...results.curves],
   };
-  const merged = earlier === undefined ? success(benchmark) : mergeResults(earlier, benchmark);
+  const merged = mergeInto === undefined ? success(benchmark) : mergeResults(mergeInto, benchmark);
   printLine(`${formatFigureTable(benchmark.figures)}\n`);
   printLine(formatTally(benchmark.figures));
   if (!merged.ok) return fail(`--onto: ${merged.error}`);
   if (out !== undefined) await writeFile(out, encodeBenchmark(merged.value));
-  const comparison = before === undefined ? undefined : compareResults(before, benchmark);
+  const comparison = compareWith === undefined ? undefined : compareResults(compareWith, benchmark);
   if (comparison !== undefined) printLine(`\n${formatComparison(comparison)}`);
   const failed = benchmark.figures.filter(
     ({ outcome }) => outcome.status === "unavailable" && outcome.why === "failed",
   );
-  return failed.length > 0 || (comparison?.worse.length ?? 0) > 0 ? 1 : 0;
+  return failed.length > 0 || (comparison?.regressions.length ?? 0) > 0 ? 1 : 0;
 }
 
 /** Returns the earlier measurement, or a message that says what is wrong with the file. */

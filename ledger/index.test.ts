@@ -90,7 +90,7 @@ test("record is idempotent, and delivered events give balances that settle, veri
   expect(orThrow(await rebuild(ledger))).toEqual({ changed: [] });
 });
 
-test("invalid input returns a problem with a code and a place", async () => {
+test("invalid input returns a problem with a code and a location", async () => {
   const invalidEvent = expense({ event: "e1", expense: id("1"), minor: 900n });
   expect(await record(ledger, { events: [invalidEvent] })).toMatchObject({
     ok: false,

@@ -17,8 +17,9 @@ const shrinkStatements = [
 ];
 
 /**
- * Reads a PostgreSQL cluster as a tar from standard input, adds evenly's tables and the events of the named file, and
- * prints the result. A page that starts from it need not wait for migrations or events.
+ * Reads a PostgreSQL cluster as a tar archive from standard input, adds evenly's tables and the events of the named
+ * file, and prints the resulting archive. A web page that loads this archive does not have to run the migrations or
+ * apply the events.
  */
 const [file = ""] = process.argv.slice(2);
 const events = await readFile(file, "utf8");
@@ -35,7 +36,7 @@ const engine = await startMigrated({
 const ledger = wrapDatabase(createPgliteDatabase(engine));
 const applied = await ledger.apply(events);
 if (applied.status !== 0) throw new Error(`${file}: ${applied.text}`);
-// Advance the relay's checkpoint, so that it reads only the visitor's events.
+// Advance the relay's checkpoint, so that on the web page it reads only the events that the visitor adds.
 await ledger.relay({ at: "2026-10-20T12:00:00.000Z", seed: "start" });
 for (const statement of shrinkStatements) await engine.exec(statement);
 const tar = await engine.dumpDataDir("none");

@@ -11,7 +11,7 @@ import { findLedgerViolations } from "./testing/final-checks.ts";
 import { createTestLedgers } from "./testing/fresh-ledger.ts";
 import { simulate, simulateGroup } from "./testing/simulate.ts";
 
-/** The nightly workflow runs many more, through `npm run simulate`. */
+/** The number of simulated groups, one per seed. The nightly workflow runs many more, through `npm run simulate`. */
 const SEEDS = 45;
 const [installation] = await listInstallations();
 const server = installation === undefined ? undefined : await startServer(installation);
@@ -30,16 +30,16 @@ test.runIf(server !== undefined)(
     const adminClient = new pg.Client(server?.url());
     await adminClient.connect();
     const fault = disconnectFault();
-    for (let first = 1; first <= SEEDS; first += GROUPS_PER_LEDGER) {
-      await adminClient.query(`create database from_${first} strategy file_copy`);
-      const ledger = withRetries(await open(`from_${first}`));
-      for (let seed = first; seed < first + GROUPS_PER_LEDGER; seed += 1) {
+    for (let firstSeed = 1; firstSeed <= SEEDS; firstSeed += GROUPS_PER_LEDGER) {
+      await adminClient.query(`create database from_${firstSeed} strategy file_copy`);
+      const ledger = withRetries(await open(`from_${firstSeed}`));
+      for (let seed = firstSeed; seed < firstSeed + GROUPS_PER_LEDGER; seed += 1) {
         const { violations } = await simulateGroup(ledger, `seed ${seed}`, fault);
         expect(violations, `npm run simulate -- --seed ${seed}`).toEqual([]);
       }
       expect(
         await findLedgerViolations(ledger),
-        `${GROUPS_PER_LEDGER} seeds from ${first} on`,
+        `${GROUPS_PER_LEDGER} seeds from ${firstSeed} on`,
       ).toEqual([]);
       await ledger.close();
     }

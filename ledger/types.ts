@@ -137,10 +137,13 @@ export type RecordOutcome =
   | { readonly event: string; readonly outcome: "recorded" | "known" }
   | { readonly event: string; readonly outcome: "refused"; readonly problem: Problem };
 
-/** The timestamp of new journals, and the seed of their ids. Use a new seed for each call. */
+/** The timestamp (`at`) of new journals, and the seed from which their ids are derived. Use a new seed for each call. */
 export type TimestampAndSeed = { readonly at: string; readonly seed: string };
 
-/** The result of `deliver`: the number of events per outcome. Parked events need manual attention. */
+/**
+ * The result of `deliver`: the number of events per outcome. `known` events were delivered before. `waiting` events
+ * will be retried. `parked` events could not be applied and need manual attention.
+ */
 export type DeliverResult = {
   readonly applied: number;
   readonly known: number;

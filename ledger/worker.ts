@@ -101,11 +101,11 @@ export type OpenLedger = {
   ) => Promise<LedgerResponse & { readonly rebuilt: RebuildReport }>;
   readonly book: () => Promise<string>;
   readonly feed: (language: "en" | "ja") => Promise<string>;
-  /** Runs statements as the owner in one transaction, so that a visitor can break the ledger. */
+  /** Runs statements as the owner in one transaction, so that a visitor to the site can corrupt the ledger. */
   readonly tamper: (sql: string) => Promise<ConsoleResponse>;
-  /** Like `tamper`, as the application role. */
+  /** Works like `tamper`, but runs as the application role. */
   readonly asApplication: (sql: string) => Promise<ConsoleResponse>;
-  /** Runs one read-only statement and rolls it back, settings included. */
+  /** Runs one read-only statement and rolls it back, including any settings that it changed. */
   readonly query: (sql: string) => Promise<ConsoleResponse>;
   readonly close: () => Promise<void>;
 };

@@ -46,7 +46,7 @@ import { type RetainedAssets, retainAssets } from "./pages/retained-assets.ts";
 import { collectSiteExtras } from "./pages/site-extras.ts";
 import { provided } from "./programs/provided.ts";
 import { generateReferencePages } from "./reference/reference-pages.ts";
-import { withheldInputsProblem } from "./require-git.ts";
+import { findWithheldInputsProblem } from "./require-git.ts";
 import { runAsScript } from "./run-command.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { buildTakeHomeFiles, hashTakeHomeFiles } from "./take-home/files.ts";
@@ -131,7 +131,7 @@ async function catchInputErrors(work: () => Promise<number>): Promise<number> {
 }
 
 function requirePublicInputs(runs: readonly Judged["row"][]): void {
-  const problem = withheldInputsProblem(runs, inRoot());
+  const problem = findWithheldInputsProblem(runs, inRoot());
   if (problem !== undefined) throw new UnusableFile(problem);
 }
 
@@ -180,10 +180,10 @@ async function build(options: BuildOptions): Promise<number> {
   });
   const directory = path.resolve(inRoot(), out);
   const render = () => renderSite(out);
-  const rendered = await (reuse
+  const renderExitCode = await (reuse
     ? renderUnlessUnchanged({ root: inRoot(), out: directory, environment: process.env, render })
     : render());
-  if (rendered !== 0) return rendered;
+  if (renderExitCode !== 0) return renderExitCode;
   const violations =
     (evidence ? await writeEvidence(directory) : 0) + (await writePageSizes(directory));
   const retainedAssets = await retainPreviousAssets(previous, directory);
@@ -215,8 +215,8 @@ async function installRequirements(runs: readonly Judged["row"][]): Promise<void
 }
 
 /** Lists the runs that this machine could not execute, with each reason once. */
-function reportNotRerun({ judged: comparison, unavailable }: Rerun): void {
-  const ids = comparison
+function reportNotRerun({ judged: comparisons, unavailable }: Rerun): void {
+  const ids = comparisons
     .filter(({ verdict }) => verdict === "unavailable")
     .map(({ row }) => row.id);
   for (const [reason, group] of Map.groupBy(ids, (id) => unavailable.get(id)?.reason)) {

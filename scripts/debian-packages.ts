@@ -47,12 +47,12 @@ export async function disableService(name: string): Promise<void> {
   await runAsRoot("systemctl", "disable", "--quiet", "--now", name);
 }
 
-let updated: Promise<boolean> | undefined;
+let listUpdate: Promise<boolean> | undefined;
 
 /** Updates the package lists, once per process. */
 function updateLists(): Promise<boolean> {
-  updated ??= runAsRoot("apt-get", "update", "-qq");
-  return updated;
+  listUpdate ??= runAsRoot("apt-get", "update", "-qq");
+  return listUpdate;
 }
 
 async function runAsRoot(...args: readonly string[]): Promise<boolean> {

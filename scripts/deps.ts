@@ -30,8 +30,8 @@ await runAsScript(
       },
     },
     run: ({ check }) => {
-      const all = listDependencies(readDependencyFiles());
-      return check ? reportProblems(all) : printAll(all);
+      const dependencies = listDependencies(readDependencyFiles());
+      return check ? reportProblems(dependencies) : printAll(dependencies);
     },
   }),
 );
@@ -48,18 +48,20 @@ function reportProblems({ direct, staleReasons }: Dependencies): number {
   return problems.length > 0 ? 1 : 0;
 }
 
-function printAll(all: Dependencies): number {
-  for (const { name, version, licence, directory, reason } of all.direct) {
+function printAll(dependencies: Dependencies): number {
+  for (const { name, version, licence, directory, reason } of dependencies.direct) {
     const bytes = measurePackageSize(inRoot(directory));
     const size = bytes === undefined ? "not installed" : `${Math.ceil(bytes / 1024)} kB`;
     const cells = [`${name} ${version}`.padEnd(46), licence.padEnd(14), size.padStart(11)];
     printLine(`${cells.join(" ")}  ${reason ?? "NO REASON"}`);
   }
-  printLine(`\n${all.direct.length} direct and ${all.transitive} transitive dependencies.`);
-  printLine(`Packages with install scripts: ${all.withInstallScripts.join(", ")}.`);
+  printLine(
+    `\n${dependencies.direct.length} direct and ${dependencies.transitive} transitive dependencies.`,
+  );
+  printLine(`Packages with install scripts: ${dependencies.withInstallScripts.join(", ")}.`);
   const advisories = fetchAdvisories();
   printLine(advisories.text);
-  return Math.max(reportProblems(all), advisories.count > 0 ? 1 : 0);
+  return Math.max(reportProblems(dependencies), advisories.count > 0 ? 1 : 0);
 }
 
 function fetchAdvisories(): { readonly count: number; readonly text: string } {

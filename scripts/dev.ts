@@ -52,8 +52,8 @@ async function startDevServer(port: number): Promise<void> {
     server: { port, host: "127.0.0.1" },
     vite: { plugins: [pages.plugin] },
   });
-  const address = `http://127.0.0.1:${server.address.port}${pages.base()}`;
-  printLine(`Serving the site at ${address}`);
+  const url = `http://127.0.0.1:${server.address.port}${pages.base()}`;
+  printLine(`Serving the site at ${url}`);
 
   const reportError = (error: unknown) => {
     const message = getErrorMessage(error);
@@ -80,8 +80,8 @@ async function startDevServer(port: number): Promise<void> {
   printLine(
     `Executing ${deferred.size} of ${manifest.runs.length} runs in the background. Until then, pages show their accepted results as not run.`,
   );
-  // The first page compiles the components, which would take longer beside the runs.
-  await fetch(`${address}en/`).then((response) => response.arrayBuffer(), reportError);
+  // Request a page first, because that compiles the components, which would be slower while runs are executing.
+  await fetch(`${url}en/`).then((response) => response.arrayBuffer(), reportError);
   await queue
     .runInBackground(deferred)
     .then(() => printLine("The background runs have finished."), reportError);

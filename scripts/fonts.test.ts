@@ -9,7 +9,7 @@ test.each(siteFonts)(
     const committed = await readFile(inRoot("site", "fonts", font.name));
     expect(
       (await generateFont(font)).equals(committed),
-      "node scripts/fonts.ts makes it anew",
+      "regenerate it with `node scripts/fonts.ts`",
     ).toBe(true);
   },
 );

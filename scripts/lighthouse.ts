@@ -17,7 +17,7 @@ const categories = ["performance", "accessibility", "best-practices", "seo"] as 
 type Scores = Readonly<Record<(typeof categories)[number], number>>;
 
 /** The scores of one run, and the failed audits in the categories that must score 100. */
-type Measurement = { readonly scores: Scores; readonly faults: readonly string[] };
+type Measurement = { readonly scores: Scores; readonly failedAudits: readonly string[] };
 
 /** The part of Lighthouse's report that is read here. */
 const reportSchema = z.object({
@@ -69,7 +69,9 @@ async function measureAll(runs: number, only: string): Promise<number> {
       for (let run = 0; run < runs; run++)
         measurements.push(await measure(lighthouse, preview.url + page));
       const scores = summarizeScores(measurements.map((measurement) => measurement.scores));
-      const failedAudits = [...new Set(measurements.flatMap((measurement) => measurement.faults))];
+      const failedAudits = [
+        ...new Set(measurements.flatMap((measurement) => measurement.failedAudits)),
+      ];
       printLine(
         `${meetsThresholds(scores) ? "met   " : "MISSED"}  ${categories.map((it) => `${it} ${scores[it]}`).join("  ")}  ${page}`,
       );
@@ -114,7 +116,7 @@ async function measure(lighthouse: string, url: string): Promise<Measurement> {
     const hasFailed = weight > 0 && typeof audit?.score === "number" && audit.score < 1;
     return hasFailed ? [`${id}: ${audit.title}`] : [];
   });
-  return { scores, faults: failedAudits };
+  return { scores, failedAudits };
 }
 
 async function runLighthouse(

@@ -41,10 +41,10 @@ scripts/mutation/targets.ts names a test that does not exist.`,
 );
 
 async function testTargets(requested: readonly string[]): Promise<number> {
-  const unknown = requested.filter((name) => !names.includes(name));
-  if (unknown.length > 0) {
+  const unknownNames = requested.filter((name) => !names.includes(name));
+  if (unknownNames.length > 0) {
     printError(
-      `mutation: unknown target ${unknown.join(", ")}. Available targets: ${names.join(", ")}.`,
+      `mutation: unknown target ${unknownNames.join(", ")}. Available targets: ${names.join(", ")}.`,
     );
     return 2;
   }
@@ -69,22 +69,24 @@ async function testTargets(requested: readonly string[]): Promise<number> {
 async function testTarget(target: LoadedTarget): Promise<Result<MutationOutcome, string>> {
   const directory = inRoot("build", "mutation");
   mkdirSync(directory, { recursive: true });
-  const trials = `${directory}/${target.name.replaceAll(" ", "-")}.jsonl`;
-  writeFileSync(trials, "");
+  const trialLogPath = `${directory}/${target.name.replaceAll(" ", "-")}.jsonl`;
+  writeFileSync(trialLogPath, "");
   const status = await runTests({
     MUTATION_TARGET: target.name,
-    MUTATION_TRIALS: trials,
+    MUTATION_TRIALS: trialLogPath,
     MUTATION_COUNT: String(target.mutants.length),
   });
   if (status !== 0)
     return failure(
       `the tests of ${target.name} fail on the instrumented files, with no mutant active`,
     );
-  const log = readTrials(trials);
-  const unknown = findUnknownTitles(target.skipped, log).map((title) => JSON.stringify(title));
-  if (unknown.length === 0) return success(summarizeTrials(target, log, readReasons()));
+  const log = readTrials(trialLogPath);
+  const unknownTitles = findUnknownTitles(target.skipped, log).map((title) =>
+    JSON.stringify(title),
+  );
+  if (unknownTitles.length === 0) return success(summarizeTrials(target, log, readReasons()));
   return failure(
-    `${target.name} has no test called ${unknown.join(" or ")}: update scripts/mutation/targets.ts`,
+    `${target.name} has no test called ${unknownTitles.join(" or ")}: update scripts/mutation/targets.ts`,
   );
 }
 

@@ -41,21 +41,21 @@ export function isFallback(file) {
 
 /**
  * Returns the user's Node if it is recent enough, else the fallback, else undefined.
- * @param {string} oldest
+ * @param {string} minimumVersion
  * @returns {string | undefined}
  */
-export function chooseNode(oldest) {
+export function chooseNode(minimumVersion) {
   const { file, version } = usersNode();
-  if (isAtLeast(version, oldest)) return file;
+  if (isAtLeast(version, minimumVersion)) return file;
   return [path.join(fallbackPackage, "bin", "node")].find(existsSync);
 }
 
 /**
  * @param {string} version
- * @param {string} oldest
+ * @param {string} minimumVersion
  */
-export function isAtLeast(version, oldest) {
+export function isAtLeast(version, minimumVersion) {
   const [major = 0, minor = 0] = version.split(".").map(Number);
-  const [oldestMajor = 0, oldestMinor = 0] = oldest.split(".").map(Number);
+  const [oldestMajor = 0, oldestMinor = 0] = minimumVersion.split(".").map(Number);
   return major > oldestMajor || (major === oldestMajor && minor >= oldestMinor);
 }

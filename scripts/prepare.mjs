@@ -17,12 +17,12 @@ import {
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 
-const packed = process.env.npm_package_resolved ?? "null";
-if (packed === "null") {
+const resolvedPackage = process.env.npm_package_resolved ?? "null";
+if (resolvedPackage === "null") {
   // The fallback Node package includes 67 MB of headers, which nothing here compiles against.
   rmSync(path.join(fallbackPackage, "include"), { recursive: true, force: true });
-  // `npm run` and `npx` put this link first on PATH, where it would shadow a suitable Node. An npm that was
-  // started by an npm script runs on the fallback itself, and says nothing about the user's Node.
+  // `npm run` and `npx` put this link first on PATH, where it would shadow a suitable Node. The link is kept if this
+  // npm runs on the fallback, as one started by an npm script does, because the user's Node is then unknown.
   const { file, version } = usersNode();
   if (!isFallback(file) && isAtLeast(version, oldestForBuild)) {
     rmSync(path.join(root, "node_modules", ".bin", "node"), { force: true });
@@ -31,8 +31,8 @@ if (packed === "null") {
   // earlier install left there to the sources.
   for (const program of ["yichus", "evenly", "receipts"]) {
     const bundle = path.join(root, "build", "from-git", `${program}.mjs`);
-    const start = `#!/usr/bin/env node\nimport "../../scripts/pack/bin/${program}.mjs";\n`;
-    if (existsSync(bundle)) writeFileSync(bundle, start);
+    const redirectScript = `#!/usr/bin/env node\nimport "../../scripts/pack/bin/${program}.mjs";\n`;
+    if (existsSync(bundle)) writeFileSync(bundle, redirectScript);
   }
 } else {
   const args = ["scripts/start.mjs", "scripts/pack/from-git.ts"];

@@ -5,23 +5,24 @@ import { withheldInputs } from "receipts/privacy/withheld-inputs.ts";
 const namedInputsMax = 3;
 
 /**
- * Returns why the site cannot publish the inputs of these runs; undefined if it can. The source pages, the in-page
- * reruns and the take-home archives contain every input, so none may be withheld.
+ * Returns the reason why the site cannot publish the inputs of these runs, or undefined if it can. The source pages,
+ * the in-page reruns and the take-home archives contain every input, so no input may be withheld from publication.
  */
-export function withheldInputsProblem(runs: readonly Run[], root: string): string | undefined {
+export function findWithheldInputsProblem(runs: readonly Run[], root: string): string | undefined {
   const withheld = [...withheldInputs(runs, root).keys()];
   if (withheld.length === 0) return undefined;
   if (spawnSync("git", ["--version"]).status !== 0) {
     return "git was not found on PATH. The build needs it to check that no ignored file is published. Install git.";
   }
-  const more = withheld.length - namedInputsMax;
-  const named =
-    withheld.slice(0, namedInputsMax).join(", ") + (more > 0 ? ` and ${more} more` : "");
-  return `${named}: withheld, but this site shows every input. Remove the input's "publish" setting, or the rule that makes git ignore it. If that is a global rule, run: git init && git config core.excludesFile /dev/null`;
+  const remainingCount = withheld.length - namedInputsMax;
+  const inputList =
+    withheld.slice(0, namedInputsMax).join(", ") +
+    (remainingCount > 0 ? ` and ${remainingCount} more` : "");
+  return `${inputList}: withheld, but this site shows every input. Remove the input's "publish" setting, or the rule that makes git ignore it. If that is a global rule, run: git init && git config core.excludesFile /dev/null`;
 }
 
-/** Returns why the tests that read the list of tracked files cannot run in `root`; undefined if they can. */
-export function cloneProblem(root: string): string | undefined {
+/** Returns the reason why the tests that list git's tracked files cannot run in `root`, or undefined if they can. */
+export function findCloneProblem(root: string): string | undefined {
   const args = ["ls-files", "--error-unmatch", "package.json"];
   const { status, error } = spawnSync("git", args, { cwd: root, encoding: "utf8" });
   if (status === 0) return undefined;

@@ -11,13 +11,13 @@ import { chooseNode, oldestForBuild, oldestForTests, usersNode } from "./node-ru
 const [, launcher = "", script = "", ...args] = process.argv;
 
 const usesTestRunner = ["test.ts", "mutation.ts"].includes(path.basename(script));
-const oldest = usesTestRunner ? oldestForTests : oldestForBuild;
-const node = chooseNode(oldest);
+const minimumVersion = usesTestRunner ? oldestForTests : oldestForBuild;
+const node = chooseNode(minimumVersion);
 
 if (node === undefined) {
-  const needed = oldest.replace(/(\.0)+$/, "");
+  const displayVersion = minimumVersion.replace(/(\.0)+$/, "");
   process.stderr.write(
-    `${script} needs Node ${needed} or newer, and this is Node ${usersNode().version}.\n`,
+    `${script} needs Node ${displayVersion} or newer, and this is Node ${usersNode().version}.\n`,
   );
   process.exitCode = 2;
 } else if (realpathSync(node) !== realpathSync(process.execPath)) {

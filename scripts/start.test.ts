@@ -104,8 +104,14 @@ test("a Node that cannot strip types runs scripts and programs through tsx", () 
 });
 
 test("an old Node without the fallback prints a one-sentence error and exits with code 2", () => {
-  const old = 'Object.defineProperty(process, "versions", { value: { node: "20.20.2" } })';
-  const args = ["--import", `data:text/javascript,${old}`, "scripts/start.mjs", "build.ts"];
+  const fakeOldVersionScript =
+    'Object.defineProperty(process, "versions", { value: { node: "20.20.2" } })';
+  const args = [
+    "--import",
+    `data:text/javascript,${fakeOldVersionScript}`,
+    "scripts/start.mjs",
+    "build.ts",
+  ];
   expect(createCheckout({ hasFallback: false }).run(copyOfNode, args)).toMatchObject({
     status: 2,
     stdout: "",

@@ -5,8 +5,8 @@ export const testEnvironment = {
   RECEIPTS_BASE: "/receipts/",
   RECEIPTS_REPOSITORY: "https://git.example/receipts",
   TZ: "UTC",
-  // Hundreds of processes load the same modules: each is compiled once.
+  // Hundreds of processes load the same modules. The shared cache compiles each module once.
   NODE_COMPILE_CACHE: inRoot("build", "compile-cache"),
-  // esbuild and the type checker are written in Go, and end before their garbage matters.
+  // esbuild and the type checker are short-lived Go programs, so they can collect garbage less often.
   GOGC: "400",
 };

@@ -151,7 +151,7 @@ export async function installTestPrograms(
   if (findNginx() === undefined) printLine("nginx was not found, so the site is not tested on it.");
 }
 
-/** Finding the packages is much faster than importing them. */
+/** Returns whether Debian's Python has these packages. Finding them is much faster than importing them. */
 function hasPythonPackages(...names: readonly string[]): boolean {
   const script =
     "import sys; from importlib.util import find_spec; exit(not all(map(find_spec, sys.argv[1:])))";

@@ -13,8 +13,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { allowedSkips, detectMachine, type Machine } from "./allowed-skips.ts";
 import { inRoot, root } from "./paths.ts";
 import {
-  bubblewrapHint,
   forbidsSkips,
+  getBubblewrapHint,
   reportSchema,
   summarizeTests,
   type VitestReport,
@@ -27,15 +27,15 @@ const debianRoot: Machine = {
   bubblewrap: { isInstalled: true, problem: undefined },
 };
 const githubRunner: Machine = { ...debianRoot, isRoot: false, hasSysAdmin: false };
-const blocked = { isInstalled: true, problem: "bwrap: No permissions" };
-const container: Machine = { ...debianRoot, hasSysAdmin: false, bubblewrap: blocked };
-const withoutPrograms: Machine = {
+const blockedBubblewrap = { isInstalled: true, problem: "bwrap: No permissions" };
+const container: Machine = { ...debianRoot, hasSysAdmin: false, bubblewrap: blockedBubblewrap };
+const bareMachine: Machine = {
   ...githubRunner,
   hasProgram: () => false,
   bubblewrap: { isInstalled: false, problem: "bwrap is not installed" },
 };
 
-test("in a real Vitest report, every failure is named and every skip fails in CI only", () => {
+test("the summary of a real Vitest report names every failure, and counts skips as failures only in CI", () => {
   const directory = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-skips-")));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   writeFileSync(
@@ -90,13 +90,13 @@ function getSummaryLine(
   return summarizeTests([report], root, machine).line;
 }
 
-const allowed = "0 passed, 0 failed, 1 skipped";
-const rejected = "0 passed, 1 failed";
+const allowedSummary = "0 passed, 0 failed, 1 skipped";
+const rejectedSummary = "0 passed, 1 failed";
 
 test.for([
-  ["tests/deploy/action.test.ts", "actionlint accepts it", withoutPrograms, githubRunner],
+  ["tests/deploy/action.test.ts", "actionlint accepts it", bareMachine, githubRunner],
   ["tests/faults/faults.test.ts", "disk: nothing is lost", container, githubRunner],
-  ["tests/faults/faults.test.ts", "disk: without sudo", withoutPrograms, githubRunner],
+  ["tests/faults/faults.test.ts", "disk: without sudo", bareMachine, githubRunner],
   [
     "ledger/commands/directory-lock.test.ts",
     "a second container on the same volume cannot lock the directory",
@@ -107,13 +107,13 @@ test.for([
     "engine/runs/starting/starting.test.ts",
     "where the system has bubblewrap x",
     container,
-    withoutPrograms,
+    bareMachine,
   ],
   ["engine/observing/observed-runs.test.ts", "output that varies x", container, githubRunner],
   [
     "solver/race/application/sandbox.test.ts",
     "in bubblewrap, x",
-    { ...debianRoot, bubblewrap: blocked },
+    { ...debianRoot, bubblewrap: blockedBubblewrap },
     githubRunner,
   ],
 ] as const)(
@@ -122,13 +122,13 @@ test.for([
     expect([
       getSummaryLine(file, title, incapableMachine),
       getSummaryLine(file, title, capableMachine),
-    ]).toEqual([allowed, rejected]);
+    ]).toEqual([allowedSummary, rejectedSummary]);
   },
 );
 
 test.for([
   [container, /^1 skipped test needs bubblewrap \(bwrap: No permissions\).*--privileged.*$/],
-  [withoutPrograms, /^1 skipped test needs bubblewrap .*install bubblewrap.*$/],
+  [bareMachine, /^1 skipped test needs bubblewrap .*install bubblewrap.*$/],
   [debianRoot, /^no hint$/],
 ] as const)("one line says how to enable the tests that need bubblewrap: %#", ([machine, hint]) => {
   const assertionResults = [
@@ -138,16 +138,16 @@ test.for([
   ];
   const name = inRoot("solver/race/application/sandbox.test.ts");
   const report = { success: true, testResults: [{ name, status: "passed", assertionResults }] };
-  expect(bubblewrapHint([report], root, machine) ?? "no hint").toMatch(hint);
+  expect(getBubblewrapHint([report], root, machine) ?? "no hint").toMatch(hint);
 });
 
 test("an allowed skip does not cover another file, another title or a todo", () => {
   const file = "solver/race/race.test.ts";
   const title = "another installed PostgreSQL version gives byte-identical results";
-  expect(getSummaryLine(file, title, debianRoot)).toBe(allowed);
-  expect(getSummaryLine("tests/faults/faults.test.ts", title, debianRoot)).toBe(rejected);
-  expect(getSummaryLine(file, "another test", debianRoot)).toBe(rejected);
-  expect(getSummaryLine(file, title, debianRoot, "todo")).toBe(rejected);
+  expect(getSummaryLine(file, title, debianRoot)).toBe(allowedSummary);
+  expect(getSummaryLine("tests/faults/faults.test.ts", title, debianRoot)).toBe(rejectedSummary);
+  expect(getSummaryLine(file, "another test", debianRoot)).toBe(rejectedSummary);
+  expect(getSummaryLine(file, title, debianRoot, "todo")).toBe(rejectedSummary);
 });
 
 test("every allowed skip names an existing file", () => {

@@ -48,12 +48,12 @@ export function forbidsSkips(environment: NodeJS.ProcessEnv, args: readonly stri
 export function summarizeTests(
   reports: readonly VitestReport[],
   root: string,
-  strictOn?: Machine,
+  machine?: Machine,
 ): TestSummary {
   const tests = reports.flatMap((report) => listTests(report, root));
   const count = (status: string) => tests.filter((test) => test.status === status).length;
   const skipped = tests.filter(({ status }) => status !== "passed" && status !== "failed");
-  const unlisted = skipped.filter((test) => strictOn !== undefined && !isAllowed(test, strictOn));
+  const unlisted = skipped.filter((test) => machine !== undefined && !isAllowed(test, machine));
   const counts = [`${count("passed")} passed`, `${count("failed") + unlisted.length} failed`];
   if (skipped.length > unlisted.length) counts.push(`${skipped.length - unlisted.length} skipped`);
   return {
@@ -67,7 +67,7 @@ export function summarizeTests(
 }
 
 /** Returns one line that says how to enable the tests that were skipped for lack of bubblewrap, if any were. */
-export function bubblewrapHint(
+export function getBubblewrapHint(
   reports: readonly VitestReport[],
   root: string,
   { bubblewrap: { isInstalled, problem } }: Machine,

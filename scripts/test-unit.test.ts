@@ -10,7 +10,7 @@ function runUnitTests(args: readonly string[], directory = ".") {
   return spawnSync(process.execPath, [script, ...args], { encoding: "utf8", env });
 }
 
-test("a path that also matches site tests runs the others, and counts those left out", () => {
+test("a path that also matches site tests runs only the other tests, and reports how many were left out", () => {
   // This matches site/docs/docs.test.ts and tests/site/docs.test.ts.
   const { status, stdout, stderr } = runUnitTests(["site/docs"], "lib");
   expect(status, stdout + stderr).toBe(0);
@@ -22,21 +22,24 @@ test.each([
   ["tests/site/pages.test.ts", ".", "Run `npm test -- tests/site/pages.test.ts`"],
   ["./site", "tests", "Run `npm test -- tests/site`"],
   ["no/such/test", ".", 'no test file has "no/such/test"'],
-])("%s in %s is refused with exit code 2, even beside a valid path", (given, directory, text) => {
-  const refusal = { status: 2, stdout: "", stderr: expect.stringContaining(text) };
-  expect(runUnitTests(["lib/disk", given], directory)).toMatchObject(refusal);
-});
+])(
+  "%s in %s is rejected with exit code 2, even together with a valid path",
+  (pathArgument, directory, text) => {
+    const expectedFailure = { status: 2, stdout: "", stderr: expect.stringContaining(text) };
+    expect(runUnitTests(["lib/disk", pathArgument], directory)).toMatchObject(expectedFailure);
+  },
+);
 
 test("every test that reads the built site or its artifacts is listed as needing it", () => {
-  const reader =
+  const siteImportPattern =
     /^import \{[^}]*\b(?:readSiteFile|listSite(?:Files|Pages)|listContentPages|setUpSite|dist)\b/m;
-  const artifacts = /\bcpSync\((?:path\.join\(root, |inRoot\()"artifacts"/;
-  const readers = listTestFiles().filter((file) => {
+  const artifactCopyPattern = /\bcpSync\((?:path\.join\(root, |inRoot\()"artifacts"/;
+  const siteTestFiles = listTestFiles().filter((file) => {
     const text = readFileSync(inRoot(file), "utf8");
-    return reader.test(text) || artifacts.test(text);
+    return siteImportPattern.test(text) || artifactCopyPattern.test(text);
   });
-  expect(readers).toEqual(
+  expect(siteTestFiles).toEqual(
     expect.arrayContaining(["tests/site/pages.test.ts", "tests/release/addresses.test.ts"]),
   );
-  expect(readers.filter((file) => !needsBuiltSite(file))).toEqual([]);
+  expect(siteTestFiles.filter((file) => !needsBuiltSite(file))).toEqual([]);
 });

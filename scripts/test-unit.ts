@@ -45,40 +45,42 @@ without the site.`,
 async function runUnitTests(paths: readonly string[], title: string | undefined): Promise<number> {
   const files = listTestFiles();
   const selected = new Set(paths.length === 0 ? files : []);
-  for (const given of paths) {
-    const filter = toFilter(given);
+  for (const pathArgument of paths) {
+    const filter = toFilter(pathArgument);
     const matches = files.filter((file) => file.includes(filter));
     if (matches.every(needsBuiltSite)) {
       printError(
         matches.length === 0
-          ? `test:unit: no test file has "${given}" in its path.`
-          : `test:unit: the tests in ${given} need the built site. Run \`npm test -- ${filter}\`.`,
+          ? `test:unit: no test file has "${pathArgument}" in its path.`
+          : `test:unit: the tests in ${pathArgument} need the built site. Run \`npm test -- ${filter}\`.`,
       );
       return 2;
     }
     for (const file of matches) selected.add(file);
   }
-  const runnable = [...selected].filter((file) => !needsBuiltSite(file));
+  const runnableFiles = [...selected].filter((file) => !needsBuiltSite(file));
   const status = await runVitest(
     // Vitest matches a relative path against the middle of other paths too.
-    [...runnable.map((file) => inRoot(file)), ...(title === undefined ? [] : ["-t", title])],
+    [...runnableFiles.map((file) => inRoot(file)), ...(title === undefined ? [] : ["-t", title])],
     paths.length === 0 && process.env["TEST_ALL"] === undefined,
   );
-  const omitted = selected.size - runnable.length;
-  if (omitted > 0) printLine(`Test files left out because they need the built site: ${omitted}.`);
+  const omittedCount = selected.size - runnableFiles.length;
+  if (omittedCount > 0)
+    printLine(`Test files left out because they need the built site: ${omittedCount}.`);
   return status;
 }
 
 /** Makes an existing path relative to the repository. Any other text is a part of a path, and stays as it is. */
-function toFilter(given: string): string {
+function toFilter(pathArgument: string): string {
   // npm starts scripts in the repository's root, and names the caller's directory in INIT_CWD.
-  const file = path.resolve(process.env["INIT_CWD"] ?? ".", given);
-  return existsSync(file) ? path.relative(inRoot(), file).replaceAll(path.sep, "/") : given;
+  const file = path.resolve(process.env["INIT_CWD"] ?? ".", pathArgument);
+  return existsSync(file) ? path.relative(inRoot(), file).replaceAll(path.sep, "/") : pathArgument;
 }
 
 async function runVitest(args: readonly string[], withoutNightly: boolean): Promise<number> {
   const postgres = await findOrInstallPostgres();
-  // Tests also start programs outside the checkout, where its cache is not searched.
+  // Tests also start programs outside the checkout, which cannot find a PostgreSQL in the checkout's cache unless it
+  // is on PATH.
   if (postgres) process.env["PATH"] += `${path.delimiter}${path.dirname(postgres.postgres)}`;
   const child = spawn(process.execPath, ["node_modules/vitest/vitest.mjs", "run", ...args], {
     cwd: inRoot(),

@@ -4,18 +4,18 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import { printError, printLine } from "@receipts/command-line/terminal.ts";
 import { killOnExit } from "@receipts/disk/cleanup-on-exit.ts";
-import { notFoundMessage } from "@receipts/postgres/installations.ts";
+import { formatNotFoundMessage } from "@receipts/postgres/installations.ts";
 import { installActionlint } from "./actionlint.ts";
 import { detectMachine } from "./allowed-skips.ts";
 import { findBrowser, firefox, requireChromium } from "./browser.ts";
 import { inRoot } from "./paths.ts";
-import { cloneProblem } from "./require-git.ts";
+import { findCloneProblem } from "./require-git.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { testEnvironment } from "./test-environment.ts";
 import { installTestPrograms } from "./test-programs.ts";
 import {
-  bubblewrapHint,
   forbidsSkips,
+  getBubblewrapHint,
   reportSchema,
   summarizeTests,
   type VitestReport,
@@ -38,7 +38,7 @@ type RunnerResult = ProcessResult & { readonly report: VitestReport | undefined 
 type RunOptions = {
   readonly env?: Readonly<Record<string, string>>;
   /** Collects the output for the caller, since two programs would garble each other's output on a terminal. */
-  readonly quietly?: boolean;
+  readonly captureOutput?: boolean;
   readonly signal?: AbortSignal;
 };
 
@@ -46,7 +46,7 @@ process.exitCode = await testEverything(process.argv.slice(2));
 
 async function testEverything(args: readonly string[]): Promise<number> {
   const isFullRun = args.length === 0;
-  const gitProblem = isFullRun ? cloneProblem(inRoot()) : undefined;
+  const gitProblem = isFullRun ? findCloneProblem(inRoot()) : undefined;
   if (gitProblem !== undefined) {
     printError(`test: ${gitProblem}`);
     return 2;
@@ -54,23 +54,24 @@ async function testEverything(args: readonly string[]): Promise<number> {
   const controller = new AbortController();
   const postgres = await findOrInstallPostgres();
   if (postgres === undefined) {
-    printError(`test: ${notFoundMessage()}`);
+    printError(`test: ${formatNotFoundMessage()}`);
     return 2;
   }
-  // Tests also start programs outside the checkout, where its cache is not searched.
+  // Tests also start programs outside the checkout, which cannot find a PostgreSQL in the checkout's cache unless it
+  // is on PATH.
   process.env["PATH"] += `${path.delimiter}${path.dirname(postgres.postgres)}`;
   // The build needs none of the other programs that the tests install.
-  const building = run(["scripts/build.ts", "--elsewhere", "--out", out]);
+  const pendingBuild = run(["scripts/build.ts", "--elsewhere", "--out", out]);
   await installTestPrograms(
     (file) => process.env["TEST_ALL"] !== undefined || args.some((arg) => file.includes(arg)),
   );
   await installActionlint();
   const earlyRunners = isFullRun ? [runProgramTests(controller.signal)] : [];
-  const built = await building;
-  if (built.status !== 0) {
+  const buildResult = await pendingBuild;
+  if (buildResult.status !== 0) {
     controller.abort();
     printError("test: the site could not be built, so the tests were stopped.");
-    return built.status;
+    return buildResult.status;
   }
   const env = {
     CHROME_PATH: requireChromium(),
@@ -88,7 +89,7 @@ async function testEverything(args: readonly string[]): Promise<number> {
 function runProgramTests(signal: AbortSignal): Promise<RunnerResult> {
   const workers = Math.ceil(availableParallelism() / 2);
   const args = ["--project=!others", `--maxWorkers=${workers}`];
-  return runTests("programs-test-report", args, { quietly: true, signal });
+  return runTests("programs-test-report", args, { captureOutput: true, signal });
 }
 
 /** Runs the test runner, which writes its report to `build/<name>.json`. */
@@ -119,10 +120,11 @@ function printSummary(runners: readonly RunnerResult[], skipsFail: boolean): num
     inRoot(),
     skipsFail ? machine : undefined,
   );
-  // One runner's failures are thousands of lines up by now, and log viewers often show only the end.
+  // Repeat the failures at the end, because they are thousands of lines up by now and log viewers often show only the
+  // end.
   for (const message of failures) printLine(message);
   for (const message of unlistedSkips) printError(message);
-  const hint = bubblewrapHint(reports, inRoot(), machine);
+  const hint = getBubblewrapHint(reports, inRoot(), machine);
   if (hint !== undefined) printLine(hint);
   printLine(line);
   if (unlistedSkips.length > 0) return 1;
@@ -131,12 +133,12 @@ function printSummary(runners: readonly RunnerResult[], skipsFail: boolean): num
 
 function run(
   args: readonly string[],
-  { env = {}, quietly = false, signal }: RunOptions = {},
+  { env = {}, captureOutput = false, signal }: RunOptions = {},
 ): Promise<ProcessResult> {
   const child = spawn(process.execPath, args, {
     cwd: inRoot(),
     env: { ...process.env, ...environment, ...env },
-    stdio: quietly ? ["ignore", "pipe", "pipe"] : "inherit",
+    stdio: captureOutput ? ["ignore", "pipe", "pipe"] : "inherit",
   });
   killOnExit(child, "TERM");
   signal?.addEventListener("abort", () => child.kill());

@@ -8,8 +8,9 @@ const pattern = languages.map((language) => `${language}/*.mdx`);
 const date = z.string().regex(/^\d{4}-\d{2}-\d{2}$/, "a date like 2026-11-30, in quotes");
 
 /**
- * Values that the title, description and standfirst refer to in braces, such as `{orders}`. Each is a run id, `#` and
- * an RFC 6901 pointer into the run's output, or `manifest#/PAGE` for the number of runs that a page shows.
+ * Values that the title, description and standfirst (the introduction below the title) refer to in braces, such as
+ * `{orders}`. Each is a run id, `#` and an RFC 6901 pointer into the run's output, or `manifest#/PAGE` for the number
+ * of runs that a page shows.
  */
 const figures = z.record(z.string(), z.string().regex(/^[^#]+#\//)).default({});
 
@@ -18,7 +19,7 @@ const posts = defineCollection({
   loader: glob({ base: "./content/posts", pattern }),
   schema: z.strictObject({
     title: z.string(),
-    /** Precedes a title that does not name its topic, in the browser's tab, in lists and in feeds. */
+    /** The topic, for a title that does not name it. It precedes the title in the browser's tab, in lists and in feeds. */
     subject: z.string().optional(),
     /** A one-sentence summary for lists and search. */
     description: z.string(),
@@ -45,7 +46,7 @@ const notes = defineCollection({
     kind: z.enum(["demo", "design"]),
     /** Its position in the list of its kind. */
     order: z.int().min(1),
-    /** Whether to show a table of contents. Turn it off on pages with an interactive opening. */
+    /** Whether to show a table of contents. Turn it off on pages that start with an interactive figure. */
     contents: z.boolean().default(true),
   }),
 });

@@ -12,7 +12,7 @@ import self from "./package.json" with { type: "json" };
 
 export const countMax = 999_999_999;
 
-export const paths = {
+export const pathsOperand = {
   valueName: "path",
   description: "Bosatsu files, or directories to search recursively",
   isMany: true,
@@ -20,15 +20,15 @@ export const paths = {
   ending: ".bosatsu",
 } as const satisfies Operand;
 
-const value = {
+const valueOperand = {
   description: "PACKAGE::name, or PACKAGE for its last value",
 } as const satisfies Operand;
 
-const warn = {
+const warnFlags = {
   warn: { description: "report lint warnings without failing" },
 } as const satisfies Flags;
 
-export const format = {
+export const formatFlags = {
   format: {
     valueName: "format",
     description: "output format",
@@ -37,7 +37,7 @@ export const format = {
   },
 } as const satisfies Flags;
 
-export const batch = {
+export const batchFlags = {
   batch: {
     valueName: "file",
     description: "the operations, as JSON",
@@ -46,7 +46,7 @@ export const batch = {
   },
 } as const satisfies Flags;
 
-export const result = {
+export const resultFlags = {
   result: {
     valueName: "file",
     description: "write the result to this file, as JSON",
@@ -55,8 +55,8 @@ export const result = {
 } as const satisfies Flags;
 
 export const admitFlags = {
-  ...batch,
-  ...result,
+  ...batchFlags,
+  ...resultFlags,
   carry: {
     valueName: "file",
     description: "queue of operations left over from earlier batches; created if missing",
@@ -81,9 +81,9 @@ export const admitFlags = {
     range: [0, searchBoundMax],
     default: searchBoundDefault,
   },
-  ...format,
+  ...formatFlags,
   explain: { description: "print why each operation was not admitted" },
-  ...warn,
+  ...warnFlags,
 } as const satisfies Flags;
 
 const admit = command({
@@ -104,7 +104,7 @@ Example:
 Exit codes: 0 every operation was decided and the replay found no drift; 1 an operation is inconclusive or
 the handlers drift from the specification; 2 could not run, and no result was written; 3 internal error
 (the solver contradicts its own replay).`,
-  operands: { paths },
+  operands: { paths: pathsOperand },
   flags: admitFlags,
   run: async (args, context) => (await import("./tasks/admit.ts")).admitBatch(args, context),
 });
@@ -118,8 +118,8 @@ unless you pass --warn. The library packages are always available; a source pack
 replaces the library's.
 
 Exit codes: 0 the packages compile; 2 compilation failed, or a file could not be read.`,
-  operands: { paths },
-  flags: { ...warn, ...format },
+  operands: { paths: pathsOperand },
+  flags: { ...warnFlags, ...formatFlags },
   run: async (args, context) => (await import("./tasks/check.ts")).runCheckCommand(args, context),
 });
 
@@ -139,17 +139,17 @@ Examples:
 Exit codes: 0 the value was printed; 2 compilation failed, or the value does not exist.`,
   operands: {
     value: { description: "PACKAGE::name, PACKAGE for its last value, or an expression" },
-    paths: { ...paths, isOptional: true },
+    paths: { ...pathsOperand, isOptional: true },
   },
   flags: {
-    ...warn,
+    ...warnFlags,
     numbers: { description: "with --format json, write an Int as a number instead of a string" },
     steps: {
       valueName: "n",
       description: "stop after this many steps (calls and loop iterations)",
       range: [1, countMax],
     },
-    format: { ...format.format, description: "print a Bosatsu literal, or JSON" },
+    format: { ...formatFlags.format, description: "print a Bosatsu literal, or JSON" },
   },
   run: async (args, context) => (await import("./tasks/eval.ts")).evalValue(args, context),
 });
@@ -170,7 +170,7 @@ Examples:
 
 Exit codes: 0 every property holds; 1 a property is violated or inconclusive; 2 could not run, and no
 result was written.`,
-  operands: { paths },
+  operands: { paths: pathsOperand },
   flags: {
     scenario: {
       valueName: "file",
@@ -178,7 +178,7 @@ result was written.`,
       isRequired: true,
       reads: true,
     },
-    ...result,
+    ...resultFlags,
     replay: {
       valueName: "file",
       description: "replay one schedule instead of exploring all",
@@ -190,8 +190,8 @@ result was written.`,
       range: [1, countMax],
       default: boundDefault,
     },
-    ...format,
-    ...warn,
+    ...formatFlags,
+    ...warnFlags,
   },
   run: async (args, context) =>
     (await import("./tasks/interleave.ts")).runInterleaveCommand(args, context),
@@ -207,12 +207,12 @@ and output go to standard error. Tests get no standard input, files, processes o
 
 Exit codes: 0 all assertions passed; 1 an assertion failed; 2 compilation failed, a test could not finish,
 or there are no tests. No result is written on exit code 2.`,
-  operands: { paths },
+  operands: { paths: pathsOperand },
   flags: {
-    ...warn,
-    ...format,
+    ...warnFlags,
+    ...formatFlags,
     result: {
-      ...result.result,
+      ...resultFlags.result,
       description: "write the suites and their counts to this file, as JSON",
     },
     filter: { valueName: "text", description: "run only packages whose name contains this text" },
@@ -229,7 +229,7 @@ meaning are preserved. Prints the name of each file that changes.
 
 Exit codes: 0 the files are formatted; 1 with --check, a file needs formatting; 2 a file could not be read
 or parsed, and no file was written.`,
-  operands: { paths },
+  operands: { paths: pathsOperand },
   flags: { check: { description: "list the files that need formatting, without changing them" } },
   run: async (args, context) => (await import("./tasks/fmt.ts")).formatSources(args, context),
 });
@@ -244,11 +244,15 @@ Examples:
 
 Exit codes: 0 success; 2 the package does not exist or does not compile.`,
   operands: {
-    what: { ...paths, description: "library packages, files or directories", valueName: "what" },
+    what: {
+      ...pathsOperand,
+      description: "library packages, files or directories",
+      valueName: "what",
+    },
   },
   flags: {
-    result: { ...result.result, description: "output file (default: standard output)" },
-    format: { ...format.format, description: "print Markdown or JSON" },
+    result: { ...resultFlags.result, description: "output file (default: standard output)" },
+    format: { ...formatFlags.format, description: "print Markdown or JSON" },
   },
   run: async (args, context) => (await import("./tasks/doc.ts")).documentPackages(args, context),
 });
@@ -265,10 +269,10 @@ Examples:
   yichus run Shop/Report shop/ --args 2026 may
 
 Exit codes: the program's own, from 0 to 255; also 2 if it does not compile or cannot run.`,
-  operands: { value, paths },
+  operands: { value: valueOperand, paths: pathsOperand },
   flags: {
     args: { valueName: "arg", description: "arguments to pass to the program", many: "in a row" },
-    ...warn,
+    ...warnFlags,
   },
   run: async (args, context) => (await import("./tasks/run.ts")).runProgram(args, context),
 });
@@ -287,7 +291,7 @@ admission result, or was written with --compact.`,
     (await import("./tasks/verify-certificate.ts")).runVerifyCommand(args, context),
 });
 
-/** The commands of `yichus` that work both in a shell and on a page. */
+/** The `yichus` commands that work both in a shell and in the browser. */
 export const yichus: Program = {
   name: "yichus",
   version: self.version,

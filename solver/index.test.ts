@@ -67,7 +67,7 @@ test.each([
   ["x = nope", { ok: false, problems: [{ code: "VarNotInScope", place: { line: 3 } }] }],
   ["y = 1", { ok: false, problems: [{ code: "NoSuchValue", place: undefined }] }],
   ["x = range(10000).foldl_List(0, add)", { ok: false, problems: [{ code: "NoValue" }] }],
-])("evaluate: %s", async (text, outcome) => {
+])("evaluate returns the value or the problems for the source %s", async (text, outcome) => {
   const source = { path: "a.bosatsu", text: `package A\n\n${text}\n` };
   const result = await evaluate([source], "A::x", { lints: "warn", stepsMax: 5000 });
   expect(result).toMatchObject(outcome);

@@ -115,13 +115,13 @@ export type Batch = EvaluationOptions & {
   readonly sources: readonly Source[];
   /** The operations in arrival order, as an array or a JSON file. */
   readonly batch: readonly Operation[] | Source;
-  /** The operations that an earlier batch deferred: the `waiting` of its result. */
+  /** The operations that an earlier batch deferred: pass the `waiting` field of that batch's result. */
   readonly carried?: Source;
   /** The initial balances, as a CSV or JSON file. They replace the specification's initial state. */
   readonly state?: Source;
   /** A file name for the balances after the write. Its extension chooses CSV or JSON. */
   readonly nextState?: string;
-  /** Accepts a state that changed after the write that `carried` records. */
+  /** Accepts a `state` that has changed since the write recorded in `carried`. */
   readonly acceptState?: boolean;
   /** The layout of the batch and state files. Each field corresponds to the `yichus admit` flag of the same name. */
   readonly layout?: {
@@ -195,16 +195,16 @@ export async function admit({
     explain ? import("@receipts/formats/solver/admission-messages.ts") : undefined,
   ]);
   const resolvedOptions = { lints: "error", searchBound: searchBoundDefault, ...options } as const;
-  const declared = sources.some(({ path }) => path.toLowerCase().endsWith(".json"))
-    ? await (await import("./admission/tables.ts")).tables.programsOf(sources, layout)
+  const programSources = sources.some(({ path }) => path.toLowerCase().endsWith(".json"))
+    ? await (await import("./admission/tables.ts")).tables.convertRuleSources(sources, layout)
     : success({ sources });
-  if (!declared.ok) {
+  if (!programSources.ok) {
     const { createErrorFinding } = await import("./program/findings.ts");
-    const { diagnostics, problems } = createErrorFinding("UnfitProgram", declared.error);
+    const { diagnostics, problems } = createErrorFinding("UnfitProgram", programSources.error);
     return { ok: false, problems: diagnostics, printed: problems };
   }
   const outcome = await engine.admit({
-    ...declared.value,
+    ...programSources.value,
     batch: toJsonSource(batch, "batch.json"),
     carried,
     state,
@@ -347,15 +347,15 @@ export type Inspection = {
   readonly region: { readonly start: number; readonly end: number };
   /** The type in Bosatsu syntax. */
   readonly type: string;
-  /** The type at this use if it is more specific, otherwise null. */
+  /** The type as instantiated at this use, if that is more specific than `type`, and otherwise null. */
   readonly here: string | null;
   /** The type with its aliases expanded, or null if it contains none. */
   readonly expanded: string | null;
 };
 
 /**
- * Returns the name and type at an offset in a source, or `undefined` if nothing is known there. Also works on sources
- * with errors.
+ * Returns the name and type at an offset in a source, or `undefined` if there is no typed name or expression there.
+ * Also works on sources with errors.
  *
  *     const inspection = await inspect(sources, "a.bosatsu", 38);
  */

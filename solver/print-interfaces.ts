@@ -1,4 +1,4 @@
-import { isFixed, libraryNames } from "./bosatsu/library-selection.ts";
+import { isReservedPackage, libraryNames } from "./bosatsu/library-selection.ts";
 import { encodeInterface, encodeValues, valuesKey } from "./bosatsu/package-interface.ts";
 import { loadLibraryPackage } from "./bosatsu/shipped-library.ts";
 
@@ -7,10 +7,10 @@ import { loadLibraryPackage } from "./bosatsu/shipped-library.ts";
  * needs include their values, which are faster to decode than to parse.
  */
 const texts = libraryNames().flatMap((name) => {
-  const shipped = loadLibraryPackage(name);
-  const interfaceEntry = [name, encodeInterface(shipped)] as const;
-  return isFixed(name)
-    ? [interfaceEntry, [valuesKey(name), encodeValues(shipped.resolved)] as const]
+  const libraryPackage = loadLibraryPackage(name);
+  const interfaceEntry = [name, encodeInterface(libraryPackage)] as const;
+  return isReservedPackage(name)
+    ? [interfaceEntry, [valuesKey(name), encodeValues(libraryPackage.resolved)] as const]
     : [interfaceEntry];
 });
 

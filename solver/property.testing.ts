@@ -4,8 +4,9 @@ import fc from "fast-check";
 const seeds = [1, 1986];
 
 /**
- * Checks a property with the fixed seeds and the run's seed (TEST_SEED), which a failure prints with its smallest
- * case. `reached` asserts which cases were generated. It runs after the fixed seeds only, so it cannot fail by chance.
+ * Checks a property with the fixed seeds and with the run's seed (TEST_SEED). A failure prints the seed and the shrunk
+ * counterexample. `reached` asserts that the interesting cases were generated. It runs after the fixed seeds only, so
+ * it cannot fail by chance.
  */
 export function assertProperty<Values>(
   property: fc.IProperty<Values>,

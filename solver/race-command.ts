@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { command, type Flags } from "@receipts/command-line/command-table.ts";
 import { describeFsError } from "@receipts/disk/fs-error.ts";
-import { countMax, format, result } from "./command-line.ts";
+import { countMax, formatFlags, resultFlags } from "./command-line.ts";
 import { runsMaxDefault } from "./race/limits.ts";
 import type { IsolationLevel, RaceCommandContext } from "./race/race-task.ts";
 
@@ -106,7 +106,7 @@ and no result was written.`,
       choices: Object.keys(levels),
       default: "read-committed",
     },
-    ...result,
+    ...resultFlags,
     report: {
       valueName: "file",
       description: "write a self-contained HTML page that replays the interleavings",
@@ -135,7 +135,7 @@ and no result was written.`,
         "comma-separated tables in which the order, serial ids and times of inserted rows do not matter",
     },
     ...applicationFlags,
-    ...format,
+    ...formatFlags,
   },
   run: async ({ file, level, ...options }, { out, error, write, progress }) => {
     const { runRaceCommand } = await import("./race/race-task.ts");

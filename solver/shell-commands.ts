@@ -1,5 +1,5 @@
 import { command, type Program } from "@receipts/command-line/command-table.ts";
-import { admitFlags, batch, countMax, paths, yichus } from "./command-line.ts";
+import { admitFlags, batchFlags, countMax, pathsOperand, yichus } from "./command-line.ts";
 import { templateNames } from "./init/templates.ts";
 import self from "./package.json" with { type: "json" };
 import { raceCommand } from "./race-command.ts";
@@ -7,14 +7,14 @@ import { raceCommand } from "./race-command.ts";
 // The `yichus` commands that are not available in a browser: they need a server or an editor, or would enlarge every
 // page that bundles the solver.
 
-const state = {
+const stateFlag = {
   valueName: "file",
   description: "the initial balances, as CSV or JSON",
   reads: true,
 } as const;
 
 /** Flags that describe the user's tables. */
-const layout = {
+const layoutFlags = {
   keyColumn: {
     valueName: "name",
     description: "the column that contains the keys of the balances",
@@ -42,7 +42,7 @@ const layout = {
   },
 } as const;
 
-const database = {
+const databaseFlags = {
   database: {
     valueName: "url",
     description: "commit the admitted operations to this PostgreSQL database",
@@ -101,10 +101,10 @@ Examples:
 Exit codes: 0 every operation was decided and the replay found no drift; 1 an operation is inconclusive or
 the handlers drift from the specification; 2 could not run, and no result was written; 3 internal error
 (the solver contradicts its own replay).`,
-  operands: { paths },
+  operands: { paths: pathsOperand },
   flags: {
     ...admitFlags,
-    state,
+    state: stateFlag,
     nextState: {
       valueName: "file",
       description: "save the balances after the write to this file",
@@ -113,8 +113,8 @@ the handlers drift from the specification; 2 could not run, and no result was wr
     acceptState: {
       description: "with --carry, accept balances that changed after the previous write",
     },
-    ...layout,
-    ...database,
+    ...layoutFlags,
+    ...databaseFlags,
     compact: { description: "write a compact result, about the size of the batch" },
   },
   run: async (args, context) =>
@@ -160,8 +160,9 @@ Exit codes: 0 created; 2 could not create the project, and nothing was written.`
   },
   run: async ({ template, folder }, context) => {
     const { init: createProject } = await import("./init/init.ts");
-    const known = templateNames.find((name) => name === template);
-    if (known !== undefined) return createProject({ template: known, folder }, context);
+    const templateName = templateNames.find((name) => name === template);
+    if (templateName !== undefined)
+      return createProject({ template: templateName, folder }, context);
     context.error(`Unknown template "${template}". Choose one of: ${templateNames.join(", ")}.\n`);
     return 2;
   },
@@ -173,11 +174,11 @@ const watch = command({
   notes: `
 Takes the same inputs as \`yichus admit\` and explains each operation that is not admitted. Writes no files.
 Press Ctrl-C to stop.`,
-  operands: { paths },
+  operands: { paths: pathsOperand },
   flags: {
-    ...batch,
-    state,
-    ...layout,
+    ...batchFlags,
+    state: stateFlag,
+    ...layoutFlags,
     mode: admitFlags.mode,
     searchBound: admitFlags.searchBound,
   },
@@ -209,9 +210,9 @@ a TLA+ module (save it as Admission.tla), or TigerBeetle-style accounts and tran
 of each transfer.
 
 Exit codes: 0 exported; 2 the batch cannot be expressed for that tool, or could not run.`,
-  operands: { paths },
+  operands: { paths: pathsOperand },
   flags: {
-    ...batch,
+    ...batchFlags,
     to: {
       valueName: "tool",
       description: "target tool",
@@ -237,7 +238,7 @@ random batches, which are reproducible from --seed. A batch that drifts is minim
 for \`yichus admit\`.
 
 Exit codes: 0 no drift was found, which does not prove there is none; 1 drift was found; 2 could not run.`,
-  operands: { paths },
+  operands: { paths: pathsOperand },
   flags: {
     runs: {
       valueName: "n",
@@ -289,7 +290,7 @@ const repl = command({
   notes: `
 If you pass files, every name in the last one is in scope. Definitions stay in scope for later input. A line
 that ends with : or an open bracket continues until an empty line. :type EXPRESSION prints a type.`,
-  operands: { paths: { ...paths, isOptional: true } },
+  operands: { paths: { ...pathsOperand, isOptional: true } },
   run: async (args, context) => (await import("./repl/repl.ts")).runRepl(args, context),
 });
 

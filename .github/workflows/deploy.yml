@@ -60,8 +60,8 @@ jobs:
           if-no-files-found: error
           retention-days: 1
 
-  # Another system, another processor: what it says of each row is published, whatever it says.
-  # macOS has no bubblewrap, so the race of the sample application has no sandbox there.
+  # Executes the runs on another operating system and processor. Its verdicts are published, good or not. macOS has no
+  # bubblewrap, so the race of the sample application has no sandbox there.
   second:
     needs: check
     continue-on-error: true
@@ -228,7 +228,7 @@ jobs:
           node-version-file: .node-version
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
-      # GitHub's own authority signs for private repositories. This lists its roots and Sigstore's.
+      # GitHub's own certificate authority signs for private repositories. This step lists its roots and Sigstore's.
       - run: gh attestation trusted-root > "$RUNNER_TEMP/trusted-root.jsonl"
         env:
           GH_TOKEN: ${{ github.token }}

@@ -28,7 +28,7 @@ jobs:
       - run: .github/install-bubblewrap.sh
       - id: pages
         uses: actions/configure-pages@45bfe0192ca1faeb007ade9deae92b16b8254a0d # v6.0.0
-      # GitHub's own authority signs for private repositories. This lists its roots and Sigstore's.
+      # GitHub's own certificate authority signs for private repositories. This step lists its roots and Sigstore's.
       - run: if [ -z "$UNSIGNED" ]; then gh attestation trusted-root > "$RUNNER_TEMP/trusted-root.jsonl"; fi
         env:
           GH_TOKEN: ${{ github.token }}
@@ -116,8 +116,8 @@ jobs:
         env:
           LIVE: ${{ steps.pages.outputs.base_url }}/
 
-  # Every run and test on the oldest and the newest PostgreSQL. The runner's own is the second version that some
-  # tests compare with.
+  # Executes every run and test on the oldest and the newest PostgreSQL. Some tests compare two versions, and use the
+  # runner's preinstalled PostgreSQL as the second.
   postgres:
     strategy:
       fail-fast: false

@@ -17,7 +17,10 @@ export const greedyBaselineTitle = {
   ja: "型付き配列での貪欲ループ",
 };
 
-/** Measures a batch of TigerBeetle's size, from parsing to the serialized result, over few and over many accounts. */
+/**
+ * Measures a batch of 8,190 transfers, TigerBeetle's batch size, from parsing to the serialized result, over few and
+ * over many accounts.
+ */
 export const batchBenchmark: BenchmarkDefinition = {
   name: "batch",
   figures: accountCounts.map(
@@ -35,7 +38,7 @@ export const batchBenchmark: BenchmarkDefinition = {
   ),
   measure(rounds): Measurements {
     const problems = accountCounts.map((accounts) => ({
-      loaded: loadLedgerProgram(accounts),
+      program: loadLedgerProgram(accounts),
       batch: generateBatch(operations, accounts),
     }));
     const samplesByRound = Array.from({ length: warmUpRounds + rounds }, () =>

@@ -8,10 +8,10 @@ import type { Sample } from "../harness/definition.ts";
 import { measureThreadTime } from "../harness/timing.ts";
 import { createGreedyBaseline } from "./workload.ts";
 
-export type AdmissionInput = { readonly loaded: PreparedProgram; readonly batch: string };
+export type AdmissionInput = { readonly program: PreparedProgram; readonly batch: string };
 
-/** The reference is repeated because one run is too short to time. */
-const referenceRepeats = 100;
+/** The baseline is repeated because one run is too short to time. */
+const baselineRepeats = 100;
 
 /**
  * Times one admission, from parsing the batch to serializing the result, with replay in one order. Returns the
@@ -19,14 +19,14 @@ const referenceRepeats = 100;
  * of operations.
  */
 export function measureAdmission(
-  { loaded, batch }: AdmissionInput,
+  { program, batch }: AdmissionInput,
   write: (chunk: string) => unknown = Buffer.byteLength,
 ): Sample {
-  const results: { question: AdmissionProblem; admitted: number; drift: unknown }[] = [];
+  const results: { problem: AdmissionProblem; admitted: number; drift: unknown }[] = [];
   const value = measureThreadTime(() => {
     // Evaluating the initial balances and their limits is part of the cost.
-    const fresh = { ...loaded, buildProblem: createProblemBuilder(loaded.program) };
-    const decision = decidePreparedBatch(fresh, batch, {
+    const freshProgram = { ...program, buildProblem: createProblemBuilder(program.program) };
+    const decision = decidePreparedBatch(freshProgram, batch, {
       searchBound: searchBoundDefault,
       replay: "witness",
     });
@@ -34,17 +34,17 @@ export function measureAdmission(
     const admission = buildLazyResult(decision, { sources: [], batch: batchFile });
     for (const chunk of streamAdmissionJson(admission)) write(chunk);
     const { problem, replay } = decision;
-    results.push({ question: problem, admitted: admission.admitted.length, drift: replay.drift });
+    results.push({ problem, admitted: admission.admitted.length, drift: replay.drift });
   });
   const [result] = results;
   if (result === undefined || result.drift !== undefined) throw new Error("the handlers drift");
-  const greedy = createGreedyBaseline(result.question);
+  const greedy = createGreedyBaseline(result.problem);
   const admitted = greedy();
   if (admitted !== result.admitted) {
     throw new Error(`${admitted} by the reference, ${result.admitted} admitted`);
   }
-  const repeated = measureThreadTime(() => {
-    for (let left = referenceRepeats; left > 0; left -= 1) greedy();
+  const baselineTotalMs = measureThreadTime(() => {
+    for (let remaining = baselineRepeats; remaining > 0; remaining -= 1) greedy();
   });
-  return { value, reference: repeated / referenceRepeats };
+  return { value, reference: baselineTotalMs / baselineRepeats };
 }

@@ -22,7 +22,7 @@ const costSchema = z.strictObject({
   text: z.number(),
 });
 
-/** Measures a million transfers in a separate process, so that its peak memory is theirs alone. */
+/** Measures a million transfers in a separate process, so that the peak memory reflects only this workload. */
 export const millionBenchmark: BenchmarkDefinition = {
   name: "million",
   slow: true,
@@ -77,11 +77,11 @@ function run(): z.infer<typeof costSchema> {
   const directory = mkdtempSync(join(tmpdir(), "million-"));
   try {
     const problem = {
-      loaded: loadLedgerProgram(accounts),
+      program: loadLedgerProgram(accounts),
       batch: generateBatch(operations, accounts),
     };
     const result = openSync(join(directory, "admission.json"), "w");
-    const { value, reference } = measureAdmission(problem, (piece) => writeFileSync(result, piece));
+    const { value, reference } = measureAdmission(problem, (chunk) => writeFileSync(result, chunk));
     closeSync(result);
     const peak = process.resourceUsage().maxRSS * 1024;
     return { thread: value, reference, peak, text: Buffer.byteLength(problem.batch) };

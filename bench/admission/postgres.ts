@@ -14,7 +14,7 @@ import {
 
 const accounts = 10_000;
 const inFlightCounts = [1, 16, 100, 1000] as const;
-/** The baseline's connections. More of them lower its throughput. */
+/** The size of the baseline's connection pool. More connections lower its throughput. */
 const connections = 16;
 const trialSeconds = 0.8;
 
@@ -42,7 +42,10 @@ const workloads: readonly Workload[] = [
   },
 ];
 
-/** Measures transfers through `submit`, with durable commits and full replay, beside one tuned statement each. */
+/**
+ * Measures transfers through `submit`, with durable commits and full replay. The baseline is one hand-tuned SQL
+ * statement per transfer.
+ */
 export const postgresBenchmarks: readonly BenchmarkDefinition[] = workloads.map((workload) => ({
   name: `postgres-${workload.name}`,
   slow: true,
@@ -112,10 +115,15 @@ from locked where a.account = locked.account`;
 async function measure(workload: Workload, rounds: number): Promise<Measurements> {
   const [installation] = await listInstallations();
   if (installation === undefined) throw new MissingRequirementError("no-server");
-  const durable = { fsync: "on", full_page_writes: "on", min_wal_size: "1GB", max_wal_size: "4GB" };
-  const server = await startServer(installation, { settings: durable });
+  const durableSettings = {
+    fsync: "on",
+    full_page_writes: "on",
+    min_wal_size: "1GB",
+    max_wal_size: "4GB",
+  };
+  const server = await startServer(installation, { settings: durableSettings });
   const pool = new pg.Pool({ connectionString: server.url(), max: connections });
-  // Stopping the server can overtake the pool's disconnects.
+  // The server may stop before the pool has disconnected, so connection errors are ignored.
   pool.on("error", () => undefined);
   let admitter: Admitter | undefined;
   try {
@@ -142,14 +150,14 @@ async function compare(
   { pool, admitter }: { readonly pool: pg.Pool; readonly admitter: Admitter },
   rounds: number,
 ): Promise<Measurements["figures"]> {
-  const next = createTransferGenerator(workload.hotShare);
+  const nextTransfer = createTransferGenerator(workload.hotShare);
   const runBaseline = () => {
-    const { id, input } = next();
+    const { id, input } = nextTransfer();
     const values = [input.source, input.target, input.amount, id];
     return pool.query({ name: "transfer", text: baselineTransfer, values });
   };
   const submit = async () => {
-    const { verdict, reasons } = await admitter.submit(next());
+    const { verdict, reasons } = await admitter.submit(nextTransfer());
     if (verdict !== "admitted") throw new Error(`a transfer is ${verdict}: ${reasons.join(" ")}`);
   };
   const figures: Record<string, Sample[]> = {};
@@ -194,16 +202,16 @@ function createTransferGenerator(hotShare: number) {
 /** Transfers per second, and latencies in milliseconds that include waiting for a connection or a batch. */
 type TrialResult = { readonly rate: number; readonly p50: number; readonly p99: number };
 
-/** Keeps `inFlight` transfers pending: each caller starts its next one when the last is committed. */
+/** Keeps `inFlight` transfers pending: each caller starts its next transfer when its previous one commits. */
 async function runTrial(transfer: () => Promise<unknown>, inFlight: number): Promise<TrialResult> {
   const latencies: number[] = [];
   const start = performance.now();
   const caller = async (): Promise<void> => {
-    for (let sent = performance.now(); sent < start + trialSeconds * 1000; ) {
+    for (let sentAt = performance.now(); sentAt < start + trialSeconds * 1000; ) {
       await transfer();
-      const done = performance.now();
-      latencies.push(done - sent);
-      sent = done;
+      const committedAt = performance.now();
+      latencies.push(committedAt - sentAt);
+      sentAt = committedAt;
     }
   };
   await Promise.all(Array.from({ length: inFlight }, caller));

@@ -49,7 +49,7 @@ export const searchBenchmark: BenchmarkDefinition = {
   },
 };
 
-/** Returns two ways to count the safe orders: the solver's whole search, and the hand-written reference. */
+/** Returns two tasks that count the safe orders: the solver's whole search, and the hand-written baseline. */
 function createSearchTasks(size: number): readonly (() => void)[] {
   const { program, buildProblem } = loadLedgerProgram(4, "parity");
   const { requests } = readRequests(generateComponent(size), program);

@@ -23,11 +23,11 @@ export function createLedgerSources(
 ): readonly Source[] {
   const spec = readSource(policy === "none" ? "ledger.spec.bosatsu" : "ledger_parity.spec.bosatsu");
   const ledger = readSource("ledger.bosatsu");
-  const opening = `opening: Dict[String, Int] = range(${accounts}).foldl_List(
+  const initialBalancesSource = `opening: Dict[String, Int] = range(${accounts}).foldl_List(
   empty_Dict(string_Order), (all, n) -> all.add_key("a\${int_to_String(n)}", ${balance})
 )`;
   const text = ledger.text
-    .replace(/^opening: .*$/m, () => opening)
+    .replace(/^opening: .*$/m, () => initialBalancesSource)
     .replace('credit_account = "D"', 'credit_account = "a3"')
     .replace("-> Int: 200", "-> Int: 1500");
   return [
@@ -47,9 +47,9 @@ export function loadLedgerProgram(accounts: number, policy: Policy = "none"): Pr
 /** Returns pseudo-random transfers, the same on every run (the generator from Numerical Recipes). */
 export function generateBatch(operations: number, accounts: number): string {
   let state = 2026;
-  const next = (below: number): number => {
+  const next = (count: number): number => {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
-    return Math.floor((state / 2 ** 32) * below);
+    return Math.floor((state / 2 ** 32) * count);
   };
   const rows = Array.from({ length: operations }, (_, index) => ({
     id: `t${index}`,
@@ -63,12 +63,12 @@ export function generateBatch(operations: number, accounts: number): string {
   return JSON.stringify(rows);
 }
 
-/** Returns the reference: a greedy loop over typed arrays that neither explains nor replays. */
+/** Returns the baseline: a greedy loop over typed arrays that neither explains nor replays its decisions. */
 export function createGreedyBaseline({ keys, operations }: AdmissionProblem): () => number {
   const initial = Float64Array.from(keys, ({ initial: balance }) => Number(balance));
-  const limit = (kind: string, none: number): Float64Array =>
+  const limit = (kind: string, fallback: number): Float64Array =>
     Float64Array.from(keys, ({ limits }) =>
-      Number(limits.find((each) => each.kind === kind)?.limit ?? none),
+      Number(limits.find((each) => each.kind === kind)?.limit ?? fallback),
     );
   const floor = limit("at_least", Number.NEGATIVE_INFINITY);
   const cap = limit("at_most", Number.POSITIVE_INFINITY);
@@ -99,7 +99,7 @@ export function createGreedyBaseline({ keys, operations }: AdmissionProblem): ()
   };
 }
 
-/** Every index here is in range; the engine inlines this. */
+/** Reads an element. Every index here is in range, and the JavaScript engine inlines this function. */
 function valueAt(numbers: Float64Array | Int32Array, index: number): number {
   return numbers[index] ?? 0;
 }

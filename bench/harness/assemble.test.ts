@@ -79,8 +79,10 @@ test("computes the growth exponent of a curve", () => {
 });
 
 test("throws if a benchmark omits a planned figure", () => {
-  const part = createBenchmark(() => ({ figures: {} }));
-  expect(() => buildFigures("ledger", part, { figures: {} })).toThrow("did not measure ledger/one");
+  const benchmark = createBenchmark(() => ({ figures: {} }));
+  expect(() => buildFigures("ledger", benchmark, { figures: {} })).toThrow(
+    "did not measure ledger/one",
+  );
 });
 
 const failures: readonly (readonly [string, BenchmarkDefinition["measure"], unknown])[] = [
@@ -115,25 +117,25 @@ const failures: readonly (readonly [string, BenchmarkDefinition["measure"], unkn
 test.each(failures)(
   "marks all of a benchmark's figures unavailable when %s",
   async (_, measure, reason) => {
-    const part = createBenchmark(measure);
-    const outcome = await runBenchmark(part, 5);
+    const benchmark = createBenchmark(measure);
+    const outcome = await runBenchmark(benchmark, 5);
     expect(outcome).toEqual(reason);
-    const figures = buildFigures("ledger", part, outcome);
+    const figures = buildFigures("ledger", benchmark, outcome);
     expect(figures.map((figure) => figure.outcome)).toEqual([
       { status: "unavailable", ...outcome },
       { status: "unavailable", ...outcome },
     ]);
-    expect(buildCurves("ledger", part, outcome)).toEqual([]);
+    expect(buildCurves("ledger", benchmark, outcome)).toEqual([]);
   },
 );
 
 test("limits the requested rounds to the benchmark's roundsMax", async () => {
   const requestedRounds: number[] = [];
-  const part = createBenchmark((rounds) => {
+  const benchmark = createBenchmark((rounds) => {
     requestedRounds.push(rounds);
     return measurements(1);
   });
-  await runBenchmark(part, 5);
-  await runBenchmark(part, 2);
+  await runBenchmark(benchmark, 5);
+  await runBenchmark(benchmark, 2);
   expect(requestedRounds).toEqual([3, 2]);
 });

@@ -19,18 +19,20 @@ export type BenchmarkOutcome = Measurements | UnavailableReason;
 
 /** Runs a benchmark for the requested number of rounds, up to its `roundsMax`. Never rejects. */
 export async function runBenchmark(
-  part: BenchmarkDefinition,
+  benchmark: BenchmarkDefinition,
   requestedRounds: number,
 ): Promise<BenchmarkOutcome> {
   try {
-    const result = await part.measure(Math.min(requestedRounds, part.roundsMax ?? requestedRounds));
+    const result = await benchmark.measure(
+      Math.min(requestedRounds, benchmark.roundsMax ?? requestedRounds),
+    );
     const amounts = listAmounts(result);
     // An amount is invalid if the clock did not advance, or if the noise exceeds the measured value.
-    const invalid = amounts.find((amount) => !(amount > 0 && Number.isFinite(amount)));
-    if (invalid === undefined) return result;
+    const invalidAmount = amounts.find((amount) => !(amount > 0 && Number.isFinite(amount)));
+    if (invalidAmount === undefined) return result;
     return {
       why: "failed",
-      detail: `a round measured ${invalid}: use more rounds or a quieter machine`,
+      detail: `a round measured ${invalidAmount}: use more rounds or a quieter machine`,
     };
   } catch (error) {
     if (error instanceof MissingRequirementError) return { why: error.why, detail: null };
@@ -49,15 +51,16 @@ function listAmounts({ figures, curves = {} }: Measurements): readonly number[] 
   return lists.flatMap((list) => (list?.length === 0 ? [Number.NaN] : (list ?? [])));
 }
 
-/** Returns a part's figures in the published format. Throws when the part left a planned figure out. */
+/** Returns a benchmark's figures in the published format. Throws if the benchmark omitted a planned figure. */
 export function buildFigures(
   subject: BenchmarkSubject,
-  part: BenchmarkDefinition,
+  benchmark: BenchmarkDefinition,
   outcome: BenchmarkOutcome,
 ): readonly BenchmarkFigure[] {
-  return part.figures.map((plan) => {
+  return benchmark.figures.map((plan) => {
     const result = "why" in outcome ? outcome : outcome.figures[plan.id];
-    if (result === undefined) throw new Error(`${subject}/${part.name} did not measure ${plan.id}`);
+    if (result === undefined)
+      throw new Error(`${subject}/${benchmark.name} did not measure ${plan.id}`);
     const { id, title, unit, better, reference, target } = plan;
     const summary =
       "why" in result ? { status: "unavailable" as const, ...result } : summarizeSamples(result);
@@ -87,7 +90,7 @@ function summarizeSamples(samples: readonly Sample[]) {
   };
 }
 
-/** Returns a part's curves; none where the part could not be measured. */
+/** Returns a benchmark's curves, or none if the benchmark could not be measured. */
 export function buildCurves(
   subject: BenchmarkSubject,
   { name, curves = [] }: BenchmarkDefinition,

@@ -4,7 +4,7 @@ const label = { en: "a figure", ja: "図" };
 
 type Ratios = { readonly median: number; readonly low?: number; readonly high?: number };
 
-/** Returns a figure whose value, reference and ratio are equal. */
+/** Returns a figure whose value, baseline (`reference`) and ratio are equal. */
 export function figure(
   id: string,
   { median, low = median, high = median }: Ratios,

@@ -46,7 +46,7 @@ const cases: readonly (readonly [string, BenchmarkFigure, BenchmarkFigure, strin
     "slower",
   ],
   [
-    "more of what should be more",
+    "reports a rise in a higher-is-better figure as faster",
     figure("language/a", before, { better: "more" }),
     figure("language/a", { median: 15.1 }, { better: "more" }),
     "faster",
@@ -83,22 +83,25 @@ const cases: readonly (readonly [string, BenchmarkFigure, BenchmarkFigure, strin
   ],
 ];
 
-test.each(cases)("%s", (_, old, now, expected) => {
-  const { worse, better, lost } = compareResults(benchmark(old), benchmark(now));
+test.each(cases)("%s", (_, previous, current, expected) => {
+  const { regressions, improvements, missing } = compareResults(
+    benchmark(previous),
+    benchmark(current),
+  );
   const changes = [
-    ...worse.map(({ id }) => `slower ${id}`),
-    ...better.map(({ id }) => `faster ${id}`),
-    ...lost.map((id) => `missing ${id}`),
+    ...regressions.map(({ id }) => `slower ${id}`),
+    ...improvements.map(({ id }) => `faster ${id}`),
+    ...missing.map((id) => `missing ${id}`),
   ];
   expect(changes).toEqual(expected === "" ? [] : [`${expected} language/a`]);
 });
 
 test("prints a regression with its old and new ratios", () => {
-  const compared = compareResults(
+  const comparison = compareResults(
     benchmark(figure("language/a", before), figure("language/b", before)),
     benchmark(figure("language/a", { median: 20 }), figure("language/b", before)),
   );
-  expect(formatComparison(compared).split("\n")).toEqual([
+  expect(formatComparison(comparison).split("\n")).toEqual([
     "slower language/a: was 10×, now 20× (a figure; a factor of up to 1.5 is within the spread)",
     "2 compared: 1 slower by more than the spread, 0 faster",
   ]);

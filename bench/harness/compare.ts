@@ -6,8 +6,8 @@ import type {
 import { formatMeasurement, formatRatio } from "@receipts/formats/site/benchmark-format.ts";
 
 /**
- * A figure that is present in both results. It compares ratios, which unlike raw values are comparable across
- * machines.
+ * A figure that is present in both results. `before` and `after` are its ratios to the baseline, which unlike raw
+ * values are comparable across machines.
  */
 type FigureChange = {
   readonly id: string;
@@ -15,15 +15,15 @@ type FigureChange = {
   readonly before: number;
   readonly after: number;
   /** The largest factor of change, in either direction, that is within the spread. */
-  readonly allowed: number;
+  readonly allowedFactor: number;
 };
 
 export type BenchmarkComparison = {
   readonly compared: number;
-  readonly worse: readonly FigureChange[];
-  readonly better: readonly FigureChange[];
+  readonly regressions: readonly FigureChange[];
+  readonly improvements: readonly FigureChange[];
   /** Figures that were measured before and requested again, but are now unavailable. */
-  readonly lost: readonly string[];
+  readonly missing: readonly string[];
 };
 
 /** Fewer rounds than this are not enough to estimate the spread. */
@@ -39,53 +39,58 @@ export function compareResults(
   before: BenchmarkReport,
   after: BenchmarkReport,
 ): BenchmarkComparison {
-  const old = new Map(before.figures.map((figure) => [figure.id, figure]));
+  const previousById = new Map(before.figures.map((figure) => [figure.id, figure]));
   const changes = after.figures.flatMap((figure) => {
-    const previous = old.get(figure.id);
+    const previous = previousById.get(figure.id);
     return previous === undefined ? [] : computeChange(previous, figure);
   });
   const lost = after.figures.filter(
     ({ id, outcome }) =>
       outcome.status === "unavailable" &&
       outcome.why !== "quick" &&
-      old.get(id)?.outcome.status === "measured",
+      previousById.get(id)?.outcome.status === "measured",
   );
   return {
     compared: changes.length,
-    worse: changes
-      .filter(({ change, slowdown }) => slowdown > change.allowed)
+    regressions: changes
+      .filter(({ change, slowdown }) => slowdown > change.allowedFactor)
       .map(({ change }) => change),
-    better: changes
-      .filter(({ change, slowdown }) => slowdown < 1 / change.allowed)
+    improvements: changes
+      .filter(({ change, slowdown }) => slowdown < 1 / change.allowedFactor)
       .map(({ change }) => change),
-    lost: lost.map(({ id }) => id),
+    missing: lost.map(({ id }) => id),
   };
 }
 
 /** Formats a comparison for a terminal. */
-export function formatComparison({ compared, worse, better, lost }: BenchmarkComparison): string {
-  const line = (word: string) => (change: FigureChange) => {
-    const { id, title, before, after, allowed } = change;
-    return `${word} ${id}: was ${formatRatio(before)}, now ${formatRatio(after)} (${title}; a factor of up to ${formatMeasurement(allowed)} is within the spread)`;
+export function formatComparison({
+  compared,
+  regressions,
+  improvements,
+  missing,
+}: BenchmarkComparison): string {
+  const createLineFormatter = (label: string) => (change: FigureChange) => {
+    const { id, title, before, after, allowedFactor } = change;
+    return `${label} ${id}: was ${formatRatio(before)}, now ${formatRatio(after)} (${title}; a factor of up to ${formatMeasurement(allowedFactor)} is within the spread)`;
   };
   return [
-    ...worse.map(line("slower")),
-    ...better.map(line("faster")),
-    ...lost.map((id) => `missing ${id}: it was measured before`),
-    `${compared} compared: ${worse.length} slower by more than the spread, ${better.length} faster`,
+    ...regressions.map(createLineFormatter("slower")),
+    ...improvements.map(createLineFormatter("faster")),
+    ...missing.map((id) => `missing ${id}: it was measured before`),
+    `${compared} compared: ${regressions.length} slower by more than the spread, ${improvements.length} faster`,
   ].join("\n");
 }
 
 function computeChange(before: BenchmarkFigure, after: BenchmarkFigure) {
-  const [old, now] = [before.outcome, after.outcome];
-  if (old.status === "unavailable" || now.status === "unavailable") return [];
-  const growth = now.ratio.median / old.ratio.median;
+  const [previousOutcome, current] = [before.outcome, after.outcome];
+  if (previousOutcome.status === "unavailable" || current.status === "unavailable") return [];
+  const growth = current.ratio.median / previousOutcome.ratio.median;
   const change = {
     id: after.id,
     title: after.title.en,
-    before: old.ratio.median,
-    after: now.ratio.median,
-    allowed: getSpreadFactor(old) * getSpreadFactor(now),
+    before: previousOutcome.ratio.median,
+    after: current.ratio.median,
+    allowedFactor: getSpreadFactor(previousOutcome) * getSpreadFactor(current),
   };
   return [{ change, slowdown: after.better === "less" ? growth : 1 / growth }];
 }

@@ -54,7 +54,7 @@ export class MissingRequirementError extends Error {
   }
 }
 
-/** Pairs each round's value with the reference of the same round. */
+/** Pairs each round's value with the baseline of the same round. */
 export function pairSamples(
   values: readonly number[] | undefined,
   references: readonly number[] | undefined,

@@ -11,7 +11,7 @@ import { type BenchmarkOutcome, buildCurves, buildFigures } from "./assemble.ts"
 import type { BenchmarkDefinition } from "./definition.ts";
 import type { SubjectSelection } from "./subjects.ts";
 
-/** Is notified when each benchmark starts and ends. */
+/** Callbacks for the start and the end of each benchmark. */
 export type ProgressListener = {
   readonly started: (name: string) => void;
   readonly ended: (name: string, figures: readonly BenchmarkFigure[]) => void;
@@ -34,17 +34,17 @@ export async function measureAll(
   const figures: BenchmarkFigure[] = [];
   const curves: BenchmarkCurve[] = [];
   for (const { subject, parts } of selection) {
-    const enabled = parts.filter(({ slow = false }) => !(slow && quick));
-    const outcomes = await measureSubject(subject, enabled, { rounds, watcher: listener });
-    for (const part of parts) {
-      const outcome = enabled.includes(part)
-        ? (outcomes.get(part.name) ?? {
+    const enabledBenchmarks = parts.filter(({ slow = false }) => !(slow && quick));
+    const outcomes = await measureSubject(subject, enabledBenchmarks, { rounds, listener });
+    for (const benchmark of parts) {
+      const outcome = enabledBenchmarks.includes(benchmark)
+        ? (outcomes.get(benchmark.name) ?? {
             why: "failed" as const,
             detail: "the measurement did not finish",
           })
         : { why: "quick" as const, detail: null };
-      figures.push(...buildFigures(subject, part, outcome));
-      curves.push(...buildCurves(subject, part, outcome));
+      figures.push(...buildFigures(subject, benchmark, outcome));
+      curves.push(...buildCurves(subject, benchmark, outcome));
     }
   }
   return { figures, curves };
@@ -68,8 +68,8 @@ async function measureSubject(
   parts: readonly BenchmarkDefinition[],
   {
     rounds: roundCount,
-    watcher: listener,
-  }: { readonly rounds: number; readonly watcher: ProgressListener },
+    listener,
+  }: { readonly rounds: number; readonly listener: ProgressListener },
 ): Promise<ReadonlyMap<string, BenchmarkOutcome>> {
   const outcomes = new Map<string, BenchmarkOutcome>();
   if (parts.length === 0) return outcomes;
@@ -83,9 +83,9 @@ async function measureSubject(
     const event = messageSchema.parse(raw);
     if ("started" in event) return listener.started(`${subject}/${event.started}`);
     outcomes.set(event.ended, event.outcome);
-    const part = parts.find(({ name }) => name === event.ended);
-    if (part === undefined) throw new Error(`${subject} has no part ${event.ended}`);
-    listener.ended(`${subject}/${event.ended}`, buildFigures(subject, part, event.outcome));
+    const benchmark = parts.find(({ name }) => name === event.ended);
+    if (benchmark === undefined) throw new Error(`${subject} has no part ${event.ended}`);
+    listener.ended(`${subject}/${event.ended}`, buildFigures(subject, benchmark, event.outcome));
   });
   await once(child, "close");
   return outcomes;

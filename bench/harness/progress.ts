@@ -12,19 +12,19 @@ const eraseLine = "\r\u001b[K";
  * final status line that names the running benchmark.
  */
 export function createProgressReporter(
-  parts: readonly string[],
+  benchmarkNames: readonly string[],
   print: (line: string) => void = printError,
   terminal: Terminal = process.stderr,
 ): ProgressListener {
-  const width = Math.max(0, ...parts.map((part) => part.length));
-  let ended = 0;
+  const width = Math.max(0, ...benchmarkNames.map((part) => part.length));
+  let endedCount = 0;
   const draw = (text: string) => {
     if (terminal.isTTY === true) terminal.write(`${eraseLine}${text}`);
   };
   return {
-    started: (name) => draw(`${ended} of ${parts.length}: ${name}`),
+    started: (name) => draw(`${endedCount} of ${benchmarkNames.length}: ${name}`),
     ended(name, figures) {
-      ended += 1;
+      endedCount += 1;
       draw("");
       print(`${name.padEnd(width)}  ${formatSummary(figures)}`);
     },
@@ -34,13 +34,15 @@ export function createProgressReporter(
 /** Returns `7 figures, 1 target not met`, or the reason why there are none. */
 function formatSummary(figures: readonly BenchmarkFigure[]): string {
   const outcomes = figures.map(({ outcome }) => outcome);
-  const missed = outcomes.filter((it) => it.status === "measured" && it.met === false).length;
-  const reasons = outcomes.flatMap((it) =>
-    it.status === "unavailable" ? [it.detail ?? it.why] : [],
+  const missedTargets = outcomes.filter(
+    (outcome) => outcome.status === "measured" && outcome.met === false,
+  ).length;
+  const reasons = outcomes.flatMap((outcome) =>
+    outcome.status === "unavailable" ? [outcome.detail ?? outcome.why] : [],
   );
   return [
     formatCount(figures.length, "figure"),
-    ...(missed > 0 ? [`${formatCount(missed, "target")} not met`] : []),
+    ...(missedTargets > 0 ? [`${formatCount(missedTargets, "target")} not met`] : []),
     ...new Set(reasons),
   ].join(", ");
 }

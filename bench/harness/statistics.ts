@@ -17,7 +17,7 @@ export function median(values: readonly number[]): number {
   return quantile(values, 0.5);
 }
 
-/** Returns the median and the quartiles, to four digits: more would be noise. */
+/** Returns the median and the quartiles, rounded to four significant digits because further digits would be noise. */
 export function computeSpread(values: readonly number[]): BenchmarkSpread {
   const [low, middle, high] = [0.25, 0.5, 0.75].map((share) =>
     roundSignificant(quantile(values, share)),

@@ -18,9 +18,12 @@ process.once("disconnect", () => process.exit(1));
 const send = process.send.bind(process);
 const notifyParent = (message: object) =>
   new Promise<void>((resolve) => send(message, () => resolve()));
-for (const part of await loadBenchmarks(subject)) {
-  if (!names.includes(part.name)) continue;
-  await notifyParent({ started: part.name });
-  await notifyParent({ ended: part.name, outcome: await runBenchmark(part, Number(rounds)) });
+for (const benchmark of await loadBenchmarks(subject)) {
+  if (!names.includes(benchmark.name)) continue;
+  await notifyParent({ started: benchmark.name });
+  await notifyParent({
+    ended: benchmark.name,
+    outcome: await runBenchmark(benchmark, Number(rounds)),
+  });
 }
 process.exit(0);

@@ -27,24 +27,26 @@ export type SubjectSelection = {
 };
 
 /**
- * Returns the parts that the names select, in the order of the subjects, or a message about an unknown name. A
- * name is a subject or a part such as `admission/batch`; no name selects everything.
+ * Returns the benchmarks that the names select, in the order of the subjects, or an error message for an unknown name.
+ * A name is a subject, or one benchmark such as `admission/batch`. An empty list selects everything.
  */
 export async function selectBenchmarks(
   names: readonly string[],
 ): Promise<Result<readonly SubjectSelection[], string>> {
   const subjectNames = names.map((name) => name.split("/")[0]);
-  const all = await load(
-    benchmarkSubjects.filter((it) => names.length === 0 || subjectNames.includes(it)),
+  const loadedSubjects = await load(
+    benchmarkSubjects.filter((subject) => names.length === 0 || subjectNames.includes(subject)),
   );
-  const unknownName = names.find((name) => !listNames(all).includes(name));
+  const unknownName = names.find((name) => !listNames(loadedSubjects).includes(name));
   if (unknownName !== undefined) {
-    const known = listNames(await load(benchmarkSubjects));
-    return failure(`unknown subject "${unknownName}". Available subjects: ${known.join(" ")}`);
+    const availableNames = listNames(await load(benchmarkSubjects));
+    return failure(
+      `unknown subject "${unknownName}". Available subjects: ${availableNames.join(" ")}`,
+    );
   }
-  const isSelected = (subject: string, part: string) =>
-    names.length === 0 || names.includes(subject) || names.includes(`${subject}/${part}`);
-  const selection = all
+  const isSelected = (subject: string, benchmarkName: string) =>
+    names.length === 0 || names.includes(subject) || names.includes(`${subject}/${benchmarkName}`);
+  const selection = loadedSubjects
     .map(({ subject, parts }) => ({
       subject,
       parts: parts.filter(({ name }) => isSelected(subject, name)),

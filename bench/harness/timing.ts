@@ -23,14 +23,17 @@ export async function measureWallTime(work: () => unknown): Promise<number> {
   return performance.now() - start;
 }
 
-/** Returns the user and system milliseconds of a command and its children, which Node cannot measure itself. */
+/**
+ * Returns the user and system CPU time of a command and its children, in milliseconds. It uses bash's `time`, because
+ * Node cannot measure this itself.
+ */
 export function measureCommandCpuTime(command: readonly string[], cwd: string): number {
   const script = 'TIMEFORMAT="%3U %3S"; { time "$@" >/dev/null 2>&3; } 3>&2 2>&1';
   const output = execFileSync("bash", ["-c", script, "bash", ...command], {
     cwd,
     encoding: "utf8",
   });
-  // Seconds with three decimals are milliseconds without the separator, in any locale.
+  // Removing the decimal separator from seconds with three decimals gives milliseconds, in any locale.
   return output.split(" ").reduce((sum, time) => sum + Number(time.replace(/\D/g, "")), 0);
 }
 
@@ -53,7 +56,7 @@ export function timeAlternating(
   for (const index of rotateTasks(tasks.length, rounds)) {
     const [run, count = 1] = [tasks[index], repeats[index]];
     const time = measureThreadTime(() => {
-      for (let left = count; left > 0; left -= 1) run?.();
+      for (let remaining = count; remaining > 0; remaining -= 1) run?.();
     });
     timings[index]?.push(time / count);
   }

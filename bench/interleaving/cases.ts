@@ -10,11 +10,11 @@ export type ModelCase = {
   readonly promela: string;
   readonly size: number;
   readonly interleavings: bigint;
-  /** Whether operations can reach one position, so that the solver needs fewer states than SPIN. */
+  /** Whether different operations can reach the same program position, so that the solver needs fewer states than SPIN. */
   readonly isReduced: boolean;
 };
 
-/** Returns the demo's outbox with `size` writers and the relay that stays below the watermark. */
+/** Returns the demo's outbox model with `size` writers and the relay that reads only below the watermark. */
 export function createOutboxCase(size: number): ModelCase {
   const demo = new URL("../../content/demos/interleaving/outbox/", import.meta.url);
   const handlers = [...Array.from({ length: size }, () => "record"), "relay_below_watermark"];

@@ -12,15 +12,15 @@ import { timeAlternatingWallClock } from "../harness/timing.ts";
 import { createCounterCase, createOutboxCase, type ModelCase } from "./cases.ts";
 import { withSpin } from "./spin.ts";
 
-const spin = {
+const spinTitle = {
   en: "SPIN's compiled verifier, without reduction",
   ja: "SPIN のコンパイル済み検証器（半順序簡約なし）",
 };
 
-const spinComparison = { unit: "ms", better: "less", reference: spin } as const;
+const spinComparison = { unit: "ms", better: "less", reference: spinTitle } as const;
 
 /**
- * Measures exploring in a warm process, with verdicts, exact counts and schedules, beside a run of SPIN's
+ * Measures exploration in a warm process, including verdicts, exact counts and schedules. The baseline is SPIN's
  * verifier on the same model in Promela. Neither time includes compiling the model.
  */
 export const explorationBenchmark: BenchmarkDefinition = {
@@ -73,15 +73,15 @@ export const explorationBenchmark: BenchmarkDefinition = {
   ],
   async measure(rounds): Promise<Measurements> {
     // The first two rounds warm the process up.
-    const five = (await measureCase(createOutboxCase(5), rounds + 2)).slice(2);
-    const six = await measureCase(createOutboxCase(6), rounds);
+    const fiveWriterSamples = (await measureCase(createOutboxCase(5), rounds + 2)).slice(2);
+    const sixWriterSamples = await measureCase(createOutboxCase(6), rounds);
     const samplesBySize = new Map<number, readonly Sample[]>();
     for (const size of [4, 5, 6, 7])
       samplesBySize.set(size, await measureCase(createCounterCase(size), rounds));
     return {
       figures: {
-        "interleaving/outbox-five": five,
-        "interleaving/outbox-six": six,
+        "interleaving/outbox-five": fiveWriterSamples,
+        "interleaving/outbox-six": sixWriterSamples,
         "interleaving/seven-different": samplesBySize.get(7) ?? [],
       },
       curves: {
@@ -102,11 +102,11 @@ async function measureCase(modelCase: ModelCase, rounds: number): Promise<readon
   if (compilation.failed) throw new Error("the benchmark's program does not compile");
   const states = { ours: 0, spin: 0 };
   const explore = (): void => {
-    // A model keeps its positions and values, so each round loads a new one.
+    // A model caches its positions and values, so each round builds a new one.
     const model = buildModel(compilation, modelCase.sources, modelCase.scenario);
     const exploration = exploreGroups(model, Number.MAX_SAFE_INTEGER);
-    const { verdicts: judgements, interleavings } = decideProperties(model, exploration);
-    const verdicts = judgements.map(({ verdict }) => verdict);
+    const { verdicts: propertyVerdicts, interleavings } = decideProperties(model, exploration);
+    const verdicts = propertyVerdicts.map(({ verdict }) => verdict);
     if (
       interleavings !== modelCase.interleavings ||
       verdicts.some((verdict) => verdict !== "holds")

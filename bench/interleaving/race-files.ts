@@ -67,24 +67,24 @@ export const raceFileBenchmark: BenchmarkDefinition = {
   async measure(rounds): Promise<Measurements> {
     if (findInstallations().length === 0) throw new MissingRequirementError("no-server");
     const server = await startServer();
-    const race = (text: string, isEach: boolean) => async () => {
+    const createRaceTask = (text: string, runsEveryInterleaving: boolean) => async () => {
       const parsed = parseRaceFile(text);
       if (!parsed.ok) throw new Error("the benchmark's race can't be read");
       await raceFile(server.directory, parsed.value.file, {
         source: { path: "race.sql", sha256: "0".repeat(64) },
         levels: ["read committed"],
         runsMax: 2000,
-        isEach,
+        isEach: runsEveryInterleaving,
       });
     };
     const [ticket, outbox] = [readDemo("last-ticket"), readDemo("outbox")];
     try {
       const times = await timeAlternatingWallClock(
         [
-          race(ticket, false),
-          race(outbox, false),
-          race(outbox, true),
-          race(createTicketRace(["ana", "ben", "clara"]), false),
+          createRaceTask(ticket, false),
+          createRaceTask(outbox, false),
+          createRaceTask(outbox, true),
+          createRaceTask(createTicketRace(["ana", "ben", "clara"]), false),
         ],
         rounds,
       );

@@ -14,7 +14,10 @@ import {
 
 const range = (count: number) => [...Array(count).keys()];
 
-/** Returns a sale in one transaction. `lookups` reads and `logs` inserts come before it, and as many after it. */
+/**
+ * Returns a race of two checkouts, each one transaction. A checkout runs `lookups` extra reads and `logs` extra
+ * inserts before the sale, and as many again after it.
+ */
 function createCheckoutRace(lookups: number, logs: number): RaceOptions {
   const call = (buyer: string) => async (pool: pg.Pool) => {
     const db = await pool.connect();
@@ -49,10 +52,13 @@ function createCheckoutRace(lookups: number, logs: number): RaceOptions {
   };
 }
 
-/** The number of serial runs that start a proxied race. They wait for the connection to go idle after each statement. */
+/**
+ * The number of serial warm-up runs at the start of a proxied race. They wait for the connection to go idle after each
+ * statement.
+ */
 const warmUpRuns = 3;
 
-/** A race has only a few runs of some milliseconds each, so a few rounds do not settle the ratio. */
+/** A race has only a few runs of some milliseconds each, so many rounds are needed for a stable ratio. */
 const minRounds = 45;
 
 /** Measures races whose statements go through the wire-protocol proxy. */
@@ -97,19 +103,22 @@ export const raceProxyBenchmark: BenchmarkDefinition = {
         const reference = await measureRunTime(directory, ticket, 0);
         if (round > 0) samples.push({ value, reference });
       }
-      const countRuns = async (first: boolean) => {
+      const countRuns = async (stopsAtFirst: boolean) => {
         const { race, runs } = await raceCalls(directory, {
           ...createCheckoutRace(8, 3),
           database,
-          first,
+          first: stopsAtFirst,
         });
         if (race.levels[0]?.outcomes[0]?.broken.length !== 1)
           throw new Error("the double sale was not found");
         return runs + warmUpRuns;
       };
-      const long = pairSamples([await countRuns(true)], [await countRuns(false)]);
+      const longRaceSamples = pairSamples([await countRuns(true)], [await countRuns(false)]);
       return {
-        figures: { "interleaving/race-proxy": samples, "interleaving/race-proxy-long": long },
+        figures: {
+          "interleaving/race-proxy": samples,
+          "interleaving/race-proxy-long": longRaceSamples,
+        },
       };
     } finally {
       await stop();
@@ -121,7 +130,7 @@ export const raceProxyBenchmark: BenchmarkDefinition = {
 async function measureRunTime(
   directory: string,
   options: RaceOptions,
-  skipped: number,
+  skippedRuns: number,
 ): Promise<number> {
   const starts: number[] = [];
   const { race } = await raceCalls(directory, {
@@ -130,5 +139,5 @@ async function measureRunTime(
   });
   const { broken, orders } = race.levels[0] ?? {};
   if (broken !== "22" || orders !== "24") throw new Error(`found ${broken} of ${orders}`);
-  return ((starts.at(-1) ?? 0) - (starts[skipped] ?? 0)) / (starts.length - 1 - skipped);
+  return ((starts.at(-1) ?? 0) - (starts[skippedRuns] ?? 0)) / (starts.length - 1 - skippedRuns);
 }

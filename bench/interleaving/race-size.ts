@@ -23,20 +23,20 @@ const createTablesSql = (count: number) =>
       insert into t${index} (name) values ('x');`,
   ).join("");
 
-/** Returns two calls that read a counter, send `between` statements, and write the counter. */
+/** Returns two calls that read a counter, send `extraStatements` other statements, and write the counter. */
 function createCounterRace(
-  between: number,
-  next: (read: number) => string,
+  extraStatements: number,
+  toNewValueSql: (read: number) => string,
 ): Omit<RaceOptions, "schema"> {
   const call = (name: string) => async (pool: pg.Pool) => {
     const db = await pool.connect();
     await db.query("begin");
     const { rows } = await db.query("select n from t0 where id = 1");
-    for (let index = 1; index <= between; index += 1) {
+    for (let index = 1; index <= extraStatements; index += 1) {
       const read = `select name from t${index} where id = 1`;
       await db.query(index % 3 === 0 ? `insert into t${index} (name) values ('${name}')` : read);
     }
-    await db.query(`update t0 set n = ${next(rows[0].n)} where id = 1`);
+    await db.query(`update t0 set n = ${toNewValueSql(rows[0].n)} where id = 1`);
     await db.query("commit");
     db.release();
   };
@@ -90,8 +90,12 @@ export const raceSizeBenchmark: BenchmarkDefinition = {
     if (findInstallation() === undefined) throw new MissingRequirementError("no-server");
     const { directory, stop } = await startServer();
     try {
-      const raceTenStatements = (next: (read: number) => string, first = false) =>
-        raceCalls(directory, { schema: createTablesSql(10), ...createCounterRace(8, next), first });
+      const raceTenStatements = (toNewValueSql: (read: number) => string, stopsAtFirst = false) =>
+        raceCalls(directory, {
+          schema: createTablesSql(10),
+          ...createCounterRace(8, toNewValueSql),
+          first: stopsAtFirst,
+        });
       const staleIncrement = (read: number) => String(read + 1);
       const correct = await raceTenStatements(() => "n + 1");
       const [firstFailure, allFailures] = [
@@ -122,10 +126,10 @@ export const raceSizeBenchmark: BenchmarkDefinition = {
 };
 
 /** Returns the median milliseconds from the start of one run to that of the next. */
-async function measureRunTime(directory: string, untouched: number): Promise<number> {
+async function measureRunTime(directory: string, untouchedTables: number): Promise<number> {
   const starts: number[] = [];
   await raceCalls(directory, {
-    schema: createTablesSql(untouched + 1),
+    schema: createTablesSql(untouchedTables + 1),
     ...createCounterRace(0, () => "n + 1"),
     before: () => starts.push(performance.now()),
   });
@@ -133,7 +137,10 @@ async function measureRunTime(directory: string, untouched: number): Promise<num
   return times.sort((one, other) => one - other)[times.length >> 1] ?? 0;
 }
 
-/** Measures the bundled command, which starts its own server, beside PostgreSQL's tester on a running one. */
+/**
+ * Measures the bundled command, which starts its own server. The baseline is PostgreSQL's `isolationtester` on a
+ * server that is already running.
+ */
 export const isolationTesterBenchmark: BenchmarkDefinition = {
   name: "isolationtester",
   slow: true,
@@ -163,21 +170,24 @@ export const isolationTesterBenchmark: BenchmarkDefinition = {
     const bundle = (await bundlePrograms(["yichus"])).get("yichus") ?? "";
     const file = (kind: string) => path.join(import.meta.dirname, `doctors3.${kind}`);
     const server = await startServer(installation);
-    const ours = () => {
+    const runYichus = () => {
       const { stdout } = spawnSync(process.execPath, [bundle, "race", file("sql")], {
         encoding: "utf8",
       });
       if (!stdout.includes("BROKEN in 1260 of 1680"))
         throw new Error(`yichus race printed: ${stdout}`);
     };
-    const theirs = () =>
+    const runIsolationTester = () =>
       execFileSync(tester, [`host='${server.directory}' port=5432 user=postgres dbname=postgres`], {
         input: readFileSync(file("spec")),
         stdio: ["pipe", "ignore", "ignore"],
         env: {},
       });
     try {
-      const [values, references] = await timeAlternatingWallClock([ours, theirs], rounds);
+      const [values, references] = await timeAlternatingWallClock(
+        [runYichus, runIsolationTester],
+        rounds,
+      );
       return { figures: { "interleaving/race-doctors": pairSamples(values, references) } };
     } finally {
       await server.stop();

@@ -1,4 +1,7 @@
-/** The algorithms of programs.bosatsu as a TypeScript programmer would write them, with plain numbers. */
+/**
+ * The algorithms of programs.bosatsu as a TypeScript programmer would write them, with plain numbers. Each exported
+ * function has the name of its Bosatsu counterpart.
+ */
 
 type List<Item> = { readonly head: Item; readonly tail: List<Item> } | undefined;
 
@@ -42,12 +45,12 @@ export function fib(n: number): number {
 
 function splitAt(list: List<number>, size: number): readonly [List<number>, List<number>] {
   let rest = list;
-  let taken: List<number>;
+  let prefix: List<number>;
   for (let left = size; rest !== undefined && left > 0; left -= 1) {
-    taken = { head: rest.head, tail: taken };
+    prefix = { head: rest.head, tail: prefix };
     rest = rest.tail;
   }
-  return [reverseOnto(taken, undefined), rest];
+  return [reverseOnto(prefix, undefined), rest];
 }
 
 function merge(first: List<number>, second: List<number>): List<number> {
@@ -103,15 +106,15 @@ function balance<Key, Item>(
   left: Tree<Key, Item>,
   right: Tree<Key, Item>,
 ): Tree<Key, Item> {
-  const lean = (left?.height ?? 0) - (right?.height ?? 0);
-  if (lean === 2 && left !== undefined) {
+  const heightDifference = (left?.height ?? 0) - (right?.height ?? 0);
+  if (heightDifference === 2 && left !== undefined) {
     const inner = left.right;
     if (inner !== undefined && inner.height > (left.left?.height ?? 0)) {
       return branch(inner, branch(left, left.left, inner.left), branch(entry, inner.right, right));
     }
     return branch(left, left.left, branch(entry, inner, right));
   }
-  if (lean === -2 && right !== undefined) {
+  if (heightDifference === -2 && right !== undefined) {
     const inner = right.left;
     if (inner !== undefined && inner.height > (right.right?.height ?? 0)) {
       return branch(
@@ -191,13 +194,13 @@ export function pairs(size: number): number {
 
 export function characters(size: number): number {
   let rest = "ab👋".repeat(size);
-  let seen = 0;
+  let count = 0;
   while (rest !== "") {
     const character = String.fromCodePoint(rest.codePointAt(0) ?? 0);
     rest = rest.slice(character.length);
-    if (character === "a") seen += 1;
+    if (character === "a") count += 1;
   }
-  return seen;
+  return count;
 }
 
 export function filled(n: number): number {

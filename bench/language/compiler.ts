@@ -5,7 +5,7 @@ import { timeAlternating } from "../harness/timing.ts";
 
 const lines = 5000;
 
-/** Measures the front end on packages that differ only in length, with the library already compiled. */
+/** Measures the compiler front end on packages that differ only in length, with the library already compiled. */
 export const compilerBenchmark: BenchmarkDefinition = {
   name: "compiling",
   figures: [

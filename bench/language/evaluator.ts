@@ -14,16 +14,16 @@ type Program = {
   /** The function's name in `programs.bosatsu`. */
   readonly name: string;
   readonly size: number;
-  readonly byHand: (size: number) => number;
+  readonly handWritten: (size: number) => number;
 };
 
 const programs: readonly Program[] = [
-  { name: "fib", size: 22, byHand: byHand.fib },
-  { name: "sorted", size: 5000, byHand: byHand.sorted },
-  { name: "counted", size: 5000, byHand: byHand.counted },
-  { name: "filled", size: 3000, byHand: byHand.filled },
-  { name: "pairs", size: 3000, byHand: byHand.pairs },
-  { name: "characters", size: 10_000, byHand: byHand.characters },
+  { name: "fib", size: 22, handWritten: byHand.fib },
+  { name: "sorted", size: 5000, handWritten: byHand.sorted },
+  { name: "counted", size: 5000, handWritten: byHand.counted },
+  { name: "filled", size: 3000, handWritten: byHand.filled },
+  { name: "pairs", size: 3000, handWritten: byHand.pairs },
+  { name: "characters", size: 10_000, handWritten: byHand.characters },
 ];
 
 /** Measures Bosatsu programs, evaluated as closures, against the same algorithms in hand-written TypeScript. */
@@ -49,7 +49,7 @@ export const evaluatorBenchmark: BenchmarkDefinition = {
     const evaluation = loadPrograms();
     const times = programs.map((program) =>
       timeAlternating(
-        [createCallTask(program, evaluation), () => program.byHand(program.size)],
+        [createCallTask(program, evaluation), () => program.handWritten(program.size)],
         rounds,
       ),
     );
@@ -67,16 +67,16 @@ function loadPrograms(): Evaluation {
   const text = readFileSync(new URL("programs.bosatsu", import.meta.url), "utf8");
   const { packages, failed, problems } = compile([{ path: "programs.bosatsu", text }]);
   if (failed) throw new Error(`the programs: ${problems.map(({ code }) => code).join()}`);
-  const needed = collectTransitiveImports(packages, packageName);
+  const requiredPackages = collectTransitiveImports(packages, packageName);
   return evaluate(
-    needed,
+    requiredPackages,
     predefExternals(() => {}),
   );
 }
 
 /** Creates a task that calls the program. The task throws if the result differs from the hand-written version's. */
 function createCallTask(
-  { name, size, byHand: handWritten }: Program,
+  { name, size, handWritten }: Program,
   evaluation: Evaluation,
 ): () => unknown {
   const expected = handWritten(size);

@@ -9,7 +9,7 @@ const nodeComparison = {
   reference: { en: "`node -e 0`", ja: "`node -e 0`" },
 } as const;
 
-/** Measures the bundled command, as its package ships it, on the sample. */
+/** Measures the bundled command, as shipped in its npm package, on the sample batch. */
 export const startupBenchmark: BenchmarkDefinition = {
   name: "starting",
   figures: [

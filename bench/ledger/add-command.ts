@@ -6,7 +6,10 @@ import { bundlePrograms } from "../../scripts/programs/bundle-cache.ts";
 import type { BenchmarkDefinition, Measurements } from "../harness/definition.ts";
 import { measureCommandCpuTime } from "../harness/timing.ts";
 
-/** The baseline has evenly's V8 flags, without which it would spend most of its time optimizing WebAssembly. */
+/**
+ * The baseline script. It sets the same V8 flags as evenly, because it would otherwise spend most of its time
+ * optimizing WebAssembly.
+ */
 const openAndQuery = `
   import { enableCompileCache } from "node:module";
   import { setFlagsFromString } from "node:v8";

@@ -18,11 +18,11 @@ const batchSize = 100;
 /** How long each workload runs in a round. */
 const trialSeconds = 1.5;
 
-const common = { unit: "per second", better: "more" } as const;
+const throughputFields = { unit: "per second", better: "more" } as const;
 
 /**
- * Measures our append beside pgledger's transfer, one function call and one durable commit each, and batches
- * beside single appends. The environment variable PGLEDGER names a checkout of pgledger.
+ * Compares appending a journal with pgledger's transfer; each is one function call and one durable commit. Also
+ * compares batched with single appends. The environment variable PGLEDGER names a checkout of pgledger.
  */
 export const appendBenchmark: BenchmarkDefinition = {
   name: "appending",
@@ -32,7 +32,7 @@ export const appendBenchmark: BenchmarkDefinition = {
       (clients): FigurePlan => ({
         id: `ledger/append-transfer-${clients}`,
         title: createTitle(clients),
-        ...common,
+        ...throughputFields,
         reference: {
           en: "pgledger's transfer function, over 50 accounts",
           ja: "pgledger の振替関数の呼び出し 1 回（50 口座）",
@@ -46,7 +46,7 @@ export const appendBenchmark: BenchmarkDefinition = {
         en: "appending journals in batches of 100, 1 client",
         ja: "仕訳 100 件ずつの追記（クライアント 1）",
       },
-      ...common,
+      ...throughputFields,
       reference: { en: "appending one journal at a time", ja: "一件ずつ" },
       target: { of: "ratio", limit: 8 },
     },
@@ -84,7 +84,7 @@ async function measureAppend({ ledger, url }: BenchServer, rounds: number): Prom
       ),
     itemsPerCall: batchSize,
   };
-  // Our balances exist before anything is measured, as pgledger's accounts do.
+  // Create the balance rows before measuring, because pgledger's accounts also exist beforehand.
   await assertOk(
     tryTransaction(ledger, "append", (session) =>
       appendAll(session, createOpeningDrafts(), idsAndClock),
@@ -113,7 +113,7 @@ async function measureAppend({ ledger, url }: BenchServer, rounds: number): Prom
 
 /** Runs two workloads alternately, after one unmeasured round that opens their connections. */
 async function compare(
-  ours: Workload,
+  workload: Workload,
   reference: Workload,
   { clients, rounds }: { readonly clients: number; readonly rounds: number },
 ): Promise<readonly Sample[]> {
@@ -121,7 +121,7 @@ async function compare(
   for (let round = 0; round <= rounds; round += 1) {
     samples.push({
       reference: await measureRate(reference, clients),
-      value: await measureRate(ours, clients),
+      value: await measureRate(workload, clients),
     });
   }
   return samples.slice(1);
@@ -129,16 +129,16 @@ async function compare(
 
 /** Returns the throughput in journals or transfers per second. */
 async function measureRate({ work, itemsPerCall }: Workload, clients: number): Promise<number> {
-  let done = 0;
+  let completedItems = 0;
   const ms = await measureWallTime(async () => {
     const end = performance.now() + trialSeconds * 1000;
     const client = async () => {
       while (performance.now() < end) {
         await work();
-        done += itemsPerCall;
+        completedItems += itemsPerCall;
       }
     };
     await Promise.all(Array.from({ length: clients }, client));
   });
-  return (done / ms) * 1000;
+  return (completedItems / ms) * 1000;
 }

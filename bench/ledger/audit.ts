@@ -77,7 +77,7 @@ const rebuildBalancesSql = (sequence: number): string => `
   group by group_id, member_id, currency`;
 
 /** The numbers of journals per group at which to measure, as the ledger grows to a million journals. */
-const levels = [5, 15, 50];
+const ledgerSizes = [5, 15, 50];
 
 /** The timed tasks. `scan` is the baseline, the least that any audit must do: sum one column. */
 const tasks = {
@@ -159,19 +159,19 @@ export const auditBenchmark: BenchmarkDefinition = {
 async function measureAudit({ ledger }: BenchServer, rounds: number): Promise<Measurements> {
   const peakMemory: number[] = [];
   const timings: Times[] = [];
-  let built = 0;
-  for (const level of levels) {
-    await growLedger(ledger, built, level);
-    built = level;
+  let journalsPerGroup = 0;
+  for (const targetSize of ledgerSizes) {
+    await growLedger(ledger, journalsPerGroup, targetSize);
+    journalsPerGroup = targetSize;
     peakMemory.push(await measurePeakMemory(ledger));
     timings.push(await timeTasks(ledger, rounds));
   }
   const last = timings.at(-1);
-  const [small, large] = [peakMemory[0], peakMemory.at(-1)];
-  if (small === undefined || large === undefined) throw new Error("there is no level");
+  const [smallestPeak, largestPeak] = [peakMemory[0], peakMemory.at(-1)];
+  if (smallestPeak === undefined || largestPeak === undefined) throw new Error("there is no level");
   const toSeries = (task: TaskName) =>
     timings.map((times, index) => ({
-      at: (levels[index] ?? 0) * GROUPS * LINES,
+      at: (ledgerSizes[index] ?? 0) * GROUPS * LINES,
       values: times[task],
     }));
   return {
@@ -182,7 +182,7 @@ async function measureAudit({ ledger }: BenchServer, rounds: number): Promise<Me
           pairSamples(last?.[name], last?.scan),
         ]),
       ),
-      "ledger/memory-client": [{ value: large / 1e6, reference: small / 1e6 }],
+      "ledger/memory-client": [{ value: largestPeak / 1e6, reference: smallestPeak / 1e6 }],
     },
     curves: { "ledger/postings": [toSeries("sums"), toSeries("rebuild"), toSeries("scan")] },
   };
@@ -190,8 +190,8 @@ async function measureAudit({ ledger }: BenchServer, rounds: number): Promise<Me
 
 /** Grows every group from `from` to `to` journals, and recomputes the balances. */
 async function growLedger(ledger: Database, from: number, to: number): Promise<void> {
-  for (let built = from; built < to; built += 1) {
-    await runAsOwner(ledger, withoutTriggers(insertJournalsSql(built + 1)));
+  for (let journalsPerGroup = from; journalsPerGroup < to; journalsPerGroup += 1) {
+    await runAsOwner(ledger, withoutTriggers(insertJournalsSql(journalsPerGroup + 1)));
   }
   await runAsOwner(ledger, `${rebuildBalancesSql(to)}; analyze`);
 }

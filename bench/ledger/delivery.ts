@@ -23,7 +23,7 @@ import { type BenchServer, withLedgerServer } from "./server.ts";
 const eventCount = 20_000;
 const batchSize = 100;
 
-const common = {
+const sharedFields = {
   unit: "per second",
   better: "more",
   reference: {
@@ -45,7 +45,7 @@ export const deliveryBenchmark: BenchmarkDefinition = {
         en: "`evenly apply` on 20,000 expenses, including startup",
         ja: "支出 20,000 件の `evenly apply`（プログラムの起動を含む）",
       },
-      ...common,
+      ...sharedFields,
     },
     {
       id: "ledger/relay-command",
@@ -53,7 +53,7 @@ export const deliveryBenchmark: BenchmarkDefinition = {
         en: "`evenly relay` on 20,000 expenses, including startup",
         ja: "支出 20,000 件の `evenly relay`（プログラムの起動を含む）",
       },
-      ...common,
+      ...sharedFields,
     },
   ],
   measure: (rounds) => withLedgerServer((server) => measureDelivery(server, rounds)),
@@ -84,7 +84,7 @@ async function measureDelivery(server: BenchServer, rounds: number): Promise<Mea
 
 async function measureAppendRate({ ledger }: BenchServer): Promise<number> {
   const ms = await measureWallTime(async () => {
-    for (let done = 0; done < eventCount; done += batchSize) {
+    for (let appendedCount = 0; appendedCount < eventCount; appendedCount += batchSize) {
       const drafts = Array.from({ length: batchSize }, createRandomDraft);
       await ledger.transaction("append", (session) =>
         assertOk(appendAll(session, drafts, idsAndClock)),
@@ -110,7 +110,7 @@ async function measureCommandRate(
   return (eventCount / ms) * 1000;
 }
 
-/** Returns expenses that one member paid for three, like the reference's journals. */
+/** Returns expenses in which one member paid for three, like the baseline's journals. */
 function generateExpenses(): EventsFile {
   const groups = listEventGroups();
   const at = new Date().toISOString();

@@ -27,7 +27,7 @@ export function createRandomDraft(): JournalDraft {
   return createDraft(groups[randomBelow(groups.length)] ?? newGroup());
 }
 
-/** Returns the groups as a file declares them. */
+/** Returns the groups in the form in which an events file declares them. */
 export function listEventGroups(): EventGroup[] {
   return groups.map(({ group, members }, groupIndex) => ({
     id: group,
@@ -36,7 +36,7 @@ export function listEventGroups(): EventGroup[] {
   }));
 }
 
-/** Returns a first journal for every group, after which each has its balances. */
+/** Returns a first journal for every group. Appending these creates each group's balance rows. */
 export function createOpeningDrafts(): readonly JournalDraft[] {
   return groups.map(createDraft);
 }

@@ -10,7 +10,7 @@ const files = [
   "pgledger.sql",
 ];
 
-/** As many as in pgledger's own benchmark of low contention. */
+/** The number of accounts in pgledger's own low-contention benchmark. */
 const accountCount = 50;
 
 export type Pgledger = {
@@ -19,7 +19,7 @@ export type Pgledger = {
   readonly close: () => Promise<void>;
 };
 
-/** Installs pgledger from a checkout into a database, and opens it through the bare driver. */
+/** Installs pgledger from a checkout into a database, and connects to it with the plain `pg` driver. */
 export async function openPgledger(checkout: string, url: string): Promise<Pgledger> {
   const scripts = files.map((file) => readFileSync(path.join(checkout, file), "utf8"));
   const pool = createBarePool(url);

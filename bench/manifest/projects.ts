@@ -20,7 +20,7 @@ const largeBytes = 2 * 2 ** 30;
 
 const dvcRepro = { en: "`dvc repro` on the same steps", ja: "同じステップでの `dvc repro`" };
 
-/** `receipts rerun` beside `dvc repro`, on independent steps that each turn one file into another. */
+/** Compares `receipts rerun` with `dvc repro`, on independent steps that each turn one file into another. */
 export const stepsBenchmark: BenchmarkDefinition = {
   name: "steps",
   slow: true,
@@ -47,38 +47,44 @@ export const stepsBenchmark: BenchmarkDefinition = {
     if (spawnSync("dvc", ["--version"]).status !== 0) throw new MissingRequirementError("no-dvc");
     return withTempDirectory(async (root) => {
       const program = await writeReceiptsBundle(root);
-      const [ours, theirs] = [createStepsProject(root, "ours"), createStepsProject(root, "theirs")];
+      const [receiptsProject, dvcProject] = [
+        createStepsProject(root, "ours"),
+        createStepsProject(root, "theirs"),
+      ];
       const receipts = (status: number, ...args: readonly string[]) =>
-        runCommand([process.execPath, program, ...args], ours, status);
-      const dvc = (...args: readonly string[]) => runCommand(["dvc", ...args], theirs, 0);
+        runCommand([process.execPath, program, ...args], receiptsProject, status);
+      const dvc = (...args: readonly string[]) => runCommand(["dvc", ...args], dvcProject, 0);
       receipts(0, "accept");
       dvc("init", "--no-scm");
       // Recording existing outputs gives the same state as a first `dvc repro`, in a fraction of its time.
-      runCommand(["sh", "-c", allSteps.map(({ script }) => script).join(";")], theirs, 0);
+      runCommand(["sh", "-c", allSteps.map(({ script }) => script).join(";")], dvcProject, 0);
       dvc("commit", "--force");
       const repro = () => dvc("repro");
       repro();
-      const unchanged = await timeAlternatingWallClock([() => receipts(0, "rerun"), repro], rounds);
+      const unchangedTimes = await timeAlternatingWallClock(
+        [() => receipts(0, "rerun"), repro],
+        rounds,
+      );
       let edits = 0;
       const afterEdit = (project: string, work: () => void) => () => {
         edits += 1;
         fs.writeFileSync(path.join(project, "data/7.txt"), `edit ${edits}\n`);
         work();
       };
-      const changed = await timeAlternatingWallClock(
-        [afterEdit(ours, () => receipts(1, "rerun")), afterEdit(theirs, repro)],
+      const changedTimes = await timeAlternatingWallClock(
+        [afterEdit(receiptsProject, () => receipts(1, "rerun")), afterEdit(dvcProject, repro)],
         rounds,
       );
       const figures = {
-        "manifest/no-change": pairSamples(unchanged[0], unchanged[1]),
-        "manifest/one-change": pairSamples(changed[0], changed[1]),
+        "manifest/no-change": pairSamples(unchangedTimes[0], unchangedTimes[1]),
+        "manifest/one-change": pairSamples(changedTimes[0], changedTimes[1]),
       };
       return { figures };
     });
   },
 };
 
-/** The peak memory of `receipts rerun --all`, which hashes a sparse file and executes a run on it. */
+/** Measures the peak memory of `receipts rerun --all`, which hashes a sparse file and executes a run on it. */
 export const largeInputBenchmark: BenchmarkDefinition = {
   name: "large-input",
   slow: true,
@@ -151,7 +157,10 @@ function createStepsProject(root: string, name: string): string {
   return project;
 }
 
-/** Returns the entry that `receipts add` writes for a script with one input. */
+/**
+ * Returns the manifest entry that `receipts add` writes for a script with one input. `materials` are its inputs and
+ * `products` its outputs.
+ */
 function createRun(id: string, script: string, input: string): Run {
   return {
     id,

@@ -33,11 +33,11 @@ export const overheadBenchmark: BenchmarkDefinition = {
   ],
   async measure(rounds): Promise<Measurements> {
     const sampleCase = await loadSampleRun();
-    const [withEngine, alone] = await timeAlternatingWallClock(
+    const [withEngine, withoutEngine] = await timeAlternatingWallClock(
       [() => runWithEngine(sampleCase), () => runDirectly(sampleCase)],
       rounds * 2,
     );
-    return { figures: { "manifest/overhead": pairSamples(withEngine, alone) } };
+    return { figures: { "manifest/overhead": pairSamples(withEngine, withoutEngine) } };
   },
 };
 
@@ -92,10 +92,13 @@ async function runWithEngine({ run, program, text }: SampleRun): Promise<void> {
   if (verdict !== "good") throw new Error(`${run.id} is ${verdict}`);
 }
 
-/** Starts a run's program without the engine. The last `--result` wins, which keeps the file out of the sources. */
+/**
+ * Starts a run's program without the engine. The last `--result` flag wins, so appending one keeps the result file out
+ * of the source directory.
+ */
 function runDirectly({ run, program }: SampleRun): void {
-  const elsewhere = ["--result", inRoot("build", "bench-result.json")];
-  const args = [...forShortRuns, program, ...run.command.slice(1), ...elsewhere];
+  const resultOverride = ["--result", inRoot("build", "bench-result.json")];
+  const args = [...forShortRuns, program, ...run.command.slice(1), ...resultOverride];
   const { status } = spawnSync(process.execPath, args, { cwd: inRoot(run.directory) });
   if (status !== run.exitCode) throw new Error(`${run.id} ended with ${status}`);
 }

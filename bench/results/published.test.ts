@@ -8,11 +8,17 @@ import { loadBenchmarks } from "../harness/subjects.ts";
 test("published.json contains only figures that still exist, and every figure of each benchmark that it includes", async () => {
   const file = path.join(import.meta.dirname, "published.json");
   const { figures, curves } = decodeBenchmark(readFileSync(file, "utf8"));
-  const published = new Set(figures.map(({ id }) => id));
-  const parts = (await Promise.all(benchmarkSubjects.map(loadBenchmarks))).flat();
-  const publishedParts = parts.filter((part) => part.figures.some(({ id }) => published.has(id)));
-  const plans = publishedParts.flatMap((part) => part.figures.map(({ id }) => id));
-  expect(plans.sort()).toEqual([...published].sort());
-  const known = parts.flatMap((part) => part.curves ?? []).map(({ id }) => id);
-  expect(known).toEqual(expect.arrayContaining(curves.map(({ id }) => id)));
+  const publishedIds = new Set(figures.map(({ id }) => id));
+  const benchmarks = (await Promise.all(benchmarkSubjects.map(loadBenchmarks))).flat();
+  const publishedBenchmarks = benchmarks.filter((benchmark) =>
+    benchmark.figures.some(({ id }) => publishedIds.has(id)),
+  );
+  const plannedIds = publishedBenchmarks.flatMap((benchmark) =>
+    benchmark.figures.map(({ id }) => id),
+  );
+  expect(plannedIds.sort()).toEqual([...publishedIds].sort());
+  const plannedCurveIds = benchmarks
+    .flatMap((benchmark) => benchmark.curves ?? [])
+    .map(({ id }) => id);
+  expect(plannedCurveIds).toEqual(expect.arrayContaining(curves.map(({ id }) => id)));
 });

@@ -4,7 +4,7 @@ import { copyRepository, type RepositoryCopy } from "../../tests/support/reposit
 
 let copy: RepositoryCopy | undefined;
 
-/** Returns the copy of the repository that all parts of this process measure. It is removed at the end. */
+/** Returns the copy of the repository that all benchmarks in this process share. It is removed when the process exits. */
 export function getSharedCopy(): RepositoryCopy {
   if (copy === undefined) {
     copy = copyRepository("receipts", { ASTRO_TELEMETRY_DISABLED: "1" });

@@ -9,7 +9,7 @@ import {
 } from "../harness/definition.ts";
 import { ensureSiteBuilt } from "./copy.ts";
 
-/** After the first press, everything is already loaded. */
+/** The warm clicks per round. They follow a first click that loads everything. */
 const pressesPerRound = 5;
 
 /** Measures the admission demo's response time to a button press in a browser. */
@@ -62,7 +62,7 @@ async function openDemo(browser: Browser, origin: string): Promise<Page> {
   return page;
 }
 
-/** Presses once. Returns the milliseconds until the verdict is shown. */
+/** Clicks the run button once, and returns the milliseconds until the verdict is shown. */
 function measurePress(page: Page): Promise<number> {
   return page.evaluate(async () => {
     const button = document.querySelector<HTMLElement>(

@@ -27,9 +27,9 @@ type Claim = {
   readonly race: RaceOfCalls;
 };
 
-const first = expense({ event: id("e1"), expense: id("1"), minor: 900n });
-const second = expense({ event: id("e2"), expense: id("1"), minor: 600n, version: 2 });
-const third = expense({ event: id("e3"), expense: id("1"), minor: 300n, version: 3 });
+const expenseV1 = expense({ event: id("e1"), expense: id("1"), minor: 900n });
+const expenseV2 = expense({ event: id("e2"), expense: id("1"), minor: 600n, version: 2 });
+const expenseV3 = expense({ event: id("e3"), expense: id("1"), minor: 300n, version: 3 });
 
 const once: Claim = {
   title: "an expense that is told twice at once",
@@ -37,8 +37,8 @@ const once: Claim = {
   race: {
     schema: (pool) => setUpLedger(pool),
     calls: {
-      ann: (pool) => recordEvent(wrapPool(pool), first),
-      bea: (pool) => recordEvent(wrapPool(pool), { ...first, id: id("e9") }),
+      ann: (pool) => recordEvent(wrapPool(pool), expenseV1),
+      bea: (pool) => recordEvent(wrapPool(pool), { ...expenseV1, id: id("e9") }),
     },
     rule: async (db, results) =>
       getResultValues(results).toSorted().join() === "recorded,replayed" &&
@@ -51,16 +51,16 @@ const delivered: Claim = {
   rule: "it moves the balances once",
   race: {
     schema: async (pool) => {
-      await recordEvent(await setUpLedger(pool), first);
+      await recordEvent(await setUpLedger(pool), expenseV1);
     },
     calls: {
-      one: (pool) => deliverEvent(wrapPool(pool), first, testIdsAndClock("one")),
-      other: (pool) => deliverEvent(wrapPool(pool), first, testIdsAndClock("other")),
+      one: (pool) => deliverEvent(wrapPool(pool), expenseV1, testIdsAndClock("one")),
+      other: (pool) => deliverEvent(wrapPool(pool), expenseV1, testIdsAndClock("other")),
     },
     rule: async (db) => {
       const { rows } = await db.query("select amount_minor::int as owed from balances order by 1");
-      const owed = rows.map((row) => row.owed).join();
-      return owed === "-300,-300,600" && (await countRows(db, "journals")) === 1;
+      const amounts = rows.map((row) => row.owed).join();
+      return amounts === "-300,-300,600" && (await countRows(db, "journals")) === 1;
     },
   },
 };
@@ -70,10 +70,10 @@ const corrected: Claim = {
   rule: "the reader sees the old amounts or the new ones",
   race: {
     schema: async (pool) => {
-      await recordEvent(await setUpLedger(pool, first), second);
+      await recordEvent(await setUpLedger(pool, expenseV1), expenseV2);
     },
     calls: {
-      relay: (pool) => deliverEvent(wrapPool(pool), second, testIdsAndClock("relay")),
+      relay: (pool) => deliverEvent(wrapPool(pool), expenseV2, testIdsAndClock("relay")),
       reader: async (pool) => {
         const { groups } = await readBalances(wrapPool(pool));
         return groups.flatMap(({ balances }) => balances.map(({ minor }) => minor)).join();
@@ -87,26 +87,29 @@ const ordered: Claim = {
   title: "two corrections of one expense at once",
   rule: "each is handed over after the one that it amends",
   race: {
-    schema: (pool) => setUpLedger(pool, first),
+    schema: (pool) => setUpLedger(pool, expenseV1),
     calls: {
-      ann: (pool) => recordEvent(wrapPool(pool), second),
-      bea: (pool) => recordEvent(wrapPool(pool), third),
+      ann: (pool) => recordEvent(wrapPool(pool), expenseV2),
+      bea: (pool) => recordEvent(wrapPool(pool), expenseV3),
     },
     rule: async (db) => {
       const eventIds = await readRelayedEventIds(db);
-      const expected = [first.id, second.id, third.id].slice(0, eventIds.length);
+      const expected = [expenseV1.id, expenseV2.id, expenseV3.id].slice(0, eventIds.length);
       return eventIds.join() === expected.join();
     },
   },
 };
 
-/** Shows a pattern that no ledger function uses. The first write assigns the transaction id, before the lock is taken. */
+/**
+ * A counterexample that uses a pattern that no ledger function uses: the program writes before it takes the group's
+ * lock, so its transaction id is assigned before the lock is held.
+ */
 const overtaken: Claim = {
   title: "two corrections by a program that writes before it takes the group's lock",
   rule: "each is handed over after the one that it amends",
   race: {
     schema: async (pool) => {
-      await setUpLedger(pool, first);
+      await setUpLedger(pool, expenseV1);
       await pool.query("create table diary (line text); grant insert on diary to ledger_app");
     },
     calls: {
@@ -114,15 +117,15 @@ const overtaken: Claim = {
       bea: (pool) => recordNextVersion(pool, "bea"),
     },
     rule: async (db) =>
-      (await readRelayedEventIds(db)).join() === [first.id, second.id, third.id].join(),
+      (await readRelayedEventIds(db)).join() === [expenseV1.id, expenseV2.id, expenseV3.id].join(),
   },
 };
 
 export const claims = { once, delivered, corrected, ordered, overtaken } as const;
 
 /**
- * Wraps a pool as a ledger. The role is fixed, because looking it up would add a statement to the first interleaving
- * only.
+ * Wraps a pool as a ledger database. The role is hard-coded, because looking it up would send an extra statement in
+ * the first interleaving only.
  */
 function wrapPool(pool: pg.Pool): Database {
   const resolveRole = async (mode: string) => (mode === "owner" ? undefined : "ledger_app");
@@ -169,11 +172,11 @@ function recordNextVersion(pool: pg.Pool, author: string): Promise<void> {
     await session.query("insert into diary values ($1)", [author]);
     await session.query("select lock_group($1::uuid)", [GROUP]);
     const [row] = await session.query("select count(*)::int as told from outbox");
-    const next = row?.["told"] === 1 ? second : third;
+    const nextVersion = row?.["told"] === 1 ? expenseV2 : expenseV3;
     await session.query(
       `insert into outbox (event_id, group_id, event_type, payload)
        values ($1::uuid, $2::uuid, $3, $4::jsonb)`,
-      [next.id, next.group, next.type, encodePayload(next)],
+      [nextVersion.id, nextVersion.group, nextVersion.type, encodePayload(nextVersion)],
     );
   });
 }

@@ -80,7 +80,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
   };
 }
 
-/** Relative to the `path` option. */
+/** The integration's routes, relative to the `path` option, with their entry points. */
 const pages = [
   ["", "./pages/runs.astro"],
   ["/audit", "./pages/audit.astro"],

@@ -11,7 +11,7 @@ import { createVscode } from "./vscode-api.testing.ts";
 type Extension = { activate(): Promise<void>; deactivate(): Promise<void> };
 
 const root = mkdtempSync(path.join(realpathSync(tmpdir()), "vsix-"));
-let packed: readonly string[] = [];
+let packedFiles: readonly string[] = [];
 
 function write(name: string, content: string | Uint8Array): string {
   const file = path.join(root, name);
@@ -31,19 +31,20 @@ function loadExtension(api: object): Extension {
 
 beforeAll(async () => {
   const entries = Object.entries(unzipSync(await packExtension()));
-  packed = entries.map(([name, content]) => write(name, content));
+  packedFiles = entries.map(([name, content]) => write(name, content));
 });
 
 afterAll(() => rmSync(root, { recursive: true }));
 
 test("the archive contains every file that the extension's manifest names", () => {
   const { languages, grammars } = self.contributes;
-  const named = [
+  const referencedFiles = [
     self.main,
     ...languages.map((it) => it.configuration),
     ...grammars.map((it) => it.path),
   ];
-  for (const file of named) expect(packed).toContain(path.join(root, "extension", file));
+  for (const file of referencedFiles)
+    expect(packedFiles).toContain(path.join(root, "extension", file));
 });
 
 test("the extension's README is the editor manual, without relative links", () => {
@@ -66,7 +67,7 @@ test("the packed extension starts its server through vscode-languageclient, show
     await expect
       .poll(() => editor.diagnostics.get(lib))
       .toEqual([expect.stringContaining("`unused`")]);
-    expect(editor.watched).toEqual(["**/*.bosatsu"]);
+    expect(editor.watchedPatterns).toEqual(["**/*.bosatsu"]);
     expect(await editor.rename(3, 1, "cost")).toEqual({
       [lib]: ["1:7-1:12 cost", "3:0-3:5 cost"],
       [use]: ["1:16-1:21 cost", "4:8-4:13 cost"],

@@ -63,7 +63,7 @@ export function createVscode(directory: string, file: string, text: string) {
   const toUri = (it: string) => parseUri(pathToFileURL(it).href);
   const document = { uri: toUri(file), languageId: "bosatsu", version: 1, getText: () => text };
   const diagnostics = new Map<string, readonly string[]>();
-  const watched: unknown[] = [];
+  const watchedPatterns: unknown[] = [];
   const errors: string[] = [];
   let renameProvider: RenameProvider | undefined;
   const logError = (message: string) => void errors.push(message);
@@ -82,7 +82,7 @@ export function createVscode(directory: string, file: string, text: string) {
       textDocuments: [document],
       getConfiguration: () => ({ get: (_: string, fallback: unknown) => fallback }),
       createFileSystemWatcher: (pattern: unknown) => {
-        watched.push(pattern);
+        watchedPatterns.push(pattern);
         return createStub();
       },
     }),
@@ -107,7 +107,7 @@ export function createVscode(directory: string, file: string, text: string) {
     const position = new Position(line, character);
     return (await renameProvider?.provideRenameEdits(document, position, name, token))?.edits;
   };
-  return { api, diagnostics, watched, errors, rename };
+  return { api, diagnostics, watchedPatterns, errors, rename };
 }
 
 /** Returns an object with the given members. Any other member can be called, extended or iterated. */

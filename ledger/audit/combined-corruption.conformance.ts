@@ -40,7 +40,7 @@ export function combinedCorruptionConformance({ fresh }: TestLedgers): void {
         },
         { live: testIdsAndClock("everywhere") },
       );
-      if (!outcome.ok) throw new Error("refused");
+      if (!outcome.ok) throw new Error("the fixture events were rejected");
       await ledger.transaction("owner", (session) => session.script(buildCorruptionSql()));
     });
 
@@ -151,7 +151,7 @@ function corruptGroup(letter: string, group: string): readonly string[] {
     ) values (
       '${groupScopedId(`f${position}`)}', '${group}', ${8 + position}, '${forgery.kind}', '${forgery.key}',
       '${groupScopedId(forgery.event ?? "e1")}', '2026-10-03', '2026-10-03 09:12:00+00',
-      ${forgery.reverses ?? "null"}, ${forgery.declared ?? 2}, sha256('x'), sha256('x')
+      ${forgery.reverses ?? "null"}, ${forgery.declaredLineCount ?? 2}, sha256('x'), sha256('x')
     );
     insert into postings values ${forgery.lines
       .map(
@@ -170,7 +170,7 @@ function corruptGroup(letter: string, group: string): readonly string[] {
       kind: "SETTLEMENT",
       key: `settlement:${groupScopedId("7")}`,
       event: "e9",
-      declared: 3,
+      declaredLineCount: 3,
       lines: [
         [ANN, "EUR", 500],
         [BEA, "JPY", -500],
@@ -212,7 +212,7 @@ function corruptGroup(letter: string, group: string): readonly string[] {
     forgeJournal(8, {
       kind: "SETTLEMENT",
       key: `settlement:${groupScopedId("6")}`,
-      declared: 4,
+      declaredLineCount: 4,
       lines: [...balancedLines, [ANN, "JPY", 1], [BEA, "JPY", -1]],
     }),
     `insert into postings values
@@ -239,7 +239,7 @@ type ForgedJournal = {
   readonly kind: string;
   readonly key: string;
   readonly event?: string;
-  readonly declared?: number;
+  readonly declaredLineCount?: number;
   readonly reverses?: string;
   readonly lines: readonly (readonly [member: string, currency: string, amount: number])[];
 };

@@ -68,5 +68,8 @@ export const WHOLE_LEDGER_SETTINGS = `
   set local parallel_tuple_cost = 0;
   set local jit = off`;
 
-/** A lower memory limit for plans that run more steps at once, so that their total stays the same. */
+/**
+ * A lower memory limit for the deep checks. Their query plans run more nodes at once, so this keeps the total memory
+ * use the same.
+ */
 export const DEEP_CHECK_SETTINGS = "set local work_mem = '24MB'";

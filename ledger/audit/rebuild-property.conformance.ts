@@ -3,7 +3,7 @@ import { countFindings } from "@receipts/formats/ledger/verification.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { applyEventsFile } from "../delivery/apply.ts";
-import { buildPostings, isFact } from "../journal/build-postings.ts";
+import { buildPostings, createsPostings } from "../journal/build-postings.ts";
 import type { Database, Row } from "../store/database.ts";
 import {
   ANN,
@@ -196,7 +196,7 @@ function toCorrection(step: Step, event: string, { active }: History): StepEvent
 function sumPostings(active: ActiveEntries): ReadonlyMap<string, bigint> {
   const totals = new Map<string, bigint>();
   for (const event of active.values()) {
-    if (!isFact(event)) continue;
+    if (!createsPostings(event)) continue;
     const lines = buildPostings(event);
     if (!lines.ok) throw new Error(lines.error.code);
     for (const { member, currency, amount } of lines.value) {

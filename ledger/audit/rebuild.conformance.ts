@@ -18,16 +18,19 @@ export function rebuildConformance(ledgers: TestLedgers): void {
     describe("rebuildBalances", () => {
       test("repairs exactly the rows that differ, and changes nothing on a second run", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const [second, other] = [await getJournalId(ledger, V2), await getJournalId(ledger, V1)];
+        const [v2Journal, v1Journal] = [
+          await getJournalId(ledger, V2),
+          await getJournalId(ledger, V1),
+        ];
         const yenJournal = await getJournalId(ledger, `expense:${id("2")}:v1`);
         await tamper(
           ledger,
           `update balances set amount_minor = 700 where member_id = '${ANN}' and currency = 'EUR';
-       update balances set last_journal_id = '${other}' where member_id = '${CAL}' and currency = 'EUR';
+       update balances set last_journal_id = '${v1Journal}' where member_id = '${CAL}' and currency = 'EUR';
        delete from balances where member_id = '${CAL}' and currency = 'JPY';
-       insert into balances values ('${GROUP}', '${id("d")}', 'USD', 7, '${other}');`,
+       insert into balances values ('${GROUP}', '${id("d")}', 'USD', 7, '${v1Journal}');`,
         );
-        const last = await getJournalId(ledger, `settlement:${id("51")}:reversal`);
+        const lastJournalId = await getJournalId(ledger, `settlement:${id("51")}:reversal`);
         expect(await rebuildBalances(ledger)).toEqual({
           schema: "evenly.rebuild/1",
           groups: 1,
@@ -39,7 +42,7 @@ export function rebuildConformance(ledgers: TestLedgers): void {
               currency: "EUR",
               before: 700n,
               after: 666n,
-              lastJournal: { before: last, after: last },
+              lastJournal: { before: lastJournalId, after: lastJournalId },
             },
             {
               group: GROUP,
@@ -47,7 +50,7 @@ export function rebuildConformance(ledgers: TestLedgers): void {
               currency: "EUR",
               before: -333n,
               after: -333n,
-              lastJournal: { before: other, after: second },
+              lastJournal: { before: v1Journal, after: v2Journal },
             },
             {
               group: GROUP,
@@ -63,7 +66,7 @@ export function rebuildConformance(ledgers: TestLedgers): void {
               currency: "USD",
               before: 7n,
               after: null,
-              lastJournal: { before: other, after: null },
+              lastJournal: { before: v1Journal, after: null },
             },
           ],
         });

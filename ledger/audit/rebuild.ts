@@ -100,7 +100,7 @@ export async function rebuildBalances(
       : await repairGroups(database, drift.drifted);
   return {
     schema: "evenly.rebuild/1",
-    groups: drift.known ?? (await countKnownGroups(database)),
+    groups: drift.groupCount ?? (await countKnownGroups(database)),
     rows: await countBalanceRows(database),
     changed,
   };
@@ -108,7 +108,7 @@ export async function rebuildBalances(
 
 type DriftedGroups = {
   /** The number of groups, if they were counted. */
-  readonly known?: number;
+  readonly groupCount?: number;
   /** The groups with wrong balances, or `all` when there are too many to lock individually. */
   readonly drifted: readonly string[] | "all";
 };
@@ -120,11 +120,14 @@ function findDriftedGroups(database: Database, lockedMax: number): Promise<Drift
     }
     await session.script(WHOLE_LEDGER_SETTINGS);
     const row = getOnlyRow(await session.query(countGroupsSql));
-    const [known, drifted] = [Number(getBigInt(row, "known")), Number(getBigInt(row, "departed"))];
-    if (drifted === 0) return { known, drifted: [] };
-    if (drifted > lockedMax) return { known, drifted: "all" };
+    const [groupCount, driftedCount] = [
+      Number(getBigInt(row, "known")),
+      Number(getBigInt(row, "departed")),
+    ];
+    if (driftedCount === 0) return { groupCount, drifted: [] };
+    if (driftedCount > lockedMax) return { groupCount, drifted: "all" };
     const groups = await session.query(driftedGroupsSql);
-    return { known, drifted: groups.map((groupRow) => getText(groupRow, "group")) };
+    return { groupCount, drifted: groups.map((groupRow) => getText(groupRow, "group")) };
   });
 }
 

@@ -43,7 +43,7 @@ export function tamperedAmountsConformance(ledgers: TestLedgers): void {
 
       test("detects two unbalanced journals that cancel each other out", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const second =
+        const secondForgery =
           forgeJournalSql(`('${id("f2")}', 1, 2, '${GROUP}', '${ANN}', 'EUR', 'SETTLE_PAY', -5),
               ('${id("f2")}', 2, 2, '${GROUP}', '${ANN}', 'EUR', 'SETTLE_PAY', 4)`)
             .replace(`'${id("f1")}', '${GROUP}', 7`, `'${id("f2")}', '${GROUP}', 8`)
@@ -51,7 +51,8 @@ export function tamperedAmountsConformance(ledgers: TestLedgers): void {
         await tamper(
           ledger,
           forgeJournalSql(`('${id("f1")}', 1, 2, '${GROUP}', '${ANN}', 'EUR', 'SETTLE_PAY', 5),
-              ('${id("f1")}', 2, 2, '${GROUP}', '${ANN}', 'EUR', 'SETTLE_PAY', -4)`) + second,
+              ('${id("f1")}', 2, 2, '${GROUP}', '${ANN}', 'EUR', 'SETTLE_PAY', -4)`) +
+            secondForgery,
         );
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({
           unbalancedJournals: [
@@ -90,33 +91,42 @@ export function tamperedAmountsConformance(ledgers: TestLedgers): void {
 
       test("detects a balance with the wrong last_journal_id", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const [wrong, expected] = [await getJournalId(ledger, V1), await getJournalId(ledger, V2)];
+        const [wrongJournal, expectedJournal] = [
+          await getJournalId(ledger, V1),
+          await getJournalId(ledger, V2),
+        ];
         await tamper(
           ledger,
-          `update balances set last_journal_id = '${wrong}'
+          `update balances set last_journal_id = '${wrongJournal}'
        where member_id = '${CAL}' and currency = 'EUR'`,
         );
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({
           misstampedBalances: [
-            { group: GROUP, member: CAL, currency: "EUR", projected: wrong, computed: expected },
+            {
+              group: GROUP,
+              member: CAL,
+              currency: "EUR",
+              projected: wrongJournal,
+              computed: expectedJournal,
+            },
           ],
         });
       });
 
       test("detects an amount moved between members, even if the balances were adjusted to match", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const changed = await getJournalId(ledger, V2);
+        const changedJournal = await getJournalId(ledger, V2);
         await tamper(
           ledger,
           `alter table postings disable trigger postings_append_only;
        update postings set amount_minor = amount_minor + case when member_id = '${BEA}' then 100 else -100 end
-       where journal_id = '${changed}' and posting_kind = 'EXPENSE_SHARE' and member_id <> '${ANN}';
+       where journal_id = '${changedJournal}' and posting_kind = 'EXPENSE_SHARE' and member_id <> '${ANN}';
        update balances set amount_minor = amount_minor + case when member_id = '${BEA}' then 100 else -100 end
        where currency = 'EUR' and member_id <> '${ANN}';
        alter table postings enable always trigger postings_append_only;`,
         );
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({
-          brokenChains: [{ group: GROUP, journal: changed, problem: "payload" }],
+          brokenChains: [{ group: GROUP, journal: changedJournal, problem: "payload" }],
         });
       });
 

@@ -22,55 +22,57 @@ export function tamperedHistoryConformance(ledgers: TestLedgers): void {
     describe("verifyLedger on a ledger with tampered history", () => {
       test("detects a deleted posting", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const changed = await getJournalId(ledger, V2);
+        const changedJournal = await getJournalId(ledger, V2);
         await tamper(
           ledger,
           `alter table postings disable trigger postings_append_only;
-       delete from postings where journal_id = '${changed}' and line = 4;
+       delete from postings where journal_id = '${changedJournal}' and line = 4;
        alter table postings enable always trigger postings_append_only;`,
         );
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({
-          unbalancedJournals: [{ group: GROUP, journal: changed, currency: "EUR", sum: 333n }],
+          unbalancedJournals: [
+            { group: GROUP, journal: changedJournal, currency: "EUR", sum: 333n },
+          ],
           unbalancedGroups: [{ group: GROUP, currency: "EUR", sum: 333n }],
           driftedBalances: [
             { group: GROUP, member: CAL, currency: "EUR", projected: -333n, computed: 0n },
           ],
-          unsealedJournals: [{ group: GROUP, journal: changed, declared: 4, found: 3 }],
-          brokenChains: [{ group: GROUP, journal: changed, problem: "payload" }],
+          unsealedJournals: [{ group: GROUP, journal: changedJournal, declared: 4, found: 3 }],
+          brokenChains: [{ group: GROUP, journal: changedJournal, problem: "payload" }],
         });
       });
 
       test("detects a journal whose postings were all deleted, even if the balances were adjusted to match", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const emptied = await getJournalId(ledger, `expense:${id("2")}:v1`);
+        const emptiedJournal = await getJournalId(ledger, `expense:${id("2")}:v1`);
         await tamper(
           ledger,
           `alter table postings disable trigger postings_append_only;
-       delete from postings where journal_id = '${emptied}';
+       delete from postings where journal_id = '${emptiedJournal}';
        delete from balances where currency = 'JPY';
        alter table postings enable always trigger postings_append_only;`,
         );
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({
-          unsealedJournals: [{ group: GROUP, journal: emptied, declared: 4, found: 0 }],
-          brokenChains: [{ group: GROUP, journal: emptied, problem: "payload" }],
+          unsealedJournals: [{ group: GROUP, journal: emptiedJournal, declared: 4, found: 0 }],
+          brokenChains: [{ group: GROUP, journal: emptiedJournal, problem: "payload" }],
         });
       });
 
       test("detects a reversal that points at the wrong journal", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const [wrong, reversal] = [
+        const [wrongJournal, reversal] = [
           await getJournalId(ledger, V2),
           await getJournalId(ledger, `${V1}:reversal`),
         ];
         await tamper(
           ledger,
           `alter table journals disable trigger journals_append_only;
-       update journals set reverses = '${wrong}' where journal_id = '${reversal}';
+       update journals set reverses = '${wrongJournal}' where journal_id = '${reversal}';
        alter table journals enable always trigger journals_append_only;`,
         );
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({
           faultyReversals: [
-            { group: GROUP, journal: reversal, reverses: wrong, problem: "wrong_key" },
+            { group: GROUP, journal: reversal, reverses: wrongJournal, problem: "wrong_key" },
           ],
           brokenChains: [{ group: GROUP, journal: reversal, problem: "payload" }],
         });
@@ -85,60 +87,60 @@ export function tamperedHistoryConformance(ledgers: TestLedgers): void {
        update postings set amount_minor = amount_minor * 2 where journal_id = '${reversal}';
        alter table postings enable always trigger postings_append_only;`,
         );
-        const reported = getNonEmptyFindings(await verifyLedger(ledger));
-        expect(Object.keys(reported)).toEqual([
+        const findings = getNonEmptyFindings(await verifyLedger(ledger));
+        expect(Object.keys(findings)).toEqual([
           "driftedBalances",
           "faultyReversals",
           "brokenChains",
         ]);
-        expect(reported.faultyReversals).toMatchObject([
+        expect(findings.faultyReversals).toMatchObject([
           { journal: reversal, problem: "not_the_negation" },
         ]);
       });
 
       test("reports a version gap and a broken chain when an expense version is renumbered", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const second = await getJournalId(ledger, V2);
+        const v2Journal = await getJournalId(ledger, V2);
         await tamper(
           ledger,
           `alter table journals disable trigger journals_append_only;
-       update journals set idempotency_key = 'expense:${id("1")}:v3' where journal_id = '${second}';
+       update journals set idempotency_key = 'expense:${id("1")}:v3' where journal_id = '${v2Journal}';
        alter table journals enable always trigger journals_append_only;`,
         );
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({
           faultyVersions: [
             { group: GROUP, expense: `expense:${id("1")}`, problem: "gap", versions: [1, 3] },
           ],
-          brokenChains: [{ group: GROUP, journal: second, problem: "chain" }],
+          brokenChains: [{ group: GROUP, journal: v2Journal, problem: "chain" }],
         });
       });
 
       test("detects a duplicate of an expense's only version", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const second = await getJournalId(ledger, V2);
+        const v2Journal = await getJournalId(ledger, V2);
         await tamper(
           ledger,
           `alter table journals disable trigger journals_append_only;
        alter table journals drop constraint journals_key;
-       update journals set idempotency_key = 'expense:${id("2")}:v1' where journal_id = '${second}';
+       update journals set idempotency_key = 'expense:${id("2")}:v1' where journal_id = '${v2Journal}';
        alter table journals enable always trigger journals_append_only;`,
         );
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({
           faultyVersions: [
             { group: GROUP, expense: `expense:${id("2")}`, problem: "gap", versions: [1, 1] },
           ],
-          brokenChains: [{ group: GROUP, journal: second, problem: "chain" }],
+          brokenChains: [{ group: GROUP, journal: v2Journal, problem: "chain" }],
         });
       });
 
       test("detects a duplicate of an expense's second version", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const other = await getJournalId(ledger, `expense:${id("2")}:v1`);
+        const yenJournal = await getJournalId(ledger, `expense:${id("2")}:v1`);
         await tamper(
           ledger,
           `alter table journals disable trigger journals_append_only;
        alter table journals drop constraint journals_key;
-       update journals set idempotency_key = '${V2}' where journal_id = '${other}';
+       update journals set idempotency_key = '${V2}' where journal_id = '${yenJournal}';
        alter table journals enable always trigger journals_append_only;`,
         );
         expect(getNonEmptyFindings(await verifyLedger(ledger)).faultyVersions).toEqual([
@@ -168,7 +170,7 @@ export function tamperedHistoryConformance(ledgers: TestLedgers): void {
 
       test("detects a journal deleted from the middle of the chain, with its postings and balances", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const [deleted, next] = [
+        const [deletedJournal, nextJournal] = [
           await getJournalId(ledger, `expense:${id("2")}:v1`),
           await getJournalId(ledger, `settlement:${id("51")}`),
         ];
@@ -176,20 +178,20 @@ export function tamperedHistoryConformance(ledgers: TestLedgers): void {
           ledger,
           `alter table postings disable trigger postings_append_only;
        alter table journals disable trigger journals_append_only;
-       delete from postings where journal_id = '${deleted}';
-       delete from journals where journal_id = '${deleted}';
+       delete from postings where journal_id = '${deletedJournal}';
+       delete from journals where journal_id = '${deletedJournal}';
        delete from balances where currency = 'JPY';
        alter table postings enable always trigger postings_append_only;
        alter table journals enable always trigger journals_append_only;`,
         );
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({
-          brokenChains: [{ group: GROUP, journal: next, problem: "sequence" }],
+          brokenChains: [{ group: GROUP, journal: nextJournal, problem: "sequence" }],
         });
       });
 
       test("detects two journals whose sequence numbers were swapped", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const first = await getJournalId(ledger, V1);
+        const firstJournal = await getJournalId(ledger, V1);
         await tamper(
           ledger,
           `alter table journals disable trigger journals_append_only;
@@ -198,10 +200,10 @@ export function tamperedHistoryConformance(ledgers: TestLedgers): void {
        update journals set sequence = 2 where sequence = 100;
        alter table journals enable always trigger journals_append_only;`,
         );
-        const reported = getNonEmptyFindings(await verifyLedger(ledger));
-        expect(reported.brokenChains).toHaveLength(1);
-        expect(reported.brokenChains?.[0]?.problem).toBe("chain");
-        expect(reported.brokenChains?.[0]?.journal).not.toBe(first);
+        const findings = getNonEmptyFindings(await verifyLedger(ledger));
+        expect(findings.brokenChains).toHaveLength(1);
+        expect(findings.brokenChains?.[0]?.problem).toBe("chain");
+        expect(findings.brokenChains?.[0]?.journal).not.toBe(firstJournal);
       });
 
       test("detects the deletion of the newest journals only when given saved chain heads", async () => {
@@ -254,7 +256,7 @@ export function tamperedHistoryConformance(ledgers: TestLedgers): void {
 
       test("detects a deleted outbox event, an event from another database and changed currency exponents", async () => {
         const ledger = await createSeededLedger(ledgers);
-        const second = await getJournalId(ledger, `expense:${id("2")}:v1`);
+        const yenJournal = await getJournalId(ledger, `expense:${id("2")}:v1`);
         await tamper(
           ledger,
           `alter table outbox disable trigger outbox_append_only;
@@ -267,7 +269,7 @@ export function tamperedHistoryConformance(ledgers: TestLedgers): void {
        alter table currencies enable always trigger currencies_append_only;`,
         );
         expect(getNonEmptyFindings(await verifyLedger(ledger))).toEqual({
-          eventlessJournals: [{ group: GROUP, journal: second, event: id("e3") }],
+          eventlessJournals: [{ group: GROUP, journal: yenJournal, event: id("e3") }],
           futureEvents: [{ group: GROUP, event: id("e4") }],
           exponentFaults: [
             { currency: "HUF", stored: 0, expected: 2 },

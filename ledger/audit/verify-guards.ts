@@ -23,7 +23,7 @@ export const APPEND_ONLY_TABLES = [
   "write_offs",
 ] as const;
 
-/** The migration that added a table. A readable older schema may lack these tables. */
+/** Maps a table to the migration that added it. An older schema that is still readable may lack these tables. */
 const ADDED_IN_MIGRATION: Readonly<Record<string, string>> = {
   exchange_reversals: "0016",
   exchanges: "0016",
@@ -48,9 +48,9 @@ const OTHER_TABLES = [
  */
 export async function findWeakGuards(session: Session): Promise<DeepFindings["weakGuards"]> {
   const role = (await session.query(LEDGER_ROLE_QUERY))[0]?.["role"] ?? APP_ROLE;
-  const newest = await readLatestMigration(session);
+  const latestMigration = await readLatestMigration(session);
   const expectedTables = APPEND_ONLY_TABLES.filter(
-    (table) => (ADDED_IN_MIGRATION[table] ?? "") <= newest,
+    (table) => (ADDED_IN_MIGRATION[table] ?? "") <= latestMigration,
   );
   const rows = await session.query(
     `
@@ -149,7 +149,10 @@ export async function findWeakGuards(session: Session): Promise<DeepFindings["we
   return rows.map((row) => ({ guard: getText(row, "guard"), problem: getText(row, "problem") }));
 }
 
-/** Returns the name of the last applied migration. Schemas from 0014 on are read without migrating. */
+/**
+ * Returns the name of the last applied migration. It may not be the newest one, because a ledger at migration 0014 or
+ * later can be read without migrating it.
+ */
 async function readLatestMigration(session: Session): Promise<string> {
   const rows = await session.query("select max(name) as name from schema_migrations");
   return getText(getOnlyRow(rows), "name");
@@ -160,7 +163,10 @@ export async function findExponentMismatches(
   session: Session,
 ): Promise<DeepFindings["exponentFaults"]> {
   const hasFormerCurrencies = (await readLatestMigration(session)) >= "0017";
-  const known = [...listCurrencies(), ...(hasFormerCurrencies ? listFormerCurrencies() : [])];
+  const expectedCurrencies = [
+    ...listCurrencies(),
+    ...(hasFormerCurrencies ? listFormerCurrencies() : []),
+  ];
   const rows = await session.query(
     `
     select
@@ -171,7 +177,10 @@ export async function findExponentMismatches(
     full join unnest($1::text[], $2::integer[]) as e (code, exponent) on e.code = s.code
     where s.exponent is distinct from e.exponent
     order by coalesce(s.code, e.code) collate "C"`,
-    [known.map(({ code }) => code), known.map(({ exponent }) => exponent.toString())],
+    [
+      expectedCurrencies.map(({ code }) => code),
+      expectedCurrencies.map(({ exponent }) => exponent.toString()),
+    ],
   );
   return rows.map((row) => ({
     currency: getText(row, "currency"),

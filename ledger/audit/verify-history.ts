@@ -4,7 +4,7 @@ import type { Session } from "../store/database.ts";
 import { getBigInt, getInt, getText, getTextOrNull } from "../store/row.ts";
 import { buildBalancesQuery } from "./projection.ts";
 
-/** Finds journals whose number of postings differs from the `line_count` that they declared when sealed. */
+/** Finds journals whose number of postings differs from the `line_count` that they declared when they were written. */
 export async function findUnsealedJournals(
   session: Session,
 ): Promise<DeepFindings["unsealedJournals"]> {

@@ -50,10 +50,10 @@ export async function verifySums(
 > {
   await session.script(WHOLE_LEDGER_SETTINGS);
   progress("journals");
-  const journals = await findUnbalancedJournals(session);
+  const unbalancedJournals = await findUnbalancedJournals(session);
   progress("balances");
   return {
-    unbalancedJournals: journals,
+    unbalancedJournals,
     ...(await checkGroupsAndBalances(session)),
     parkedEvents: await findParkedEvents(session),
   };
@@ -72,11 +72,11 @@ async function runDeepChecks(session: Session, progress: ProgressCallback): Prom
     misstampedBalances: wrongLastJournals,
   };
   progress("chains");
-  const chains = await findBrokenChains(session);
+  const brokenChains = await findBrokenChains(session);
   progress("guards");
   return {
     ...history,
-    brokenChains: chains,
+    brokenChains,
     eventlessJournals: await findJournalsWithoutEvent(session),
     futureEvents: await findFutureEvents(session),
     exponentFaults: await findExponentMismatches(session),
@@ -88,9 +88,9 @@ async function runDeepChecks(session: Session, progress: ProgressCallback): Prom
 const RANGE_COUNT = 4;
 
 /**
- * Finds journals that do not sum to zero. A journal's lines are adjacent in the primary key, so the sum
- * streams. The ranges only serve parallel workers: any bounds give the same result, and without statistics
- * there is one range.
+ * Finds journals that do not sum to zero. A journal's postings are adjacent in the primary key index, so the server
+ * can sum them while it scans. The journal ids are split into ranges only so that parallel workers can share the scan.
+ * Any bounds give the same result, and without table statistics there is a single range.
  */
 async function findUnbalancedJournals(
   session: Session,

@@ -110,26 +110,27 @@ export function weakGuardsConformance(ledgers: TestLedgers): void {
       });
 
       test("does not report a role that can only read", async () => {
-        const reader = "create role reader; grant select on journals, postings, members to reader";
-        expect(await findWeakGuardsAfter(reader)).toEqual([]);
+        const grantSql =
+          "create role reader; grant select on journals, postings, members to reader";
+        expect(await findWeakGuardsAfter(grantSql)).toEqual([]);
       });
 
       test("does not report a role that can write to an unrelated table in the schema", async () => {
-        const other = "create role anon; create table notes (); grant update on notes to anon";
-        expect(await findWeakGuardsAfter(other)).toEqual([]);
+        const grantSql = "create role anon; create table notes (); grant update on notes to anon";
+        expect(await findWeakGuardsAfter(grantSql)).toEqual([]);
       });
 
       test("reports a column privilege once, for its table", async () => {
-        const reported = await findWeakGuardsAfter(
+        const findings = await findWeakGuardsAfter(
           "create role anon; grant update (name) on members to anon",
         );
-        expect(reported).toEqual([{ guard: "members", problem: "anon may update" }]);
+        expect(findings).toEqual([{ guard: "members", problem: "anon may update" }]);
       });
 
       test("checks the ledger's own application role if it has one", async () => {
-        const reported = await findWeakGuardsAfter(`create role ledger_app_own superuser;
+        const findings = await findWeakGuardsAfter(`create role ledger_app_own superuser;
           revoke insert on journals from ledger_app; grant insert on journals to ledger_app_own`);
-        expect(reported).toContainEqual({
+        expect(findings).toContainEqual({
           guard: "ledger_app_own",
           problem: "the role is a superuser",
         });
@@ -144,9 +145,9 @@ export function weakGuardsConformance(ledgers: TestLedgers): void {
     });
 
     test("does not report tables or currencies of later migrations as missing from a schema 0014 ledger", async () => {
-      const older = await ledgers.fresh(migrationSources.filter(({ name }) => name < "0015"));
+      const olderLedger = await ledgers.fresh(migrationSources.filter(({ name }) => name < "0015"));
       for (const check of [findWeakGuards, findExponentMismatches]) {
-        expect(await older.transaction<unknown>("snapshot", check)).toEqual([]);
+        expect(await olderLedger.transaction<unknown>("snapshot", check)).toEqual([]);
       }
     });
   });

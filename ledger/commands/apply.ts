@@ -13,7 +13,7 @@ export async function applyCommand(
 ): Promise<number> {
   const events = readEvents(context, file);
   const wantsJson = options.format === "json" || options.result !== undefined;
-  const { all: results, ...report } = await withLedgerMode(
+  const { results, ...report } = await withLedgerMode(
     "make",
     context,
     options,
@@ -22,7 +22,7 @@ export async function applyCommand(
         await applyOrCannotRun(context, database, events),
       );
       return {
-        all: applications.events,
+        results: applications.events,
         text: formatApplications(applications),
         json: wantsJson ? encodeApplications(applications) : "",
         ...(await readSnapshotIfRequested(database, options)),

@@ -41,20 +41,20 @@ export async function confirmAndWrite(
       context.out(`${firstResult.error.message}\n`);
       return 0;
     }
-    const planned = orCannotRun(firstResult);
+    const preview = orCannotRun(firstResult);
     if (options.yes) {
-      printWriteResult(context, planned);
+      printWriteResult(context, preview);
       return 0;
     }
     context.progress("");
-    if (!(await askConfirmation(context, planned))) {
+    if (!(await askConfirmation(context, preview))) {
       context.error("nothing was written\n");
       return 1;
     }
-    const written = orCannotRun(await work(database, guessOptions));
+    const writeResult = orCannotRun(await work(database, guessOptions));
     // The preview already showed this text, unless another writer changed the ledger in between.
-    if (written.text === planned.text) context.error("written\n");
-    else printWriteResult(context, written);
+    if (writeResult.text === preview.text) context.error("written\n");
+    else printWriteResult(context, writeResult);
     return 0;
   });
 }
@@ -81,10 +81,10 @@ function resolveWriteLocation(
 
 async function askConfirmation(
   context: LedgerCommandContext,
-  planned: WriteResult,
+  preview: WriteResult,
 ): Promise<boolean> {
-  printWriteResult(context, planned);
-  const defaultsToYes = planned.guesses.length === 0 && planned.warnings.length === 0;
+  printWriteResult(context, preview);
+  const defaultsToYes = preview.guesses.length === 0 && preview.warnings.length === 0;
   const answer = await context.user?.ask(
     defaultsToYes ? "Write this? [Y/n] " : "Write this? [y/N] ",
   );

@@ -7,9 +7,9 @@ import type { LocationFlags, OpenMode } from "./open-location.ts";
 
 /** The services that an `evenly` command needs besides files and a terminal. */
 export type LedgerServices = {
-  /** Opens a database. Only `make` creates a missing directory. */
+  /** Opens a database. A missing directory is created only in the `make` mode. */
   readonly open: (location: LocationFlags, mode: OpenMode) => Promise<Database>;
-  /** Waits, and returns false early if the process is asked to end. */
+  /** Waits for the given time and returns true. Returns false early if the process is asked to exit. */
   readonly pause: (milliseconds: number) => Promise<boolean>;
   /** The clock and the id generator. */
   readonly stamps: IdsAndClock;

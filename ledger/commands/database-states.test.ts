@@ -52,18 +52,21 @@ async function runSql(server: Server, database: string, script: string): Promise
   await client.end();
 }
 
-/** Applies the migrations up to `newest`, as the role that owns the database. */
-async function createLedger(server: Server, name: string, newest = "9"): Promise<void> {
-  const opened = await openPostgres(server.url("owner", name));
-  const migrations = migrationSources.filter((migration) => migration.name <= newest);
-  expect(await migrateTo(opened, migrations)).toMatchObject({ ok: true });
-  await opened.close();
+/**
+ * Applies the migrations whose names sort at or before `lastMigration`, as the role that owns the database. The
+ * default applies all of them.
+ */
+async function createLedger(server: Server, name: string, lastMigration = "9"): Promise<void> {
+  const connection = await openPostgres(server.url("owner", name));
+  const migrations = migrationSources.filter((migration) => migration.name <= lastMigration);
+  expect(await migrateTo(connection, migrations)).toMatchObject({ ok: true });
+  await connection.close();
 }
 
 /** Returns a text that changes whenever a table, function or privilege does. */
 async function readSchemaFingerprint(server: Server, database: string): Promise<string> {
-  const opened = await openPostgres(server.url("postgres", database));
-  const rows = await opened.transaction("owner", (session) =>
+  const connection = await openPostgres(server.url("postgres", database));
+  const rows = await connection.transaction("owner", (session) =>
     session.query(`
       select string_agg(line, ' ' order by line) as content from (
         select concat(oid, relname, relacl) as line from pg_class
@@ -74,7 +77,7 @@ async function readSchemaFingerprint(server: Server, database: string): Promise<
         select 'nothing'
       ) as lines`),
   );
-  await opened.close();
+  await connection.close();
   return getText(rows[0] ?? {}, "content");
 }
 
@@ -89,7 +92,7 @@ type DatabaseState = {
   readonly message: string | RegExp;
 };
 
-const newest = migrationSources.at(-1)?.name ?? "";
+const newestMigration = migrationSources.at(-1)?.name ?? "";
 
 const states: readonly DatabaseState[] = [
   {
@@ -103,7 +106,7 @@ const states: readonly DatabaseState[] = [
     message: 'no ledger found: the database "DATABASE" has no evenly tables. ',
   },
   {
-    title: "the history of another program",
+    title: "another program's migration history",
     script: "create table schema_migrations (version bigint)",
     message: 'no ledger found: the database "DATABASE" has no evenly tables. ',
   },
@@ -120,14 +123,14 @@ const states: readonly DatabaseState[] = [
   },
   {
     title: "a newer schema",
-    ledger: newest,
+    ledger: newestMigration,
     script: "insert into schema_migrations values ('9999_later.sql', 'x')",
     message:
       "the database has the migration 9999_later.sql, which this version does not know: upgrade evenly",
   },
   {
     title: "a login that can read every table but lacks the application role",
-    ledger: newest,
+    ledger: newestMigration,
     script: "grant select on all tables in schema public to reader",
     login: "reader",
     message:
@@ -135,21 +138,21 @@ const states: readonly DatabaseState[] = [
   },
   {
     title: "a login without usage of the schema",
-    ledger: newest,
+    ledger: newestMigration,
     script: "revoke usage on schema public from public",
     login: "reader",
     message: '"reader" has no permission to read this ledger',
   },
   {
     title: "an owner without the application role, as after restoring a dump",
-    ledger: newest,
+    ledger: newestMigration,
     script: "alter database DATABASE owner to reader;\nreassign owned by owner to reader",
     login: "reader",
     message: "ask its owner to run `grant ledger_app to",
   },
   {
     title: "a ledger with a missing table",
-    ledger: newest,
+    ledger: newestMigration,
     script: "drop table parked_events",
     message:
       'database error: relation "parked_events" does not exist. Part of the ledger schema is missing: ask its owner to run `evenly migrate`, or restore it from a backup',
@@ -287,7 +290,7 @@ create role reader login`,
   test("--tamper and --events are rejected for a stored ledger", async () => {
     const locationArgs = [
       "--database",
-      server.url("owner", await createDatabase({ ledger: newest })),
+      server.url("owner", await createDatabase({ ledger: newestMigration })),
     ];
     expect(
       await runEvenly("verify-ledger", "--tamper", "/dev/null", ...locationArgs),
@@ -302,31 +305,37 @@ create role reader login`,
   });
 
   test("status shows the transaction that blocks the relay, and its duration only to a privileged role", async () => {
-    const name = await createDatabase({ ledger: newest });
-    const other = new pg.Client(server.url("postgres", name));
-    await other.connect();
-    await other.query("begin; select pg_current_xact_id()");
+    const name = await createDatabase({ ledger: newestMigration });
+    const blockingClient = new pg.Client(server.url("postgres", name));
+    await blockingClient.connect();
+    await blockingClient.query("begin; select pg_current_xact_id()");
     const readStatusAs = async (login: string) =>
       (await runEvenly("status", "--database", server.url(login, name))).out;
     expect(await readStatusAs("shop")).toContain(
       `in ${name}: running, duration unknown (requires pg_read`,
     );
     expect(await readStatusAs("postgres")).toMatch(/: idle in transaction, for \d+ ms\n/);
-    await other.end();
+    await blockingClient.end();
   });
 
   test("a missing database and a stopped server each give exit code 2 and a hint", async () => {
-    const missing = await runEvenly("balances", "--database", server.url("owner", "nowhere"));
-    expect(missing).toMatchObject({
+    const missingDatabaseResult = await runEvenly(
+      "balances",
+      "--database",
+      server.url("owner", "nowhere"),
+    );
+    expect(missingDatabaseResult).toMatchObject({
       status: 2,
       err: expect.stringContaining(
         'database "nowhere" does not exist. Check the database name, or create',
       ),
     });
     await server.kill();
-    const down = await runEvenly("balances", "--database", server.url());
-    expect(down.err).toMatch(/^evenly: cannot reach the database: .*\. Start the server, or .*\n$/);
-    expect(down.status).toBe(2);
+    const stoppedServerResult = await runEvenly("balances", "--database", server.url());
+    expect(stoppedServerResult.err).toMatch(
+      /^evenly: cannot reach the database: .*\. Start the server, or .*\n$/,
+    );
+    expect(stoppedServerResult.status).toBe(2);
     await server.restart();
   });
 });

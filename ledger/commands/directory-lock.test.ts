@@ -91,9 +91,9 @@ test("a second container on the same volume cannot lock the directory until the 
 
 test("a locked directory cannot be opened again, even by the same process, until the holder closes it or is killed", async () => {
   const directory = newDirectory();
-  const other = await spawnLockHolder(directory);
-  await expect(open(directory)).rejects.toThrow(`is in use by process ${other.child.pid} on `);
-  await killAndWait(other.child);
+  const holder = await spawnLockHolder(directory);
+  await expect(open(directory)).rejects.toThrow(`is in use by process ${holder.child.pid} on `);
+  await killAndWait(holder.child);
   const database = await open(directory);
   await expect(open(directory)).rejects.toThrow(`is in use by process ${process.pid} on `);
   expect((await spawnLockHolder(`${directory}/`)).output).toContain(
@@ -105,8 +105,8 @@ test("a locked directory cannot be opened again, even by the same process, until
 
 test("the lock is released if the directory cannot be opened as a ledger", async () => {
   const directory = newDirectory();
-  const failing = openLocked(directory, () => Promise.reject(new Error("no such engine")));
-  await expect(failing).rejects.toThrow("cannot be opened as a ledger: no such engine");
+  const failedOpen = openLocked(directory, () => Promise.reject(new Error("no such engine")));
+  await expect(failedOpen).rejects.toThrow("cannot be opened as a ledger: no such engine");
   await (await open(directory)).close();
 });
 
@@ -120,7 +120,10 @@ test("a directory written by another PostgreSQL version is reported and left unc
   expect(readdirSync(directory)).toEqual(["PG_VERSION"]);
 });
 
-/** evenly 0.1.0 used a lock file with a process id, next to the directory. */
+/**
+ * One hour, for the modification times of legacy lock files. evenly 0.1.0 used a lock file with a process id, next to
+ * the directory.
+ */
 const HOUR_MS = 3_600_000;
 const legacyLocks: readonly (readonly [string, () => number | string, number, boolean])[] = [
   ["is honored if its process is running", () => process.ppid, 0, true],
@@ -134,17 +137,22 @@ const legacyLocks: readonly (readonly [string, () => number | string, number, bo
   ],
   ["is removed if it is empty", () => "", 0, false],
 ];
-test.for(legacyLocks)("an evenly 0.1.0 lock file %s", async ([, owner, age, isHonored]) => {
-  const directory = newDirectory();
-  const lock = `${directory}.lock`;
-  writeFileSync(lock, `${owner()}\n`);
-  const modifiedAt = new Date(Date.now() + age);
-  utimesSync(lock, modifiedAt, modifiedAt);
-  if (isHonored) {
-    await expect(open(directory)).rejects.toThrow(`in use by process ${owner()}, an older evenly`);
-    expect(existsSync(lock)).toBe(true);
-    rmSync(lock);
-  }
-  await (await open(directory)).close();
-  expect(existsSync(lock)).toBe(false);
-});
+test.for(legacyLocks)(
+  "an evenly 0.1.0 lock file %s",
+  async ([, getOwnerPid, mtimeOffsetMs, isHonored]) => {
+    const directory = newDirectory();
+    const lock = `${directory}.lock`;
+    writeFileSync(lock, `${getOwnerPid()}\n`);
+    const modifiedAt = new Date(Date.now() + mtimeOffsetMs);
+    utimesSync(lock, modifiedAt, modifiedAt);
+    if (isHonored) {
+      await expect(open(directory)).rejects.toThrow(
+        `in use by process ${getOwnerPid()}, an older evenly`,
+      );
+      expect(existsSync(lock)).toBe(true);
+      rmSync(lock);
+    }
+    await (await open(directory)).close();
+    expect(existsSync(lock)).toBe(false);
+  },
+);

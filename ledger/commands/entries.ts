@@ -178,7 +178,10 @@ export function groupRenameCommand(
   });
 }
 
-/** Joins the two operands of an amount. Two numbers must not merge into one with a space in it. */
+/**
+ * Joins the amount and currency operands into one text. Throws if both contain digits, because they would otherwise be
+ * parsed as one number with a space in it.
+ */
 function joinAmountOperands(amount: string, currency = ""): string {
   if (!(/\p{Nd}/u.test(amount) && /\p{Nd}/u.test(currency))) return `${amount} ${currency}`.trim();
   throw new CannotRunError(

@@ -16,10 +16,10 @@ beforeAll(async () => {
 });
 afterAll(() => engine.close());
 
-/** Each case runs dozens of commands, so only the nightly workflow, which sets a seed, tries many. */
+/** Each property run executes dozens of commands, so only the nightly workflow, which sets `TEST_SEED`, does many runs. */
 const numRuns = process.env["TEST_SEED"] === undefined ? 2 : 12;
 
-/** Each case gets its own group, which is cheaper than a new ledger. */
+/** Each property run gets its own group, which is cheaper than a new ledger. */
 let groupCount = 0;
 function newGroup(): string {
   groupCount += 1;
@@ -98,7 +98,7 @@ const splitwiseFile = fc
     return [`Date,Description,Category,Cost,Currency,${people}`, ...lines].join("\n");
   });
 
-test("n commands followed by n undos restore every balance, at each step back", async () => {
+test("undoing commands one at a time restores the balances from before each command", async () => {
   await fc.assert(
     fc.asyncProperty(commands, splitwiseFile, async (lines, csv) => {
       const group = newGroup();
@@ -163,15 +163,22 @@ test("importing a file twice equals importing it once, whatever was imported bef
     "--changed update --drop-missing",
   );
   await fc.assert(
-    fc.asyncProperty(splitwiseFile, splitwiseFile, flags, async (earlier, csv, decision) => {
-      const group = newGroup();
-      const importLine = `import a.csv --own --group ${group}`;
-      await shell.run(importLine, { csv: earlier });
-      expect(await shell.run(`${importLine} ${decision}`, { csv })).toMatchObject({ status: 0 });
-      const logAfterFirstImport = await shell.run(`log --group ${group}`);
-      expect(await shell.run(importLine, { csv })).toMatchObject({ status: 0 });
-      expect(await shell.run(`log --group ${group}`)).toEqual(logAfterFirstImport);
-    }),
+    fc.asyncProperty(
+      splitwiseFile,
+      splitwiseFile,
+      flags,
+      async (earlierCsv, csv, decisionFlags) => {
+        const group = newGroup();
+        const importLine = `import a.csv --own --group ${group}`;
+        await shell.run(importLine, { csv: earlierCsv });
+        expect(await shell.run(`${importLine} ${decisionFlags}`, { csv })).toMatchObject({
+          status: 0,
+        });
+        const logAfterFirstImport = await shell.run(`log --group ${group}`);
+        expect(await shell.run(importLine, { csv })).toMatchObject({ status: 0 });
+        expect(await shell.run(`log --group ${group}`)).toEqual(logAfterFirstImport);
+      },
+    ),
     { numRuns: 2 * numRuns },
   );
 });

@@ -22,8 +22,8 @@ export function tryLockFile(path: string): FileLockResult {
 }
 
 /**
- * Locks a file with the program `flock`, because Node lacks that call on Linux. The lock belongs to our open
- * file, so it outlives `flock`. Returns undefined if another process holds it.
+ * Locks a file by running the `flock` program, because Node lacks that system call on Linux. The lock belongs to this
+ * process's open file, so it outlives the `flock` process. Returns undefined if another process holds the lock.
  */
 function lockWithFlock(path: string): number | undefined {
   const descriptor = openSync(path, constants.O_RDWR | constants.O_CREAT);
@@ -59,7 +59,10 @@ function openExclusively(path: string): number | undefined {
   }
 }
 
-/** Reads the holder's name from the lock file. Windows does not allow that. */
+/**
+ * Reads the holder's name from the lock file. Falls back to a generic name, because Windows does not allow reading a
+ * locked file.
+ */
 function readLockHolder(path: string): string {
   try {
     return /^process \d+ on \S+(?=\n$)/.exec(readFileSync(path, "utf8"))?.[0] ?? "another process";

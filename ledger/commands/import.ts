@@ -149,10 +149,13 @@ function reportImport(
   return isFileInconsistent || hasLeftovers ? 1 : 0;
 }
 
-/** `choices` maps each accepted answer, or any prefix of it, to its effect. */
+/** A terminal prompt. `choices` maps each accepted answer to its effect. The user may type any prefix of an answer. */
 type Question = { readonly text: string; readonly choices: Readonly<Record<string, () => void>> };
 
-/** Returns the questions that resolve a problem, or none if only a change to the command or file can. */
+/**
+ * Returns the questions whose answers would resolve an import problem. Returns none if the user has to change the
+ * command or the file instead.
+ */
 function buildQuestions(
   file: string,
   problem: GroupImportProblem,
@@ -187,9 +190,9 @@ async function askQuestions(
   for (const { text, choices } of questions) {
     const answer = (await user?.ask(text))?.normalize("NFKC").trim().toLowerCase();
     if (answer === undefined) return "unasked";
-    const chosen = Object.entries(choices).find(([choice]) => choice.startsWith(answer));
-    if (answer === "" || chosen === undefined) return "cancelled";
-    chosen[1]();
+    const matchingChoice = Object.entries(choices).find(([choice]) => choice.startsWith(answer));
+    if (answer === "" || matchingChoice === undefined) return "cancelled";
+    matchingChoice[1]();
   }
   return questions.length === 0 ? "unasked" : "answered";
 }
@@ -200,8 +203,8 @@ function joinLines(lines: readonly string[]): string {
 
 /** Parses `"Ann R.=Ann Rao"`. A name may contain `=`, so the file's names are tried first. */
 function parseAlias(mapping: string, people: readonly string[]): readonly [string, string] {
-  const known = people.find((name) => mapping.startsWith(`${name}=`));
-  const separatorIndex = known?.length ?? mapping.indexOf("=");
+  const nameInFile = people.find((name) => mapping.startsWith(`${name}=`));
+  const separatorIndex = nameInFile?.length ?? mapping.indexOf("=");
   const name = mapping.slice(separatorIndex + 1).trim();
   if (separatorIndex < 1 || name === "") {
     throw new CannotRunError(

@@ -25,14 +25,17 @@ function isRunning(pid: number): boolean {
   }
 }
 
-/** Returns whether the process started after `modifiedAt`. Linux counts in hundredths of a second since boot. */
+/**
+ * Returns whether the process started after `modifiedAt`. Linux reports the start time in hundredths of a second since
+ * boot.
+ */
 function startedAfter(pid: number, modifiedAt: number): boolean {
   try {
     // The second field is a name in parentheses, which may contain any character. The start time is the 22nd field.
     const [, fields = ""] = /.*\) (.*)/s.exec(readFileSync(`/proc/${pid}/stat`, "utf8")) ?? [];
     const [, bootTime] = /^btime (\d+)$/m.exec(readFileSync("/proc/stat", "utf8")) ?? [];
     const startedAt = Number(bootTime) * 1000 + Number(fields.split(" ")[19]) * 10;
-    // Both clocks are rounded.
+    // Allow two seconds of tolerance, because both timestamps are rounded.
     return startedAt > modifiedAt + 2000;
   } catch {
     return false;

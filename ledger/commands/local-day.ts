@@ -2,7 +2,7 @@ import { parseDateInput } from "../operations/parse-date.ts";
 import type { LedgerCommandContext } from "./context.ts";
 import { orCannotRun } from "./output.ts";
 
-/** Parses a date relative to the user's local day rather than the UTC day. It defaults to the local day. */
+/** Parses a date relative to the user's local day rather than the UTC day. An omitted date defaults to the local day. */
 export function resolveLocalDay(
   { user }: LedgerCommandContext,
   date: string | undefined,

@@ -24,7 +24,7 @@ export async function migrateCommand(
     const text = schema === undefined ? undefined : await describeSchema(database);
     context.progress("");
     if (text !== undefined) context.write([{ path: schema, text }]);
-    const newest = migrationSources.at(-1)?.name ?? "";
+    const newestMigration = migrationSources.at(-1)?.name ?? "";
     const [roleRow] = await database.transaction("owner", (session) =>
       session.query(LEDGER_ROLE_QUERY),
     );
@@ -32,7 +32,7 @@ export async function migrateCommand(
     context.out(
       [
         ...names.map((name) => `applied ${name}`),
-        `the schema is at ${newest}`,
+        `the schema is at ${newestMigration}`,
         // The administrator needs this name to create the application's login.
         ...(role === APP_ROLE ? [] : [`the application role is ${role}`]),
         "",

@@ -11,7 +11,7 @@ import { openPostgres } from "../store/postgres.ts";
 
 // Runs the crontab line from the manual the way cron would.
 
-const [line = ""] =
+const [cronLine = ""] =
   /^15 3 \* \* \* .*$/m.exec(readFileSync("docs/evenly/verification.md", "utf8")) ?? [];
 
 const [installation] = await listInstallations();
@@ -38,7 +38,7 @@ function runCronJob() {
   rmSync(join(directory, "sent"), { force: true });
   const { status, stdout, stderr } = spawnSync(
     "/bin/sh",
-    ["-c", line.replace(/^(\S+\s+){5}/, "")],
+    ["-c", cronLine.replace(/^(\S+\s+){5}/, "")],
     {
       cwd: directory,
       encoding: "utf8",
@@ -55,7 +55,7 @@ function runCronJob() {
 
 test("the nightly cron line mails findings and errors, and is silent for a clean ledger", async () => {
   // cron treats % as the end of the command.
-  expect(line).not.toContain("%");
+  expect(cronLine).not.toContain("%");
   writeExecutable("evenly", `exec "${process.execPath}" "${resolve("ledger/evenly.mjs")}" "$@"`);
   writeExecutable("mail", '{ echo "$@"; cat; } > "$(dirname "$0")/sent"');
 

@@ -25,7 +25,7 @@ export type OpenProblem = {
   readonly message: string;
 };
 
-/** Opens the database at a location. Only `make` creates a missing directory. */
+/** Opens the database at a location. A missing directory is created only in the `make` mode. */
 export async function openLocation(
   { database, data }: LocationFlags,
   mode: OpenMode,
@@ -40,7 +40,7 @@ export async function openLocation(
   }
 }
 
-/** Loads the engine on demand: a command needs at most one of the two drivers. */
+/** Opens PGlite, importing it on demand, because a command needs at most one of the two database drivers. */
 async function openPglite(directory?: string): Promise<Database> {
   return (await import("../store/pglite.ts")).openPglite(directory);
 }
@@ -49,8 +49,8 @@ async function openDirectory(
   directory: string,
   mode: OpenMode,
 ): Promise<Result<Database, OpenProblem>> {
-  const missing = mode === "make" ? undefined : describeMissingLedger(directory);
-  if (missing !== undefined) return failure({ code: "no_ledger", message: missing });
+  const missingMessage = mode === "make" ? undefined : describeMissingLedger(directory);
+  if (missingMessage !== undefined) return failure({ code: "no_ledger", message: missingMessage });
   try {
     return success(await openLocked(directory, openPglite));
   } catch (error) {
@@ -60,8 +60,8 @@ async function openDirectory(
 }
 
 /**
- * Returns a message if the directory contains no ledger. Call it before PGlite creates one there. `openLocked` reports
- * a path that is a file.
+ * Returns an error message if the directory contains no ledger. Call it before opening PGlite, which would create a
+ * database there. A path that is a file is left for `openLocked` to report.
  */
 function describeMissingLedger(directory: string): string | undefined {
   const stats = statSync(directory, { throwIfNoEntry: false });

@@ -36,12 +36,12 @@ export async function parkedShowCommand(
 ): Promise<number> {
   const location = requireEvent(context, options);
   const events = await withLedger(context, location, listParked);
-  const matching = events.filter(({ event }) => event === options.event);
-  if (matching.length === 0)
+  const matchingEvents = events.filter(({ event }) => event === options.event);
+  if (matchingEvents.length === 0)
     throw new CannotRunError(formatParkedProblem(createNotParkedProblem(options.event)));
-  reportParked(context, matching, {
+  reportParked(context, matchingEvents, {
     ...options,
-    text: `${formatParkedEvents(matching)}${matching.map(formatParkedAdvice).join("")}${JSON.stringify(matching[0]?.payload, null, 2)}\n`,
+    text: `${formatParkedEvents(matchingEvents)}${matchingEvents.map(formatParkedAdvice).join("")}${JSON.stringify(matchingEvents[0]?.payload, null, 2)}\n`,
   });
   return 0;
 }
@@ -52,14 +52,14 @@ export async function parkedRetryCommand(
   options: ParkedEventOptions,
 ): Promise<number> {
   const location = requireEvent(context, options);
-  const { retried, left: remaining } = await withLedgerMode(
+  const { retried, remaining } = await withLedgerMode(
     "change",
     context,
     location,
     async (database) => {
       const outcome = await retryParked(database, options.event, context.stamps);
       if (!outcome.ok) throw new CannotRunError(formatParkedProblem(outcome.error));
-      return { retried: outcome.value, left: await listParked(database) };
+      return { retried: outcome.value, remaining: await listParked(database) };
     },
   );
   reportParked(context, remaining, { ...options, text: formatRetriedEvents(retried) });

@@ -73,10 +73,10 @@ const ledgers = reuseLedgers(createTestLedgers(() => engine, "command"));
 
 /** Runs a command on in-memory files. Returns its output, the files that it wrote, and how many ledgers it opened. */
 async function evenly(...args: readonly string[]) {
-  let opened = 0;
+  let openCount = 0;
   const services: LedgerServices = {
     open: () => {
-      opened += 1;
+      openCount += 1;
       return ledgers.fresh();
     },
     pause: async () => false,
@@ -84,7 +84,7 @@ async function evenly(...args: readonly string[]) {
   };
   const inputFiles = Object.entries(files).map(([name, text]) => ({ name, text }));
   const result = await runEvenlyWith({ ...services, files: inputFiles }, args);
-  return { ...result, opened };
+  return { ...result, openCount };
 }
 
 describe("verify-ledger", () => {
@@ -176,7 +176,7 @@ test("balances prints the current balances, or those at the end of the --as-of d
   );
 });
 
-test("feed words a write-off differently from a payment, in English and Japanese", async () => {
+test("feed describes a write-off differently from a payment, in English and Japanese", async () => {
   const english = await evenly("feed", "--events", "events.json");
   expect(english.out).toBe(
     [
@@ -249,19 +249,19 @@ describe("a command that cannot run explains the error, writes nothing and opens
       '--language takes en or ja, not "fr"',
       0,
     ],
-  ])("%s", async (args, message, opened) => {
+  ])("%s", async (args, message, openCount) => {
     const result = await evenly(...args);
     expect(result.err).toContain(message);
     expect({
       status: result.status,
       out: result.out,
       written: result.written.size,
-      opened: result.opened,
+      openCount: result.openCount,
     }).toEqual({
       status: 2,
       out: "",
       written: 0,
-      opened,
+      openCount,
     });
   });
 });
@@ -269,21 +269,21 @@ describe("a command that cannot run explains the error, writes nothing and opens
 describe("evenly as a child process", () => {
   const directory = mkdtempSync(join(tmpdir(), "evenly-"));
   afterAll(() => rmSync(directory, { recursive: true, force: true }));
-  const startWith = (options: readonly string[], args: readonly string[]) =>
+  const spawnEvenlyWithFlags = (options: readonly string[], args: readonly string[]) =>
     spawnSync(process.execPath, [...options, main, ...args], {
       cwd: directory,
       encoding: "utf8",
       env: { PATH: process.env["PATH"], TZ: "Asia/Tokyo", LANG: "ja_JP.UTF-8" },
     });
-  const start = (...args: readonly string[]) => startWith([], args);
+  const spawnEvenly = (...args: readonly string[]) => spawnEvenlyWithFlags([], args);
 
   test("a ledger in a directory persists between commands, and applying a file again adds nothing", () => {
     writeFileSync(join(directory, "events.json"), files["events.json"] ?? "");
-    const first = start("apply", "events.json", "--data", "ledger", "--book", "one.json");
+    const first = spawnEvenly("apply", "events.json", "--data", "ledger", "--book", "one.json");
     expect(first.stderr).toBe("");
     expect(first.status).toBe(0);
     const args = ["--data", "ledger", "--book", "two.json", "--result", "v.json"];
-    const second = start("apply", "events.json", ...args);
+    const second = spawnEvenly("apply", "events.json", ...args);
     expect(second.stdout).toContain("0 applied, 5 known, 0 parked, 0 refused");
     expect(readFileSync(join(directory, "two.json"), "utf8")).toBe(
       readFileSync(join(directory, "one.json"), "utf8"),
@@ -299,12 +299,14 @@ describe("evenly as a child process", () => {
 
   test("PGlite's WebAssembly is compiled only by Liftoff, because commands are too short to gain from optimization", () => {
     const args = ["verify-ledger", "--data", "ledger"];
-    const { stdout } = startWith(["--trace-wasm-compilation-times"], args);
+    const { stdout } = spawnEvenlyWithFlags(["--trace-wasm-compilation-times"], args);
     const compiled = [...stdout.matchAll(/^Compiled function (\S+)#(\d+) using (\w+)/gm)];
     // Node's TypeScript stripping also uses a WebAssembly module, but that one has fewer functions.
-    const engine = compiled.find(([, , functionIndex]) => Number(functionIndex) > 10_000)?.[1];
+    const engineModuleId = compiled.find(
+      ([, , functionIndex]) => Number(functionIndex) > 10_000,
+    )?.[1];
     const compilers = compiled
-      .filter(([, moduleId]) => moduleId === engine)
+      .filter(([, moduleId]) => moduleId === engineModuleId)
       .map(([, , , compiler]) => compiler);
     expect(new Set(compilers)).toEqual(new Set(["Liftoff"]));
   });
@@ -316,14 +318,14 @@ describe("evenly as a child process", () => {
     try {
       writeFileSync(join(directory, "events.json"), files["events.json"] ?? "");
       const inputFiles = [{ name: "events.json", text: files["events.json"] ?? "" }];
-      const memory = await runEvenlyWith({ files: inputFiles }, [
+      const inMemory = await runEvenlyWith({ files: inputFiles }, [
         "apply",
         "events.json",
         "--book",
         "one.json",
       ]);
-      expect(memory.status).toBe(0);
-      const onServer = start(
+      expect(inMemory.status).toBe(0);
+      const onServer = spawnEvenly(
         "apply",
         "events.json",
         "--database",
@@ -333,9 +335,9 @@ describe("evenly as a child process", () => {
       );
       expect(onServer.stderr).toBe("");
       expect(readFileSync(join(directory, "two.json"), "utf8")).toBe(
-        memory.written.get("one.json"),
+        inMemory.written.get("one.json"),
       );
-      const verified = start("verify-ledger", "--database", server.url());
+      const verified = spawnEvenly("verify-ledger", "--database", server.url());
       expect(verified.stdout).toBe("scanned 6 journals, 22 postings and 3 balances\nclean\n");
 
       const owner = await openPostgres(server.url());
@@ -345,7 +347,7 @@ describe("evenly as a child process", () => {
         ),
       );
       await owner.close();
-      const rebuilt = start("rebuild-balances", id("91"), "--database", server.url("shop"));
+      const rebuilt = spawnEvenly("rebuild-balances", id("91"), "--database", server.url("shop"));
       expect(rebuilt.stderr).toBe(
         'evenly: permission denied to create temporary tables in database "postgres": ' +
           "a rebuild needs privileges to write balances and to create temporary tables\n",
@@ -354,11 +356,17 @@ describe("evenly as a child process", () => {
     } finally {
       await server.stop();
     }
-    const afterStop = start("balances", "--database", server.url());
+    const afterStop = spawnEvenly("balances", "--database", server.url());
     expect(afterStop.stderr).toContain("evenly: cannot reach the database: ");
     expect(afterStop.status).toBe(2);
-    const both = start("balances", "--database", server.url(), "--data", "ledger");
-    expect(both.stderr).toContain("pass either --database or --data, not both");
+    const withBothLocations = spawnEvenly(
+      "balances",
+      "--database",
+      server.url(),
+      "--data",
+      "ledger",
+    );
+    expect(withBothLocations.stderr).toContain("pass either --database or --data, not both");
   });
 
   test.each([
@@ -370,7 +378,7 @@ describe("evenly as a child process", () => {
     [["verify-ledger", "--ledger"], 2, "evenly verify-ledger: unknown option --ledger."],
     [["--help"], 0, ""],
   ])("%s exits with %s", (args, status, message) => {
-    const result = start(...args);
+    const result = spawnEvenly(...args);
     expect(result.stderr).toContain(message);
     expect(result.status).toBe(status);
   });

@@ -36,11 +36,11 @@ export async function settleUpCommand(
   const rates = parseRateFlags(options);
   if (options.record) return recordPayments(context, options, rates);
   const location = requireLedger(context, options);
-  const current = await withLedger(context, location, async (database) =>
+  const currentBalances = await withLedger(context, location, async (database) =>
     readBalances(database, undefined, await resolveGroupFlag(database, options)),
   );
   const plans = buildSettleUpReport(
-    rates === undefined ? current : convertBalances(current, rates),
+    rates === undefined ? currentBalances : convertBalances(currentBalances, rates),
   );
   emitReport(context, { text: formatSettleUp(plans), json: encodeSettleUp(plans) }, options);
   return 0;
@@ -52,12 +52,12 @@ function parseRateFlags({ in: into, rate: rates }: SettleUpOptions): Rates | und
   throw new CannotRunError("--rate needs a target currency: pass --in CURRENCY");
 }
 
-function convertBalances(current: Balances, rates: Rates): Balances {
-  const groups = current.groups.map((group) => ({
+function convertBalances(currentBalances: Balances, rates: Rates): Balances {
+  const groups = currentBalances.groups.map((group) => ({
     ...group,
     balances: [...orCannotRun(convertToSingleCurrency(group.balances, rates)).balances],
   }));
-  return { ...current, groups };
+  return { ...currentBalances, groups };
 }
 
 function recordPayments(

@@ -21,8 +21,8 @@ async function setUpFlatGroup(...lines: readonly string[]) {
 }
 
 const rent = "add Rent 90 EUR --paid Ann --date 2026-11-01";
-const rentOwed = ["Ann 60.00 EUR", "Bea -30.00 EUR", "Carl -30.00 EUR"];
-const carlLeaves = [rent, "pay Carl Ann 30 EUR", "group leave Carl --date 2026-11-30"];
+const balancesAfterRent = ["Ann 60.00 EUR", "Bea -30.00 EUR", "Carl -30.00 EUR"];
+const carlLeavesCommands = [rent, "pay Carl Ann 30 EUR", "group leave Carl --date 2026-11-30"];
 
 describe("undo", () => {
   test("reverts one more command each time, and fails when none is left", async () => {
@@ -47,20 +47,20 @@ describe("undo", () => {
     await write("undo");
     expect(await balances()).toEqual(before);
     await write("undo");
-    expect(await balances()).toEqual(rentOwed);
+    expect(await balances()).toEqual(balancesAfterRent);
   });
 
   test("after group leave, restores the member and keeps their payment", async () => {
-    const { write, run, balances } = await setUpFlatGroup(...carlLeaves);
+    const { write, run, balances } = await setUpFlatGroup(...carlLeavesCommands);
     expect(await write("undo")).toBe("Rejoined Flat: Carl.\n");
     expect((await run("group list")).out).toBe("Flat: Ann, Bea and Carl\n");
     expect(await balances()).toEqual(["Ann 30.00 EUR", "Bea -30.00 EUR"]);
     await write("undo");
-    expect(await balances()).toEqual(rentOwed);
+    expect(await balances()).toEqual(balancesAfterRent);
   });
 
   test("reverses added members, rejoined members and renames without changing a balance", async () => {
-    const { write, run } = await setUpFlatGroup(...carlLeaves);
+    const { write, run } = await setUpFlatGroup(...carlLeavesCommands);
     const members = async () => (await run("group list")).out;
     const before = await members();
     await write(
@@ -77,7 +77,7 @@ describe("undo", () => {
     );
   });
 
-  test("of a deletion restores the exact shares and the split mode", async () => {
+  test("restores the exact shares and the split mode of a deleted expense", async () => {
     const { write, balances } = await setUpFlatGroup("add Rent 100 EUR --paid Ann");
     const before = await balances();
     for (let round = 0; round < 4; round += 1) {
@@ -85,18 +85,18 @@ describe("undo", () => {
       expect(await balances()).toEqual(before);
     }
     await write("edit Rent --amount 90");
-    expect(await balances()).toEqual(rentOwed);
+    expect(await balances()).toEqual(balancesAfterRent);
   });
 
-  test("of a reversal's entry number restores the entry only once, and can itself be undone", async () => {
+  test("restores an entry only once when given the number of its reversal, and can itself be undone", async () => {
     const { write, run, balances } = await setUpFlatGroup(rent, "undo", "undo 2");
-    expect(await balances()).toEqual(rentOwed);
+    expect(await balances()).toEqual(balancesAfterRent);
     expect((await run("undo 2 --yes")).err).toBe("evenly: entry 2 was already undone by entry 3\n");
     await write("undo");
     expect(await balances()).toEqual([]);
   });
 
-  test("with a title steps back through the edits of that expense only", async () => {
+  test("steps back through the edits of only one expense when given its title", async () => {
     const { write, balances } = await setUpFlatGroup(
       rent,
       "edit Rent --amount 30",
@@ -111,12 +111,12 @@ describe("undo", () => {
     const writeOptions = { at: "2026-12-01T09:00:00.000Z", seed: "once" };
     const first = await undoCommandOrEntry(ledger, {}, writeOptions);
     expect(await undoCommandOrEntry(ledger, {}, writeOptions)).toEqual(first);
-    expect(await balances()).toEqual(rentOwed);
+    expect(await balances()).toEqual(balancesAfterRent);
   });
 
   test("leaves nothing for the relay to park or for verify-ledger to find", async () => {
     const { run } = await setUpFlatGroup(
-      ...carlLeaves,
+      ...carlLeavesCommands,
       "group add Flat Dora",
       "undo",
       "undo",
@@ -139,7 +139,7 @@ describe("guards against user mistakes", () => {
       err: "warning: 50.00 EUR is forgiven, but Bea owes only 30.00 EUR\nnothing was written\n",
       prompts: ["Write this? [y/N] "],
     });
-    expect(await balances()).toEqual(rentOwed);
+    expect(await balances()).toEqual(balancesAfterRent);
     expect(await run("forgive Ann Bea 30 EUR --yes")).toMatchObject({ status: 0, err: "" });
   });
 
@@ -159,7 +159,7 @@ describe("guards against user mistakes", () => {
     ["undo 2", "-30.00 EUR"],
     ["add Power 60 EUR --paid Ann --date 2026-11-15", "-20.00 EUR"],
   ])("%s warns that a former member's balance becomes %s", async (line, balance) => {
-    const { run, balances } = await setUpFlatGroup(...carlLeaves);
+    const { run, balances } = await setUpFlatGroup(...carlLeavesCommands);
     expect(await run(`${line} --yes`)).toMatchObject({
       status: 0,
       err: `warning: Carl left Flat on 2026-11-30, but their balance changes from 0.00 EUR to ${balance}\n`,
@@ -168,7 +168,7 @@ describe("guards against user mistakes", () => {
   });
 
   test("a change that leaves a former member's balance alone does not warn", async () => {
-    const { run } = await setUpFlatGroup(...carlLeaves);
+    const { run } = await setUpFlatGroup(...carlLeavesCommands);
     for (const line of ["edit Rent --title November", "add Power 60 EUR --paid Ann"]) {
       expect(await run(`${line} --yes`)).toMatchObject({ status: 0, err: "" });
     }

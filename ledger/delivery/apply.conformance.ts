@@ -29,10 +29,15 @@ import { recordEvent } from "./record.ts";
 export function applyConformance({ fresh }: TestLedgers): void {
   describe("apply", () => {
     const live = testIdsAndClock("apply");
-    const E1 = id("1");
-    const S1 = id("51");
-    const dinner = expense({ event: id("e1"), expense: E1, minor: 900n });
-    const amendedDinner = expense({ event: id("e2"), expense: E1, minor: 1000n, version: 2 });
+    const EXPENSE_ID = id("1");
+    const SETTLEMENT_ID = id("51");
+    const dinner = expense({ event: id("e1"), expense: EXPENSE_ID, minor: 900n });
+    const amendedDinner = expense({
+      event: id("e2"),
+      expense: EXPENSE_ID,
+      minor: 1000n,
+      version: 2,
+    });
 
     /** Applies events and summarizes each outcome: its idempotency keys without the ids, or the reason for failure. */
     async function applyAndSummarize(
@@ -96,8 +101,13 @@ export function applyConformance({ fresh }: TestLedgers): void {
 
       test("amendment is rejected if another amendment already took its version number", async () => {
         const ledger = await fresh();
-        const other = expense({ event: id("e3"), expense: E1, minor: 1200n, version: 2 });
-        expect(await applyAndSummarize(ledger, dinner, amendedDinner, other)).toEqual([
+        const competingAmendment = expense({
+          event: id("e3"),
+          expense: EXPENSE_ID,
+          minor: 1200n,
+          version: 2,
+        });
+        expect(await applyAndSummarize(ledger, dinner, amendedDinner, competingAmendment)).toEqual([
           "expense:…:v1",
           "expense:…:v1:reversal, expense:…:v2",
           "refused told_differently",
@@ -111,8 +121,8 @@ export function applyConformance({ fresh }: TestLedgers): void {
           await applyAndSummarize(
             ledger,
             dinner,
-            deletion(id("e2"), E1, 1),
-            deletion(id("e3"), E1, 1),
+            deletion(id("e2"), EXPENSE_ID, 1),
+            deletion(id("e3"), EXPENSE_ID, 1),
           ),
         ).toEqual(["expense:…:v1", "expense:…:v1:reversal", "expense:…:v1:reversal again"]);
         expect(await formatBalances(ledger)).toBe("Ann 0 Bea 0 Cal 0");
@@ -123,46 +133,49 @@ export function applyConformance({ fresh }: TestLedgers): void {
           "amended after it was deleted",
           [
             dinner,
-            deletion(id("e2"), E1, 1),
-            expense({ event: id("e3"), expense: E1, minor: 1n, version: 3 }),
+            deletion(id("e2"), EXPENSE_ID, 1),
+            expense({ event: id("e3"), expense: EXPENSE_ID, minor: 1n, version: 3 }),
           ],
           "deleted_already",
         ],
         [
           "amended at a version it does not have",
-          [dinner, expense({ event: id("e3"), expense: E1, minor: 1n, version: 3 })],
+          [dinner, expense({ event: id("e3"), expense: EXPENSE_ID, minor: 1n, version: 3 })],
           "version_conflict",
         ],
         [
           "deleted at an old version",
-          [dinner, amendedDinner, deletion(id("e3"), E1, 1)],
+          [dinner, amendedDinner, deletion(id("e3"), EXPENSE_ID, 1)],
           "version_conflict",
         ],
         ["amended before it exists", [amendedDinner], "version_conflict"],
         [
           "recorded again with a different amount",
-          [dinner, { ...dinner, ...expense({ event: id("e9"), expense: E1, minor: 901n }) }],
+          [
+            dinner,
+            { ...dinner, ...expense({ event: id("e9"), expense: EXPENSE_ID, minor: 901n }) },
+          ],
           "told_differently",
         ],
         [
           "paid by an unknown member",
-          [expense({ event: id("e1"), expense: E1, minor: 900n, payer: id("77") })],
+          [expense({ event: id("e1"), expense: EXPENSE_ID, minor: 900n, payer: id("77") })],
           "unknown_member",
         ],
         ["in an unknown group", [{ ...dinner, group: id("91") }], "unknown_group"],
         [
           "in an unknown currency",
-          [expense({ event: id("e1"), expense: E1, minor: 900n, currency: "ABC" })],
+          [expense({ event: id("e1"), expense: EXPENSE_ID, minor: 900n, currency: "ABC" })],
           "unknown_currency",
         ],
         [
           "with a zero amount",
-          [expense({ event: id("e1"), expense: E1, minor: 0n })],
+          [expense({ event: id("e1"), expense: EXPENSE_ID, minor: 0n })],
           "nothing_to_share",
         ],
         [
           "that lists a member twice",
-          [expense({ event: id("e1"), expense: E1, minor: 9n, among: [BEA, BEA] })],
+          [expense({ event: id("e1"), expense: EXPENSE_ID, minor: 9n, among: [BEA, BEA] })],
           "member_twice",
         ],
         [
@@ -172,15 +185,15 @@ export function applyConformance({ fresh }: TestLedgers): void {
         ],
       ])("%s is rejected, and nothing is written", async (_name, events, code) => {
         const ledger = await fresh();
-        const before = events.slice(0, -1);
-        await applyAndSummarize(ledger, ...before);
+        const earlierEvents = events.slice(0, -1);
+        await applyAndSummarize(ledger, ...earlierEvents);
         const count = await countJournals(ledger);
         expect((await applyAndSummarize(ledger, ...events)).at(-1)).toBe(`refused ${code}`);
         expect(await countJournals(ledger)).toBe(count);
         const [row] = await ledger.transaction("snapshot", (session) =>
           session.query("select count(*)::integer as events from outbox"),
         );
-        expect(getInt(row ?? {}, "events")).toBe(before.length);
+        expect(getInt(row ?? {}, "events")).toBe(earlierEvents.length);
       });
 
       test("with a negative amount is split like the positive one, and deleting it restores the balances exactly", async () => {
@@ -197,11 +210,11 @@ export function applyConformance({ fresh }: TestLedgers): void {
     describe("a settlement", () => {
       test("is cancelled by its reversal, and a repeated reversal adds nothing", async () => {
         const ledger = await fresh();
-        const reversal = settlementReversal(id("e3"), S1);
+        const reversal = settlementReversal(id("e3"), SETTLEMENT_ID);
         expect(
           await applyAndSummarize(
             ledger,
-            settlement(S1, { event: id("e2"), minor: 300n }),
+            settlement(SETTLEMENT_ID, { event: id("e2"), minor: 300n }),
             reversal,
             reversal,
           ),
@@ -210,11 +223,15 @@ export function applyConformance({ fresh }: TestLedgers): void {
       });
 
       test.each<[string, Event, string]>([
-        ["reversed before it exists", settlementReversal(id("e2"), S1), "not_there"],
-        ["with a negative amount", settlement(S1, { event: id("e2"), minor: -5n }), "not_positive"],
+        ["reversed before it exists", settlementReversal(id("e2"), SETTLEMENT_ID), "not_there"],
+        [
+          "with a negative amount",
+          settlement(SETTLEMENT_ID, { event: id("e2"), minor: -5n }),
+          "not_positive",
+        ],
         [
           "from a member to themselves",
-          { ...settlement(S1, { event: id("e2"), minor: 5n }), to: BEA } as Event,
+          { ...settlement(SETTLEMENT_ID, { event: id("e2"), minor: 5n }), to: BEA } as Event,
           "same_member",
         ],
       ])("%s is rejected", async (_name, event, code) => {
@@ -277,7 +294,7 @@ export function applyConformance({ fresh }: TestLedgers): void {
       test("an amendment of an unknown expense is parked, and so are later events for that expense", async () => {
         const ledger = await fresh();
         await applyEventsFile(ledger, eventsFile(), { live });
-        const later = deletion(id("e3"), E1, 2);
+        const later = deletion(id("e3"), EXPENSE_ID, 2);
         expect(await deliverEvent(ledger, amendedDinner, live)).toMatchObject({
           tag: "parked",
           reason: { code: "predecessor_missing" },
@@ -308,7 +325,7 @@ export function applyConformance({ fresh }: TestLedgers): void {
         const ledger = await fresh();
         const maximal = expense({
           event: id("e1"),
-          expense: E1,
+          expense: EXPENSE_ID,
           minor: 9_223_372_036_854_775_807n,
         });
         const overflowing = expense({
@@ -325,23 +342,26 @@ export function applyConformance({ fresh }: TestLedgers): void {
 
       test("an amendment of a deleted expense is parked without writing either of its journals", async () => {
         const ledger = await fresh();
-        await applyAndSummarize(ledger, dinner, deletion(id("e2"), E1, 1));
+        await applyAndSummarize(ledger, dinner, deletion(id("e2"), EXPENSE_ID, 1));
         // Version 1 is already reversed, so version 2 would have nothing to replace.
         expect(await deliverEvent(ledger, { ...amendedDinner, id: id("e5") }, live)).toMatchObject({
           tag: "parked",
           reason: { code: "undone_already" },
         });
         expect(await countJournals(ledger)).toBe(2);
-        const stale = await ledger.transaction("append", (session) =>
+        const otherGroupResult = await ledger.transaction("append", (session) =>
           consumeEvent(session, { ...amendedDinner, id: id("e6"), group: id("91") }, live),
         );
-        expect(stale).toMatchObject({ ok: false, error: { code: "predecessor_missing" } });
+        expect(otherGroupResult).toMatchObject({
+          ok: false,
+          error: { code: "predecessor_missing" },
+        });
       });
 
       test("a deletion of an already amended version is parked, not treated as a replay of its reversal", async () => {
         const ledger = await fresh();
         await applyAndSummarize(ledger, dinner, amendedDinner);
-        expect(await deliverEvent(ledger, deletion(id("e5"), E1, 1), live)).toMatchObject({
+        expect(await deliverEvent(ledger, deletion(id("e5"), EXPENSE_ID, 1), live)).toMatchObject({
           tag: "parked",
           reason: { code: "undone_already" },
         });
@@ -352,7 +372,7 @@ export function applyConformance({ fresh }: TestLedgers): void {
       const ledger = await fresh();
       await applyEventsFile(ledger, eventsFile(), { live });
       const [group] = eventsFile().groups;
-      if (group === undefined) throw new Error("the story has no group");
+      if (group === undefined) throw new Error("the fixture has no group");
       const renamed = { ...eventsFile(), groups: [{ ...group, name: "Another" }] };
       expect(await applyEventsFile(ledger, renamed, { live })).toEqual({
         ok: false,
@@ -371,8 +391,8 @@ export function applyConformance({ fresh }: TestLedgers): void {
       };
       const ids = await getJournalIds(dinner, amendedDinner);
       expect(await getJournalIds(dinner, amendedDinner)).toEqual(ids);
-      const before = expense({ event: id("e0"), expense: id("2"), minor: 5n });
-      expect(await getJournalIds(before, dinner, amendedDinner)).toEqual(
+      const earlierEvent = expense({ event: id("e0"), expense: id("2"), minor: 5n });
+      expect(await getJournalIds(earlierEvent, dinner, amendedDinner)).toEqual(
         expect.arrayContaining([...ids]),
       );
     });

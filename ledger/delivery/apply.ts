@@ -35,7 +35,8 @@ export type GroupProblem = {
 /**
  * Declares the groups of a file and applies its events. It uses few transactions, but gives the same results as
  * applying the events one by one: each is recorded with its outbox row and delivered to the ledger, as a relay would
- * deliver it. A rejected or parked event does not stop later ones. `progress` receives the number of finished events.
+ * deliver it. A rejected or parked event does not stop later ones.
+ * \n`live` is the real clock and id generator. `progress` receives the number of finished events.
  */
 export async function applyEventsFile(
   database: Database,
@@ -44,7 +45,7 @@ export async function applyEventsFile(
 ): Promise<Result<readonly ApplyResult[], GroupProblem>> {
   const declared = await declareGroups(database, events.groups);
   if (!declared.ok) return declared;
-  const stamps = createIdsAndClockFactory(events, live);
+  const stampsFor = createIdsAndClockFactory(events, live);
   const results: ApplyResult[] = [];
   const members = new Map(
     events.groups.map((group) => [group.id, new Set(group.members.map(({ id }) => id))]),
@@ -59,7 +60,7 @@ export async function applyEventsFile(
     };
     results.push(
       ...(await applyBatch(database, prepared, {
-        stampsFor: stamps,
+        stampsFor,
         retryMs: 0,
         whileAppending,
         members,
@@ -70,7 +71,7 @@ export async function applyEventsFile(
   return success(results);
 }
 
-/** Groups per transaction. Each takes a lock, and a server's lock table is limited. */
+/** The maximum number of groups per transaction. Each group takes a lock, and a server's lock table is limited. */
 const MAX_GROUPS_PER_TRANSACTION = 100;
 
 /** Adds new groups and members. Fails if one of them is already stored under another name. */

@@ -89,13 +89,13 @@ async function applyOneByOne(
   events: EventsFile,
 ): Promise<readonly ApplyResult[]> {
   await declareGroups(ledger, events.groups);
-  const stamps = createIdsAndClockFactory(events, live);
+  const stampsFor = createIdsAndClockFactory(events, live);
   const results: ApplyResult[] = [];
   for (const event of events.events) {
     const recorded = await recordEvent(ledger, event);
     results.push(
       recorded.ok
-        ? { event, ...(await deliverEvent(ledger, event, stamps(event))) }
+        ? { event, ...(await deliverEvent(ledger, event, stampsFor(event))) }
         : { event, tag: "refused", problem: recorded.error },
     );
   }
@@ -107,13 +107,13 @@ export function batchingConformance({ fresh }: TestLedgers): void {
   describe("batched delivery", () => {
     test("property: applying a file equals recording and delivering its events one by one", async () => {
       // The generated event streams are independent, so they can share the ledgers.
-      const [batched, single] = [await fresh(), await fresh()];
+      const [batchLedger, singleLedger] = [await fresh(), await fresh()];
       await fc.assert(
         fc.asyncProperty(fc.nat(), async (seed) => {
           const events = generateEvents(seed);
-          const applied = await applyEventsFile(batched, events, { live });
-          expect(applied).toEqual({ ok: true, value: await applyOneByOne(single, events) });
-          expect(await dumpTables(batched)).toEqual(await dumpTables(single));
+          const applied = await applyEventsFile(batchLedger, events, { live });
+          expect(applied).toEqual({ ok: true, value: await applyOneByOne(singleLedger, events) });
+          expect(await dumpTables(batchLedger)).toEqual(await dumpTables(singleLedger));
         }),
         { numRuns: 8, endOnFailure: true },
       );
@@ -135,20 +135,26 @@ export function batchingConformance({ fresh }: TestLedgers): void {
 
     test("property: with retries enabled, delivering a batch equals delivering its events one by one", async () => {
       // The generated event streams are independent, so they can share the ledgers.
-      const [batched, single] = [await fresh(), await fresh()];
+      const [batchLedger, singleLedger] = [await fresh(), await fresh()];
       await fc.assert(
         fc.asyncProperty(fc.nat(), async (seed) => {
           const events = generateEvents(seed);
-          for (const ledger of [batched, single]) await declareGroups(ledger, events.groups);
+          for (const ledger of [batchLedger, singleLedger])
+            await declareGroups(ledger, events.groups);
           const options = { stampsFor: createIdsAndClockFactory(events, live), retryMs: 1000 };
           const singleResults: unknown[] = [];
           for (const event of events.events) {
             singleResults.push(
-              await deliverWithRetry(single, event, options.stampsFor(event), options.retryMs),
+              await deliverWithRetry(
+                singleLedger,
+                event,
+                options.stampsFor(event),
+                options.retryMs,
+              ),
             );
           }
-          expect(await deliverAll(batched, events.events, options)).toEqual(singleResults);
-          expect(await dumpTables(batched)).toEqual(await dumpTables(single));
+          expect(await deliverAll(batchLedger, events.events, options)).toEqual(singleResults);
+          expect(await dumpTables(batchLedger)).toEqual(await dumpTables(singleLedger));
         }),
         { numRuns: 8, endOnFailure: true },
       );
@@ -182,7 +188,8 @@ export function batchingConformance({ fresh }: TestLedgers): void {
               ...session,
               query: async (sql, parameters) => {
                 statements += 1;
-                if (sql.includes("insert into deliveries")) throw new Error("the line broke");
+                if (sql.includes("insert into deliveries"))
+                  throw new Error("the connection dropped");
                 return session.query(sql, parameters);
               },
             }),
@@ -191,7 +198,7 @@ export function batchingConformance({ fresh }: TestLedgers): void {
       const before = await dumpTables(ledger);
       await expect(
         applyEventsFile(failingLedger, eventsFile(...expenses), { live }),
-      ).rejects.toThrow("the line broke");
+      ).rejects.toThrow("the connection dropped");
       expect(statements).toBeGreaterThan(3);
       expect(await dumpTables(ledger)).toEqual(before);
 

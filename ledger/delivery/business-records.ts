@@ -4,12 +4,15 @@ import { getBoolean, getInt, getText, getTextOrNull } from "../store/row.ts";
 import { getEventMembers, getSubjectId, getSubjectKey } from "./event.ts";
 import type { RecordProblem } from "./problem.ts";
 
-/** The application's records for a batch of events, including what the transaction has added so far. */
+/**
+ * The application's own records (expenses, payments and so on) that a batch of events refers to, including those that
+ * the current transaction has added so far.
+ */
 export type BusinessRecords = {
   /** The members of each declared group. */
   readonly groups: ReadonlyMap<string, ReadonlySet<string>>;
   readonly expenses: Map<string, ExpenseRecord>;
-  /** Settlements, write-offs and exchanges, by subject. */
+  /** Settlements, write-offs and exchanges, by subject key (see `getSubjectKey`). */
   readonly movements: Map<string, MovementRecord>;
 };
 
@@ -36,15 +39,20 @@ const MOVEMENT_TYPES = Object.values({
   exchange: "exchange",
 } satisfies { readonly [Type in MovementType]: Type });
 
-/** Reads the records needed to validate these events. `declared` has members that are known to be stored. */
+/**
+ * Reads the records needed to validate these events. `storedMembers` lists, by group, the members that the caller
+ * knows to be stored. If it covers all events, the members are not queried.
+ */
 export async function readBusinessRecords(
   session: Session,
   events: readonly Event[],
-  declared: BusinessRecords["groups"] = new Map(),
+  storedMembers: BusinessRecords["groups"] = new Map(),
 ): Promise<BusinessRecords> {
-  const areDeclared = events.every((event) => validateMembers(declared, event) === undefined);
+  const areMembersKnown = events.every(
+    (event) => validateMembers(storedMembers, event) === undefined,
+  );
   return {
-    groups: areDeclared ? declared : await readGroupMembers(session, events),
+    groups: areMembersKnown ? storedMembers : await readGroupMembers(session, events),
     expenses: await readExpenses(session, events),
     movements: await readMovements(session, events),
   };
@@ -104,7 +112,10 @@ async function readExpenses(
   );
 }
 
-/** Reads settlements, write-offs and exchanges. Queries only the tables needed: an older ledger may lack others. */
+/**
+ * Reads settlements, write-offs and exchanges. Queries only the tables that these events need, because an older ledger
+ * may lack the others.
+ */
 async function readMovements(
   session: Session,
   events: readonly Event[],
@@ -114,13 +125,13 @@ async function readMovements(
     const matchingEvents = events.filter((event) => event.type.startsWith(`${name}.`));
     if (matchingEvents.length === 0) continue;
     // An older ledger has write-offs but no table for their reversals.
-    const reversed = matchingEvents.some(({ type }) => type.endsWith(".reversed"));
+    const hasReversal = matchingEvents.some(({ type }) => type.endsWith(".reversed"));
     const rows = await session.query(
       `select
          m.${name}_id::text as id, m.group_id::text as "group", m.event_id::text as event,
-         ${reversed ? "r.event_id::text" : "null"} as reversal
+         ${hasReversal ? "r.event_id::text" : "null"} as reversal
        from ${name}s as m
-       ${reversed ? `left join ${name}_reversals as r using (${name}_id)` : ""}
+       ${hasReversal ? `left join ${name}_reversals as r using (${name}_id)` : ""}
        where m.${name}_id = any($1::uuid[])`,
       [[...new Set(matchingEvents.map(getSubjectId))]],
     );
@@ -135,7 +146,7 @@ async function readMovements(
   return movements;
 }
 
-/** Returns the id of the event that already recorded this fact, if any. */
+/** Returns the id of an earlier event that already recorded the same change, if any. */
 export function findPriorEventId(
   { expenses, movements }: BusinessRecords,
   event: Event,
@@ -222,7 +233,7 @@ function validateReversal({ movements }: BusinessRecords, event: Event): RecordP
   return group === event.group ? undefined : { code: "other_group", subject, group };
 }
 
-/** Adds an accepted event's fact, so that later events of the batch see it. */
+/** Adds the change that an accepted event describes to the records, so that later events of the batch see it. */
 export function addFact({ expenses, movements }: BusinessRecords, event: Event): void {
   if ("expense" in event) {
     const deleted = event.type === "expense.deleted";

@@ -5,7 +5,7 @@ import { failure, type Result, success } from "@receipts/formats/result.ts";
 import type { AppendProblem, AppendResult } from "../journal/append.ts";
 import type { StampedDraft } from "../journal/append-all.ts";
 import { appendStamped } from "../journal/append-all.ts";
-import { buildPostings, type FactEvent, negateLines } from "../journal/build-postings.ts";
+import { buildPostings, negateLines, type PostingEvent } from "../journal/build-postings.ts";
 import type { JournalDraft, StoredJournal } from "../journal/draft.ts";
 import type { IdsAndClock } from "../journal/ids-and-clock.ts";
 import {
@@ -28,12 +28,12 @@ export type ConsumeProblem =
 
 /** The effect of an event on the ledger: reverse the journal with a given key, create a journal, or both. */
 type JournalPlan = {
-  readonly undo?: { readonly key: string; readonly successor?: string };
-  readonly make?: {
+  readonly reverse?: { readonly key: string; readonly successor?: string };
+  readonly create?: {
     readonly key: string;
     readonly kind: JournalKind;
     readonly date: string;
-    readonly event: FactEvent;
+    readonly event: PostingEvent;
   };
 };
 
@@ -42,10 +42,13 @@ export type EventJournal = StampedDraft & { readonly replayed: boolean };
 
 /** Returns the keys of the stored journals that `buildJournals` needs for this event. */
 export function getJournalKeys(event: Event): readonly string[] {
-  const { undo, make } = planJournals(event);
-  return [undo?.key, undo && reversalKey(undo.key), undo?.successor, make?.key].filter(
-    (key) => key !== undefined,
-  );
+  const { reverse, create } = planJournals(event);
+  return [
+    reverse?.key,
+    reverse && reversalKey(reverse.key),
+    reverse?.successor,
+    create?.key,
+  ].filter((key) => key !== undefined);
 }
 
 /**
@@ -58,27 +61,27 @@ export function buildJournals(
   stored: ReadonlyMap<string, StoredJournal>,
   stamps: IdsAndClock,
 ): Result<readonly EventJournal[], ConsumeProblem> {
-  const { undo, make } = planJournals(event);
+  const { reverse, create } = planJournals(event);
   const drafts: JournalDraft[] = [];
-  if (undo !== undefined) {
-    const reversal = draftReversal(stored, undo, event);
+  if (reverse !== undefined) {
+    const reversal = draftReversal(stored, reverse, event);
     if (!reversal.ok) return reversal;
     drafts.push(reversal.value);
   }
-  if (make !== undefined) {
-    const lines = getPostings(make.event);
+  if (create !== undefined) {
+    const lines = getPostings(create.event);
     if (!lines.ok) return lines;
-    const { key, kind, date } = make;
+    const { key, kind, date } = create;
     const { group, id } = event;
     drafts.push({ group, kind, key, event: id, date, reverses: null, lines: lines.value });
   }
   return stampDrafts(drafts, stored, stamps);
 }
 
-const postingsCache = new WeakMap<FactEvent, ReturnType<typeof buildPostings>>();
+const postingsCache = new WeakMap<PostingEvent, ReturnType<typeof buildPostings>>();
 
 /** Returns an event's postings, built once for both its recording and its delivery. */
-export function getPostings(event: FactEvent): ReturnType<typeof buildPostings> {
+export function getPostings(event: PostingEvent): ReturnType<typeof buildPostings> {
   const lines = postingsCache.get(event) ?? buildPostings(event);
   postingsCache.set(event, lines);
   return lines;
@@ -107,43 +110,43 @@ export function toAppendResult({ draft, journal, replayed }: EventJournal): Appe
 function planJournals(event: Event): JournalPlan {
   switch (event.type) {
     case "expense.created":
-      return { make: planExpense(event) };
+      return { create: planExpense(event) };
     case "expense.amended":
       return {
-        undo: { key: expenseKey(event.expense, event.version - 1) },
-        make: planExpense(event),
+        reverse: { key: expenseKey(event.expense, event.version - 1) },
+        create: planExpense(event),
       };
     case "expense.deleted":
       return {
-        undo: {
+        reverse: {
           key: expenseKey(event.expense, event.version),
           successor: expenseKey(event.expense, event.version + 1),
         },
       };
     case "settlement.recorded": {
       const key = settlementKey(event.settlement);
-      return { make: { key, kind: "SETTLEMENT", date: event.date, event } };
+      return { create: { key, kind: "SETTLEMENT", date: event.date, event } };
     }
     case "settlement.reversed":
-      return { undo: { key: settlementKey(event.settlement) } };
+      return { reverse: { key: settlementKey(event.settlement) } };
     case "write_off.recorded": {
       const key = writeOffKey(event.writeOff);
-      return { make: { key, kind: "WRITE_OFF", date: event.date, event } };
+      return { create: { key, kind: "WRITE_OFF", date: event.date, event } };
     }
     case "write_off.reversed":
-      return { undo: { key: writeOffKey(event.writeOff) } };
+      return { reverse: { key: writeOffKey(event.writeOff) } };
     case "exchange.recorded": {
       const key = exchangeKey(event.exchange);
-      return { make: { key, kind: "EXCHANGE", date: event.date, event } };
+      return { create: { key, kind: "EXCHANGE", date: event.date, event } };
     }
     case "exchange.reversed":
-      return { undo: { key: exchangeKey(event.exchange) } };
+      return { reverse: { key: exchangeKey(event.exchange) } };
   }
 }
 
 function planExpense(
   event: Extract<Event, { readonly type: "expense.created" | "expense.amended" }>,
-): NonNullable<JournalPlan["make"]> {
+): NonNullable<JournalPlan["create"]> {
   const key = expenseKey(event.expense, event.version);
   return { key, kind: "EXPENSE", date: event.date, event };
 }
@@ -151,7 +154,7 @@ function planExpense(
 /** Drafts a reversal. It has the date of the original, so that past balances are corrected too. */
 function draftReversal(
   journals: ReadonlyMap<string, StoredJournal>,
-  { key, successor }: NonNullable<JournalPlan["undo"]>,
+  { key, successor }: NonNullable<JournalPlan["reverse"]>,
   event: Event,
 ): Result<JournalDraft, ConsumeProblem> {
   const stored = journals.get(key);
@@ -187,21 +190,21 @@ function stampDrafts(
   const eventJournals: EventJournal[] = [];
   for (const draft of drafts) {
     const [journal, now] = [stamps.newId(), stamps.now()];
-    const existing = stored.get(draft.key);
-    const difference = existing && findFirstDifference(existing, draft);
-    if (existing !== undefined && difference !== undefined) {
+    const storedJournal = stored.get(draft.key);
+    const difference = storedJournal && findFirstDifference(storedJournal, draft);
+    if (storedJournal !== undefined && difference !== undefined) {
       return failure({
         code: "conflict",
         key: draft.key,
-        journal: existing.journal,
+        journal: storedJournal.journal,
         ...difference,
       });
     }
     eventJournals.push({
       draft,
       now,
-      journal: existing?.journal ?? journal,
-      replayed: existing !== undefined,
+      journal: storedJournal?.journal ?? journal,
+      replayed: storedJournal !== undefined,
     });
   }
   const [first] = eventJournals;

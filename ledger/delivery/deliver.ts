@@ -74,7 +74,8 @@ export async function deliverAll(
   options: DeliveryOptions,
 ): Promise<readonly (DeliveryResult | WaitingResult)[]> {
   const deliveries: (DeliveryResult | WaitingResult)[] = [];
-  // The events are in the outbox already, so the order of their ids does not matter.
+  // The events are already in the outbox, so the order of their ids does not matter. Using each id as its own order
+  // key splits the batches by size only.
   for (const batch of splitIntoBatches(events, ({ id }) => id)) {
     deliveries.push(...(await deliverBatch(database, batch, options)));
   }
@@ -103,8 +104,9 @@ async function deliverBatch(
 }
 
 /**
- * Locks groups in sorted order, to avoid deadlocks. Call it before any write: see lock_group. Also makes the
- * planner use indexes, so that a plan cached while the tables were small stays good.
+ * Locks groups in sorted order, to avoid deadlocks. Call it before any write (see the SQL function `lock_group`).
+ * Unless the session has joined the caller's transaction, it also forces the planner to use indexes, so that a plan
+ * cached while the tables were small stays fast as they grow.
  */
 export async function lockGroups(session: Session, groups: readonly string[]): Promise<void> {
   const settings = `, set_config('plan_cache_mode', 'force_generic_plan', true),
@@ -138,23 +140,23 @@ export async function deliverInSession(
     }
     const stamps = stampsFor(event);
     const blockReason = findBlockingEvent(pending, event);
-    const built =
+    const buildResult =
       blockReason === undefined ? buildJournals(event, journals, stamps) : failure(blockReason);
-    if (!built.ok) {
-      const reason = built.error;
+    if (!buildResult.ok) {
+      const reason = buildResult.error;
       deliveries.push({
         tag: deferEvent(pending, event, { reason, now: stamps.now(), retryMs }),
         reason,
       });
       continue;
     }
-    for (const entry of built.value.filter(({ replayed }) => !replayed)) {
+    for (const entry of buildResult.value.filter(({ replayed }) => !replayed)) {
       newJournals.push(entry);
       journals.set(entry.draft.key, { ...entry.draft, journal: entry.journal });
     }
     acknowledged.push({ event, now: stamps.now() });
     releaseEvent(pending, event);
-    deliveries.push({ tag: "applied", journals: built.value.map(toAppendResult) });
+    deliveries.push({ tag: "applied", journals: buildResult.value.map(toAppendResult) });
   }
   const overflowProblem =
     newJournals.length > 1 && events.length > 1

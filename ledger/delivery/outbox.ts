@@ -12,9 +12,10 @@ export type OutboxRow = {
 };
 
 /**
- * Selects rows after the consumer's checkpoint and below the watermark, the oldest running transaction id: no
- * row can still appear before them. One statement reads rows and watermark, so both share a snapshot. Rows of
- * older epochs always qualify. No transaction has the id 0.
+ * Selects the rows after the consumer's checkpoint and below the watermark. The watermark is the oldest running
+ * transaction id, so no new row can still appear before the selected ones. One statement reads both the rows and the
+ * watermark, so that they share a snapshot. Rows of older epochs (see `rebaseOutbox`) always qualify. A new consumer
+ * starts at transaction id 0, which no transaction has.
  */
 const batchQuery = `
   with checkpoint as (
@@ -52,9 +53,9 @@ const advanceCheckpointQuery = `
     < (excluded.epoch, excluded.inserted_xid, excluded.event_id)`;
 
 /**
- * Passes the next outbox rows to a consumer in transaction order, saves its checkpoint, and returns the number
- * of rows. Delivery is at least once: if `handle` throws or the process ends early, the rows come again. Two
- * concurrent relays only duplicate work.
+ * Passes the next outbox rows to a consumer in transaction order, saves its checkpoint, and returns the number of
+ * rows. Delivery is at least once: if `handle` throws or the process exits early, the rows are delivered again.
+ * Running two relays concurrently is safe, and only duplicates work.
  */
 export async function relayBatch(
   database: Database,

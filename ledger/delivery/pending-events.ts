@@ -70,7 +70,10 @@ export async function readPendingEvents(
   };
 }
 
-/** Returns a reason to wait if an earlier event with the same subject is pending. */
+/**
+ * Returns a reason to wait if an earlier event with the same subject (the same expense, settlement, write-off or
+ * exchange) is pending.
+ */
 export function findBlockingEvent({ byId }: PendingEvents, event: Event): ParkReason | undefined {
   if (byId.size === 0) return undefined;
   const subject = getSubjectKey(event);
@@ -114,7 +117,7 @@ export function releaseEvent({ byId, released }: PendingEvents, event: Event): v
   released.parked.add(event.id);
 }
 
-/** Returns whether waiting may help. An event behind a waiting event waits as long as that one does. */
+/** Returns whether a retry may succeed. An event that is blocked by a waiting event waits as long as that event does. */
 function canRetry(
   reason: ParkReason,
   isRetryEnabled: boolean,

@@ -3,7 +3,7 @@ import type { Event } from "@receipts/formats/ledger/events.ts";
 import { eventSchema } from "@receipts/formats/ledger/events.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
 import * as z from "zod";
-import { isFact } from "../journal/build-postings.ts";
+import { createsPostings } from "../journal/build-postings.ts";
 import type { Database, Session } from "../store/database.ts";
 import { getText } from "../store/row.ts";
 import { splitIntoBatches } from "./batches.ts";
@@ -25,7 +25,7 @@ export type RecordStatus = "recorded" | "replayed";
 
 export type RecordResult = Result<RecordStatus, RecordProblem>;
 
-/** Writes a fact and its outbox event in one transaction. */
+/** Writes the application's record of a change, such as an expense, and its outbox event in one transaction. */
 export async function recordEvent(database: Database, event: Event): Promise<RecordResult> {
   const [result] = await recordAll(database, [event]);
   if (result === undefined) throw new Error(`event ${event.id} has no outcome`);
@@ -64,9 +64,9 @@ export type PreparedEvent = {
   readonly rows: Result<readonly EncodedRow[], RecordProblem>;
 };
 
-/** Does the part of recording that needs no database. */
+/** Validates an event and encodes its rows, which is the part of recording that needs no database. */
 export function prepareEvent(event: Event): PreparedEvent {
-  const lines = isFact(event) ? getPostings(event) : undefined;
+  const lines = createsPostings(event) ? getPostings(event) : undefined;
   return { event, rows: lines?.ok === false ? lines : success(encodeEventRows(event)) };
 }
 
@@ -74,10 +74,10 @@ export function prepareEvent(event: Event): PreparedEvent {
 export async function recordInSession(
   session: Session,
   prepared: readonly PreparedEvent[],
-  declared?: BusinessRecords["groups"],
+  storedMembers?: BusinessRecords["groups"],
 ): Promise<readonly RecordResult[]> {
   const events = prepared.map(({ event }) => event);
-  const records = await readBusinessRecords(session, events, declared);
+  const records = await readBusinessRecords(session, events, storedMembers);
   const knownEvents = await readStoredPayloads(session, [
     ...events.map(({ id }) => id),
     ...events.flatMap((event) => findPriorEventId(records, event) ?? []),
@@ -112,12 +112,13 @@ async function readStoredPayloads(
 }
 
 function compareWithStored(
-  known: Event | string | undefined,
+  storedEvent: Event | string | undefined,
   event: Event,
   priorId: string,
 ): RecordResult {
-  if (known === undefined) throw new Error(`event ${priorId} has a fact and no outbox row`);
-  const stored = typeof known === "string" ? eventSchema.parse(JSON.parse(known)) : known;
+  if (storedEvent === undefined) throw new Error(`event ${priorId} has a fact and no outbox row`);
+  const stored =
+    typeof storedEvent === "string" ? eventSchema.parse(JSON.parse(storedEvent)) : storedEvent;
   // A retry may come with a new event id and at another time.
   const comparable = { ...event, id: stored.id, at: stored.at };
   const [difference] = findJsonDifferences(

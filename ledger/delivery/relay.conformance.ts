@@ -26,10 +26,10 @@ import { checkTransactionIds, rebaseOutbox, relayBatch } from "./outbox.ts";
 import { dropParked, listParked, retryParked } from "./parked.ts";
 import { relayRound } from "./relay.ts";
 
-const E1 = id("1");
-const first = expense({ event: id("e1"), expense: E1, minor: 900n });
-const amended = expense({ event: id("e2"), expense: E1, minor: 1000n, version: 2 });
-const deleted = deletion(id("e3"), E1, 2);
+const EXPENSE_ID = id("1");
+const created = expense({ event: id("e1"), expense: EXPENSE_ID, minor: 900n });
+const amended = expense({ event: id("e2"), expense: EXPENSE_ID, minor: 1000n, version: 2 });
+const deleted = deletion(id("e3"), EXPENSE_ID, 2);
 const unrelated = expense({ event: id("e4"), expense: id("4"), minor: 30n });
 
 /** Inserts an event into the outbox without its business row, as a buggy application might. */
@@ -61,54 +61,54 @@ export function relayConformance({ fresh }: TestLedgers): void {
     const ledger = await fresh();
     await applyEventsFile(ledger, eventsFile(), { live: testIdsAndClock("relay") });
     const clock = createManualClock("2026-10-03T10:00:00.000Z");
-    const round = () => relayRound(ledger, { stamps: clock.stamps });
-    return { ledger, clock, round };
+    const runRound = () => relayRound(ledger, { stamps: clock.stamps });
+    return { ledger, clock, round: runRound };
   };
   const readJournalKeys = async (ledger: Database) =>
     (
       await ledger.transaction("snapshot", (session) =>
         session.query("select idempotency_key as key from journals order by group_id, sequence"),
       )
-    ).map((row) => getText(row, "key").replace(E1, "1").replace(id("4"), "4"));
+    ).map((row) => getText(row, "key").replace(EXPENSE_ID, "1").replace(id("4"), "4"));
 
   describe("the relay", () => {
     test("delivers events in transaction order, and does not redeliver acknowledged ones", async () => {
-      const { ledger, round } = await setUp();
+      const { ledger, round: runRound } = await setUp();
       // The event ids sort in the opposite order.
-      await insertOutboxEvent(ledger, { ...first, id: id("e9") });
+      await insertOutboxEvent(ledger, { ...created, id: id("e9") });
       await insertOutboxEvent(ledger, { ...amended, id: id("e8") });
-      expect(await round()).toEqual({ read: 2, applied: 2, known: 0, waiting: 0, parked: 0 });
+      expect(await runRound()).toEqual({ read: 2, applied: 2, known: 0, waiting: 0, parked: 0 });
       expect(await readJournalKeys(ledger)).toEqual([
         "expense:1:v1",
         "expense:1:v1:reversal",
         "expense:1:v2",
       ]);
-      expect(await round()).toMatchObject({ read: 0, applied: 0 });
+      expect(await runRound()).toMatchObject({ read: 0, applied: 0 });
       expect(countFindings(await verifyLedger(ledger))).toBe(0);
     });
 
     test("redelivers the same rows after the consumer fails", async () => {
       const { ledger } = await setUp();
-      await insertOutboxEvent(ledger, first);
+      await insertOutboxEvent(ledger, created);
       await insertOutboxEvent(ledger, unrelated);
       const received: string[][] = [];
       const runBatch = (fails: boolean) =>
         relayBatch(ledger, { consumer: "other", size: 10 }, async (rows) => {
           received.push(rows.map(({ event }) => event));
-          if (fails) throw new Error("the consumer fell over");
+          if (fails) throw new Error("the consumer crashed");
         });
-      await expect(runBatch(true)).rejects.toThrow("fell over");
+      await expect(runBatch(true)).rejects.toThrow("crashed");
       expect(await runBatch(false)).toBe(2);
       expect(await runBatch(false)).toBe(0);
       expect(received).toEqual([
-        [first.id, unrelated.id],
-        [first.id, unrelated.id],
+        [created.id, unrelated.id],
+        [created.id, unrelated.id],
       ]);
     });
 
     test("resumes from a separate checkpoint for each consumer", async () => {
       const { ledger } = await setUp();
-      const events = [first, amended, deleted, unrelated];
+      const events = [created, amended, deleted, unrelated];
       for (const event of events) await insertOutboxEvent(ledger, event);
       const received: string[] = [];
       const handle = async (rows: readonly OutboxRow[]) => {
@@ -128,7 +128,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
 
     test("does not rewind the checkpoint when a slower relay finishes later", async () => {
       const { ledger } = await setUp();
-      await insertOutboxEvent(ledger, first);
+      await insertOutboxEvent(ledger, created);
       await insertOutboxEvent(ledger, unrelated);
       let innerCount = 0;
       await relayBatch(ledger, { consumer: "a", size: 1 }, async () => {
@@ -139,19 +139,19 @@ export function relayConformance({ fresh }: TestLedgers): void {
     });
 
     test("applies an event only once, even if its acknowledgement and the checkpoint are lost", async () => {
-      const { ledger, round } = await setUp();
-      await insertOutboxEvent(ledger, first);
-      await deliverEvent(ledger, first, testIdsAndClock("before the crash"));
-      expect(await round()).toMatchObject({ read: 1, known: 1 });
+      const { ledger, round: runRound } = await setUp();
+      await insertOutboxEvent(ledger, created);
+      await deliverEvent(ledger, created, testIdsAndClock("before the crash"));
+      expect(await runRound()).toMatchObject({ read: 1, known: 1 });
       await ledger.transaction("owner", (session) =>
         session.script("delete from deliveries; delete from relay_checkpoints"),
       );
-      expect(await round()).toMatchObject({ read: 1, applied: 1 });
+      expect(await runRound()).toMatchObject({ read: 1, applied: 1 });
       expect(await readJournalKeys(ledger)).toEqual(["expense:1:v1"]);
     });
 
     test("parks a row that is not a valid event, and delivers the rest", async () => {
-      const { ledger, round } = await setUp();
+      const { ledger, round: runRound } = await setUp();
       await ledger.transaction("owner", (session) =>
         session.query(
           `insert into outbox (event_id, group_id, event_type, payload)
@@ -159,8 +159,8 @@ export function relayConformance({ fresh }: TestLedgers): void {
           [id("e0"), GROUP],
         ),
       );
-      await insertOutboxEvent(ledger, first);
-      expect(await round()).toMatchObject({ read: 2, applied: 1, parked: 1 });
+      await insertOutboxEvent(ledger, created);
+      expect(await runRound()).toMatchObject({ read: 2, applied: 1, parked: 1 });
       expect(await listParked(ledger)).toMatchObject([
         { reason: "unreadable", payload: { of: 7 } },
       ]);
@@ -172,15 +172,15 @@ export function relayConformance({ fresh }: TestLedgers): void {
 
   describe("retrying and parking", () => {
     test("a correction that arrives early waits, and is applied in order after its original", async () => {
-      const { ledger, clock, round } = await setUp();
+      const { ledger, clock, round: runRound } = await setUp();
       await insertOutboxEvent(ledger, amended);
       await insertOutboxEvent(ledger, deleted);
       await insertOutboxEvent(ledger, unrelated);
-      expect(await round()).toMatchObject({ read: 3, applied: 1, waiting: 2, parked: 0 });
+      expect(await runRound()).toMatchObject({ read: 3, applied: 1, waiting: 2, parked: 0 });
       clock.nowMs += 90_000;
-      expect(await round()).toMatchObject({ waiting: 2, parked: 0 });
-      await insertOutboxEvent(ledger, first);
-      expect(await round()).toMatchObject({ read: 1, applied: 3, waiting: 0, parked: 0 });
+      expect(await runRound()).toMatchObject({ waiting: 2, parked: 0 });
+      await insertOutboxEvent(ledger, created);
+      expect(await runRound()).toMatchObject({ read: 1, applied: 3, waiting: 0, parked: 0 });
       expect((await readJournalKeys(ledger)).slice(1)).toEqual([
         "expense:1:v1",
         "expense:1:v1:reversal",
@@ -191,16 +191,16 @@ export function relayConformance({ fresh }: TestLedgers): void {
     });
 
     test("a waiting event is parked after exactly two minutes, together with the events behind it", async () => {
-      const { ledger, clock, round } = await setUp();
+      const { ledger, clock, round: runRound } = await setUp();
       await insertOutboxEvent(ledger, amended);
-      expect(await round()).toMatchObject({ waiting: 1 });
+      expect(await runRound()).toMatchObject({ waiting: 1 });
       clock.nowMs += 60_000;
       await insertOutboxEvent(ledger, deleted);
-      expect(await round()).toMatchObject({ waiting: 2 });
+      expect(await runRound()).toMatchObject({ waiting: 2 });
       clock.nowMs += 59_999;
-      expect(await round()).toMatchObject({ waiting: 2, parked: 0 });
+      expect(await runRound()).toMatchObject({ waiting: 2, parked: 0 });
       clock.nowMs += 1;
-      expect(await round()).toMatchObject({ waiting: 0, parked: 2 });
+      expect(await runRound()).toMatchObject({ waiting: 0, parked: 2 });
       expect(await listParked(ledger)).toMatchObject([
         { event: amended.id, reason: "predecessor_missing", since: "2026-10-03T10:02:00.000Z" },
         { event: deleted.id, reason: "waits_behind" },
@@ -208,36 +208,36 @@ export function relayConformance({ fresh }: TestLedgers): void {
       // Later events with the same subject are parked at once. All others are delivered.
       await insertOutboxEvent(ledger, unrelated);
       await insertOutboxEvent(ledger, settlement(id("51"), { event: id("e6"), minor: 10n }));
-      expect(await round()).toMatchObject({ applied: 2, waiting: 0, parked: 0 });
+      expect(await runRound()).toMatchObject({ applied: 2, waiting: 0, parked: 0 });
       expect((await verifyLedger(ledger)).parkedEvents).toHaveLength(2);
     });
 
     test("a parked event stays parked when the outbox is read again after a rebase", async () => {
-      const { ledger, clock, round } = await setUp();
+      const { ledger, clock, round: runRound } = await setUp();
       await insertOutboxEvent(ledger, amended);
-      await round();
+      await runRound();
       clock.nowMs += 120_000;
-      expect(await round()).toMatchObject({ waiting: 0, parked: 1 });
+      expect(await runRound()).toMatchObject({ waiting: 0, parked: 1 });
       const [parked] = await listParked(ledger);
       await rebaseOutbox(ledger, "restored");
-      expect(await round()).toMatchObject({ read: 1, waiting: 0, parked: 1 });
+      expect(await runRound()).toMatchObject({ read: 1, waiting: 0, parked: 1 });
       expect(await readStatus(ledger)).toMatchObject({ waiting: 0, parked: 1 });
       expect(await listParked(ledger)).toEqual([parked]);
     });
 
     test("retrying a parked event after its predecessor arrives also applies the events behind it", async () => {
-      const { ledger, clock, round } = await setUp();
+      const { ledger, clock, round: runRound } = await setUp();
       await insertOutboxEvent(ledger, amended);
       await insertOutboxEvent(ledger, deleted);
-      await round();
+      await runRound();
       clock.nowMs += 120_000;
-      await round();
+      await runRound();
       expect(await retryParked(ledger, amended.id, clock.stamps)).toMatchObject({
         ok: true,
         value: [{ event: amended.id, delivery: { tag: "parked" } }],
       });
-      await insertOutboxEvent(ledger, first);
-      expect(await round()).toMatchObject({ applied: 1 });
+      await insertOutboxEvent(ledger, created);
+      expect(await runRound()).toMatchObject({ applied: 1 });
       expect(await retryParked(ledger, amended.id, clock.stamps)).toMatchObject({
         value: [
           { event: amended.id, delivery: { tag: "applied" } },
@@ -253,11 +253,11 @@ export function relayConformance({ fresh }: TestLedgers): void {
     });
 
     test("a dropped event is stored permanently, and ignored when it is delivered again", async () => {
-      const { ledger, clock, round } = await setUp();
+      const { ledger, clock, round: runRound } = await setUp();
       await insertOutboxEvent(ledger, amended);
-      await round();
+      await runRound();
       clock.nowMs += 120_000;
-      await round();
+      await runRound();
       const drop = () =>
         dropParked(ledger, amended.id, { because: "told by mistake", now: clock.stamps.now() });
       expect(await drop()).toEqual({ ok: true, value: undefined });
@@ -278,16 +278,16 @@ export function relayConformance({ fresh }: TestLedgers): void {
     const futureXid = "999999999999";
 
     test("is detected, and after a rebase every event is applied exactly once", async () => {
-      const { ledger, clock, round } = await setUp();
+      const { ledger, clock, round: runRound } = await setUp();
       // Simulate a dump: rows with another cluster's transaction ids, one of which is already delivered.
-      await insertOutboxEvent(ledger, first, { xid: "999999999990" });
+      await insertOutboxEvent(ledger, created, { xid: "999999999990" });
       await insertOutboxEvent(ledger, amended, { xid: "999999999998" });
       await insertOutboxEvent(ledger, deleted, { xid: futureXid });
-      await deliverEvent(ledger, first, clock.stamps);
+      await deliverEvent(ledger, created, clock.stamps);
       await ledger.transaction("owner", (session) =>
         session.query(
           "insert into relay_checkpoints values ('ledger', 1, '999999999990', $1::uuid)",
-          [first.id],
+          [created.id],
         ),
       );
       await insertOutboxEvent(ledger, unrelated);
@@ -297,14 +297,14 @@ export function relayConformance({ fresh }: TestLedgers): void {
       });
       expect((await verifyLedger(ledger)).deep.futureEvents.length).toBeGreaterThan(0);
       // Without the check, the old rows stay above the watermark and the new row falls below the checkpoint.
-      expect(await round()).toMatchObject({ read: 0 });
+      expect(await runRound()).toMatchObject({ read: 0 });
 
       expect(await rebaseOutbox(ledger, "restored")).toBe(2);
       expect(await checkTransactionIds(ledger)).toEqual({ ok: true, value: undefined });
       const newest = expense({ event: id("e5"), expense: id("5"), minor: 3n });
       await insertOutboxEvent(ledger, newest);
-      expect(await round()).toEqual({ read: 5, applied: 4, known: 1, waiting: 0, parked: 0 });
-      expect(await round()).toMatchObject({ read: 0 });
+      expect(await runRound()).toEqual({ read: 5, applied: 4, known: 1, waiting: 0, parked: 0 });
+      expect(await runRound()).toMatchObject({ read: 0 });
       expect((await readJournalKeys(ledger)).filter((key) => key.startsWith("expense:1"))).toEqual([
         "expense:1:v1",
         "expense:1:v1:reversal",
@@ -317,7 +317,7 @@ export function relayConformance({ fresh }: TestLedgers): void {
     test("is detected even if the new cluster has assigned as many transaction ids", async () => {
       const { ledger } = await setUp();
       // A restore inserts each row again, so its xmin differs from its inserted_xid.
-      await insertOutboxEvent(ledger, first, { xid: "5" });
+      await insertOutboxEvent(ledger, created, { xid: "5" });
       await ledger.transaction("owner", (session) =>
         session.script(`
           alter table relay_epochs disable trigger relay_epochs_append_only;
@@ -333,26 +333,26 @@ export function relayConformance({ fresh }: TestLedgers): void {
     });
 
     test("is not reported for a ledger that was never moved", async () => {
-      const { ledger, round } = await setUp();
+      const { ledger, round: runRound } = await setUp();
       expect(await checkTransactionIds(ledger)).toEqual({ ok: true, value: undefined });
-      await insertOutboxEvent(ledger, first);
-      await round();
+      await insertOutboxEvent(ledger, created);
+      await runRound();
       expect(await checkTransactionIds(ledger)).toEqual({ ok: true, value: undefined });
     });
   });
 
   test("status counts undelivered, waiting and parked events", async () => {
-    const { ledger, clock, round } = await setUp();
+    const { ledger, clock, round: runRound } = await setUp();
     expect(await readStatus(ledger)).toMatchObject({ undelivered: 0, oldestMs: null, holders: [] });
     await insertOutboxEvent(ledger, amended);
     await insertOutboxEvent(ledger, unrelated);
     const before = await readStatus(ledger);
     expect(before).toMatchObject({ undelivered: 2, waiting: 0, epoch: 1 });
     expect(before.oldestMs).toBeGreaterThanOrEqual(0);
-    await round();
+    await runRound();
     expect(await readStatus(ledger)).toMatchObject({ undelivered: 0, waiting: 1, parked: 0 });
     clock.nowMs += 120_000;
-    await round();
+    await runRound();
     expect(await readStatus(ledger)).toMatchObject({ undelivered: 0, waiting: 0, parked: 1 });
   });
 }

@@ -34,8 +34,8 @@ export type RelayRoundOptions = {
 };
 
 /**
- * Delivers the next outbox events, then retries the waiting ones by subject. `read` is 0 when the relay has
- * reached the watermark.
+ * Delivers the next outbox events, then retries the waiting events, ordered by subject. `read` is 0 when the relay has
+ * reached the watermark, the oldest transaction that is still running.
  */
 export async function relayRound(
   database: Database,
@@ -50,7 +50,7 @@ export async function relayRound(
         events.push(event);
         continue;
       }
-      // It has no subject, so no other event waits behind it.
+      // An unreadable row has no subject, so it blocks no other event.
       await parkUnreadable(database, row, { payload: row.payload, now: stamps.now() });
       counts.parked += 1;
     }
@@ -58,11 +58,11 @@ export async function relayRound(
     for (const { tag } of deliveries) counts[tag] += 1;
   };
   const read = await relayBatch(database, { consumer: CONSUMER, size }, async (rows) => {
-    const known = await findDeliveredIds(database, rows);
-    counts.known += known.size;
-    await deliverRows(rows.filter(({ event }) => !known.has(event)));
+    const deliveredIds = await findDeliveredIds(database, rows);
+    counts.known += deliveredIds.size;
+    await deliverRows(rows.filter(({ event }) => !deliveredIds.has(event)));
   });
-  // The retry below counts this round's waiting events again.
+  // Reset the count, because the retry below counts this round's waiting events again.
   counts.waiting = 0;
   await deliverRows(await readWaitingRows(database));
   return { read, ...counts };

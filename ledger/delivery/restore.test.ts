@@ -56,7 +56,7 @@ const restoreTargets: readonly (readonly [string, (fixture: Fixture) => Promise<
   ],
 ];
 
-const E1 = id("1");
+const EXPENSE_ID = id("1");
 
 /** Creates a ledger on a cluster with high transaction ids. One event is relayed, and two are undelivered. */
 async function populateSource(fixture: Fixture): Promise<void> {
@@ -67,11 +67,14 @@ async function populateSource(fixture: Fixture): Promise<void> {
   const ledger = await openPostgres(fixture.source.url());
   expect((await migrate(ledger, migrationSources)).ok).toBe(true);
   await applyEventsFile(ledger, eventsFile(), { live: testIdsAndClock("restore") });
-  await recordEvent(ledger, expense({ event: id("e1"), expense: E1, minor: 900n }));
-  const before = await relayRound(ledger, { stamps: testIdsAndClock("before") });
-  expect(before).toMatchObject({ read: 1, applied: 1 });
-  await recordEvent(ledger, expense({ event: id("e2"), expense: E1, minor: 1000n, version: 2 }));
-  await recordEvent(ledger, deletion(id("e3"), E1, 2));
+  await recordEvent(ledger, expense({ event: id("e1"), expense: EXPENSE_ID, minor: 900n }));
+  const firstRound = await relayRound(ledger, { stamps: testIdsAndClock("before") });
+  expect(firstRound).toMatchObject({ read: 1, applied: 1 });
+  await recordEvent(
+    ledger,
+    expense({ event: id("e2"), expense: EXPENSE_ID, minor: 1000n, version: 2 }),
+  );
+  await recordEvent(ledger, deletion(id("e3"), EXPENSE_ID, 2));
   await ledger.close();
 }
 
@@ -87,8 +90,8 @@ test.for(restoreTargets)(
       error: { code: "ids_went_backwards" },
     });
     const stamps = testIdsAndClock("after");
-    // This is why the check fails: the undelivered events are above the watermark, and the new one is below the
-    // checkpoint.
+    // This is the problem that the check detects: the undelivered events are above the watermark and the new one is
+    // below the checkpoint, so the relay reads nothing.
     expect(await relayRound(restored, { stamps })).toMatchObject({ read: 0 });
 
     await rebaseOutbox(restored, "restored from a dump");

@@ -72,7 +72,7 @@ async function waitForBlockedLock(database: Database, work: Promise<unknown>): P
     );
     if (rows.length > 0) return;
   }
-  throw new Error("nobody waited: the lock is none");
+  throw new Error("the work finished without blocking on the lock");
 }
 
 /** Tests outbox order under concurrent writers. This needs a server, because it uses several connections. */
@@ -119,10 +119,10 @@ export function transactionOrderConformance(
       const ledger = await createLedger();
       const failed = ledger.transaction("append", async (session) => {
         await insertOutboxEvent(session, v3);
-        await ledger.transaction("append", (other) => insertOutboxEvent(other, v2));
-        throw new Error("changed its mind");
+        await ledger.transaction("append", (otherSession) => insertOutboxEvent(otherSession, v2));
+        throw new Error("forced rollback");
       });
-      await expect(failed).rejects.toThrow("changed its mind");
+      await expect(failed).rejects.toThrow("forced rollback");
       expect(await relayEventIds(ledger)).toEqual([v2.id]);
     });
 
@@ -154,7 +154,7 @@ export function transactionOrderConformance(
       const ledger = await createLedger();
       const otherDatabase = await open("template1");
       const writer = await beginTransaction(otherDatabase, "owner");
-      const holder = await writer.step(async (session) => {
+      const writerPid = await writer.step(async (session) => {
         await session.query("select pg_current_xact_id()::text as xid");
         return getBackendPid(session);
       });
@@ -163,7 +163,7 @@ export function transactionOrderConformance(
       const status = await readStatus(ledger);
       expect(status).toMatchObject({
         undelivered: 1,
-        holders: [{ pid: holder, database: "template1" }],
+        holders: [{ pid: writerPid, database: "template1" }],
       });
       expect(status.holders[0]?.state).toBe("idle in transaction");
       expect(BigInt(status.next) - BigInt(status.oldestRunning)).toBeGreaterThan(0n);
@@ -173,15 +173,18 @@ export function transactionOrderConformance(
       await otherDatabase.close();
     });
 
-    /** Has one transaction write version 2 while another waits for the group's lock to write version 3. */
-    const race = async (before: (session: Session) => Promise<unknown>) => {
+    /**
+     * Runs two transactions: one writes version 2 while the other waits for the group's lock to write version 3.
+     * Returns the event ids in relay order.
+     */
+    const raceForGroupLock = async (waiterFirstStep: (session: Session) => Promise<unknown>) => {
       const ledger = await createLedger();
       await ledger.transaction("owner", (session) =>
         session.script("create table diary (line text); grant insert on diary to ledger_app"),
       );
       const winner = await beginTransaction(ledger);
       const waiter = await beginTransaction(ledger);
-      await waiter.step(before);
+      await waiter.step(waiterFirstStep);
       await winner.step(lockGroup);
       const waiterDone = waiter.step(async (session) => {
         await lockGroup(session);
@@ -198,33 +201,33 @@ export function transactionOrderConformance(
 
     test("a transaction that writes before waiting for the group lock is delivered before its predecessor", async () => {
       const writeFirst = (session: Session) => session.query("insert into diary values ('hello')");
-      expect(await race(writeFirst)).toEqual([v3.id, v2.id]);
+      expect(await raceForGroupLock(writeFirst)).toEqual([v3.id, v2.id]);
     });
 
     test("transactions that take the group lock before any write are delivered in commit order", async () => {
       const readFirst = (session: Session) => session.query("select count(*) from members");
-      expect(await race(readFirst)).toEqual([v2.id, v3.id]);
+      expect(await raceForGroupLock(readFirst)).toEqual([v2.id, v3.id]);
     });
 
     test("a deadlocked transaction is retried and succeeds", async () => {
       const ledger = withRetries(await createLedger());
-      const other = id("91");
+      const otherGroup = id("91");
       let runs = 0;
-      let locked = 0;
+      let lockedCount = 0;
       const bothLocked = Promise.withResolvers<void>();
       const lockInOrder = (groups: readonly [string, string]) =>
         ledger.transaction("append", async (session) => {
           runs += 1;
           await session.query("select lock_group($1::uuid)", [groups[0]]);
-          locked += 1;
-          if (locked === 2) bothLocked.resolve();
+          lockedCount += 1;
+          if (lockedCount === 2) bothLocked.resolve();
           await bothLocked.promise;
           await session.query("select lock_group($1::uuid)", [groups[1]]);
           return groups[0];
         });
-      expect(await Promise.all([lockInOrder([GROUP, other]), lockInOrder([other, GROUP])])).toEqual(
-        [GROUP, other],
-      );
+      expect(
+        await Promise.all([lockInOrder([GROUP, otherGroup]), lockInOrder([otherGroup, GROUP])]),
+      ).toEqual([GROUP, otherGroup]);
       expect(runs).toBe(3);
     });
   });

@@ -17,29 +17,29 @@ import { recordEvent } from "./record.ts";
 import { relayRound } from "./relay.ts";
 
 const programs = await findClientPrograms();
-const upgrade = programs?.path("pg_upgrade");
+const pgUpgradePath = programs?.path("pg_upgrade");
 
 test("the relay continues after pg_upgrade, although the cluster's identifier changed", async ({
   skip,
 }) => {
-  if (programs === undefined || upgrade === undefined || !existsSync(upgrade)) {
+  if (programs === undefined || pgUpgradePath === undefined || !existsSync(pgUpgradePath)) {
     return skip("no PostgreSQL here has pg_upgrade beside it");
   }
   const { installation, psql } = programs;
   const identifierQuery = "select system_identifier from pg_control_system()";
   const oldServer = await startServer(installation);
-  const before = await openPostgres(oldServer.url());
-  expect((await migrate(before, migrationSources)).ok).toBe(true);
+  const oldLedger = await openPostgres(oldServer.url());
+  expect((await migrate(oldLedger, migrationSources)).ok).toBe(true);
   const events = eventsFile(expense({ event: id("e1"), expense: id("1"), minor: 900n }));
-  await applyEventsFile(before, events, { live: testIdsAndClock("before") });
-  await relayRound(before, { stamps: testIdsAndClock("relayed") });
-  await recordEvent(before, expense({ event: id("e2"), expense: id("2"), minor: 30n }));
-  await before.close();
+  await applyEventsFile(oldLedger, events, { live: testIdsAndClock("before") });
+  await relayRound(oldLedger, { stamps: testIdsAndClock("relayed") });
+  await recordEvent(oldLedger, expense({ event: id("e2"), expense: id("2"), minor: 30n }));
+  await oldLedger.close();
   const [oldIdentifier] = psql(oldServer.url(), identifierQuery).split("\n");
   await oldServer.halt();
 
   const newCluster = await createCluster(installation);
-  const { path: folder, spawnOptions: options } = createServerDirectory("evenly-upgrade-");
+  const { path: socketDirectory, spawnOptions: options } = createServerDirectory("evenly-upgrade-");
   const bin = dirname(installation.postgres);
   const pathArgs = [
     "-b",
@@ -51,22 +51,27 @@ test("the relay continues after pg_upgrade, although the cluster's identifier ch
     "-D",
     newCluster.data,
   ];
-  const upgraded = spawnSync(upgrade, [...pathArgs, "-U", "postgres", "-s", folder, "--no-sync"], {
-    ...options,
-    encoding: "utf8",
-  });
+  const upgraded = spawnSync(
+    pgUpgradePath,
+    [...pathArgs, "-U", "postgres", "-s", socketDirectory, "--no-sync"],
+    {
+      ...options,
+      encoding: "utf8",
+    },
+  );
   expect(upgraded.status, upgraded.stdout + upgraded.stderr).toBe(0);
   const newServer = await startServer(installation, { cluster: newCluster });
-  for (const path of [oldServer.directory, folder]) rmSync(path, { recursive: true, force: true });
+  for (const path of [oldServer.directory, socketDirectory])
+    rmSync(path, { recursive: true, force: true });
   newCluster.remove();
 
   expect(psql(newServer.url(), identifierQuery).split("\n")[0]).not.toBe(oldIdentifier);
-  const after = await openPostgres(newServer.url());
-  expect(await checkTransactionIds(after)).toEqual({ ok: true, value: undefined });
-  await recordEvent(after, expense({ event: id("e3"), expense: id("3"), minor: 30n }));
-  const round = await relayRound(after, { stamps: testIdsAndClock("after") });
+  const newLedger = await openPostgres(newServer.url());
+  expect(await checkTransactionIds(newLedger)).toEqual({ ok: true, value: undefined });
+  await recordEvent(newLedger, expense({ event: id("e3"), expense: id("3"), minor: 30n }));
+  const round = await relayRound(newLedger, { stamps: testIdsAndClock("after") });
   expect(round).toMatchObject({ read: 2, applied: 2 });
-  expect(countFindings(await verifyLedger(after))).toBe(0);
-  await after.close();
+  expect(countFindings(await verifyLedger(newLedger))).toBe(0);
+  await newLedger.close();
   await newServer.stop();
 });

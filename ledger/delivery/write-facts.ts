@@ -27,7 +27,10 @@ const COLUMNS = {
 
 type Table = keyof typeof COLUMNS;
 
-/** Writes facts and their outbox events, with one statement per table. */
+/**
+ * Writes the application's records (expenses, settlements and so on) and their outbox events, with one statement per
+ * table.
+ */
 export async function writeFacts(session: Session, encoded: readonly EncodedRow[]): Promise<void> {
   const rows = Map.groupBy(encoded, ({ table }) => table);
   for (const [table, columns] of Object.entries(COLUMNS)) {

@@ -14,11 +14,11 @@ export type CurrencySums = {
   readonly fractional: readonly { readonly row: number; readonly day: string }[];
 };
 
-/** Adds up the columns of a file's rows, by currency. `people` is the number of columns. */
+/** Adds up the columns of a file's rows, by currency. `personCount` is the number of person columns. */
 export function computeSums(
   lines: readonly ParsedRow[],
   totals: readonly ParsedRow[],
-  people: number,
+  personCount: number,
 ): readonly CurrencySums[] {
   const byCurrency = Map.groupBy(lines, ({ currency }) => currency);
   const samples = new Map([...lines, ...totals].map((line) => [line.currency, line]));
@@ -30,8 +30,8 @@ export function computeSums(
       currency,
       digits,
       unit,
-      columnTotals: sumColumns(currencyLines, people),
-      stated: total && { row: total.row, amounts: sumColumns([total], people) },
+      columnTotals: sumColumns(currencyLines, personCount),
+      stated: total && { row: total.row, amounts: sumColumns([total], personCount) },
       fractional: currencyLines
         .filter(({ net }) => net.some(({ amount }) => amount % unit !== 0n))
         .map(({ row, day }) => ({ row, day })),
@@ -44,8 +44,8 @@ export function matchesStatedTotal({ columnTotals, stated }: CurrencySums): bool
   return stated?.amounts.every((amount, person) => amount === columnTotals[person]) ?? true;
 }
 
-function sumColumns(lines: readonly ParsedRow[], people: number): readonly bigint[] {
-  const sums = Array.from({ length: people }, () => 0n);
+function sumColumns(lines: readonly ParsedRow[], personCount: number): readonly bigint[] {
+  const sums = Array.from({ length: personCount }, () => 0n);
   for (const { person, amount } of lines.flatMap(({ net }) => net)) {
     sums[person] = (sums[person] ?? 0n) + amount;
   }

@@ -1,4 +1,4 @@
-import { buildPostings, type FactEvent } from "../journal/build-postings.ts";
+import { buildPostings, type PostingEvent } from "../journal/build-postings.ts";
 import { isExpense } from "../operations/revise.ts";
 import type { ImportEntry } from "./splitwise-entry.ts";
 import { normalizeLabel } from "./splitwise-labels.ts";
@@ -35,13 +35,13 @@ const entryKindByEventType = {
   "exchange.recorded": "exchange",
 } as const;
 
-export function getEntryContent(event: FactEvent): EntryContent {
+export function getEntryContent(event: PostingEvent): EntryContent {
   const nets = getNetAmounts(event);
   const { currency, minor: cost } = isExpense(event) ? event.total : event.amount;
-  // Release 0.2.0 imported a refund as an expense with the same net amounts, so the sign is not compared.
+  // Release 0.2.0 imported a refund as an expense with the same net amounts, so the sign of the cost is not compared.
   const total = `${currency} ${absAmount(cost)}`;
   const movements = nets.map((net) => `${net.member} ${net.currency} ${net.minor}`).sort();
-  // Either side of an exchange can come first.
+  // An exchange's key omits the total, because either of its two currencies can be listed first.
   const netKey = `${event.type === "exchange.recorded" ? "" : total} ${movements}`;
   const common = { kind: entryKindByEventType[event.type], day: event.date, currency, cost, nets };
   if (!isExpense(event)) {
@@ -50,7 +50,7 @@ export function getEntryContent(event: FactEvent): EntryContent {
   }
   const { title, paidBy, split } = event;
   const paid = paidBy.map(({ member, minor }) => `${member} ${absAmount(minor)}`).sort();
-  // Fractional shares are rounded by the expense's id, so they are also compared before rounding.
+  // The expense's id decides how fractional shares are rounded, so the unrounded weights are compared as well.
   const weights =
     split.mode === "shares" ? split.shares.map((it) => `${it.member} ${it.weight}`) : [];
   return {
@@ -81,7 +81,7 @@ export function absAmount(amount: bigint): bigint {
   return amount < 0n ? -amount : amount;
 }
 
-function getNetAmounts(event: FactEvent): readonly NetAmount[] {
+function getNetAmounts(event: PostingEvent): readonly NetAmount[] {
   const postings = buildPostings(event);
   const nets = new Map<string, NetAmount>();
   for (const { member, currency, amount } of postings.ok ? postings.value : []) {

@@ -8,10 +8,13 @@ import { normalizeLabel } from "./splitwise-labels.ts";
 
 // The columns that evenly's exported tables add to Splitwise's layout.
 
-/** Net amounts alone do not show the payer's share. */
+/** The header of the payers column. It is needed because net amounts alone do not show the payer's share. */
 export const payersHeader = "Paid by";
 
-/** The last column, so that the members' columns keep the positions that they had without it. */
+/**
+ * The header of the entry id column. It comes last, so that the members' columns keep the positions that they had
+ * before it was added.
+ */
 export const entryIdHeader = "Entry ID";
 
 /** The category of each kind of entry. */
@@ -27,8 +30,8 @@ export function formatPayers(
   paid: readonly { readonly name: string; readonly minor: bigint }[],
   exponent: bigint,
 ): string {
-  const [only, ...more] = paid;
-  if (only !== undefined && more.length === 0) return only.name;
+  const [firstPayer, ...otherPayers] = paid;
+  if (firstPayer !== undefined && otherPayers.length === 0) return firstPayer.name;
   return paid.map(({ name, minor }) => `${name} ${formatDecimal(minor, exponent)}`).join(", ");
 }
 
@@ -61,11 +64,11 @@ export function parseEvenlyRow(
   const names = people.map(normalizeLabel);
   const paid = parsePayers(normalizeLabel(line.paidBy), { people: names, cost, digits });
   if (paid === undefined) return failure({ row, code: "payers", text: line.paidBy });
-  const used = people.map((_, person) => ({
+  const shares = people.map((_, person) => ({
     person,
     amount: findAmount(paid, person) - findAmount(net, person),
   }));
-  const fraction = [...paid, ...used].find(({ amount }) => amount % unit !== 0n);
+  const fraction = [...paid, ...shares].find(({ amount }) => amount % unit !== 0n);
   if (fraction !== undefined) {
     return failure({ row, code: "amount", text: formatDecimal(fraction.amount, digits) });
   }
@@ -78,7 +81,7 @@ export function parseEvenlyRow(
     kind: "expense",
     cost: cost / unit,
     paid: toMinorUnits(paid),
-    used: toMinorUnits(used),
+    used: toMinorUnits(shares),
   });
 }
 
@@ -100,8 +103,8 @@ function parsePayers(
   text: string,
   { people, cost, digits }: PayerContext,
 ): readonly PersonAmount[] | undefined {
-  const only = people.indexOf(text);
-  if (only !== -1) return [{ person: only, amount: cost }];
+  const singlePayer = people.indexOf(text);
+  if (singlePayer !== -1) return [{ person: singlePayer, amount: cost }];
   const parseFrom = (offset: number): readonly (readonly PersonAmount[])[] => {
     if (offset > text.length) return [[]];
     return people.flatMap((name, person) => {

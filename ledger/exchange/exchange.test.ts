@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { buildPostings, isFact } from "../journal/build-postings.ts";
+import { buildPostings, createsPostings } from "../journal/build-postings.ts";
 import { parseAmount } from "../money/amount.ts";
 import { formatImportProblem } from "../report/import-messages.ts";
 import { parseCsvRows } from "../testing/csv-rows.ts";
@@ -121,7 +121,7 @@ test.each([
 test("a CSV export starts with a byte order mark only if it contains non-ASCII text", () => {
   expect(exportLedger(sampleSnapshot, "csv")).toMatch(/^date,/);
   const [group] = sampleSnapshot.groups;
-  if (group === undefined) throw new Error("the book has a group");
+  if (group === undefined) throw new Error("the sample snapshot has no group");
   const japanese = { ...sampleSnapshot, groups: [{ ...group, name: "京都" }] };
   const text = exportLedger(japanese, "csv");
   expect(text).toMatch(/^\ufeffdate,/);
@@ -163,7 +163,7 @@ describe("import from Splitwise", () => {
     );
     const names = new Map(groups[0]?.members.map((each) => [each.id, each.name]));
     const balances = events.map((event) => {
-      if (!isFact(event)) return event.type;
+      if (!createsPostings(event)) return event.type;
       const lines = buildPostings(event);
       if (!lines.ok) return lines.error.code;
       const sums = new Map<string, bigint>();
@@ -209,9 +209,9 @@ describe("import from Splitwise", () => {
     ["2026-10-03,A,General,10.00,EUR,5.005,-5.005,0", '"5.005" is not a valid amount'],
     [`2026-10-03,${"a".repeat(201)},General,10.00,EUR,5.00,-5.00,0`, "longer than 200 characters"],
   ])("rejects the row %s with: %s", async (row, message) => {
-    const good = "2026-10-03,A,General,10.00,EUR,5.00,-5.00,0.00";
-    const outcome = await importSplitwise(file(good, row), "Flat");
-    if (outcome.ok) throw new Error("taken");
+    const validRow = "2026-10-03,A,General,10.00,EUR,5.00,-5.00,0.00";
+    const outcome = await importSplitwise(file(validRow, row), "Flat");
+    if (outcome.ok) throw new Error("expected the import to be rejected");
     const text = formatImportProblem("a.csv", outcome.error);
     expect(text).toContain("row 3: ");
     expect(text).toContain(message);

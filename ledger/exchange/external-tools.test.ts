@@ -150,7 +150,8 @@ test("hledger reads titles and names as plain text, not as codes, tags or dates"
   skip(runTool("", "hledger", "-f", "FILE", "check").status !== 0, "hledger is not installed here");
   const [group] = sampleSnapshot.groups;
   const [journal] = group?.journals ?? [];
-  if (group === undefined || journal === undefined) throw new Error("the book has a journal");
+  if (group === undefined || journal === undefined)
+    throw new Error("the sample snapshot has no journal");
   const titles = [
     "(Shared) dinner",
     "! urgent",
@@ -193,14 +194,14 @@ test("hledger reads titles and names as plain text, not as codes, tags or dates"
 test("hledger accepts accounts named after members and finds their postings", ({ skip }) => {
   skip(runTool("", "hledger", "-f", "FILE", "check").status !== 0, "hledger is not installed here");
   const [group] = sampleSnapshot.groups;
-  if (group === undefined) throw new Error("the book has a group");
+  if (group === undefined) throw new Error("the sample snapshot has no group");
   const names = ["Ann  Rao; jr", "Ann Rao- jr", "(Bea)", "京都:子"];
   const members = names.map((name, index) => ({
     member: group.members[index]?.member ?? `${index}`.repeat(36),
     name,
   }));
-  const named = { ...sampleSnapshot, groups: [{ ...group, name: "Trip: north", members }] };
-  const text = exportLedger(named, "hledger", { byName: true });
+  const namedSnapshot = { ...sampleSnapshot, groups: [{ ...group, name: "Trip: north", members }] };
+  const text = exportLedger(namedSnapshot, "hledger", { byName: true });
   expect(runTool(text, "hledger", "-f", "FILE", "check", "--strict")).toMatchObject({
     status: 0,
     errorOutput: "",
@@ -218,11 +219,11 @@ test("hledger accepts accounts named after members and finds their postings", ({
 
 test("beancount account names start with a capital or digit and contain only letters, digits and dashes", () => {
   const [group] = sampleSnapshot.groups;
-  if (group === undefined) throw new Error("the book has a group");
+  if (group === undefined) throw new Error("the sample snapshot has no group");
   const exportAccounts = (...names: readonly string[]) => {
     const members = group.members.map((each, index) => ({ ...each, name: names[index] ?? "" }));
-    const named = { ...sampleSnapshot, groups: [{ ...group, name: "trip 26", members }] };
-    const text = exportLedger(named, "beancount", { byName: true });
+    const namedSnapshot = { ...sampleSnapshot, groups: [{ ...group, name: "trip 26", members }] };
+    const text = exportLedger(namedSnapshot, "beancount", { byName: true });
     return [...text.matchAll(/ open (\S+)/g)].map(([, account]) => account);
   };
   expect(exportAccounts("ann o'brien", "Ann o Brien")).toEqual([

@@ -1,5 +1,5 @@
 import { failure, type Result, success } from "@receipts/formats/result.ts";
-import { type FactEvent, isFact } from "../journal/build-postings.ts";
+import { createsPostings, type PostingEvent } from "../journal/build-postings.ts";
 import { type EntryContent, getEntryContent } from "./entry-content.ts";
 import { entryToEvents } from "./entry-events.ts";
 import type { RowProblem } from "./import-problem.ts";
@@ -11,7 +11,7 @@ export type FileRow = {
   /** The entry id, if the file is a table exported by evenly. */
   readonly id: string | undefined;
   /** The ids in this event are placeholders. */
-  readonly event: FactEvent;
+  readonly event: PostingEvent;
   readonly content: EntryContent;
 };
 
@@ -35,10 +35,11 @@ export function toFileRows(
       problems.push(events.error);
       continue;
     }
-    // An import without a ledger rounds fractional shares to exact amounts. Both forms are the same row.
+    // An import without a ledger rounds fractional shares to exact amounts, so a row must match both its weighted and
+    // its rounded form.
     const exact = "shares" in entry ? entryToEvents(entry, context) : undefined;
-    const [rounded] = exact?.ok ? exact.value.filter(isFact).map(getEntryContent) : [];
-    for (const event of events.value.filter(isFact)) {
+    const [rounded] = exact?.ok ? exact.value.filter(createsPostings).map(getEntryContent) : [];
+    for (const event of events.value.filter(createsPostings)) {
       const content = getEntryContent(event);
       const moneyKeys = [...content.moneyKeys.slice(0, 1), ...(rounded?.moneyKeys ?? [])];
       rows.push({ row: entry.row, id: entry.id, event, content: { ...content, moneyKeys } });

@@ -14,9 +14,9 @@ const ledgers = reuseLedgers(createTestLedgers(() => engine, "changed"));
 
 async function createEmptyLedger() {
   const shell = createTestShell(await ledgers.fresh());
-  const load = (csv: string, flags = "", answers: readonly string[] = []) =>
+  const importCsv = (csv: string, flags = "", answers: readonly string[] = []) =>
     shell.run(`import a.csv --own --group Flat ${flags}`, { csv, answers });
-  return { ...shell, load };
+  return { ...shell, importCsv };
 }
 
 const header = "Date,Description,Category,Cost,Currency,Ann Rao,Bea Lind,Carl Moe";
@@ -36,18 +36,18 @@ describe("a row that changed since the last import", () => {
     ["title and cost", "2026-10-01,Flat,Rent,990.00,EUR,660.00,-330.00,-330.00", "660.00"],
   ])(
     "is rejected non-interactively if its %s changed, and counts once with --changed update",
-    async (_, row, ann) => {
-      const { load, balances } = await createEmptyLedger();
-      await load(october);
-      const refused = await load(file(row));
-      expect(refused).toMatchObject({ status: 2, out: "" });
-      expect(refused.err).toMatch(/row 2 looks like a correction of entry 1\n.*--changed update/s);
+    async (_, row, annBalance) => {
+      const { importCsv, balances } = await createEmptyLedger();
+      await importCsv(october);
+      const rejected = await importCsv(file(row));
+      expect(rejected).toMatchObject({ status: 2, out: "" });
+      expect(rejected.err).toMatch(/row 2 looks like a correction of entry 1\n.*--changed update/s);
       expect(await balances()).toEqual(rentBalances);
-      expect((await load(file(row), "--changed update")).out).toContain(
+      expect((await importCsv(file(row), "--changed update")).out).toContain(
         "0 new entries, 1 corrected",
       );
-      expect(await balances()).toContain(`Ann Rao ${ann} EUR`);
-      expect((await load(file(row))).out).toBe("Flat: 0 new entries, 1 already imported\n");
+      expect(await balances()).toContain(`Ann Rao ${annBalance} EUR`);
+      expect((await importCsv(file(row))).out).toBe("Flat: 0 new entries, 1 already imported\n");
     },
   );
 
@@ -58,23 +58,23 @@ describe("a row that changed since the last import", () => {
     ["no", 1, "600.00"],
   ])(
     "prompts at a terminal, where the answer %j exits with %i and leaves Ann with %s",
-    async (answer, status, ann) => {
-      const { load, balances } = await createEmptyLedger();
-      await load(october);
-      const imported = await load(retitled, "", [answer]);
+    async (answer, status, annBalance) => {
+      const { importCsv, balances } = await createEmptyLedger();
+      await importCsv(october);
+      const imported = await importCsv(retitled, "", [answer]);
       expect(imported.status).toBe(status);
       expect(imported.prompts).toEqual([
         expect.stringMatching(/ledger: 2026-10-01 Rent, .*\n {2}file: +2026-10-01 Rent October, /),
       ]);
-      expect(await balances()).toContain(`Ann Rao ${ann} EUR`);
+      expect(await balances()).toContain(`Ann Rao ${annBalance} EUR`);
     },
   );
 
   test("is not confused with next month's equal row", async () => {
-    const { load } = await createEmptyLedger();
-    await load(october);
+    const { importCsv } = await createEmptyLedger();
+    await importCsv(october);
     const november = rent.replace("10-01", "11-01");
-    expect((await load(file(november))).out).toBe("Flat: 1 new entry, 0 already imported\n");
+    expect((await importCsv(file(november))).out).toBe("Flat: 1 new entry, 0 already imported\n");
   });
 
   test.each([
@@ -83,58 +83,67 @@ describe("a row that changed since the last import", () => {
       "Spliit",
       "Date,Description,Category,Currency,Cost,Is Reimbursement,Split mode,Ann,Bea\n2026-10-01,Rent,Rent,EUR,9,No,Evenly,4.5,-4.5",
     ],
-  ])("is recognised if the first row of a whole %s export moves by a month", async (_, csv) => {
-    const { load } = await createEmptyLedger();
-    await load(csv);
-    expect((await load(csv.replace("10-01", "11-01"))).err).toContain("looks like a correction");
-  });
+  ])(
+    "is recognized as a correction if the first row of a complete %s export moves by a month",
+    async (_, csv) => {
+      const { importCsv } = await createEmptyLedger();
+      await importCsv(csv);
+      expect((await importCsv(csv.replace("10-01", "11-01"))).err).toContain(
+        "looks like a correction",
+      );
+    },
+  );
 
-  test("a deleted row counts until --drop-missing, and again once it is back", async () => {
-    const { load, balances } = await createEmptyLedger();
-    const both = file(rent, "2026-10-05,Tea,General,3.00,EUR,-1.00,2.00,-1.00");
-    await load(both);
-    const withoutRow = await load(october);
+  test("when deleted from the file, stays in the balances until --drop-missing, and is imported again when it returns", async () => {
+    const { importCsv, balances } = await createEmptyLedger();
+    const csvWithBothRows = file(rent, "2026-10-05,Tea,General,3.00,EUR,-1.00,2.00,-1.00");
+    await importCsv(csvWithBothRows);
+    const withoutRow = await importCsv(october);
     expect(withoutRow.status).toBe(1);
     expect(withoutRow.out).toContain(
       "no longer in the file: 2026-10-05 Tea, 3.00 EUR (still counted;",
     );
-    expect(await load(retitled, "--drop-missing")).toMatchObject({ status: 0 });
+    expect(await importCsv(retitled, "--drop-missing")).toMatchObject({ status: 0 });
     expect(await balances()).toEqual(rentBalances);
-    expect((await load(both, "--changed update")).out).toContain("1 new entry, 1 corrected");
+    expect((await importCsv(csvWithBothRows, "--changed update")).out).toContain(
+      "1 new entry, 1 corrected",
+    );
   });
 
-  test("an edit or deletion in evenly survives the next import, which says so", async () => {
-    const { load, write, balances } = await createEmptyLedger();
-    await load(october);
+  test("keeps an edit or deletion made in evenly on the next import, which reports the skipped row", async () => {
+    const { importCsv, write, balances } = await createEmptyLedger();
+    await importCsv(october);
     await write("edit Rent --title Flat");
-    expect((await load(october)).out).toContain("skipped row 2: it was edited in evenly (entry 3)");
+    expect((await importCsv(october)).out).toContain(
+      "skipped row 2: it was edited in evenly (entry 3)",
+    );
     await write("delete Flat");
-    const { status, out } = await load(october);
+    const { status, out } = await importCsv(october);
     expect(status).toBe(0);
     expect(out).toContain("skipped row 2: it was deleted in evenly (entry 4)");
     expect(out).toContain("Ann Rao: 0.00 EUR in the ledger, 600.00 EUR in the file");
     expect(await balances()).toEqual([]);
   });
 
-  test("a row that resembles a typed entry needs --changed, even with --drop-missing", async () => {
-    const { load, write } = await createEmptyLedger();
+  test("needs --changed if it resembles a manually added entry, even with --drop-missing", async () => {
+    const { importCsv, write } = await createEmptyLedger();
     await write(
       'group add Flat "Ann Rao" "Bea Lind" "Carl Moe"',
       "add Miete 900 EUR --paid Ann --date 2026-10-01",
     );
-    expect(await load(october, "--drop-missing")).toMatchObject({ status: 2 });
+    expect(await importCsv(october, "--drop-missing")).toMatchObject({ status: 2 });
   });
 
-  test("one undo reverses an import with its corrections and members, and it can be repeated", async () => {
-    const { load, write, run, balances } = await createEmptyLedger();
-    await load(october);
-    const later = `${header},Dora\n${rent.replace("900.00", "950.00")},0\n2026-10-09,Tea,General,2,EUR,0,0,-1,1\n`;
-    await load(later, "--changed update");
+  test("is reverted by one undo together with the import's new members, and can be imported again", async () => {
+    const { importCsv, write, run, balances } = await createEmptyLedger();
+    await importCsv(october);
+    const laterCsv = `${header},Dora\n${rent.replace("900.00", "950.00")},0\n2026-10-09,Tea,General,2,EUR,0,0,-1,1\n`;
+    await importCsv(laterCsv, "--changed update");
     const after = await balances();
     await write("undo");
     expect(await balances()).toEqual(rentBalances);
     expect((await run("group list")).out).not.toContain("Dora");
-    expect(await load(later, "--changed update")).toMatchObject({ status: 0, err: "" });
+    expect(await importCsv(laterCsv, "--changed update")).toMatchObject({ status: 0, err: "" });
     expect(await balances()).toEqual(after);
     expect((await run("group list")).out).toContain("Dora");
   });
@@ -144,14 +153,14 @@ describe("a renamed member", () => {
   test.each(["Bea Sato", "Trixi"])(
     "whose new name is %s is rejected non-interactively and prompted for at a terminal",
     async (name) => {
-      const { load, balances } = await createEmptyLedger();
-      await load(october);
+      const { importCsv, balances } = await createEmptyLedger();
+      await importCsv(october);
       const renamed = october.replace("Bea Lind", name);
-      expect(await load(renamed)).toMatchObject({
+      expect(await importCsv(renamed)).toMatchObject({
         status: 2,
         err: expect.stringContaining(`pass --as "${name}=Bea Lind"`),
       });
-      expect((await load(renamed, "", ["s"])).out).toBe(
+      expect((await importCsv(renamed, "", ["s"])).out).toBe(
         "Flat: 0 new entries, 1 already imported\n",
       );
       expect(await balances()).toEqual(rentBalances);
@@ -159,10 +168,10 @@ describe("a renamed member", () => {
   );
 
   test("who was renamed in evenly keeps their column", async () => {
-    const { load, write } = await createEmptyLedger();
-    await load(october);
+    const { importCsv, write } = await createEmptyLedger();
+    await importCsv(october);
     await write("group rename Bea Trixi --group Flat");
-    expect((await load(october)).out).toBe("Flat: 0 new entries, 1 already imported\n");
+    expect((await importCsv(october)).out).toBe("Flat: 0 new entries, 1 already imported\n");
   });
 });
 
@@ -175,50 +184,50 @@ describe("an exported table that was edited in a spreadsheet", () => {
   const corrected = ["Ann 8.00 EUR", "Bea -4.00 EUR", "Carl -4.00 EUR"];
 
   test("corrects the entry with the row's id, even if every other cell changed", async () => {
-    const { load, table, balances } = await setUpExportedTable();
+    const { importCsv, table, balances } = await setUpExportedTable();
     const edited = table.replace(/2026.*-3\.00/, "2026-03-03,Wax,Payment,5,EUR,Bea,0,5,-5");
-    expect(await load(edited)).toMatchObject({ status: 2 });
-    await load(edited, "--changed update");
-    expect((await load(edited)).out).toBe("Flat: 0 new entries, 1 already imported\n");
+    expect(await importCsv(edited)).toMatchObject({ status: 2 });
+    await importCsv(edited, "--changed update");
+    expect((await importCsv(edited)).out).toBe("Flat: 0 new entries, 1 already imported\n");
     expect(await balances()).toEqual(["Bea 5.00 EUR", "Carl -5.00 EUR"]);
   });
 
   test("corrects the resembling entry if the table has no ids", async () => {
-    const { load, balances } = await setUpExportedTable();
+    const { importCsv, balances } = await setUpExportedTable();
     const table = `Date,Description,Category,Cost,Currency,Paid by,Ann,Bea,Carl
 2026-10-02,Soap,Expense,12.00,EUR,Ann,8.00,-4.00,-4.00\n`;
-    expect(await load(table)).toMatchObject({ status: 2 });
-    expect(await load(table, "--drop-missing")).toMatchObject({ status: 0 });
+    expect(await importCsv(table)).toMatchObject({ status: 2 });
+    expect(await importCsv(table, "--drop-missing")).toMatchObject({ status: 0 });
     expect(await balances()).toEqual(corrected);
   });
 
   test("keeps an equal split when only the title changed", async () => {
-    const { load, write, table, balances } = await setUpExportedTable();
-    await load(table.replace("Soap", "Wax"), "--changed update");
+    const { importCsv, write, table, balances } = await setUpExportedTable();
+    await importCsv(table.replace("Soap", "Wax"), "--changed update");
     await write("edit Wax --amount 12");
     expect(await balances()).toEqual(corrected);
   });
 
   test("adds a copied row once, although it has the original's id", async () => {
-    const { load, table } = await setUpExportedTable();
+    const { importCsv, table } = await setUpExportedTable();
     const copied = `${table}${table.split("\r\n")[1]?.replace("Soap", "Wax")}`;
-    expect((await load(copied)).out).toBe("Flat: 1 new entry, 1 already imported\n");
-    expect((await load(copied)).out).toBe("Flat: 0 new entries, 2 already imported\n");
+    expect((await importCsv(copied)).out).toBe("Flat: 1 new entry, 1 already imported\n");
+    expect((await importCsv(copied)).out).toBe("Flat: 0 new entries, 2 already imported\n");
   });
 
-  test("names an entry whose row was deleted", async () => {
-    const { load, table } = await setUpExportedTable();
-    expect((await load(table.replace(/2026.*/, ""))).out).toContain(
+  test("reports an entry whose row was deleted from the table", async () => {
+    const { importCsv, table } = await setUpExportedTable();
+    expect((await importCsv(table.replace(/2026.*/, ""))).out).toContain(
       "not in the file: 2026-10-02 Soap, 9.00 EUR (still counted; `evenly delete 1` reverses it)",
     );
   });
 
   test("writes nothing if the ledger rejects one row", async () => {
-    const { load, table, balances } = await setUpExportedTable();
+    const { importCsv, table, balances } = await setUpExportedTable();
     const before = await balances();
     const rows =
       "2026-11-02,Tea,Expense,3,EUR,Bea,-1,2,-1,\n2026-11-20,Odd,Expense,1,EUR,Bea,-5,5,0,\n";
-    expect(await load(table + rows)).toMatchObject({
+    expect(await importCsv(table + rows)).toMatchObject({
       status: 2,
       err: expect.stringMatching(/a\.csv: row 4: Bea would have .*nothing was written/),
     });
@@ -229,9 +238,9 @@ describe("an exported table that was edited in a spreadsheet", () => {
 describe("reconciliation", () => {
   const incomplete = file(rent, "2026-10-31,Total balance, , ,EUR,700.00,-350.00,-350.00");
 
-  test("a file whose rows do not reach its total is reported with status 1, with or without a ledger", async () => {
-    const { load, run } = await createEmptyLedger();
-    const imported = await load(incomplete);
+  test("a file whose rows do not sum to its total row exits with code 1, with or without a ledger", async () => {
+    const { importCsv, run } = await createEmptyLedger();
+    const imported = await importCsv(incomplete);
     expect(imported.out).toContain("  Ann Rao: 600.00 EUR in the ledger, 700.00 EUR in the file\n");
     for (const { status, err } of [
       imported,
@@ -243,54 +252,54 @@ describe("reconciliation", () => {
   });
 
   test("an unreadable total does not prevent the import, which says that it was not checked", async () => {
-    const { load } = await createEmptyLedger();
-    expect(await load(file(rent, ",Total balance,,,EUR,#REF!,0,0"))).toMatchObject({
+    const { importCsv } = await createEmptyLedger();
+    expect(await importCsv(file(rent, ",Total balance,,,EUR,#REF!,0,0"))).toMatchObject({
       status: 0,
       err: expect.stringContaining('a.csv: row 3: the total was not checked: "#REF!"'),
     });
   });
 
-  const ramen = (day: number) => `2026-10-0${day},A,General,1000.00,JPY,666.67,-333.33,-333.34`;
-  const halves = (day: number) =>
+  const ramenRow = (day: number) => `2026-10-0${day},A,General,1000.00,JPY,666.67,-333.33,-333.34`;
+  const halfPaymentRow = (day: number) =>
     `2026-10-0${day},Bea paid Ann,Payment,499.50,JPY,-499.50,499.50,0`;
-  const meals = [ramen(1), ramen(2), ramen(3)];
-  const settled = file(
+  const meals = [ramenRow(1), ramenRow(2), ramenRow(3)];
+  const settledCsv = file(
     ...meals,
-    halves(4),
-    halves(5),
+    halfPaymentRow(4),
+    halfPaymentRow(5),
     "2026-10-06,Bea paid Ann,Payment,0.99,JPY,-0.99,0.99,0.00",
     "2026-10-06,Carl paid Ann,Payment,1000.02,JPY,-1000.02,0.00,1000.02",
     "2026-10-31,Total balance, , ,JPY,0.00,0.00,0.00",
   );
 
   test("a group that is settled in fractional yen stays settled, also over several imports", async () => {
-    const { load, balances } = await createEmptyLedger();
-    await load(file(...meals));
-    expect(await load(settled)).toMatchObject({
+    const { importCsv, balances } = await createEmptyLedger();
+    await importCsv(file(...meals));
+    expect(await importCsv(settledCsv)).toMatchObject({
       status: 0,
       out: expect.stringContaining("7 rows have fractions of 1 JPY, which were rounded"),
     });
     expect(await balances()).toEqual([]);
-    expect((await load(settled)).out).toBe(
+    expect((await importCsv(settledCsv)).out).toBe(
       "Flat: 0 new entries, 7 already imported\n7 rows have fractions of 1 JPY, which were rounded\n",
     );
   });
 
-  test("the events printed without a ledger keep it settled too", async () => {
-    const { run, load, balances } = await createEmptyLedger();
-    const { out, err } = await run("import a.csv --group Flat", { csv: settled });
+  test("a group that is settled in fractional yen stays settled when its events are printed without a ledger and then applied", async () => {
+    const { run, importCsv, balances } = await createEmptyLedger();
+    const { out, err } = await run("import a.csv --group Flat", { csv: settledCsv });
     expect(err).toContain("added “Rounding of fractional JPY”");
     await run("apply a.csv --data own", { csv: out });
     expect(await balances()).toEqual([]);
-    expect((await load(settled)).out).toContain("0 new entries, 7 already imported");
+    expect((await importCsv(settledCsv)).out).toContain("0 new entries, 7 already imported");
     expect(await balances()).toEqual([]);
   });
 
   test.each(["30.00", "-30.00"])(
     "a refund with the cost %s is logged as money that Ann got back",
     async (cost) => {
-      const { load, run, balances } = await createEmptyLedger();
-      await load(file(`2026-10-01,Deposit back,General,${cost},EUR,-20.00,10.00,10.00`));
+      const { importCsv, run, balances } = await createEmptyLedger();
+      await importCsv(file(`2026-10-01,Deposit back,General,${cost},EUR,-20.00,10.00,10.00`));
       expect((await run("log")).out).toContain("Ann Rao got back 30.00 EUR for “Deposit back”");
       expect(await balances()).toEqual([
         "Ann Rao -20.00 EUR",

@@ -32,19 +32,22 @@ import { readStoredEntries, type StoredEntry } from "./stored-entries.ts";
 
 /** The result of an import into a group. */
 export type ImportResult = ImportPlan & {
-  /** Its members are the file's people, in the order of their columns. */
+  /** The target group. Its members are the file's people, in the order of their columns. */
   readonly group: Group;
   /** Every member of the group. */
   readonly members: readonly Person[];
   readonly isNewGroup: boolean;
-  /** Members that the group did not have. */
+  /** The names of the members that the import adds to the group. */
   readonly joining: readonly string[];
   /** The balances that differ from the file's `Total balance` rows. */
   readonly differences: readonly BalanceDifference[];
   readonly warnings: readonly string[];
 };
 
-/** `minor` is the balance in the ledger; `stated` has `digits` decimals. */
+/**
+ * A balance that differs from the file's total row. `minor` is the balance in the ledger. `stated` is the file's
+ * amount, scaled to `digits` decimals.
+ */
 export type BalanceDifference = NetAmount & { readonly stated: bigint; readonly digits: bigint };
 
 export type GroupImportProblem =
@@ -167,9 +170,14 @@ async function resolveGroup(
      where group_id::text = $1 or lower(name) = lower($1) order by group_id`,
     [nameOrId],
   );
-  const similar = rows.map((row) => ({ id: getText(row, "id"), name: getText(row, "name") }));
-  const exact = similar.filter(({ id, name }) => id === nameOrId || name === nameOrId);
-  const groups = exact.length > 0 ? exact : similar;
+  const caseInsensitiveMatches = rows.map((row) => ({
+    id: getText(row, "id"),
+    name: getText(row, "name"),
+  }));
+  const exactMatches = caseInsensitiveMatches.filter(
+    ({ id, name }) => id === nameOrId || name === nameOrId,
+  );
+  const groups = exactMatches.length > 0 ? exactMatches : caseInsensitiveMatches;
   if (groups.length > 1)
     return failure({ code: "several_groups", ids: groups.map(({ id }) => id) });
   const name = groups[0]?.name ?? nameOrId;
@@ -194,9 +202,10 @@ async function resolveMembers(
   const names = new Map(aliases);
   for (const name of people) {
     // An earlier import added this person, who may since have been renamed in evenly.
-    const earlier = findMember(group.members, await deriveMemberId(name));
+    const importedMember = findMember(group.members, await deriveMemberId(name));
     const isTaken = group.members.some((member) => member.name === name);
-    if (earlier !== undefined && !isTaken && !aliases.has(name)) names.set(name, earlier.name);
+    if (importedMember !== undefined && !isTaken && !aliases.has(name))
+      names.set(name, importedMember.name);
   }
   const matched = matchPeople(people, group.members, {
     aliases: names,

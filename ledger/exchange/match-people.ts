@@ -39,35 +39,35 @@ export function matchPeople(
   const usedKeys = new Set<string>();
   const matched = people.map((name) => {
     const memberName = aliases.get(name) ?? name;
-    const [member, ...others] = findMembersByName(memberName, members);
-    if (others.length > 0) ambiguities.push({ code: "several", name: memberName });
+    const [member, ...otherMatches] = findMembersByName(memberName, members);
+    if (otherMatches.length > 0) ambiguities.push({ code: "several", name: memberName });
     const match = member ?? { id: undefined, name: memberName };
     const key = match.id ?? foldName(memberName);
     if (usedKeys.has(key)) ambiguities.push({ code: "same", name, member: match.name });
     usedKeys.add(key);
     return match;
   });
-  const unknown = new Map(
+  const unmatchedNames = new Map(
     [...people.entries()].filter(
       ([index, name]) => matched[index]?.id === undefined && !aliases.has(name),
     ),
   );
-  const absent = new Set(members.filter(({ id }) => !usedKeys.has(id)));
+  const absentMembers = new Set(members.filter(({ id }) => !usedKeys.has(id)));
   const findByAmounts = (index: number) =>
-    [...absent]
+    [...absentMembers]
       .map((member) => ({ member, count: sharedRows(index, member.id) }))
       .filter(({ count }) => count > 0)
       .sort((one, other) => other.count - one.count)[0]?.member;
   for (const find of [
-    (index: number) => findSimilarMember(people[index] ?? "", [...absent]),
+    (index: number) => findSimilarMember(people[index] ?? "", [...absentMembers]),
     findByAmounts,
   ]) {
-    for (const [index, name] of unknown) {
+    for (const [index, name] of unmatchedNames) {
       const member = find(index);
       if (member === undefined) continue;
       ambiguities.push({ code: "near", name, member: member.name });
-      unknown.delete(index);
-      absent.delete(member);
+      unmatchedNames.delete(index);
+      absentMembers.delete(member);
     }
   }
   return ambiguities.length > 0 ? failure(ambiguities) : success(matched);
@@ -84,9 +84,11 @@ function findMembersByName(name: string, members: readonly Person[]): readonly P
 function findSimilarMember(name: string, members: readonly Person[]): Person | undefined {
   const words = splitWords(name);
   const abbreviated = members.find((member) => {
-    const others = splitWords(member.name);
-    const count = Math.min(words.length, others.length);
-    return words.slice(0, count).every((word, index) => isEitherPrefix(word, others[index] ?? ""));
+    const memberWords = splitWords(member.name);
+    const count = Math.min(words.length, memberWords.length);
+    return words
+      .slice(0, count)
+      .every((word, index) => isEitherPrefix(word, memberWords[index] ?? ""));
   });
   if (abbreviated !== undefined) return abbreviated;
   const names = members.map((member) => foldName(member.name));

@@ -85,13 +85,16 @@ function findMatchingVersion(
   return [current, ...versions].find((version) => version && isSameContent(content, version));
 }
 
-/** Indexes entries by content, in order of preference: imported before typed, and unchanged before edited. */
+/**
+ * Indexes entries by content, in order of preference: imported entries before manually added ones, and current
+ * contents before earlier versions.
+ */
 function buildIndexes(
   stored: readonly StoredEntry[],
 ): readonly ReadonlyMap<string, readonly StoredEntry[]>[] {
-  const imported = stored.filter(({ isImported }) => isImported);
-  const typed = stored.filter(({ isImported }) => !isImported);
-  return [imported, typed].flatMap((entries) => [
+  const importedEntries = stored.filter(({ isImported }) => isImported);
+  const manualEntries = stored.filter(({ isImported }) => !isImported);
+  return [importedEntries, manualEntries].flatMap((entries) => [
     indexBy(entries, ({ current }) => (current === undefined ? [] : [current])),
     indexBy(entries, ({ versions }) => versions),
   ]);
@@ -131,7 +134,10 @@ function findClosest(
 
 type CandidateContext = FileCoverage & { readonly stored: StoredEntry };
 
-/** Equal entries that are further apart are treated as a recurring expense, unless the file covers both dates. */
+/**
+ * Equal entries that are more days apart than this are treated as a recurring expense, unless the file covers both
+ * dates.
+ */
 const maxDaysApart = 7;
 
 /** Returns whether two of the date, the title and the amount agree. */
@@ -146,7 +152,10 @@ function isClose(
   return isCovered(stored) || daysBetween(row, entry) <= maxDaysApart;
 }
 
-/** An entry that disappeared from the file needs less evidence: the same payers, and one field in common. */
+/**
+ * Applies a looser test to an imported entry that has disappeared from the file: the same payers, and the same date,
+ * cost or subject.
+ */
 function isLooselyClose(
   row: EntryContent,
   entry: EntryContent,
@@ -160,7 +169,7 @@ function isSameCost(one: EntryContent, other: EntryContent): boolean {
   return one.currency === other.currency && absAmount(one.cost) === absAmount(other.cost);
 }
 
-/** "Rent" and "Rent October" have the same subject. */
+/** Returns whether one subject contains the other, as with "Rent" and "Rent October". */
 function isSameSubject({ subject: one }: EntryContent, { subject: other }: EntryContent): boolean {
   return one.includes(other) || other.includes(one);
 }

@@ -1,9 +1,9 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
-import { type FactEvent, isFact } from "../journal/build-postings.ts";
+import { createsPostings, type PostingEvent } from "../journal/build-postings.ts";
 import type { GroupHistory } from "../operations/history.ts";
 import type { WriteContext } from "../operations/record-entry.ts";
-import { copyWithNewIds, getCurrentFact, isExpense, reviseThread } from "../operations/revise.ts";
+import { copyWithNewIds, getCurrentEvent, isExpense, reviseThread } from "../operations/revise.ts";
 import { createSeededIdSource } from "../operations/seeded-ids.ts";
 import {
   type EntryContent,
@@ -42,13 +42,16 @@ export type ImportPlan = {
   /** Maps each event id to the row that produced the event. */
   readonly rowByEventId: ReadonlyMap<string, number>;
   readonly added: number;
-  readonly known: number;
+  readonly alreadyImported: number;
   readonly corrected: readonly RowChange[];
   /** Rows whose entries were edited or deleted in evenly. The import keeps those edits. */
   readonly overridden: readonly { readonly row: number; readonly stored: StoredEntry }[];
   /** Entries that an earlier import added and that the file no longer has. */
   readonly missing: readonly StoredEntry[];
-  /** Other entries that an exported table does not have. */
+  /**
+   * Entries that no import added and that are absent from the file. They are listed only for a table that evenly
+   * exported.
+   */
   readonly unlisted: readonly StoredEntry[];
   /** The entries that offset the rounding of fractional amounts. */
   readonly rounding: readonly EntryContent[];
@@ -73,29 +76,39 @@ export async function planImport(
   const corrected = resolveChanges(file, matches, { ...planning, ...coverage });
   if (!corrected.ok) return corrected;
   const writer = createEventWriter(planning);
-  const recorded: EntryContent[] = [];
-  for (const row of rows) recorded.push(await writer.write(row, matches.get(row)));
+  const recordedContents: EntryContent[] = [];
+  for (const row of rows) recordedContents.push(await writer.write(row, matches.get(row)));
   const matched = new Set([...matches.values()].map(({ stored }) => stored));
-  const fractional = file.sums.filter((it) => it.fractional.length > 0).map((it) => it.currency);
+  const fractionalCurrencies = file.sums
+    .filter((it) => it.fractional.length > 0)
+    .map((it) => it.currency);
   const isOffset = ({ current }: StoredEntry) =>
-    current !== undefined && isRoundingEntry(current) && fractional.includes(current.currency);
-  const others = planning.stored.filter((each) => each.current !== undefined && !matched.has(each));
-  const unmatched = others.filter((each) => !isOffset(each));
+    current !== undefined &&
+    isRoundingEntry(current) &&
+    fractionalCurrencies.includes(current.currency);
+  const otherEntries = planning.stored.filter(
+    (each) => each.current !== undefined && !matched.has(each),
+  );
+  const unmatched = otherEntries.filter((each) => !isOffset(each));
   const missing = unmatched.filter(coverage.isExpected);
   for (const each of planning.dropMissing ? missing : []) await writer.drop(each);
   const firstDay = getFirstDay(file);
-  const adjusted = others
+  const earlierOffsets = otherEntries
     .filter(isOffset)
     .flatMap(({ current }) => (current !== undefined && current.day >= firstDay ? [current] : []));
-  const offsets = buildRoundingEntries(file, [...recorded, ...adjusted], planning.columns.members);
+  const offsets = buildRoundingEntries(
+    file,
+    [...recordedContents, ...earlierOffsets],
+    planning.columns.members,
+  );
   const offsetRows = toFileRows(offsets, planning.columns);
   const rounding: EntryContent[] = [];
   for (const row of offsetRows.ok ? offsetRows.value : []) rounding.push(await writer.write(row));
   return success({
     events: writer.events,
-    rowByEventId: writer.rowOf,
+    rowByEventId: writer.rowByEventId,
     added: rows.length - matches.size,
-    known: matches.size - corrected.value.length,
+    alreadyImported: matches.size - corrected.value.length,
     corrected: corrected.value,
     overridden: findOverridden(matches),
     missing,
@@ -124,7 +137,10 @@ function hasIds({ entries }: ParsedExport): boolean {
   return entries.some(({ id }) => id !== undefined);
 }
 
-/** Derives the id of the nth entry that imports made from one row id or content. */
+/**
+ * Derives a deterministic id for the `count`th entry that imports have created from the same row id or row content,
+ * given as `name`.
+ */
 function deriveEntryId(group: string, name: string, count: number): Promise<string> {
   return createSeededIdSource(`import into ${group}`)(`${name} ${count}`);
 }
@@ -218,17 +234,20 @@ function createEventWriter({ context, history, columns }: PlanningContext) {
       events.push(event);
       rowByEventId.set(event.id, row.row);
     }
-    return getEntryContent(rowEvents.findLast(isFact) ?? row.event);
+    return getEntryContent(rowEvents.findLast(createsPostings) ?? row.event);
   };
   const drop = async ({ thread }: StoredEntry) => {
     events.push(...(await reviseThread(thread, undefined, context)));
   };
-  return { events, rowOf: rowByEventId, write, drop };
+  return { events, rowByEventId, write, drop };
 }
 
 /** Returns the corrected entry. If only the title or date changed, an expense keeps its kind of split. */
-function buildCorrection({ event, content }: FileRow, { thread, current }: StoredEntry): FactEvent {
-  const before = getCurrentFact(thread);
+function buildCorrection(
+  { event, content }: FileRow,
+  { thread, current }: StoredEntry,
+): PostingEvent {
+  const before = getCurrentEvent(thread);
   if (before === undefined || current === undefined) return event;
   if (!isExpense(before) || !isExpense(event)) return event;
   return isSameMoney(content, current)

@@ -32,7 +32,7 @@ export type ImportHints = {
 export type ParsedExport = {
   /** `table` for a table that evenly exported, and `app` for Splitwise and Spliit. */
   readonly source: "table" | "app";
-  /** Whether the file is a group's whole history, as an export of Spliit or one with totals is. */
+  /** Whether the file holds a group's whole history. That is true of a Spliit export and of any export with total rows. */
   readonly isComplete: boolean;
   readonly people: readonly string[];
   /** The date of the first row, whatever kind of row it is. */
@@ -81,7 +81,10 @@ type RowsResult = Result<
   readonly RowProblem[]
 >;
 
-/** Parses the rows. If the decimal separator is ambiguous, the sums decide: misread rows rarely cancel out. */
+/**
+ * Parses the rows. If the decimal separator is ambiguous, both are tried and the one that parses wins, because a
+ * misread row rarely sums to zero.
+ */
 function readRows(context: ReadContext): RowsResult {
   const { table, positions, people } = context.layout;
   const amountColumns = [positions.cost, ...people.map((person) => person.index)];
@@ -108,12 +111,7 @@ function readRows(context: ReadContext): RowsResult {
 
 function parseRows(decimalMark: DecimalMark, context: ReadContext): RowsResult {
   const { layout } = context;
-  const {
-    lines,
-    totals,
-    problems,
-    unreadTotals: unreadableTotals,
-  } = parseLines(decimalMark, context);
+  const { lines, totals, problems, unreadableTotals } = parseLines(decimalMark, context);
   const outcomes = parseEntries(lines, context);
   const rowProblems = [...problems, ...outcomes.flatMap((each) => (each.ok ? [] : [each.error]))];
   if (rowProblems.length > 0) return failure(rowProblems.sort((a, b) => a.row - b.row));
@@ -127,15 +125,15 @@ function parseLines(decimalMark: DecimalMark, { layout, hints }: ReadContext) {
   const problems: RowProblem[] = [];
   const lines: ParsedRow[] = [];
   const totals: ParsedRow[] = [];
-  const unreadTotals: RowProblem[] = [];
+  const unreadableTotals: RowProblem[] = [];
   const sums = new Map<string, bigint>();
   for (const row of layout.table.rows) {
     const isNamedTotal = isLabeledTotal(row, layout);
-    const failures = isNamedTotal ? unreadTotals : problems;
+    const failures = isNamedTotal ? unreadableTotals : problems;
     const line = readLine(row, {
       layout,
       dates: hints.dates,
-      point: decimalMark,
+      decimalMark,
       isDated: !isNamedTotal,
     });
     const net = line.ok ? toNetLine(line.value, row, layout) : line;
@@ -146,10 +144,13 @@ function parseLines(decimalMark: DecimalMark, { layout, hints }: ReadContext) {
     } else if (isNamedTotal || isTotal(net.value, sums)) totals.push(net.value);
     else problems.push({ row: row.row, code: "total_unclear" });
   }
-  return { lines, totals, problems, unreadTotals };
+  return { lines, totals, problems, unreadableTotals };
 }
 
-/** An expense may have the title of a total, but then it has a category and a cost. */
+/**
+ * Returns whether a row is a total row by its description. An expense may have the same description, but then it also
+ * has a category and a cost.
+ */
 function isLabeledTotal({ cells }: TableRow, { positions }: ColumnLayout): boolean {
   const text = (column: number) => normalizeLabel(cells[column] ?? "");
   return (
@@ -187,7 +188,7 @@ function parseEntries(
   const people = layout.people.map(({ name }) => name);
   const payments = createPaymentClassifier(lines, layout, hints.payments);
   const isEvenlyExchange = (line: ParsedRow) => line.paidBy !== "" && isExchangeRow(line);
-  const others = lines
+  const nonExchangeEntries = lines
     .filter((line) => !isEvenlyExchange(line))
     .map((line): Result<ImportEntry | undefined, RowProblem> => {
       if (line.paidBy !== "") return parseEvenlyRow(line, people);
@@ -195,7 +196,7 @@ function parseEntries(
       if (isPayment !== undefined) return rowToEntry(line, isPayment);
       return failure({ row: line.row, code: "payment_unclear", category: line.category });
     });
-  return [...others, ...parseExchanges(lines.filter(isEvenlyExchange))];
+  return [...nonExchangeEntries, ...parseExchanges(lines.filter(isEvenlyExchange))];
 }
 
 /** Rows of totals have neither a category nor a cost. */
@@ -205,9 +206,9 @@ function lacksCategoryAndCost({ category, cost }: ParsedRow): boolean {
 
 /** Returns whether a row is the sum of the rows above, to detect totals in an unknown language. */
 function isTotal({ currency, net }: ParsedRow, sums: ReadonlyMap<string, bigint>): boolean {
-  const above = [...sums].filter(([key, sum]) => key.startsWith(currency) && sum !== 0n);
+  const nonzeroSums = [...sums].filter(([key, sum]) => key.startsWith(currency) && sum !== 0n);
   return (
-    above.length === net.length &&
+    nonzeroSums.length === net.length &&
     net.every(({ person, amount }) => sums.get(`${currency} ${person}`) === amount)
   );
 }
@@ -222,14 +223,14 @@ function addToSums(sums: Map<string, bigint>, { currency, net }: ParsedRow): voi
 type LineContext = {
   readonly layout: ColumnLayout;
   readonly dates: DayOrder | undefined;
-  readonly point: DecimalMark;
-  /** The date of a total is not used. */
+  readonly decimalMark: DecimalMark;
+  /** Whether to parse the date. It is false for a total row, whose date is not used. */
   readonly isDated: boolean;
 };
 
 function readLine(
   { row, cells }: TableRow,
-  { layout, dates, point: decimalMark, isDated }: LineContext,
+  { layout, dates, decimalMark, isDated }: LineContext,
 ): Result<ParsedRow, RowProblem> {
   const { table, positions, people, payers, id } = layout;
   const expected = table.heading.length;

@@ -24,8 +24,8 @@ async function createRunner() {
       today: () => "2026-11-30",
       ask: async () => undefined,
     };
-    const needs = { open: async () => ledger, files: inputFiles, user };
-    const { status, out, err } = await runEvenlyWith(needs, args);
+    const services = { open: async () => ledger, files: inputFiles, user };
+    const { status, out, err } = await runEvenlyWith(services, args);
     return status === 0 ? out : `${status} ${err}`;
   };
 }
@@ -51,11 +51,13 @@ describe("importing a file again", () => {
       `Flat: 6 new entries, 0 already imported\nFlat is a new group\n${roundingNotice}`,
     );
     const balances = await evenly(["balances", "--data", "flat"]);
-    const saved = [header, ...rows.toReversed(), november]
+    const resavedCsv = [header, ...rows.toReversed(), november]
       .map((line) => line.replaceAll(/^(\d{4})-(\d\d)-(\d\d)/g, "$3.$2.$1").replaceAll(".00", ""))
       .join("\r\n");
-    const again = await evenly(importArgs, { "a.csv": saved.replace("Ann Rao", "ann  rao") });
-    expect(again).toBe(`Flat: 1 new entry, 6 already imported\n${roundingNotice}`);
+    const secondOutput = await evenly(importArgs, {
+      "a.csv": resavedCsv.replace("Ann Rao", "ann  rao"),
+    });
+    expect(secondOutput).toBe(`Flat: 1 new entry, 6 already imported\n${roundingNotice}`);
     expect(await evenly(importArgs, { "a.csv": file(...rows, november) })).toMatch(/^Flat: 0 new/);
     const after = await evenly(["balances", "--data", "flat"]);
     expect(balances).toMatch(/Ann Rao +40\.00 EUR/);
@@ -75,10 +77,10 @@ describe("importing a file again", () => {
     );
   });
 
-  test("imports into the user's own ledger with --own, which --drop-missing requires", async () => {
+  test("imports into the default ledger with --own, and rejects --drop-missing without a ledger", async () => {
     const evenly = await createRunner();
-    const own = ["import", "a.csv", "--own", "--group", "Flat"];
-    expect(await evenly(own, { "a.csv": file(...rows) })).toMatch(/^Flat: 6 new/);
+    const ownLedgerArgs = ["import", "a.csv", "--own", "--group", "Flat"];
+    expect(await evenly(ownLedgerArgs, { "a.csv": file(...rows) })).toMatch(/^Flat: 6 new/);
     expect(
       await evenly(["import", "a.csv", "--group", "Flat", "--drop-missing"], { "a.csv": file() }),
     ).toMatch(/^2 .*pass --own/);
@@ -87,18 +89,18 @@ describe("importing a file again", () => {
   test("requires --as for a name that resembles a member's, and adds an unrelated name as a new member", async () => {
     const evenly = await createRunner();
     await evenly(importArgs, { "a.csv": file(...rows) });
-    const short = { "a.csv": file(...rows).replace("Ann Rao", "Ann R.") };
-    expect(await evenly(importArgs, short)).toContain(
+    const abbreviatedNameFiles = { "a.csv": file(...rows).replace("Ann Rao", "Ann R.") };
+    expect(await evenly(importArgs, abbreviatedNameFiles)).toContain(
       '"Ann R." may be Ann Rao, a member of Flat: pass --as "Ann R.=Ann Rao", or --as "Ann R.=Ann R." to add a new member',
     );
-    expect(await evenly([...importArgs, "--as", "Ann R.=Ann Rao"], short)).toBe(
+    expect(await evenly([...importArgs, "--as", "Ann R.=Ann Rao"], abbreviatedNameFiles)).toBe(
       `Flat: 0 new entries, 6 already imported\n${roundingNotice}`,
     );
-    expect(await evenly([...importArgs, "--as", "Dan=Ann Rao"], short)).toContain(
+    expect(await evenly([...importArgs, "--as", "Dan=Ann Rao"], abbreviatedNameFiles)).toContain(
       '--as refers to "Dan", who is not in the file',
     );
-    const other = { "a.csv": file(november).replace("Cal", "Dan") };
-    expect(await evenly(importArgs, other)).toContain("Dan is new in Flat\n");
+    const newMemberFiles = { "a.csv": file(november).replace("Cal", "Dan") };
+    expect(await evenly(importArgs, newMemberFiles)).toContain("Dan is new in Flat\n");
   });
 });
 
@@ -109,8 +111,8 @@ test.each(splitwiseExports)("%s: a second import changes nothing", async (_name,
     `Flat: ${count}, 0 already imported`,
   );
   const balances = await evenly(["balances", "--data", "flat"]);
-  const again = await evenly(importArgs, { "a.csv": text });
-  expect(again.replace(roundingNotice, "")).toBe(
+  const secondOutput = await evenly(importArgs, { "a.csv": text });
+  expect(secondOutput.replace(roundingNotice, "")).toBe(
     `Flat: 0 new entries, ${lines.length} already imported\n`,
   );
   expect(await evenly(["balances", "--data", "flat"])).toBe(balances);

@@ -7,8 +7,8 @@ import { type ImportEntry, sumAmounts } from "./splitwise-entry.ts";
 // group that is settled in the file could be left with debts. One extra entry per currency offsets them.
 
 /**
- * Returns an entry for each currency in which `recorded`, the ledger's versions of the file's rows, leaves somebody
- * a whole minor unit or more from the sum of their column.
+ * Returns one correcting entry for each currency in which a member's balance differs from the sum of their column by a
+ * whole minor unit or more. `recorded` holds the file's rows as the ledger recorded them, after rounding.
  */
 export function buildRoundingEntries(
   { sums }: ParsedExport,
@@ -16,8 +16,10 @@ export function buildRoundingEntries(
   members: readonly { readonly id: string }[],
 ): readonly ImportEntry[] {
   return sums.flatMap(({ currency, unit, columnTotals, fractional }): readonly ImportEntry[] => {
-    const last = fractional.toSorted((one, other) => (one.day < other.day ? -1 : 1)).at(-1);
-    if (last === undefined) return [];
+    const lastFractionalRow = fractional
+      .toSorted((one, other) => (one.day < other.day ? -1 : 1))
+      .at(-1);
+    if (lastFractionalRow === undefined) return [];
     const nets = recorded.flatMap((it) => it.nets).filter((net) => net.currency === currency);
     const balances = members.map(({ id }) =>
       nets.reduce((sum, { member, minor }) => (member === id ? sum + minor : sum), 0n),
@@ -34,7 +36,17 @@ export function buildRoundingEntries(
       .filter(({ amount }) => amount < 0n)
       .map(({ person, amount }) => ({ person, amount: -amount }));
     const title = formatRoundingTitle(currency);
-    return [{ ...last, kind: "expense", title, currency, cost: sumAmounts(paid), paid, used }];
+    return [
+      {
+        ...lastFractionalRow,
+        kind: "expense",
+        title,
+        currency,
+        cost: sumAmounts(paid),
+        paid,
+        used,
+      },
+    ];
   });
 }
 

@@ -73,7 +73,8 @@ function adjustShares(
   shares: readonly PersonAmount[],
   { total, unit, isEven, payer }: SpliitSplit,
 ) {
-  // Versions before August 2026 exported an even split with the weights that it had before it was made even.
+  // Spliit versions before August 2026 exported an expense that was changed to an even split with its previous
+  // weights.
   const count = BigInt(shares.length);
   const isStale =
     isEven && shares.some(({ amount }) => absAmount(amount * count - total) > unit * count);

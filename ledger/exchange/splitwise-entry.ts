@@ -124,7 +124,7 @@ function isReimbursement({ cost, net, payer }: ParsedRow): boolean {
 type CommonFields = Pick<ImportEntry, "row" | "day" | "title" | "currency">;
 type ExpenseEntry = Extract<ImportEntry, { readonly kind: "expense" }>;
 
-/** Builds a refund: the expense with the opposite amounts, negated. */
+/** Builds a refund by building an expense from the opposite amounts and then negating it. */
 function buildRefund(line: ParsedRow, common: CommonFields): Result<ImportEntry, RowProblem> {
   const negate = (parts: readonly PersonAmount[]) =>
     parts.map(({ person, amount }) => ({ person, amount: -amount }));
@@ -143,7 +143,10 @@ function buildRefund(line: ParsedRow, common: CommonFields): Result<ImportEntry,
   });
 }
 
-/** Builds an expense. The cost that net amounts do not explain is paid and used by the largest payer. */
+/**
+ * Builds an expense. Any part of the cost that the net amounts do not explain is added to both the payment and the
+ * share of the largest payer.
+ */
 function buildExpense(
   { row, day, currency, exponent, digits, net, ...line }: ParsedRow,
   common: CommonFields,

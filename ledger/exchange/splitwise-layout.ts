@@ -40,12 +40,12 @@ export function findLayout(text: string): Result<ColumnLayout, TableProblem> {
   const normalized = heading.map(normalizeLabel);
   const payers = normalized.indexOf(normalizeLabel(payersHeader));
   const id = payers === -1 ? -1 : normalized.lastIndexOf(normalizeLabel(entryIdHeader));
-  const [isPayment = -1, mode = -1, ...converted] = spliitHeaders.map((it) =>
+  const [isPayment = -1, mode = -1, ...conversionColumns] = spliitHeaders.map((it) =>
     normalized.indexOf(it),
   );
   const spliit = isPayment === -1 || mode === -1 ? undefined : { isPayment, mode };
-  const others = spliit === undefined ? [] : [isPayment, mode, ...converted];
-  const reservedColumns = new Set([...Object.values(positions), payers, id, ...others]);
+  const spliitColumns = spliit === undefined ? [] : [isPayment, mode, ...conversionColumns];
+  const reservedColumns = new Set([...Object.values(positions), payers, id, ...spliitColumns]);
   const people = heading
     .map((name, index) => ({ name, index }))
     .filter((person) => !reservedColumns.has(person.index) && isPersonColumn(person.index, table));

@@ -25,16 +25,16 @@ export function createPaymentClassifier(
   if (isInKnownLanguage || paymentCategory !== undefined || lines.some(isKnown))
     return { isPayment: isKnown };
   const names = people.map(({ name }) => normalizeLabel(name).split(" ")[0] ?? "");
-  const guessed = new Set(
+  const guessedCategories = new Set(
     lines
       .filter((line) => isPaymentShaped(line) && mentionsBothPeople(line, names))
       .map((line) => line.category),
   );
-  for (const line of lines) if (!isPaymentShaped(line)) guessed.delete(line.category);
+  for (const line of lines) if (!isPaymentShaped(line)) guessedCategories.delete(line.category);
   return {
     isPayment: (line) => {
-      if (guessed.has(line.category)) return true;
-      return guessed.size > 0 || !isPaymentShaped(line) ? false : undefined;
+      if (guessedCategories.has(line.category)) return true;
+      return guessedCategories.size > 0 || !isPaymentShaped(line) ? false : undefined;
     },
   };
 }

@@ -79,7 +79,7 @@ describe("Spliit exports", () => {
     expect(summarizeImport(text)).toEqual([`2026-10-01 =Fuel: ${expected}`]);
   });
 
-  test("a reimbursement whose payer is ambiguous is refused until a Paid by column names them", () => {
+  test("rejects a reimbursement whose payer is ambiguous until a Paid by column names the payer", () => {
     const text = row("30.00", "-30,0,0", '"Yes","Evenly"');
     expect(summarizeImport(text)[1]).toBe(
       'a.csv: row 2: this Spliit export does not say who paid: add a column "Paid by" and enter Bea or Carl in this row',
@@ -139,7 +139,7 @@ describe("Splitwise exports", () => {
     expect(summarizeImport(`${header}${rows}\n`).join("\n")).toContain(message);
   });
 
-  test("an expense called Total balance is not taken for the total", () => {
+  test("an expense called Total balance is not mistaken for the total row", () => {
     expect(summarizeImport(`${header}2026-10-04,Total balance,General,4,EUR,2,-2`)).toEqual([
       "2026-10-04 Total balance: Ann 4.00 EUR for Ann 2.00 EUR, Bea 2.00 EUR",
     ]);

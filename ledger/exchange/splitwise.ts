@@ -1,7 +1,7 @@
 import type { Event, EventsFile } from "@receipts/formats/ledger/events.ts";
 import { labelSchema } from "@receipts/formats/ledger/events.ts";
 import { failure, type Result, success } from "@receipts/formats/result.ts";
-import { isFact } from "../journal/build-postings.ts";
+import { createsPostings } from "../journal/build-postings.ts";
 import { createUuidv7Generator, seededBits } from "../journal/uuidv7.ts";
 import { type EntryContent, getEntryContent } from "./entry-content.ts";
 import { entryToEvents } from "./entry-events.ts";
@@ -10,7 +10,7 @@ import type { ParsedExport } from "./read-splitwise.ts";
 import { buildRoundingEntries } from "./rounding.ts";
 import type { ImportEntry } from "./splitwise-entry.ts";
 
-/** `rounding` describes the events that offset the rounding of fractional amounts. */
+/** The events of a converted export. `rounding` describes those that offset the rounding of fractional amounts. */
 type ConvertedExport = { readonly events: EventsFile; readonly rounding: readonly EntryContent[] };
 
 /** Turns an export into events. Ids derive from `seed`, the file's digest, so applying them again adds nothing. */
@@ -24,9 +24,9 @@ export function exportToEvents(
   if (nameError !== undefined) return failure(nameError);
   const bits = seededBits(seed);
   const createIdAt = (day: string) => createUuidv7Generator(() => Date.parse(day), bits)();
-  const first = firstDay ?? "2000-01-01";
-  const members = people.map((name) => ({ id: createIdAt(first), name }));
-  const group = createIdAt(first);
+  const startDay = firstDay ?? "2000-01-01";
+  const members = people.map((name) => ({ id: createIdAt(startDay), name }));
+  const group = createIdAt(startDay);
   const problems: RowProblem[] = [];
   const convert = (entry: ImportEntry): readonly Event[] => {
     const result = entryToEvents(entry, { group, members, newId: () => createIdAt(entry.day) });
@@ -36,7 +36,7 @@ export function exportToEvents(
   const rows = entries.flatMap(convert);
   const offsets = buildRoundingEntries(
     file,
-    rows.filter(isFact).map(getEntryContent),
+    rows.filter(createsPostings).map(getEntryContent),
     members,
   ).flatMap(convert);
   const events = [...rows, ...offsets];
@@ -45,7 +45,7 @@ export function exportToEvents(
   // Exchanges, which evenly's tables may have, need version 2.
   const needsVersion2 = events.some(({ type }) => type === "exchange.recorded");
   const schema = needsVersion2 ? "evenly.events/2" : "evenly.events/1";
-  const rounding = offsets.filter(isFact).map(getEntryContent);
+  const rounding = offsets.filter(createsPostings).map(getEntryContent);
   return success({ events: { schema, replay: { seed }, groups, events }, rounding });
 }
 
@@ -55,11 +55,11 @@ export function findNameProblem(
   members: readonly string[],
 ): ImportProblem | undefined {
   if (!isValidName(group)) return { code: "name", of: "group", name: group };
-  const seen = new Set<string>();
+  const seenNames = new Set<string>();
   for (const name of members) {
     if (!isValidName(name)) return { code: "name", of: "member", name };
-    if (seen.has(name)) return { code: "name_twice", name };
-    seen.add(name);
+    if (seenNames.has(name)) return { code: "name_twice", name };
+    seenNames.add(name);
   }
   return undefined;
 }

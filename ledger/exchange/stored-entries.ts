@@ -1,17 +1,17 @@
 import { getSubjectId } from "../delivery/event.ts";
-import { isFact } from "../journal/build-postings.ts";
+import { createsPostings } from "../journal/build-postings.ts";
 import {
   type EntryStep,
   type EntryThread,
   type GroupHistory,
   isAtMidnight,
 } from "../operations/history.ts";
-import { getCurrentFact } from "../operations/revise.ts";
+import { getCurrentEvent } from "../operations/revise.ts";
 import { createSeededIdSource } from "../operations/seeded-ids.ts";
 import { type EntryContent, getEntryContent } from "./entry-content.ts";
 import type { ParsedExport } from "./read-splitwise.ts";
 
-/** An expense, payment, write-off or exchange of the group, as an import sees it. */
+/** An expense, payment, write-off or exchange of the group, in the form that an import compares with its rows. */
 export type StoredEntry = {
   readonly thread: EntryThread;
   /** The number of its last entry in the log. */
@@ -44,11 +44,14 @@ export async function readStoredEntries(
     if (first === undefined) continue;
     const isImported = sources.has(first.command) || (await isFromOlderImport(first));
     const inEffect = thread.filter(history.isInEffect);
-    const imported = inEffect.findLastIndex(({ command }) => sources.get(command) === source);
-    const events = inEffect.slice(Math.max(imported, 0)).map(({ event }) => event);
-    const versions = events.filter(isFact).map(getEntryContent);
-    const event = getCurrentFact(thread);
-    if (event === undefined && versions.length === 0 && (isImported || imported !== -1)) continue;
+    const lastImportIndex = inEffect.findLastIndex(
+      ({ command }) => sources.get(command) === source,
+    );
+    const events = inEffect.slice(Math.max(lastImportIndex, 0)).map(({ event }) => event);
+    const versions = events.filter(createsPostings).map(getEntryContent);
+    const event = getCurrentEvent(thread);
+    if (event === undefined && versions.length === 0 && (isImported || lastImportIndex !== -1))
+      continue;
     const current = event && (event === events.at(-1) ? versions.at(-1) : getEntryContent(event));
     const number = thread.at(-1)?.number ?? first.number;
     stored.push({ thread, number, current, versions, isImported });
@@ -56,7 +59,10 @@ export async function readStoredEntries(
   return stored;
 }
 
-/** Release 0.2.0 marked an imported entry by deriving its event's id from the entry's id. */
+/**
+ * Returns whether release 0.2.0 imported this entry. That release marked an imported entry by deriving its event's id
+ * from the entry's id.
+ */
 async function isFromOlderImport({ event }: EntryStep): Promise<boolean> {
   return (
     isAtMidnight(event.at) &&

@@ -30,8 +30,8 @@ async function createRunner() {
   const ledger = await ledgers.fresh();
   return async (args: string, files: Readonly<Record<string, string>> = {}) => {
     const inputFiles = Object.entries(files).map(([name, text]) => ({ name, text }));
-    const needs = { open: async () => ledger, files: inputFiles };
-    const { status, out, err } = await runEvenlyWith(needs, [...args.split(" "), "--data", "d"]);
+    const services = { open: async () => ledger, files: inputFiles };
+    const { status, out, err } = await runEvenlyWith(services, [...args.split(" "), "--data", "d"]);
     if (status !== 0) throw new Error(err);
     return out;
   };
@@ -75,9 +75,9 @@ function withoutIds(table: string): string {
 }
 
 test("an exported table has a row per live entry and a column per member, and imports back without loss", async () => {
-  const first = await createRunner();
-  await first("apply e.json", { "e.json": buildAllEntryKinds() });
-  const table = await first("export --to table");
+  const runOnSource = await createRunner();
+  await runOnSource("apply e.json", { "e.json": buildAllEntryKinds() });
+  const table = await runOnSource("export --to table");
   expect(
     withoutIds(table).replaceAll("\r\n", "\n"),
   ).toBe(`Date,Description,Category,Cost,Currency,Paid by,"'-Bea 4.00, jr",Ann,Cal,Entry ID
@@ -90,15 +90,15 @@ test("an exported table has a row per live entry and a column per member, and im
 2026-10-07,300 JPY for 174.00 EUR,Exchange,300,JPY,"'-Bea 4.00, jr",300,-300,0
 2026-10-07,300 JPY for 174.00 EUR,Exchange,174.00,EUR,Ann,-174.00,174.00,0.00
 `);
-  const second = await createRunner();
-  await second("import t.csv --group Trip", { "t.csv": table });
-  expect(withoutIds(await second("export --to table"))).toBe(withoutIds(table));
+  const runOnCopy = await createRunner();
+  await runOnCopy("import t.csv --group Trip", { "t.csv": table });
+  expect(withoutIds(await runOnCopy("export --to table"))).toBe(withoutIds(table));
   expect(table).toContain(`,-3.33,${id("1")}\r\n`);
   const sorted = (text: string) => text.split("\n").sort();
   for (const command of ["balances", "paid"]) {
-    expect(sorted(await second(command))).toEqual(sorted(await first(command)));
+    expect(sorted(await runOnCopy(command))).toEqual(sorted(await runOnSource(command)));
   }
-  expect(await first("import t.csv --group Trip", { "t.csv": table })).toMatch(
+  expect(await runOnSource("import t.csv --group Trip", { "t.csv": table })).toMatch(
     /^Trip: 0 new entries/,
   );
 });

@@ -77,11 +77,11 @@ export function appendAllConformance({ fresh }: TestLedgers): void {
       const [batchLedger, singleLedger] = [await fresh(), await fresh()];
       let run = 0;
       await fc.assert(
-        fc.asyncProperty(drafts, async (parts) => {
+        fc.asyncProperty(drafts, async (generatedDrafts) => {
           run += 1;
           const newId = createUuidv7Generator(() => 1_790_000_000_000, seededBits(`batch ${run}`));
           const groups = [newId(), newId(), newId()];
-          const journals = parts.map(
+          const journals = generatedDrafts.map(
             ({ group, parts: lines }): JournalDraft => ({
               ...draft(newId(), 1n, groups[group]),
               event: newId(),
@@ -91,16 +91,16 @@ export function appendAllConformance({ fresh }: TestLedgers): void {
               ]),
             }),
           );
-          const stamps = () =>
+          const createStamps = () =>
             createIdsAndClock(() => 1_790_000_000_000, seededBits(`stamps ${run}`));
-          const [first, second] = [stamps(), stamps()];
+          const [batchStamps, singleStamps] = [createStamps(), createStamps()];
           const batchResult = await tryTransaction(batchLedger, "append", (session) =>
-            appendAll(session, journals, first),
+            appendAll(session, journals, batchStamps),
           );
           const singleResults = await singleLedger.transaction("append", async (session) => {
             const results = [];
             for (const journal of journals)
-              results.push(await appendJournal(session, journal, second));
+              results.push(await appendJournal(session, journal, singleStamps));
             return results;
           });
           expect(batchResult.ok && batchResult.value.map((value) => ({ ok: true, value }))).toEqual(

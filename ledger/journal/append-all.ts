@@ -18,8 +18,8 @@ const appendJournalsQuery = `
 
 /**
  * Appends journals of any groups in the caller's transaction: all or none, in order, with one statement per table.
- * Returns what `appendJournalQuery` would for each, or the first problem. Holds the locks of all their groups until the
- * transaction ends.
+ * Returns the same result for each draft as `appendJournal` would, or the first problem. Holds the locks of all their
+ * groups until the transaction ends.
  */
 export async function appendAll(
   session: Session,
@@ -31,10 +31,10 @@ export async function appendAll(
     if (problem !== undefined) return failure(problem);
   }
   const results = new Map<JournalDraft, AppendResult>();
-  // A key that occurs twice goes into a later pass, which finds it stored.
+  // The second draft with the same key is deferred to a later pass, which finds the key already stored.
   for (let remaining = drafts; remaining.length > 0; ) {
-    const { first, repeated } = splitRepeatedKeys(remaining);
-    const problem = await appendDistinct(session, first, { stamps, results });
+    const { distinct, repeated } = splitRepeatedKeys(remaining);
+    const problem = await appendDistinct(session, distinct, { stamps, results });
     if (problem !== undefined) return failure(problem);
     remaining = repeated;
   }
@@ -54,8 +54,9 @@ export type StampedDraft = {
 };
 
 /**
- * Appends stamped journals whose keys the caller found unused. It appends all of them, or none if another group has
- * used a key in the meantime. A single journal goes through the cheaper `appendJournalQuery`.
+ * Appends drafts that already have an id and a timestamp, and whose keys the caller found unused. It appends all of
+ * them, or none if another group has used a key in the meantime. A single journal goes through the cheaper
+ * `appendJournal`.
  */
 export async function appendStamped(
   session: Session,
@@ -72,8 +73,8 @@ export async function appendStamped(
     session.query(appendJournalsQuery, toSqlParameters(stamped)),
   );
   if (!queryResult.ok) return queryResult;
-  const [known] = queryResult.value;
-  const conflicting = known && stamped[getInt(known, "place") - 1];
+  const [existingRow] = queryResult.value;
+  const conflicting = existingRow && stamped[getInt(existingRow, "place") - 1];
   return conflicting === undefined
     ? success(undefined)
     : failure(await describeConflict(session, conflicting.draft));
@@ -94,10 +95,10 @@ async function appendDistinct(
     session.query(appendJournalsQuery, toSqlParameters(stamped)),
   );
   if (!queryResult.ok) return queryResult.error;
-  const known = new Map(queryResult.value.map((row) => [getInt(row, "place") - 1, row]));
+  const existingRows = new Map(queryResult.value.map((row) => [getInt(row, "place") - 1, row]));
   const newDrafts: JournalDraft[] = [];
   for (const [index, { draft, journal }] of stamped.entries()) {
-    const row = known.get(index);
+    const row = existingRows.get(index);
     if (row === undefined) {
       newDrafts.push(draft);
       results.set(draft, { journal, key: draft.key, replayed: false });
@@ -106,7 +107,9 @@ async function appendDistinct(
     if (!getBoolean(row, "same")) return describeConflict(session, draft);
     results.set(draft, toReplayedResult(draft, row));
   }
-  return known.size === 0 ? undefined : appendDistinct(session, newDrafts, { stamps, results });
+  return existingRows.size === 0
+    ? undefined
+    : appendDistinct(session, newDrafts, { stamps, results });
 }
 
 function toReplayedResult({ key }: JournalDraft, row: Row): AppendResult {
@@ -114,12 +117,12 @@ function toReplayedResult({ key }: JournalDraft, row: Row): AppendResult {
 }
 
 function splitRepeatedKeys(drafts: readonly JournalDraft[]): {
-  readonly first: readonly JournalDraft[];
+  readonly distinct: readonly JournalDraft[];
   readonly repeated: readonly JournalDraft[];
 } {
   const firstByKey = new Map(drafts.toReversed().map((draft) => [draft.key, draft]));
   return {
-    first: drafts.filter((draft) => firstByKey.get(draft.key) === draft),
+    distinct: drafts.filter((draft) => firstByKey.get(draft.key) === draft),
     repeated: drafts.filter((draft) => firstByKey.get(draft.key) !== draft),
   };
 }

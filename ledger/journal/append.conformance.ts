@@ -124,7 +124,7 @@ export function appendConformance({ fresh }: TestLedgers): void {
     test("updates existing balances and creates missing ones, including for a member with several lines", async () => {
       const ledger = await fresh();
       await appendDraft(ledger, draft());
-      const shared = [
+      const expenseLines = [
         { member: ANN, kind: "EXPENSE_PAID", currency: "EUR", amount: toMinor(600n) },
         { member: ANN, kind: "EXPENSE_SHARE", currency: "EUR", amount: toMinor(-200n) },
         { member: BEA, kind: "EXPENSE_SHARE", currency: "EUR", amount: toMinor(-300n) },
@@ -132,8 +132,14 @@ export function appendConformance({ fresh }: TestLedgers): void {
         { member: ANN, kind: "EXPENSE_PAID", currency: "JPY", amount: toMinor(5n) },
         { member: BEA, kind: "EXPENSE_SHARE", currency: "JPY", amount: toMinor(-5n) },
       ] as const;
-      await appendDraft(ledger, draft({ kind: "EXPENSE", key: "expense:8:v1", lines: shared }));
-      await appendDraft(ledger, draft({ kind: "EXPENSE", key: "expense:9:v1", lines: shared }));
+      await appendDraft(
+        ledger,
+        draft({ kind: "EXPENSE", key: "expense:8:v1", lines: expenseLines }),
+      );
+      await appendDraft(
+        ledger,
+        draft({ kind: "EXPENSE", key: "expense:9:v1", lines: expenseLines }),
+      );
       expect(await summarizeTables(ledger)).toBe("3 14 | 1700 10 -1500 -10 -200");
       expect((await rebuildBalances(ledger)).changed).toEqual([]);
     });
@@ -160,12 +166,12 @@ export function appendConformance({ fresh }: TestLedgers): void {
       test("includes amounts above 2^53 without loss of precision", async () => {
         const ledger = await fresh();
         await appendDraft(ledger, draft({ minor: 9_007_199_254_740_993n }));
-        const [stored, other] = await ledger.transaction("snapshot", async (session) => [
+        const [stored, missingJournal] = await ledger.transaction("snapshot", async (session) => [
           await readJournalByKey(session, "settlement:7"),
           await readJournalByKey(session, "settlement:8"),
         ]);
         expect(stored?.lines[0]?.amount).toBe(9_007_199_254_740_993n);
-        expect(other).toBeUndefined();
+        expect(missingJournal).toBeUndefined();
       });
     });
 

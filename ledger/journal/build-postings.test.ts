@@ -12,7 +12,13 @@ import {
   settlement,
   writeOff,
 } from "../testing/event-fixtures.ts";
-import { buildPostings, type FactEvent, imbalance, isFact, negateLines } from "./build-postings.ts";
+import {
+  buildPostings,
+  createsPostings,
+  imbalance,
+  negateLines,
+  type PostingEvent,
+} from "./build-postings.ts";
 import type { JournalLine } from "./draft.ts";
 
 const names = new Map([
@@ -24,15 +30,15 @@ const names = new Map([
 const expenseEvent = (minor: bigint, currency = "EUR") =>
   expense({ event: id("e1"), expense: id("1"), minor, currency });
 
-function transfer(kind: "settlement" | "write-off", minor: bigint, currency = "EUR"): FactEvent {
+function transfer(kind: "settlement" | "write-off", minor: bigint, currency = "EUR"): PostingEvent {
   const details = { event: id("e1"), minor, currency };
   const event = kind === "settlement" ? settlement(id("51"), details) : writeOff(id("61"), details);
-  if (!isFact(event)) throw new Error("brings no lines");
+  if (!createsPostings(event)) throw new Error("the event creates no postings");
   return event;
 }
 
 /** Returns the formatted lines, or the problem. */
-function buildLinesOrProblem(event: FactEvent): unknown {
+function buildLinesOrProblem(event: PostingEvent): unknown {
   const built = buildPostings(event);
   return built.ok ? built.value.map(formatLine) : built.error;
 }
@@ -42,7 +48,7 @@ const formatLine = ({ member, kind, currency, amount }: JournalLine): string =>
 
 describe("buildPostings", () => {
   const payers = [memberAmount(ANN, 600n), memberAmount(BEA, 300n), memberAmount(CAL, 0n)];
-  const cases: readonly (readonly [string, FactEvent, readonly string[]])[] = [
+  const cases: readonly (readonly [string, PostingEvent, readonly string[]])[] = [
     [
       "lists an expense's payments, then its shares",
       expenseEvent(1000n),
@@ -120,8 +126,8 @@ describe("buildPostings", () => {
 });
 
 describe("buildPostings rejects", () => {
-  const settled = transfer("settlement", 5n);
-  const cases: readonly (readonly [string, FactEvent, object])[] = [
+  const settlementEvent = transfer("settlement", 5n);
+  const cases: readonly (readonly [string, PostingEvent, object])[] = [
     [
       "an expense in an unknown currency",
       expenseEvent(900n, "XXX"),
@@ -146,7 +152,9 @@ describe("buildPostings rejects", () => {
     ["a negative write-off", transfer("write-off", -1n), { code: "not_positive", amount: -1n }],
     [
       "a settlement from a member to themselves",
-      settled.type === "settlement.recorded" ? { ...settled, to: settled.from } : settled,
+      settlementEvent.type === "settlement.recorded"
+        ? { ...settlementEvent, to: settlementEvent.from }
+        : settlementEvent,
       { code: "same_member", member: BEA },
     ],
     [
@@ -244,12 +252,15 @@ function exactSplit(...amounts: readonly (readonly [string, bigint])[]): {
   return { mode: "exact", amounts: amounts.map(([member, minor]) => memberAmount(member, minor)) };
 }
 
-test("isFact is true for an exchange and false for its reversal", () => {
+test("createsPostings is true for an exchange and false for its reversal", () => {
   const exchangeEvent = exchange(id("71"), {
     event: id("e1"),
     minor: 2000n,
     currency: "JPY",
     into: "INR",
   });
-  expect([exchangeEvent, exchangeReversal(id("e2"), id("71"))].map(isFact)).toEqual([true, false]);
+  expect([exchangeEvent, exchangeReversal(id("e2"), id("71"))].map(createsPostings)).toEqual([
+    true,
+    false,
+  ]);
 });

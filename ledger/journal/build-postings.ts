@@ -18,13 +18,13 @@ export type PostingProblem =
   | { readonly code: "same_member"; readonly member: string }
   | { readonly code: "not_positive"; readonly amount: bigint };
 
-/** Events that create postings, as opposed to reversing stored ones. */
-export type FactEvent = Exclude<
+/** An event that creates postings, as opposed to one that reverses stored postings. */
+export type PostingEvent = Exclude<
   Event,
   { readonly type: `${string}.deleted` | `${string}.reversed` }
 >;
 
-export function isFact(event: Event): event is FactEvent {
+export function createsPostings(event: Event): event is PostingEvent {
   return !/\.(?:deleted|reversed)$/.test(event.type);
 }
 
@@ -34,7 +34,7 @@ type LinesResult = Result<readonly JournalLine[], PostingProblem>;
  * Builds an event's journal lines in a deterministic order. This is the first check that they sum to zero, and
  * needs no transaction.
  */
-export function buildPostings(event: FactEvent): LinesResult {
+export function buildPostings(event: PostingEvent): LinesResult {
   const lines = buildLines(event);
   if (!lines.ok) return lines;
   const problem = imbalance(lines.value);
@@ -60,7 +60,7 @@ export function imbalance(lines: readonly JournalLine[]): PostingProblem | undef
   return undefined;
 }
 
-function buildLines(event: FactEvent): LinesResult {
+function buildLines(event: PostingEvent): LinesResult {
   switch (event.type) {
     case "expense.created":
     case "expense.amended":
@@ -88,13 +88,14 @@ function buildExchangeLines({
   amount,
   into,
   rate,
-}: Extract<FactEvent, { readonly type: "exchange.recorded" }>): LinesResult {
+}: Extract<PostingEvent, { readonly type: "exchange.recorded" }>): LinesResult {
   const { currency, minor } = amount;
   if (currency === into) return failure({ code: "same_currency", currency });
   const converted = convertAmount(amount, into, rate);
   if (!converted.ok) return converted;
-  const ended = findWithdrawalBefore(date, into);
-  if (ended !== undefined) return failure({ code: "former_currency", currency: into, ended });
+  const withdrawalMonth = findWithdrawalBefore(date, into);
+  if (withdrawalMonth !== undefined)
+    return failure({ code: "former_currency", currency: into, ended: withdrawalMonth });
   const outgoing = buildExchangePair(amount, from, to);
   if (!outgoing.ok) return outgoing;
   if (converted.value.minor === 0n) {
@@ -117,13 +118,14 @@ function buildExpenseLines({
   total,
   paidBy,
   split: splitRule,
-}: Extract<FactEvent, { readonly type: "expense.created" | "expense.amended" }>): LinesResult {
+}: Extract<PostingEvent, { readonly type: "expense.created" | "expense.amended" }>): LinesResult {
   const { currency } = total;
   if (getCurrencyExponent(currency) === undefined)
     return failure({ code: "unknown_currency", currency });
   // Only expenses are rejected: a debt in a withdrawn currency can still be paid, exchanged or forgiven.
-  const ended = findWithdrawalBefore(date, currency);
-  if (ended !== undefined) return failure({ code: "former_currency", currency, ended });
+  const withdrawalMonth = findWithdrawalBefore(date, currency);
+  if (withdrawalMonth !== undefined)
+    return failure({ code: "former_currency", currency, ended: withdrawalMonth });
   const payers = validatePayers(total.minor, paidBy);
   if (!payers.ok) return payers;
   const shares = splitAmount(total.minor, splitRule, expense);
@@ -138,7 +140,10 @@ function buildExpenseLines({
   ]);
 }
 
-/** Turns nonzero parts into lines. Parts of an amount in range are in range. */
+/**
+ * Turns nonzero shares into journal lines. `toMinor` cannot fail here, because each share is no larger than the total,
+ * which is in range.
+ */
 function toLines(
   parts: readonly MemberShare[],
   kind: PostingKind,

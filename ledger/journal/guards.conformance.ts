@@ -49,7 +49,7 @@ export function guardsConformance({ fresh }: TestLedgers): void {
     }
 
     const JOURNAL_ID = id("f1");
-    const balanced = `${insertJournalSql(JOURNAL_ID)}
+    const balancedJournalSql = `${insertJournalSql(JOURNAL_ID)}
   ${insertPostingSql(JOURNAL_ID, 1, { amount: "5" })} ${insertPostingSql(JOURNAL_ID, 2, { amount: "-5" })}`;
 
     describe("validation in application code", () => {
@@ -76,8 +76,11 @@ export function guardsConformance({ fresh }: TestLedgers): void {
       });
 
       test("an event whose payments do not sum to its total is rejected before any transaction", () => {
-        const wrong = expense({ event: id("e1"), expense: id("1"), minor: 900n });
-        const built = buildPostings({ ...wrong, total: { ...wrong.total, minor: 901n as never } });
+        const expenseEvent = expense({ event: id("e1"), expense: id("1"), minor: 900n });
+        const built = buildPostings({
+          ...expenseEvent,
+          total: { ...expenseEvent.total, minor: 901n as never },
+        });
         expect(built).toEqual({
           ok: false,
           error: { code: "payer_sum", sum: 900n, total: 901n, difference: -1n },
@@ -152,7 +155,7 @@ export function guardsConformance({ fresh }: TestLedgers): void {
       });
 
       test("accept a balanced journal in one currency or in two", async () => {
-        expect(await tryScript(ledger, "append", balanced)).toBe("ok");
+        expect(await tryScript(ledger, "append", balancedJournalSql)).toBe("ok");
         const SECOND_JOURNAL_ID = id("f2");
         const exchange = [
           { amount: "5", currency: "USD", lines: 4 },
@@ -191,13 +194,13 @@ export function guardsConformance({ fresh }: TestLedgers): void {
       });
     });
 
-    test("the seal check must be deferred: an immediate check rejects a valid journal at its first line", async () => {
+    test("a non-deferred completeness trigger would reject a valid journal at its first posting", async () => {
       const ledger = await fresh();
-      const immediate = `
+      const immediateTriggerSql = `
     drop trigger journals_sealed on journals;
     create constraint trigger postings_sealed after insert on postings
       for each row execute function refuse_unsealed_journal();`;
-      expect(await tryScript(ledger, "owner", immediate)).toBe("ok");
+      expect(await tryScript(ledger, "owner", immediateTriggerSql)).toBe("ok");
       let linesWritten = 0;
       const work = ledger.transaction("append", async (session) => {
         await session.script(insertJournalSql(JOURNAL_ID));
@@ -235,8 +238,10 @@ export function guardsConformance({ fresh }: TestLedgers): void {
       test.each(tables.flatMap(buildRewrites))("deny the owner: %s", async (sql) => {
         expect(await tryScript(ledger, "owner", sql)).toMatch(/^LG001 .* is append-only/);
         // Replica mode disables ordinary triggers, but not these.
-        const replica = `set local session_replication_role = replica; ${sql}`;
-        expect(await tryScript(ledger, "owner", replica)).toMatch(/^LG001 .* is append-only/);
+        const replicaModeSql = `set local session_replication_role = replica; ${sql}`;
+        expect(await tryScript(ledger, "owner", replicaModeSql)).toMatch(
+          /^LG001 .* is append-only/,
+        );
       });
 
       test.each([

@@ -30,11 +30,11 @@ describe("ids and timestamps for an event", () => {
   });
 
   test("come from the live generator, in sequence, outside a replay", () => {
-    const { replay: _, ...live } = eventsFile(first);
-    const stamps = createIdsAndClockFactory(live, testIdsAndClock("live"));
-    const [one, two] = [stamps(first).newId(), stamps(second).newId()];
+    const { replay: _, ...liveFile } = eventsFile(first);
+    const stamps = createIdsAndClockFactory(liveFile, testIdsAndClock("live"));
+    const [firstId, secondId] = [stamps(first).newId(), stamps(second).newId()];
     const reference = testIdsAndClock("live");
-    expect([one, two]).toEqual([reference.newId(), reference.newId()]);
+    expect([firstId, secondId]).toEqual([reference.newId(), reference.newId()]);
   });
 });
 

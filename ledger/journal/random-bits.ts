@@ -1,4 +1,7 @@
-/** Filled in bulk, because a system call costs more than generating hundreds of bytes. */
+/**
+ * A buffer of random bytes. It is filled in bulk, because one system call costs more than generating hundreds of
+ * bytes.
+ */
 const pool = new Uint8Array(4096);
 let offset = pool.length;
 

@@ -70,11 +70,11 @@ export function findFirstDifference(
   stored: JournalDraft,
   offered: JournalDraft,
 ): JournalDifference | undefined {
-  const before = listFields(stored);
-  const after = listFields(offered);
-  for (const [index, [field, value]] of before.entries()) {
-    const other = after[index]?.[1] ?? "nothing";
-    if (value !== other) return { field, stored: value, offered: other };
+  const storedFields = listFields(stored);
+  const offeredFields = listFields(offered);
+  for (const [index, [field, value]] of storedFields.entries()) {
+    const offeredValue = offeredFields[index]?.[1] ?? "nothing";
+    if (value !== offeredValue) return { field, stored: value, offered: offeredValue };
   }
   return undefined;
 }

@@ -136,7 +136,7 @@ test("property: the parts sum to the total, are within one unit of their quotas,
   );
 });
 
-// Stored events are split again, so an id has to pick the same member in every release.
+// Stored events may be split again later, so an expense id must select the same member in every release.
 test.for([
   [[3n, 1n, 6n], "0-0", "a"],
   [[3n, 1n, 6n], "0-1", "b"],

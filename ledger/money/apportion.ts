@@ -58,10 +58,10 @@ function roundQuotas(
       remainder: (magnitude * weight) % totalWeight,
     };
   });
-  const extra = pickRoundedUp({ magnitude, totalWeight, quotas });
+  const roundedUpMembers = pickRoundedUp({ magnitude, totalWeight, quotas });
   return quotas
     .map(({ member, floor }) => {
-      const part = extra.has(member) ? floor + 1n : floor;
+      const part = roundedUpMembers.has(member) ? floor + 1n : floor;
       return { member, amount: total < 0n ? -part : part };
     })
     .sort((a, b) => (a.member < b.member ? -1 : 1));
@@ -70,13 +70,13 @@ function roundQuotas(
 /** Picks the members with the largest remainders, one for each unit left over. */
 function pickLargestRemainders(magnitude: bigint, quotas: readonly Quota[]): ReadonlySet<string> {
   let unitsLeft = quotas.reduce((rest, { floor }) => rest - floor, magnitude);
-  const extra = new Set<string>();
+  const roundedUpMembers = new Set<string>();
   for (const { member } of [...quotas].sort(compareByRemainder)) {
     if (unitsLeft === 0n) break;
-    extra.add(member);
+    roundedUpMembers.add(member);
     unitsLeft -= 1n;
   }
-  return extra;
+  return roundedUpMembers;
 }
 
 function compareByRemainder(a: Quota, b: Quota): number {
@@ -93,21 +93,22 @@ function pickBySystematicSampling(
   quotas: readonly Quota[],
   expenseId: string,
 ): ReadonlySet<string> {
-  const extra = new Set<string>();
+  const roundedUpMembers = new Set<string>();
   let samplePoint = getFirstSamplePoint(totalWeight, expenseId);
   let end = 0n;
   for (const { member, remainder } of [...quotas].sort((a, b) => (a.member < b.member ? -1 : 1))) {
     end += remainder;
     if (samplePoint >= end) continue;
-    extra.add(member);
+    roundedUpMembers.add(member);
     samplePoint += totalWeight;
   }
-  return extra;
+  return roundedUpMembers;
 }
 
 /**
- * Maps an id evenly to [0, totalWeight), for both random and consecutive ids. The step is near the golden section and
- * coprime to `totalWeight`, so it visits every value before repeating.
+ * Maps an id evenly to [0, totalWeight), for both random and consecutive ids. The step is `totalWeight` times roughly
+ * the golden ratio conjugate (0.618) and is coprime to `totalWeight`, so consecutive ids visit every value before
+ * repeating.
  */
 function getFirstSamplePoint(totalWeight: bigint, expenseId: string): bigint {
   let step = (totalWeight * 618_034n) / 1_000_000n;

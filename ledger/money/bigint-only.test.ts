@@ -22,7 +22,7 @@ const options: ts.CompilerOptions = {
   types: [],
 };
 
-const arithmetic = new Set([
+const arithmeticOperators = new Set([
   ts.SyntaxKind.PlusToken,
   ts.SyntaxKind.MinusToken,
   ts.SyntaxKind.AsteriskToken,
@@ -36,7 +36,7 @@ const arithmetic = new Set([
   ts.SyntaxKind.PercentEqualsToken,
   ts.SyntaxKind.AsteriskAsteriskEqualsToken,
 ]);
-const unary = new Set([
+const unaryOperators = new Set([
   ts.SyntaxKind.PlusToken,
   ts.SyntaxKind.MinusToken,
   ts.SyntaxKind.PlusPlusToken,
@@ -48,13 +48,13 @@ const bannedNames = new Set(["Number", "parseFloat", "parseInt", "Math", "Intl"]
 function describeNumberUse(node: ts.Node, checker: ts.TypeChecker): string | undefined {
   const isNumber = (operand: ts.Node) =>
     (checker.getTypeAtLocation(operand).flags & ts.TypeFlags.NumberLike) !== 0;
-  if (ts.isBinaryExpression(node) && arithmetic.has(node.operatorToken.kind)) {
+  if (ts.isBinaryExpression(node) && arithmeticOperators.has(node.operatorToken.kind)) {
     if (isNumber(node.left) || isNumber(node.right)) return "arithmetic on number";
   }
   if (ts.isPrefixUnaryExpression(node) || ts.isPostfixUnaryExpression(node)) {
     // A literal such as the -1 that a comparator returns is a constant, not arithmetic.
-    const constant = ts.isNumericLiteral(node.operand);
-    if (!constant && unary.has(node.operator) && isNumber(node.operand)) {
+    const isConstant = ts.isNumericLiteral(node.operand);
+    if (!isConstant && unaryOperators.has(node.operator) && isNumber(node.operand)) {
       return "arithmetic on number";
     }
   }
@@ -80,8 +80,9 @@ function findNumberUsesInText(text: string): readonly string[] {
   const path = join(directory, "sample.ts");
   const host = ts.createCompilerHost(options);
   const source = ts.createSourceFile(path, text, ts.ScriptTarget.ES2024, true);
-  const original = host.getSourceFile.bind(host);
-  host.getSourceFile = (name, ...rest) => (name === path ? source : original(name, ...rest));
+  const originalGetSourceFile = host.getSourceFile.bind(host);
+  host.getSourceFile = (name, ...rest) =>
+    name === path ? source : originalGetSourceFile(name, ...rest);
   const program = ts.createProgram([path], options, host);
   return findNumberUses(program, source);
 }

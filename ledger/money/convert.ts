@@ -20,15 +20,15 @@ export function convertAmount(
   rate: string,
   rounding: RoundingMode = "half_even",
 ): Result<Money, MoneyProblem> {
-  const from = getCurrencyExponent(currency);
-  if (from === undefined) return failure({ code: "unknown_currency", currency });
-  const exponent = getCurrencyExponent(to);
-  if (exponent === undefined) return failure({ code: "unknown_currency", currency: to });
+  const fromExponent = getCurrencyExponent(currency);
+  if (fromExponent === undefined) return failure({ code: "unknown_currency", currency });
+  const toExponent = getCurrencyExponent(to);
+  if (toExponent === undefined) return failure({ code: "unknown_currency", currency: to });
   const parsed = parseRate(rate);
   if (parsed === undefined) return failure({ code: "malformed_rate", rate });
   const value = divide(
-    minor * parsed.digits * 10n ** exponent,
-    parsed.scale * 10n ** from,
+    minor * parsed.digits * 10n ** toExponent,
+    parsed.scale * 10n ** fromExponent,
     rounding,
   );
   if (!isMinor(value)) return failure({ code: "out_of_range", value, currency: to });

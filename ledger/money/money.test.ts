@@ -121,7 +121,7 @@ describe("convert", () => {
     ["1 EUR to USD at -1", "malformed_rate"],
     ["1 EUR to USD at 1,1", "malformed_rate"],
     ["9223372036854775807 JPY to INR at 0.58", "out_of_range"],
-  ] as const)("minor %s -> %s", (text, expected) => {
+  ] as const)("converting minor units: %s gives %s", (text, expected) => {
     const [minor = "", currency = "", , to = "", , rate = ""] = text.split(" ");
     const converted = convertAmount({ currency, minor: toMinor(BigInt(minor)) }, to, rate);
     expect(converted.ok ? converted.value.minor : converted.error.code).toBe(expected);
@@ -132,12 +132,15 @@ describe("convert", () => {
     ["half_away_from_zero", [1n, 2n, 3n, 4n, 5n, 1n, 1n]],
     ["toward_zero", [0n, 1n, 2n, 3n, 4n, 0n, 1n]],
     ["away_from_zero", [1n, 2n, 3n, 4n, 5n, 1n, 1n]],
-  ] as const)("%s rounds 0.5 to 4.5, 0.99 and 1 to %s", (rounding, expected) => {
-    const rounded = [50n, 150n, 250n, 350n, 450n, 99n, 100n].map((cents) => {
-      const euros = { currency: "EUR", minor: toMinor(cents) };
-      const yen = convertAmount(euros, "JPY", "1", rounding);
-      return yen.ok ? yen.value.minor : yen.error.code;
-    });
-    expect(rounded).toEqual(expected);
-  });
+  ] as const)(
+    "the rounding mode %s rounds 0.5, 1.5, 2.5, 3.5, 4.5, 0.99 and 1 to %s",
+    (rounding, expected) => {
+      const rounded = [50n, 150n, 250n, 350n, 450n, 99n, 100n].map((cents) => {
+        const euros = { currency: "EUR", minor: toMinor(cents) };
+        const yen = convertAmount(euros, "JPY", "1", rounding);
+        return yen.ok ? yen.value.minor : yen.error.code;
+      });
+      expect(rounded).toEqual(expected);
+    },
+  );
 });

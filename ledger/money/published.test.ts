@@ -23,17 +23,17 @@ function readPublishedList(): {
 
 test("currency exponents match the published ISO 4217 list, apart from known additions and withdrawals", () => {
   const { date, decimals } = readPublishedList();
-  const ours = new Map(listCurrencies().map(({ code, exponent }) => [code, exponent]));
-  const differing = [...ours].filter(([code, exponent]) => {
+  const ourExponents = new Map(listCurrencies().map(({ code, exponent }) => [code, exponent]));
+  const exponentMismatches = [...ourExponents].filter(([code, exponent]) => {
     return decimals.has(code) && decimals.get(code) !== exponent;
   });
-  expect(differing).toEqual([]);
+  expect(exponentMismatches).toEqual([]);
   expect(decimals.size).toBeGreaterThan(160);
   // The standard's amendments between that list and ours: the Arab accounting dinar was added, the Caribbean guilder
   // replaced the Antillean guilder, the euro replaced the lev, and the convertible peso was withdrawn.
   expect({
     date,
-    added: [...ours.keys()].filter((code) => !decimals.has(code)).sort(),
-    withdrawn: [...decimals.keys()].filter((code) => !ours.has(code)).sort(),
+    added: [...ourExponents.keys()].filter((code) => !decimals.has(code)).sort(),
+    withdrawn: [...decimals.keys()].filter((code) => !ourExponents.has(code)).sort(),
   }).toEqual({ date: "2024-06-25", added: ["XAD", "XCG"], withdrawn: ["ANG", "BGN", "CUC"] });
 });

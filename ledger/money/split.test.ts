@@ -129,7 +129,7 @@ describe("an exact split", () => {
   });
 });
 
-describe("with several invalid members, the problem names the first", () => {
+describe("when several members are invalid, the reported problem names the first one", () => {
   test("with a negative weight", () => {
     const shares = ["a", "b", "c"].map((member, index) => ({
       member,

@@ -54,11 +54,12 @@ function splitByWeight(
   weights: readonly MemberWeight[],
   apportioner: Apportioner,
 ): SplitResult {
-  const repeated = findDuplicateMember(weights);
-  if (repeated !== undefined) return failure({ code: "member_twice", member: repeated });
+  const duplicateMember = findDuplicateMember(weights);
+  if (duplicateMember !== undefined)
+    return failure({ code: "member_twice", member: duplicateMember });
   if (weights.length === 0) return failure({ code: "nobody_to_share" });
-  const negative = weights.find(({ weight }) => weight < 0n);
-  if (negative !== undefined) return failure({ code: "negative_weight", ...negative });
+  const negativeWeight = weights.find(({ weight }) => weight < 0n);
+  if (negativeWeight !== undefined) return failure({ code: "negative_weight", ...negativeWeight });
   if (weights.every(({ weight }) => weight === 0n)) return failure({ code: "no_weight" });
   return success(apportioner(total, weights));
 }
@@ -74,7 +75,7 @@ function splitByPercent(
     if (weight === undefined) return failure({ code: "malformed_percent", member, percent });
     weights.push({ member, weight });
   }
-  const sum = weights.reduce((rest, { weight }) => rest + weight, 0n);
+  const sum = weights.reduce((subtotal, { weight }) => subtotal + weight, 0n);
   const hundred = 100n * PARTS_PER_PERCENT;
   if (sum !== hundred) {
     const difference = formatPercent(sum - hundred);
@@ -102,7 +103,7 @@ function splitExactly(
   code: "exact_sum" | "payer_sum",
 ): SplitResult {
   const parts = amounts.map(({ member, minor }) => ({ member, amount: minor }));
-  const sum = parts.reduce((rest, { amount }) => rest + amount, 0n);
+  const sum = parts.reduce((subtotal, { amount }) => subtotal + amount, 0n);
   if (sum !== total) return failure({ code, sum, total, difference: sum - total });
   return validateParts(total, parts);
 }
@@ -113,14 +114,14 @@ function splitWithAdjustments(
   { among, adjustments }: Extract<Split, { readonly mode: "adjustments" }>,
   apportioner: Apportioner,
 ): SplitResult {
-  const rest = adjustments.reduce((left, { minor }) => left - minor, total);
-  const shared = splitByWeight(rest, equalWeights(among), apportioner);
-  if (!shared.ok) return shared;
+  const remainingTotal = adjustments.reduce((remaining, { minor }) => remaining - minor, total);
+  const equalShares = splitByWeight(remainingTotal, equalWeights(among), apportioner);
+  if (!equalShares.ok) return equalShares;
   const adjustmentParts = adjustments.map(({ member, minor }) => ({ member, amount: minor }));
   const duplicate = findDuplicateMember(adjustmentParts);
   if (duplicate !== undefined) return failure({ code: "member_twice", member: duplicate });
   const amounts = new Map<string, bigint>();
-  for (const { member, amount } of [...shared.value, ...adjustmentParts]) {
+  for (const { member, amount } of [...equalShares.value, ...adjustmentParts]) {
     amounts.set(member, (amounts.get(member) ?? 0n) + amount);
   }
   return validateParts(
@@ -130,18 +131,19 @@ function splitWithAdjustments(
 }
 
 function validateParts(total: bigint, parts: readonly MemberShare[]): SplitResult {
-  const repeated = findDuplicateMember(parts);
-  if (repeated !== undefined) return failure({ code: "member_twice", member: repeated });
+  const duplicateMember = findDuplicateMember(parts);
+  if (duplicateMember !== undefined)
+    return failure({ code: "member_twice", member: duplicateMember });
   const wrongSign = parts.find(({ amount }) => (total > 0n ? amount < 0n : amount > 0n));
   if (wrongSign !== undefined) return failure({ code: "wrong_sign", ...wrongSign, total });
   return success([...parts].sort((a, b) => (a.member < b.member ? -1 : 1)));
 }
 
 function findDuplicateMember(entries: readonly { readonly member: string }[]): string | undefined {
-  const seen = new Set<string>();
+  const seenMembers = new Set<string>();
   for (const { member } of entries) {
-    if (seen.has(member)) return member;
-    seen.add(member);
+    if (seenMembers.has(member)) return member;
+    seenMembers.add(member);
   }
   return undefined;
 }

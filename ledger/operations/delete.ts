@@ -1,6 +1,6 @@
 import { success } from "@receipts/formats/result.ts";
 import type { OperationResult } from "../api/result.ts";
-import { isFact } from "../journal/build-postings.ts";
+import { createsPostings } from "../journal/build-postings.ts";
 import type { Database } from "../store/database.ts";
 import type { EntrySelector, WriteOptions, WriteResult } from "../types.ts";
 import { findLoggedEntry } from "./find-entry.ts";
@@ -9,7 +9,10 @@ import { recordEntry } from "./record-entry.ts";
 import { buildReversal } from "./revise.ts";
 import { buildUndoEvents, getEntrySteps } from "./undo.ts";
 
-/** Reverses an entry, whatever it has been changed to. Deleting a reversal restores what it reversed. */
+/**
+ * Reverses the current version of an entry, including any edits. Deleting a reversal restores the entry that it
+ * reversed.
+ */
 export function deleteEntry(
   database: Database,
   { group, entry }: EntrySelector & { readonly entry: string },
@@ -19,7 +22,7 @@ export function deleteEntry(
     const logEntry = await findLoggedEntry(context, entry);
     if (!logEntry.ok) return logEntry;
     const { event } = logEntry.value;
-    if (isFact(event))
+    if (createsPostings(event))
       return success([buildReversal(event, await context.createEventHeader("correction"))]);
     const history = await readGroupHistory(context.session, context.group.id);
     const steps = getEntrySteps(history, logEntry.value);

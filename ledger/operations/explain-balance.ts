@@ -22,11 +22,11 @@ export async function readLog(
 /** Looks up a group's id by name. Without a name it returns undefined, meaning all groups. */
 export async function resolveGroupId(
   database: Database,
-  typed: string | undefined,
+  groupInput: string | undefined,
 ): Promise<OperationResult<string | undefined>> {
-  if (typed === undefined) return success(undefined);
+  if (groupInput === undefined) return success(undefined);
   const groupResult = await database.transaction("snapshot", (session) =>
-    findGroup(session, typed),
+    findGroup(session, groupInput),
   );
   return groupResult.ok ? success(groupResult.value.id) : groupResult;
 }
@@ -34,9 +34,9 @@ export async function resolveGroupId(
 /** Lists the entries that make up a member's balances. Reversed entries and their reversals are left out. */
 export async function explainBalance(
   database: Database,
-  { group: typed, member }: WhyQuery,
+  { group: groupInput, member }: WhyQuery,
 ): Promise<OperationResult<readonly BalanceExplanation[]>> {
-  const group = await database.transaction("snapshot", (session) => findGroup(session, typed));
+  const group = await database.transaction("snapshot", (session) => findGroup(session, groupInput));
   if (!group.ok) return group;
   const { id, name: groupName, members: candidates } = group.value;
   const match = findName(member, { candidates, scope: groupName });

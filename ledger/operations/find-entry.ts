@@ -17,8 +17,8 @@ export type LoggedEntry = {
 };
 
 /**
- * An edit writes two journals, and the log shows the number of the second. Both numbers that this query returns are
- * log numbers.
+ * Selects the entry that a journal number belongs to. An edit writes two journals, and the log shows the number of the
+ * second, so both numbers that this query returns are the ones shown in the log.
  */
 const entryQuery = `
   select
@@ -51,11 +51,12 @@ const titlesQuery = `
 /** Finds an entry by its number or title. Fails if the entry was edited or reversed. */
 export async function findLoggedEntry(
   context: WriteContext,
-  typed: string,
+  entryInput: string,
 ): Promise<OperationResult<LoggedEntry>> {
   const { session, group } = context;
-  const digits = /^\s*#?(\d{1,18})\s*$/.exec(typed)?.[1];
-  const found = digits === undefined ? await findNumberByTitle(context, typed) : success(digits);
+  const digits = /^\s*#?(\d{1,18})\s*$/.exec(entryInput)?.[1];
+  const found =
+    digits === undefined ? await findNumberByTitle(context, entryInput) : success(digits);
   if (!found.ok) return found;
   const number = found.value;
   const [row] = await session.query(entryQuery, [group.id, number]);
@@ -70,21 +71,21 @@ export async function findLoggedEntry(
 
 async function findNumberByTitle(
   { session, group }: WriteContext,
-  typed: string,
+  entryInput: string,
 ): Promise<OperationResult<string>> {
   const rows = await session.query(titlesQuery, [group.id]);
   const candidates: readonly NamedEntity[] = rows.map((row) => ({
     id: String(getBigInt(row, "sequence")),
     name: getTextOrNull(row, "title") ?? "",
   }));
-  const match = findName(typed, { candidates, scope: group.name });
+  const match = findName(entryInput, { candidates, scope: group.name });
   if (match.ok) return success(match.value.id);
   if (match.error.code !== "ambiguous") return match;
   const advice = "use the entry number from `evenly log`";
   return apiFailure(
     "ambiguous",
-    `several entries are called ${quoteInput(typed)}: ${advice}`,
-    typed,
+    `several entries are called ${quoteInput(entryInput)}: ${advice}`,
+    entryInput,
   );
 }
 

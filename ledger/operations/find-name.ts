@@ -56,8 +56,8 @@ function guessName<Item extends NamedEntity>(
 ): OperationResult<Item> {
   const { candidates, scope, onGuess } = search;
   const names = candidates.map((each) => foldName(each.name));
-  const swapped = names.find((name) => isSwapped(foldName(text), name));
-  const name = swapped ?? findClosestName(foldName(text), names);
+  const transposedName = names.find((name) => isSwapped(foldName(text), name));
+  const name = transposedName ?? findClosestName(foldName(text), names);
   const [match, ...others] = candidates.filter((each) => foldName(each.name) === name);
   const notFoundMessage = `there is no ${quoteInput(text)} in ${scope}`;
   if (match === undefined) {

@@ -10,7 +10,7 @@ import { readAbsences } from "./membership.ts";
 export type GroupWithMembers = NamedEntity & { readonly members: readonly GroupMember[] };
 
 export type GroupMember = NamedEntity & {
-  /** The date on which the member left. */
+  /** The date on which the member left the group. */
   readonly left?: string | undefined;
   /** Whether they left because `undo` reversed their addition. */
   readonly isRemoved: boolean;
@@ -33,15 +33,16 @@ export function getActiveMembers(
  */
 export async function findGroup(
   session: Session,
-  typed: string | undefined,
+  groupInput: string | undefined,
   onGuess?: GuessListener,
 ): Promise<OperationResult<GroupWithMembers>> {
-  const exact = typed === undefined ? [] : await queryGroupsByNameOrId(session, typed.trim());
-  const candidates = exact.length > 0 ? exact : await queryAllGroups(session);
+  const exactMatches =
+    groupInput === undefined ? [] : await queryGroupsByNameOrId(session, groupInput.trim());
+  const candidates = exactMatches.length > 0 ? exactMatches : await queryAllGroups(session);
   const match =
-    typed === undefined
+    groupInput === undefined
       ? getOnlyGroup(candidates)
-      : findName(typed, { candidates, scope: "this ledger", onGuess });
+      : findName(groupInput, { candidates, scope: "this ledger", onGuess });
   if (!match.ok) return match;
   return success({ ...match.value, members: await readGroupMembers(session, match.value.id) });
 }
@@ -64,12 +65,12 @@ function getOnlyGroup(candidates: readonly NamedEntity[]): OperationResult<Named
 
 async function queryGroupsByNameOrId(
   session: Session,
-  typed: string,
+  groupInput: string,
 ): Promise<readonly NamedEntity[]> {
   const rows = await session.query(
     `select group_id::text as id, name from groups where group_id::text = $1 or name = $1
      order by group_id`,
-    [typed],
+    [groupInput],
   );
   return rows.map(toNamedEntity);
 }
@@ -92,13 +93,13 @@ export async function readGroupMembers(
     [group],
   );
   const members = rows.map(toNamedEntity);
-  const absent = await readAbsences(
+  const absences = await readAbsences(
     session,
     group,
     members.map(({ id }) => id),
   );
   return members.map((member) => {
-    const absence = absent.get(member.id);
+    const absence = absences.get(member.id);
     return { ...member, left: absence?.date, isRemoved: absence?.removed === true };
   });
 }

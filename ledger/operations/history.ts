@@ -1,7 +1,7 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { getSubjectId } from "../delivery/event.ts";
 import { parseEventPayload } from "../delivery/relay.ts";
-import { isFact } from "../journal/build-postings.ts";
+import { createsPostings } from "../journal/build-postings.ts";
 import type { Row, Session } from "../store/database.ts";
 import { getBigInt, getText } from "../store/row.ts";
 import { noteTypes, type OutboxNote, parseNote } from "./notes.ts";
@@ -12,7 +12,10 @@ type StepMetadata = {
   readonly id: string;
   /** Equal for all events that one command wrote. */
   readonly command: string;
-  /** Orders outbox rows by the time of writing, then by transaction. Only used to place notes between entries. */
+  /**
+   * Orders outbox rows by the time of writing, then by transaction. Only used to position notes (events that move no
+   * money, such as renames) between entries.
+   */
   readonly writeOrder: bigint;
 };
 
@@ -47,7 +50,10 @@ export type GroupHistory = {
   readonly isInEffect: (step: HistoryStep) => boolean;
 };
 
-/** A command is one transaction. Its events share a timestamp, unless an application joined several commands. */
+/**
+ * The columns that identify the command that wrote an event. A command is one transaction, and its events share a
+ * timestamp. The timestamp separates commands that an application ran within one transaction.
+ */
 const metadataColumns = `
   o.event_id::text as id, o.payload::text as payload,
   o.epoch || ' ' || o.inserted_xid as transaction, coalesce(o.payload ->> 'at', '') as at,
@@ -73,7 +79,7 @@ const notesQuery = `
 export async function readGroupHistory(session: Session, group: string): Promise<GroupHistory> {
   const entries = (await session.query(entriesQuery, [group])).map(toEntryStep);
   const notes = (await session.query(notesQuery, [group, noteTypes])).flatMap(toNoteSteps);
-  const cancelled = new Set(
+  const undoneIds = new Set(
     notes.flatMap(({ note }) =>
       note.type === "command.undone" ? [note.id, ...note.undone, ...note.events] : [],
     ),
@@ -83,7 +89,7 @@ export async function readGroupHistory(session: Session, group: string): Promise
     steps: mergeSteps(entries, notes),
     threads: [...new Set(bySubject.values())],
     findThread: (subject) => bySubject.get(subject),
-    isInEffect: ({ id }) => !cancelled.has(id),
+    isInEffect: ({ id }) => !undoneIds.has(id),
   };
 }
 
@@ -119,15 +125,19 @@ function mergeSteps(
   notes: readonly NoteStep[],
 ): readonly HistoryStep[] {
   const steps: HistoryStep[] = [];
-  let next = 0;
+  let nextNoteIndex = 0;
   for (const entry of entries) {
-    for (let note = notes[next]; note && note.writeOrder < entry.writeOrder; note = notes[next]) {
+    for (
+      let note = notes[nextNoteIndex];
+      note && note.writeOrder < entry.writeOrder;
+      note = notes[nextNoteIndex]
+    ) {
       steps.push(note);
-      next += 1;
+      nextNoteIndex += 1;
     }
     steps.push(entry);
   }
-  return [...steps, ...notes.slice(next)];
+  return [...steps, ...notes.slice(nextNoteIndex)];
 }
 
 /** Groups entries by subject. A restored subject has a new id, and continues the thread of the deleted one. */
@@ -141,7 +151,8 @@ async function groupIntoThreads(
     const thread = bySubject.get(subject) ?? byRestoredStem.get(getIdStem(subject)) ?? [];
     thread.push(step);
     bySubject.set(subject, thread);
-    if (!isFact(step.event)) byRestoredStem.set(getIdStem(await deriveRestoredId(step.id)), thread);
+    if (!createsPostings(step.event))
+      byRestoredStem.set(getIdStem(await deriveRestoredId(step.id)), thread);
   }
   return bySubject;
 }

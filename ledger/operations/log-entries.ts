@@ -7,12 +7,12 @@ import { buildFeedEntries } from "../reads/feed.ts";
 import { formatMoney } from "../report/problem-messages.ts";
 import type { Entry, Log } from "../types.ts";
 
-/** Returns each group's log in recording order. An entry has the number of its last journal. */
+/** Returns each group's log in recording order. An entry's number is the sequence number of its last journal. */
 export function buildLogs(snapshot: LedgerSnapshot): readonly Log[] {
   return snapshot.groups.map(buildGroupLog);
 }
 
-/** Like `buildLogs`, for one group. */
+/** Returns one group's log in recording order. */
 export function buildGroupLog(group: SnapshotGroup): Log {
   return {
     group: group.group,

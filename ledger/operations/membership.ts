@@ -7,8 +7,8 @@ import { createSeededIdSource } from "./seeded-ids.ts";
 export type Absence = { readonly date: string; readonly removed?: true | undefined };
 
 /**
- * A member leaving or returning. The id of its note derives from the member and the number of the change, so it
- * is found without scanning the outbox.
+ * A member leaving or returning. It is stored as a note (see `OutboxNote`) whose id derives from the member and the
+ * change's sequence number, so that it can be found without scanning the outbox.
  */
 type MembershipChange = { readonly id: string; readonly member: string; readonly sequence: number };
 
@@ -18,27 +18,30 @@ export async function readAbsences(
   group: string,
   members: readonly string[],
 ): Promise<ReadonlyMap<string, Absence>> {
-  const absent = new Map<string, Absence>();
+  const absences = new Map<string, Absence>();
   let candidates = await deriveChanges(group, members, 1);
   while (candidates.length > 0) {
     const notes = await readChangeNotes(session, candidates);
-    const recorded = candidates.filter(({ id }) => notes.has(id));
-    for (const { id, member } of recorded) {
+    const recordedChanges = candidates.filter(({ id }) => notes.has(id));
+    for (const { id, member } of recordedChanges) {
       const note = notes.get(id);
-      if (note?.type === "member.left") absent.set(member, note);
-      else absent.delete(member);
+      if (note?.type === "member.left") absences.set(member, note);
+      else absences.delete(member);
     }
     const sequence = (candidates[0]?.sequence ?? 0) + 1;
     candidates = await deriveChanges(
       group,
-      recorded.map(({ member }) => member),
+      recordedChanges.map(({ member }) => member),
       sequence,
     );
   }
-  return absent;
+  return absences;
 }
 
-/** Records that a member leaves, or returns if `absence` is null. Returns the note's id. The caller holds the lock. */
+/**
+ * Records that a member leaves, or rejoins if `absence` is null. Returns the note's id. The caller holds the group's
+ * lock.
+ */
 export async function writeMembership(
   session: Session,
   { group, member, at }: { readonly group: string; readonly member: string; readonly at: string },

@@ -2,34 +2,39 @@ import { dateSchema, idSchema } from "@receipts/formats/ledger/ledger-values.ts"
 import * as z from "zod";
 import type { Session } from "../store/database.ts";
 
-const common = { id: idSchema, at: z.string(), group: idSchema };
-const names = { from: z.string(), to: z.string() };
+const commonFields = { id: idSchema, at: z.string(), group: idSchema };
+const renameFields = { from: z.string(), to: z.string() };
 
 const noteSchema = z.discriminatedUnion("type", [
-  z.object({ type: z.literal("member.added"), ...common, member: idSchema }),
+  z.object({ type: z.literal("member.added"), ...commonFields, member: idSchema }),
   z.object({
     type: z.literal("member.left"),
-    ...common,
+    ...commonFields,
     member: idSchema,
     date: dateSchema,
     /** Set when `undo` reversed the member's addition. */
     removed: z.literal(true).optional(),
   }),
-  z.object({ type: z.literal("member.returned"), ...common, member: idSchema }),
-  z.object({ type: z.literal("member.renamed"), ...common, member: idSchema, ...names }),
-  z.object({ type: z.literal("group.renamed"), ...common, ...names }),
+  z.object({ type: z.literal("member.returned"), ...commonFields, member: idSchema }),
+  z.object({
+    type: z.literal("member.renamed"),
+    ...commonFields,
+    member: idSchema,
+    ...renameFields,
+  }),
+  z.object({ type: z.literal("group.renamed"), ...commonFields, ...renameFields }),
   /** Marks the events of its transaction as imported. `table` is evenly's own format. */
-  z.object({ type: z.literal("file.imported"), ...common, source: z.enum(["table", "app"]) }),
+  z.object({ type: z.literal("file.imported"), ...commonFields, source: z.enum(["table", "app"]) }),
   /** `undone` lists the events that were undone, and `events` those that undid them. */
   z.object({
     type: z.literal("command.undone"),
-    ...common,
+    ...commonFields,
     undone: z.array(idSchema),
     events: z.array(idSchema),
   }),
 ]);
 
-/** An outbox event that moves no money, and so has no journal. */
+/** A note: an outbox event that moves no money, such as a membership change or a rename, and so has no journal. */
 export type OutboxNote = z.output<typeof noteSchema>;
 
 export const noteTypes: readonly string[] = noteSchema.options.map(({ shape }) => shape.type.value);

@@ -38,8 +38,8 @@ async function describeResult(pendingResult: Promise<Result<WriteResult>>): Prom
 }
 
 async function getNonzeroBalances(group: string): Promise<readonly string[]> {
-  const all = orThrow(await balances(ledger));
-  return all
+  const allBalances = orThrow(await balances(ledger));
+  return allBalances
     .filter(({ groupName, minor }) => groupName === group && minor !== 0n)
     .map(({ name, text }) => `${name} ${text}`)
     .sort();
@@ -58,8 +58,8 @@ test("add requires a group, and addPeople creates a group with members or extend
   expect(await describeResult(addPeople(ledger, people, nextWriteOptions()))).toContain(
     "Trip already has these members",
   );
-  const more = { group: "trip", members: ["Mia", "Ben"] };
-  expect(await describeResult(addPeople(ledger, more, nextWriteOptions()))).toBe(
+  const morePeople = { group: "trip", members: ["Mia", "Ben"] };
+  expect(await describeResult(addPeople(ledger, morePeople, nextWriteOptions()))).toBe(
     "Added to Trip: Ben.",
   );
 });
@@ -131,11 +131,11 @@ test("a preview writes nothing, and repeating a write with the same seed counts 
   expect(await getNonzeroBalances("Trip")).toEqual([]);
   const dinner = { title: " Dinner ", amount: "120 EUR", paid: "Asha" };
   const writeOptions = nextWriteOptions();
-  const planned = await describeResult(add(ledger, dinner, { ...writeOptions, preview: true }));
+  const previewText = await describeResult(add(ledger, dinner, { ...writeOptions, preview: true }));
   expect(await getNonzeroBalances("Trip")).toEqual([]);
-  expect(await describeResult(add(ledger, dinner, writeOptions))).toBe(planned);
+  expect(await describeResult(add(ledger, dinner, writeOptions))).toBe(previewText);
   const later = { ...writeOptions, at: "2026-10-03T09:13:00.000Z" };
-  expect(await describeResult(add(ledger, dinner, later))).toBe(planned);
+  expect(await describeResult(add(ledger, dinner, later))).toBe(previewText);
   expect(await getNonzeroBalances("Trip")).toEqual([
     "Asha 90.00 EUR",
     "Ben -30.00 EUR",
@@ -285,8 +285,8 @@ describe("corrections", () => {
       nextWriteOptions(),
     );
     expect(await tryEdit("Tea", { amount: "10" })).toContain("use the entry number");
-    const empty = { group: "Nobody", members: ["Ann"] };
-    await addPeople(ledger, empty, nextWriteOptions());
+    const emptyGroup = { group: "Nobody", members: ["Ann"] };
+    await addPeople(ledger, emptyGroup, nextWriteOptions());
     expect(await describeResult(undo(ledger, { group: "Nobody" }, nextWriteOptions()))).toContain(
       "Nobody has no entries yet",
     );

@@ -47,15 +47,16 @@ export function parseAmountOrZero(
 ): OperationResult<ParsedAmount> | undefined {
   // Normalization would turn 10² into 102.
   if (/\p{No}/u.test(text)) return undefined;
-  const typed = text.normalize("NFKC").replaceAll("−", "-").replaceAll(/\s+/g, " ").trim();
-  const [, outer = "", before = "", inner = "", digits, ...after] = amountPattern.exec(typed) ?? [];
-  if (digits === undefined || (outer !== "" && inner !== "")) return undefined;
-  const currencyTokens = [before, ...after]
+  const normalized = text.normalize("NFKC").replaceAll("−", "-").replaceAll(/\s+/g, " ").trim();
+  const [, outerSign = "", currencyPrefix = "", innerSign = "", digits, ...currencySuffixes] =
+    amountPattern.exec(normalized) ?? [];
+  if (digits === undefined || (outerSign !== "" && innerSign !== "")) return undefined;
+  const currencyTokens = [currencyPrefix, ...currencySuffixes]
     .filter((token) => token !== "")
     .map((token) => token.toUpperCase());
   const currency = resolveCurrency(currencyTokens, text, context);
   if (!currency.ok) return currency;
-  const number = `${outer}${inner}` === "-" ? `-${digits}` : digits;
+  const number = `${outerSign}${innerSign}` === "-" ? `-${digits}` : digits;
   const minor = parseMinorUnits(number, currency.value, context);
   if (minor === undefined) return undefined;
   return minor.ok
@@ -69,40 +70,44 @@ function resolveCurrency(
   { currencies, preferred, warn }: AmountContext,
 ): OperationResult<string> {
   const reject = (problem: string): OperationResult<never> => apiFailure("amount", problem, text);
-  const unknown = currencyTokens.find(
+  const unknownCurrency = currencyTokens.find(
     (it) => !currencySymbols.has(it) && getCurrencyExponent(it) === undefined,
   );
-  if (unknown !== undefined) {
-    return reject(formatMoneyProblem({ code: "unknown_currency", currency: unknown }));
+  if (unknownCurrency !== undefined) {
+    return reject(formatMoneyProblem({ code: "unknown_currency", currency: unknownCurrency }));
   }
   const [first = currencies, ...others] = currencyTokens.map(
     (it) => currencySymbols.get(it)?.codes ?? [it],
   );
-  const possible = first.filter((code) => others.every((codes) => codes.includes(code)));
-  if (preferred !== undefined && (currencyTokens.length === 0 || possible.includes(preferred))) {
+  const possibleCodes = first.filter((code) => others.every((codes) => codes.includes(code)));
+  if (
+    preferred !== undefined &&
+    (currencyTokens.length === 0 || possibleCodes.includes(preferred))
+  ) {
     return success(preferred);
   }
-  const used = possible.filter((code) => currencies.includes(code));
-  const candidates = used.length > 0 ? used : possible;
-  const [only, second] = candidates;
-  if (only === undefined) {
+  const codesInUse = possibleCodes.filter((code) => currencies.includes(code));
+  const candidates = codesInUse.length > 0 ? codesInUse : possibleCodes;
+  const [firstCandidate, secondCandidate] = candidates;
+  if (firstCandidate === undefined) {
     return reject(
       currencyTokens.length > 0
         ? `${quoteInput(text)} names two different currencies`
         : `${quoteInput(text)} has no currency, and the group has none yet: add one, such as ${text.trim()} EUR`,
     );
   }
-  if (second === undefined) return success(only);
-  const usual = used.length === 0 ? currencySymbols.get(currencyTokens[0] ?? "")?.usual : undefined;
-  if (usual === undefined) {
+  if (secondCandidate === undefined) return success(firstCandidate);
+  const usualCode =
+    codesInUse.length === 0 ? currencySymbols.get(currencyTokens[0] ?? "")?.usual : undefined;
+  if (usualCode === undefined) {
     const choices = candidates.join(" or ");
     return reject(
       `${quoteInput(text)} is ambiguous: it could be in ${choices}. Add the currency code`,
     );
   }
   if (currencyTokens[0] === "$")
-    warn?.(`$ is read as ${usual}; for another currency, add its code`);
-  return success(usual);
+    warn?.(`$ is read as ${usualCode}; for another currency, add its code`);
+  return success(usualCode);
 }
 
 /** Returns undefined if the digits are not a number. */
@@ -112,8 +117,10 @@ function parseMinorUnits(
   { warn }: AmountContext,
 ): OperationResult<Minor> | undefined {
   const exponent = getCurrencyExponent(currency) ?? 0n;
-  const plain = parseAmount(stripGroupingCommas(number, exponent), currency);
-  const parsed = plain.ok ? plain : parseScaledNumber(number, { scale: Number(exponent) });
+  const canonicalParse = parseAmount(stripGroupingCommas(number, exponent), currency);
+  const parsed = canonicalParse.ok
+    ? canonicalParse
+    : parseScaledNumber(number, { scale: Number(exponent) });
   const reject = (problem: MoneyProblem): OperationResult<never> =>
     apiFailure("amount", formatMoneyProblem(problem));
   if (!parsed.ok) {
@@ -126,8 +133,9 @@ function parseMinorUnits(
   }
   const units = parsed.value;
   if (!isMinor(units)) return reject({ code: "out_of_range", value: units, currency });
-  // One extra decimal digit in 12.34 must not become a thousand times the amount unnoticed.
-  const isRisky = plain.ok
+  // Warn about a number such as 12.345, so that one extra decimal digit does not silently multiply the amount by a
+  // thousand.
+  const isRisky = canonicalParse.ok
     ? /^-?0+,\d{3}$/.test(number)
     : getAmbiguousReadings(number) !== undefined;
   if (isRisky && exponent > 0n) {
@@ -144,6 +152,6 @@ function parseMinorUnits(
  */
 function stripGroupingCommas(number: string, exponent: bigint): string {
   const isGrouped = /^-?\d{1,3}(,\d{3})+(\.\d+)?$/.test(number);
-  const isPlain = number.includes(".") || exponent !== 3n;
-  return isGrouped && isPlain ? number.replaceAll(",", "") : number;
+  const isUnambiguous = number.includes(".") || exponent !== 3n;
+  return isGrouped && isUnambiguous ? number.replaceAll(",", "") : number;
 }

@@ -15,14 +15,14 @@ export function parseDateInput(
 ): OperationResult<string> {
   const text = date ?? "today";
   if (isCalendarDate(text)) return success(text);
-  const typed = text.normalize("NFKC").trim().toLowerCase();
-  const candidates = [...new Set(getCandidateDates(typed, today))]
+  const normalized = text.normalize("NFKC").trim().toLowerCase();
+  const candidates = [...new Set(getCandidateDates(normalized, today))]
     .filter((day) => day !== undefined)
     .sort();
-  const [only, other] = candidates;
-  if (only !== undefined && other === undefined) return success(only);
+  const [firstCandidate, secondCandidate] = candidates;
+  if (firstCandidate !== undefined && secondCandidate === undefined) return success(firstCandidate);
   const problem =
-    only === undefined
+    firstCandidate === undefined
       ? "is not a valid date: use the format 2026-10-03"
       : `is ambiguous: write ${candidates.join(" or ")}`;
   return apiFailure("date", `${quoteInput(text)} ${problem}`, text);
@@ -41,30 +41,36 @@ const dayMs = 86_400_000;
 
 type CandidateDates = readonly (string | undefined)[];
 
-function getCandidateDates(typed: string, today: string | undefined): CandidateDates {
-  const offset = daysFromToday.get(typed);
+function getCandidateDates(normalized: string, today: string | undefined): CandidateDates {
+  const offset = daysFromToday.get(normalized);
   if (offset !== undefined && today !== undefined) {
     return [new Date(Date.parse(today) + offset * dayMs).toISOString().slice(0, 10)];
   }
   // The general date parser would read a bare number as a spreadsheet's serial date.
-  if (/^\d+(?:[.,]0+)?$/.test(typed)) return [];
-  if (/^\d{1,2}(?:[-/]\d{1,2}|\.\d{1,2}\.?|月\d{1,2}日)$/.test(typed)) {
-    return today === undefined ? [] : completeYear(typed, today);
+  if (/^\d+(?:[.,]0+)?$/.test(normalized)) return [];
+  if (/^\d{1,2}(?:[-/]\d{1,2}|\.\d{1,2}\.?|月\d{1,2}日)$/.test(normalized)) {
+    return today === undefined ? [] : completeYear(normalized, today);
   }
-  const mayStartWithYear = /^\d\d([-/])\d{1,2}\1\d\d$/.test(typed);
-  return [...parseInBothOrders(typed), mayStartWithYear ? normalizeDate(`20${typed}`) : undefined];
+  const mayStartWithYear = /^\d\d([-/])\d{1,2}\1\d\d$/.test(normalized);
+  return [
+    ...parseInBothOrders(normalized),
+    mayStartWithYear ? normalizeDate(`20${normalized}`) : undefined,
+  ];
 }
 
-function parseInBothOrders(typed: string): CandidateDates {
-  return [normalizeDate(typed, "day"), normalizeDate(typed, "month")];
+function parseInBothOrders(normalized: string): CandidateDates {
+  return [normalizeDate(normalized, "day"), normalizeDate(normalized, "month")];
 }
 
-/** Completes a date with this year. A day that is still to come could also be last year's. */
-function completeYear(typed: string, today: string): CandidateDates {
-  const [first, second] = typed.split(/\D/);
+/**
+ * Completes a day and month with the current year. If that date is in the future, the same date last year is also a
+ * candidate.
+ */
+function completeYear(normalized: string, today: string): CandidateDates {
+  const [first, second] = normalized.split(/\D/);
   const parseInYear = (year: number): CandidateDates => {
-    if (typed.includes("月")) return [normalizeDate(`${year}年${typed}`)];
-    return parseInBothOrders([first, second, year].join(typed.includes(".") ? "." : "/"));
+    if (normalized.includes("月")) return [normalizeDate(`${year}年${normalized}`)];
+    return parseInBothOrders([first, second, year].join(normalized.includes(".") ? "." : "/"));
   };
   const year = Number(today.slice(0, 4));
   const candidates = parseInYear(year);

@@ -68,8 +68,8 @@ function parseAsRelease020(text: string): { currency: string; minor: bigint } | 
   const exponent = getCurrencyExponent(currency);
   const isGrouped = /^-?\d{1,3}(,\d{3})+(\.\d+)?$/.test(number);
   const isPlain = number.includes(".") || exponent !== 3n;
-  const bare = isGrouped && isPlain ? number.replaceAll(",", "") : number;
-  const [, sign = "", integerPart, fraction = ""] = /^(-?)(\d+)(?:\.(\d+))?$/.exec(bare) ?? [];
+  const ungrouped = isGrouped && isPlain ? number.replaceAll(",", "") : number;
+  const [, sign = "", integerPart, fraction = ""] = /^(-?)(\d+)(?:\.(\d+))?$/.exec(ungrouped) ?? [];
   if (integerPart === undefined || exponent === undefined || fraction.length > exponent)
     return undefined;
   const minor = BigInt(sign + integerPart + fraction.padEnd(Number(exponent), "0"));
@@ -78,7 +78,7 @@ function parseAsRelease020(text: string): { currency: string; minor: bigint } | 
 
 test("every amount that release 0.2.0 accepted keeps its meaning in any group", () => {
   const codes = ["EUR", "usd", "JPY", "KWD", "Clf", "DEM", "ITL", "CAD"];
-  const typed = fc
+  const amountTexts = fc
     .tuple(
       fc.constantFrom("", " ", "\n"),
       fc.stringMatching(/^-?(?:0{120}|[01]?[0-9]{1,2})(?:,?[0-9]{3}){0,3}(?:\.[0-9]{1,4})?$/),
@@ -88,7 +88,7 @@ test("every amount that release 0.2.0 accepted keeps its meaning in any group", 
     .map((parts) => parts.join(""));
   const groups = fc.subarray(codes.map((code) => code.toUpperCase()));
   fc.assert(
-    fc.property(typed, groups, (text, currencies) => {
+    fc.property(amountTexts, groups, (text, currencies) => {
       const value = parseAsRelease020(text);
       fc.pre(value !== undefined);
       expect(parseAmountInput(text, { currencies })).toEqual({ ok: true, value });

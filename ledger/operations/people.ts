@@ -94,7 +94,7 @@ function formatJoinMessage(
     readonly isNew: boolean;
   },
 ): string {
-  const [added, returning, all] = [changes.added, changes.returning, members].map((people) =>
+  const [added, returning, allNames] = [changes.added, changes.returning, members].map((people) =>
     joinWithAnd(people.map((each) => each.name)),
   );
   if (changes.isNew) return `Created group ${name}: ${added}.`;
@@ -102,7 +102,7 @@ function formatJoinMessage(
     ...(changes.added.length > 0 ? [`Added to ${name}: ${added}.`] : []),
     ...(changes.returning.length > 0 ? [`Rejoined ${name}: ${returning}.`] : []),
   ];
-  return lines.length > 0 ? lines.join("\n") : `${name} already has these members: ${all}.`;
+  return lines.length > 0 ? lines.join("\n") : `${name} already has these members: ${allNames}.`;
 }
 
 function toSummary(group: string, text: string): WriteSummary {
@@ -129,11 +129,11 @@ function parseMemberNames(typed: readonly string[]): OperationResult<readonly st
 /** Marks a member as having left. Their balances must be zero. New expenses are not shared with them. */
 export function leave(
   database: Database,
-  { group: typed, member, date }: LeaveInput,
+  { group: groupInput, member, date }: LeaveInput,
   writeOptions: WriteOptions,
 ): Promise<OperationResult<WriteResult>> {
   return runWrite(database, "append", writeOptions, async (session, onGuess) => {
-    const group = await findGroup(session, typed, onGuess);
+    const group = await findGroup(session, groupInput, onGuess);
     if (!group.ok) return group;
     const { id, name, members: candidates } = group.value;
     await session.query("select lock_group($1::uuid)", [id]);
@@ -172,8 +172,10 @@ async function findLeaveBlocker(
     [group, person.id],
   );
   if (rows.length === 0) return undefined;
-  const owed = rows.map((row) => formatMoney(getBigInt(row, "minor"), getText(row, "currency")));
-  return `${person.name} has a balance of ${joinWithAnd(owed)}: settle it before leaving`;
+  const balanceTexts = rows.map((row) =>
+    formatMoney(getBigInt(row, "minor"), getText(row, "currency")),
+  );
+  return `${person.name} has a balance of ${joinWithAnd(balanceTexts)}: settle it before leaving`;
 }
 
 const undeliveredQuery = `
@@ -192,17 +194,17 @@ const undeliveredQuery = `
 /** Renames a group, or a member if one is given. Runs as the owner, since the application may not update names. */
 export function rename(
   database: Database,
-  { group: typed, member, to }: RenameInput,
+  { group: groupInput, member, to }: RenameInput,
   writeOptions: WriteOptions,
 ): Promise<OperationResult<WriteResult>> {
   return runWrite(database, "owner", writeOptions, async (session, onGuess) => {
     const name = parseName(to);
     if (!name.ok) return name;
-    const group = await findGroup(session, typed, onGuess);
+    const group = await findGroup(session, groupInput, onGuess);
     if (!group.ok) return group;
     const context = await lockGroupForWrite(session, group.value, {
       writeOptions,
-      guessing: onGuess,
+      onGuess,
     });
     const { name: groupName } = group.value;
     if (member === undefined) {

@@ -62,27 +62,29 @@ export function parsePayers(
   const parsed = parsePortions(text, currency, find);
   if (!parsed.ok) return parsed;
   const payers = parsed.value.map(({ member, part }) => ({
-    who: member,
+    payer: member,
     part: toPaidAmount(part),
   }));
   const invalid = payers.find(({ part }) => part === "none");
   if (invalid !== undefined) {
     return apiFailure(
       "payer",
-      `${invalid.who.name} is a payer, so only an amount is allowed: use ${invalid.who.name}=12.34`,
+      `${invalid.payer.name} is a payer, so only an amount is allowed: use ${invalid.payer.name}=12.34`,
     );
   }
-  const paid = payers.flatMap(({ who, part }) =>
-    typeof part === "bigint" ? [{ member: who.id, minor: toMinor(part) }] : [],
+  const paid = payers.flatMap(({ payer, part }) =>
+    typeof part === "bigint" ? [{ member: payer.id, minor: toMinor(part) }] : [],
   );
-  const others = payers.filter(({ part }) => part === undefined);
-  if (others.length === 0) return success(paid);
-  const rest = paid.reduce((remaining, each) => remaining - each.minor, minor);
-  const shared = apportion(
-    rest,
-    others.map(({ who }) => ({ member: who.id, weight: 1n })),
+  const payersWithoutAmount = payers.filter(({ part }) => part === undefined);
+  if (payersWithoutAmount.length === 0) return success(paid);
+  const remainingAmount = paid.reduce((remaining, each) => remaining - each.minor, minor);
+  const equalShares = apportion(
+    remainingAmount,
+    payersWithoutAmount.map(({ payer }) => ({ member: payer.id, weight: 1n })),
   );
-  const parts = shared.filter(({ amount }) => amount !== 0n || others.length === 1);
+  const parts = equalShares.filter(
+    ({ amount }) => amount !== 0n || payersWithoutAmount.length === 1,
+  );
   return success([
     ...paid,
     ...parts.map(({ member, amount }) => ({ member, minor: toMinor(amount) })),
@@ -125,12 +127,12 @@ function splitByAmount(portions: readonly Portion[]): Split {
       ? [{ member: member.id, minor: toMinor(part.minor) }]
       : [],
   );
-  const sharing = portions
+  const sharingMembers = portions
     .filter(({ part }) => part?.kind !== "amount")
     .map(({ member }) => member);
-  if (sharing.length === 0) return { mode: "exact", amounts };
-  if (amounts.length === 0) return equalSplit(sharing);
-  const among = sharing.map(({ id }) => id);
+  if (sharingMembers.length === 0) return { mode: "exact", amounts };
+  if (amounts.length === 0) return equalSplit(sharingMembers);
+  const among = sharingMembers.map(({ id }) => id);
   return { mode: "adjustments", among, adjustments: amounts, ...rotatingRemainder };
 }
 

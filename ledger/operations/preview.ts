@@ -6,7 +6,7 @@ import { tryTransaction } from "../store/try-transaction.ts";
 import type { Problem, WriteOptions, WriteResult } from "../types.ts";
 import type { GuessListener } from "./find-name.ts";
 
-/** Carries a preview's result as a problem, so that its transaction rolls back. */
+/** Wraps a preview's result as a problem, because `tryTransaction` rolls back on a problem. */
 type PreviewRollback = { readonly code: "previewed"; readonly written: WriteResult };
 
 type WriteCallback = (

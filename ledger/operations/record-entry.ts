@@ -61,7 +61,7 @@ export function recordEntry(
     if (!groupResult.ok) return groupResult;
     const context = await lockGroupForWrite(session, groupResult.value, {
       writeOptions,
-      guessing: onGuess,
+      onGuess,
     });
     const parseWarnings: string[] = [];
     const currencies = await readGroupCurrencies(session, groupResult.value.id);
@@ -75,24 +75,27 @@ export function recordEntry(
     if (!presence.ok) return presence;
     const written = await applyEvents(context, events.value);
     if (!written.ok) return written;
-    const { warnings, ...described } = summarizeWrite(written.value, context.group);
-    const summary = { ...described, warnings: [...parseWarnings, ...warnings] };
+    const { warnings, ...summaryFields } = summarizeWrite(written.value, context.group);
+    const summary = { ...summaryFields, warnings: [...parseWarnings, ...warnings] };
     const writeOff = events.value.at(-1);
     if (writeOff?.type !== "write_off.recorded" || written.value.isRetry) return success(summary);
-    const checked = checkWriteOff(writeOff, written.value.snapshot, context.group);
-    if (!checked.ok) return checked;
-    return success({ ...summary, warnings: [...checked.value, ...summary.warnings] });
+    const writeOffWarnings = checkWriteOff(writeOff, written.value.snapshot, context.group);
+    if (!writeOffWarnings.ok) return writeOffWarnings;
+    return success({ ...summary, warnings: [...writeOffWarnings.value, ...summary.warnings] });
   });
 }
 
-/** Locks the group. Call it before any write, and before reading what the events build on: see lock_group. */
+/**
+ * Locks the group and returns the context for writing to it. Call it before any write, and before reading the data
+ * that the new events depend on (see the SQL function `lock_group`).
+ */
 export async function lockGroupForWrite(
   session: Session,
   group: GroupWithMembers,
   {
     writeOptions,
-    guessing: onGuess,
-  }: { readonly writeOptions: WriteOptions; readonly guessing?: GuessListener | undefined },
+    onGuess,
+  }: { readonly writeOptions: WriteOptions; readonly onGuess?: GuessListener | undefined },
 ): Promise<WriteContext> {
   await session.query("select lock_group($1::uuid)", [group.id]);
   const now = new Date(writeOptions.at).toISOString();
@@ -113,7 +116,10 @@ export async function lockGroupForWrite(
   };
 }
 
-/** Records events that repeat earlier data, as an undo or an import does, and so need no checks for typing mistakes. */
+/**
+ * Records events without the checks for typing mistakes. Use it for events that repeat earlier data, as in an undo or
+ * an import.
+ */
 export async function recordEvents(
   context: WriteContext,
   events: readonly Event[],
@@ -126,7 +132,7 @@ export async function recordEvents(
 /** Receives the number of events applied so far. */
 type Progress = (count: number) => void;
 
-/** `snapshot` has the journals of one write, and the group's balances after it. */
+/** The result of applying one write. `snapshot` has the write's journals, and the group's balances after it. */
 type AppliedWrite = { readonly snapshot: SnapshotGroup; readonly isRetry: boolean };
 
 async function applyEvents(

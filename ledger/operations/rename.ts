@@ -11,9 +11,9 @@ export async function setGroupName(
   { session, group, createEventHeader }: WriteContext,
   to: string,
 ): Promise<OperationResult<string>> {
-  const other = await findGroupIgnoringCase(session, to);
-  if (!other.ok) return other;
-  if (other.value !== undefined && other.value.id !== group.id)
+  const sameName = await findGroupIgnoringCase(session, to);
+  if (!sameName.ok) return sameName;
+  if (sameName.value !== undefined && sameName.value.id !== group.id)
     return nameTakenFailure(to, "this ledger");
   await session.query("update groups set name = $2 where group_id = $1::uuid", [group.id, to]);
   const header = await createEventHeader("rename");
@@ -21,14 +21,14 @@ export async function setGroupName(
   return success(header.id);
 }
 
-/** Like `setGroupName`, for a member. */
+/** Renames a member, and returns the id of the note that records it. Needs an owner's transaction. */
 export async function setMemberName(
   { session, group, createEventHeader }: WriteContext,
   { id: member, name: from }: NamedEntity,
   to: string,
 ): Promise<OperationResult<string>> {
   const update = "update members set name = $3 where group_id = $1::uuid and member_id = $2::uuid";
-  // A member whose addition was undone cannot be deleted, but gives up the name.
+  // A member whose addition was undone cannot be deleted, so it is renamed to free the name.
   for (const { id, name, isRemoved } of group.members) {
     if (!isRemoved || id === member || !isSameName(name, to)) continue;
     await session.query(update, [group.id, id, `${[...name].slice(0, 190).join("")} (removed)`]);
@@ -46,12 +46,12 @@ export async function renameMember(
   to: string,
 ): Promise<OperationResult<string>> {
   const { members, name } = context.group;
-  const other = members.find(
+  const sameName = members.find(
     (each) => each.id !== member.id && !each.isRemoved && isSameName(each.name, to),
   );
-  return other === undefined
+  return sameName === undefined
     ? setMemberName(context, member, to)
-    : nameTakenFailure(other.name, name);
+    : nameTakenFailure(sameName.name, name);
 }
 
 function nameTakenFailure(name: string, scope: string): OperationResult<never> {

@@ -1,6 +1,6 @@
 import type { Event, ExpenseAmended, ExpenseCreated } from "@receipts/formats/ledger/events.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
-import { type FactEvent, isFact } from "../journal/build-postings.ts";
+import { createsPostings, type PostingEvent } from "../journal/build-postings.ts";
 import type { MemberShare } from "../money/apportion.ts";
 import { splitAmount } from "../money/split.ts";
 import type { EntryThread } from "./history.ts";
@@ -20,10 +20,13 @@ export function isExpense(event: Event): event is ExpenseEvent {
   return event.type === "expense.created" || event.type === "expense.amended";
 }
 
-/** Returns the fact that a thread holds after its last entry, or undefined if that entry is a reversal. */
-export function getCurrentFact(thread: EntryThread): FactEvent | undefined {
+/**
+ * Returns the event that defines an entry's current content, or undefined if the thread ends with a reversal. A thread
+ * is the history of one expense, payment, write-off or exchange.
+ */
+export function getCurrentEvent(thread: EntryThread): PostingEvent | undefined {
   const event = thread.at(-1)?.event;
-  return event !== undefined && isFact(event) ? event : undefined;
+  return event !== undefined && createsPostings(event) ? event : undefined;
 }
 
 /**
@@ -32,13 +35,13 @@ export function getCurrentFact(thread: EntryThread): FactEvent | undefined {
  */
 export async function reviseThread(
   thread: EntryThread,
-  target: FactEvent | undefined,
+  target: PostingEvent | undefined,
   { createEventHeader }: Pick<WriteContext, "createEventHeader">,
 ): Promise<readonly Event[]> {
   const last = thread.at(-1);
   if (last === undefined) return [];
   const createHeader = (purpose: string) => createEventHeader(`${purpose} ${last.id}`);
-  const current = getCurrentFact(thread);
+  const current = getCurrentEvent(thread);
   if (current !== undefined && target !== undefined && isExpense(current) && isExpense(target)) {
     return [
       buildAmendment(current, withSameShares(target, current.expense), await createHeader("amend")),
@@ -51,7 +54,8 @@ export async function reviseThread(
   if (!isExpense(target))
     return [...reversals, copyWithNewIds(target, await createHeader("restore"), id)];
   const versions = thread.map(({ event }) => event).filter(isExpense);
-  // Matching the earlier versions too lets further undos keep their splits.
+  // Prefer an id that also preserves the shares of the earlier versions, so that further undos can keep their split
+  // modes.
   const restoredExpenseId =
     findIdWithSameShares(id, [target, ...versions]) ?? findIdWithSameShares(id, [target]) ?? id;
   return [
@@ -76,7 +80,7 @@ export function buildAmendment(
 }
 
 /** Returns the event that reverses `event`. */
-export function buildReversal(event: FactEvent, header: EventHeader): Event {
+export function buildReversal(event: PostingEvent, header: EventHeader): Event {
   switch (event.type) {
     case "expense.created":
     case "expense.amended":
@@ -91,7 +95,7 @@ export function buildReversal(event: FactEvent, header: EventHeader): Event {
 }
 
 /** Copies an event under new ids. */
-export function copyWithNewIds(event: FactEvent, header: EventHeader, id: string): FactEvent {
+export function copyWithNewIds(event: PostingEvent, header: EventHeader, id: string): PostingEvent {
   switch (event.type) {
     case "expense.created":
     case "expense.amended":
@@ -105,10 +109,16 @@ export function copyWithNewIds(event: FactEvent, header: EventHeader, id: string
   }
 }
 
-/** Consecutive ids cycle through every rotation, so an equal split among n members needs at most n attempts. */
+/**
+ * The most ids to try. Consecutive ids cycle through every assignment of the leftover units, so an equal split among n
+ * members needs at most n attempts.
+ */
 const maxIdAttempts = 3000;
 
-/** Finds a variant of `id` that leaves the remainder of each version with the same members. */
+/**
+ * Finds a variant of `id` under which each version's leftover minor units go to the same members as before. The
+ * expense id decides who gets them.
+ */
 function findIdWithSameShares(id: string, versions: readonly ExpenseEvent[]): string | undefined {
   for (let offset = 0; offset < maxIdAttempts; offset += 1) {
     const candidate = offsetId(id, offset);
@@ -128,9 +138,9 @@ function withSameShares(expense: ExpenseEvent, id: string): ExpenseEvent {
 }
 
 function hasSameShares(expense: ExpenseEvent, id: string): boolean {
-  const others = computeShares(expense, id);
+  const sharesUnderNewId = computeShares(expense, id);
   return computeShares(expense, expense.expense).every(
-    ({ amount }, index) => others[index]?.amount === amount,
+    ({ amount }, index) => sharesUnderNewId[index]?.amount === amount,
   );
 }
 

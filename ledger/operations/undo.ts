@@ -16,7 +16,7 @@ import {
 import { writeNote } from "./notes.ts";
 import { runWrite, type WriteSummary } from "./preview.ts";
 import { lockGroupForWrite, recordEvents, type WriteContext } from "./record-entry.ts";
-import { getCurrentFact, reviseThread } from "./revise.ts";
+import { getCurrentEvent, reviseThread } from "./revise.ts";
 import { describeUndoneNotes, isRename, undoNotes } from "./undo-notes.ts";
 
 /**
@@ -34,7 +34,7 @@ export async function undoCommandOrEntry(
       if (!group.ok) return group;
       const context = await lockGroupForWrite(session, group.value, {
         writeOptions,
-        guessing: onGuess,
+        onGuess,
       });
       return undoInTransaction(context, selector.entry, mode);
     });
@@ -42,7 +42,7 @@ export async function undoCommandOrEntry(
   return !undone.ok && undone.error.code === needsOwnerCode ? tryUndo("owner") : undone;
 }
 
-/** Only the ledger's owner may update a name. */
+/** The problem code that makes an undo retry as the ledger's owner, because only the owner may update a name. */
 const needsOwnerCode = "needs_owner";
 
 async function undoInTransaction(
@@ -53,13 +53,13 @@ async function undoInTransaction(
   const { session, group } = context;
   const history = await readGroupHistory(session, group.id);
   const header = await context.createEventHeader("undo");
-  const earlier = history.steps.find(({ id }) => id === header.id);
-  if (earlier?.kind === "note" && earlier.note.type === "command.undone") {
-    return replayUndo(context, history, earlier.note);
+  const previousUndo = history.steps.find(({ id }) => id === header.id);
+  if (previousUndo?.kind === "note" && previousUndo.note.type === "command.undone") {
+    return replayUndo(context, history, previousUndo.note);
   }
-  const chosen = await selectStepsToUndo(context, history, entry);
-  if (!chosen.ok) return chosen;
-  const steps = chosen.value;
+  const selectedSteps = await selectStepsToUndo(context, history, entry);
+  if (!selectedSteps.ok) return selectedSteps;
+  const steps = selectedSteps.value;
   if (mode !== "owner" && steps.some(isRename)) return apiFailure(needsOwnerCode, "");
   const events = await buildUndoEvents(history, steps, context);
   const recorded = await recordEvents(context, events);
@@ -111,7 +111,7 @@ async function selectStepsToUndo(
   if (entry === undefined) return findLastCommand(history, context.group.name);
   const logEntry = await findLoggedEntry(context, entry);
   if (!logEntry.ok) return logEntry;
-  // A title names the expense rather than one entry, so repeating the command goes further back.
+  // A title selects the expense's whole thread rather than one entry, so each repeated undo reverts an earlier edit.
   const thread = logEntry.value.isByTitle
     ? history.findThread(getSubjectId(logEntry.value.event))
     : undefined;
@@ -138,7 +138,10 @@ function findLastCommand(
     : unreadableEntryFailure(unreadableStep.number);
 }
 
-/** Returns the steps that undo an entry: itself and, for an edited payment, the reversal before it. */
+/**
+ * Returns the steps to reverse in order to undo an entry: the entry itself and, for an edited payment, the reversal
+ * before it.
+ */
 export function getEntrySteps(
   history: GroupHistory,
   { number, event }: LoggedEntry,
@@ -154,7 +157,7 @@ export function getEntrySteps(
     );
   }
   const before = thread[index - 1];
-  const isEdit = before?.command === step.command && getCurrentFact([before]) === undefined;
+  const isEdit = before?.command === step.command && getCurrentEvent([before]) === undefined;
   return success(isEdit ? [before, step] : [step]);
 }
 
@@ -171,7 +174,7 @@ export async function buildUndoEvents(
   const events: Event[] = [];
   for (const [thread, threadSteps] of [...byThread].toReversed()) {
     const first = thread.findIndex(({ id }) => id === threadSteps[0]?.id);
-    events.push(...(await reviseThread(thread, getCurrentFact(thread.slice(0, first)), context)));
+    events.push(...(await reviseThread(thread, getCurrentEvent(thread.slice(0, first)), context)));
   }
   return events;
 }

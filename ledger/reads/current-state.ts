@@ -53,7 +53,7 @@ const settlementsQuery = `
   left join settlement_reversals as r using (settlement_id)
   order by s.event_date, s.settlement_id`;
 
-/** Reads the application's current records, to offer them for amending, deleting or reversing. */
+/** Reads the current expenses and settlements, so that a user interface can offer to amend, delete or reverse them. */
 export function readCurrentState(database: Database): Promise<CurrentState> {
   return database.transaction("snapshot", async (session) => ({
     expenses: (await session.query(expensesQuery)).map(toCurrentExpense),

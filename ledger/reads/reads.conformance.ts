@@ -73,15 +73,15 @@ export function readsConformance({ fresh }: TestLedgers): void {
         "Bea 2000 JPY",
       ]);
       expect((await readPaid(ledger, null)).groups).toEqual([]);
-      const conflicting = await applyAll(exchange(id("5"), { ...details, rate: "0.59" }));
-      expect(conflicting.ok && conflicting.value).toMatchObject([
+      const conflictingResult = await applyAll(exchange(id("5"), { ...details, rate: "0.59" }));
+      expect(conflictingResult.ok && conflictingResult.value).toMatchObject([
         { tag: "refused", problem: { code: "told_differently", field: "/rate" } },
       ]);
 
       await applyAll(exchangeReversal(id("e3"), id("5")), writeOffReversal(id("e4"), id("6")));
       expect((await listBalances())?.every((text) => text.includes(" 0 "))).toBe(true);
-      const unknown = await applyAll(exchangeReversal(id("e5"), id("7")));
-      expect(unknown.ok && unknown.value).toMatchObject([
+      const unknownExchangeResult = await applyAll(exchangeReversal(id("e5"), id("7")));
+      expect(unknownExchangeResult.ok && unknownExchangeResult.value).toMatchObject([
         { tag: "refused", problem: { code: "not_there", subject: `exchange:${id("7")}` } },
       ]);
 

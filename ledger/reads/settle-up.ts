@@ -30,10 +30,10 @@ export function planSettlement(balances: readonly MemberBalance[]): SettlementPl
     .sort((a, b) => (a.member < b.member ? -1 : 1));
   const sum = unsettled.reduce((total, { minor }) => total + minor, 0n);
   if (sum !== 0n) throw new Error(`balances add up to ${sum} and can never be settled`);
-  const exact = unsettled.length <= MAX_EXACT_MEMBERS;
-  const parts = exact ? partitionExactly(unsettled) : partitionByPairs(unsettled);
+  const isExact = unsettled.length <= MAX_EXACT_MEMBERS;
+  const parts = isExact ? partitionExactly(unsettled) : partitionByPairs(unsettled);
   return {
-    method: exact ? "exact" : "greedy",
+    method: isExact ? "exact" : "greedy",
     parts: parts.map((part) => ({
       members: part.map(({ member }) => member),
       payments: planPayments(part),
@@ -42,8 +42,9 @@ export function planSettlement(balances: readonly MemberBalance[]): SettlementPl
 }
 
 /**
- * Partitions members into the most subsets that sum to zero. `maxSubsets[set]` is the highest number of zero sums
- * reached while removing the set's members one by one.
+ * Partitions members into as many zero-sum subsets as possible. A set of members is a bit mask. `maxSubsets[set]` is
+ * the highest number of times that the remaining sum is zero while the set's members are removed one by one, in the
+ * best order.
  */
 function partitionExactly(
   unsettled: readonly MemberBalance[],

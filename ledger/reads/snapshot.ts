@@ -32,8 +32,8 @@ const membersQuery = (where: string) => `
   order by group_id, member_id`;
 
 /**
- * The title comes from the expense version that the journal's event created, or from the event itself if the
- * application wrote only the outbox row.
+ * Builds the journals query. A journal's title comes from the expense version that its event created, or from the
+ * event itself if the application wrote only the outbox row.
  */
 const journalsQuery = (where: string) => `
   select

@@ -52,7 +52,7 @@ const holdersQuery = `
   order by since_ms desc, pid`;
 
 /**
- * Reads the relay's lag and the transactions that cause it. Runs as the login, because the application's role
+ * Reads the relay's lag and the transactions that cause it. Runs as the login role, because the application's role
  * cannot see other sessions. Ages use the server's clock.
  */
 export function readStatus(database: Database): Promise<RelayStatus> {

@@ -50,11 +50,11 @@ export function formatApplications({ events }: Applications): string {
   });
   const countOutcome = (outcome: string) =>
     events.filter((each) => each.outcome === outcome).length;
-  const known = events.filter(isKnown).length;
-  const knownSuffix = known === 0 ? "" : `, ${known} known`;
+  const knownCount = events.filter(isKnown).length;
+  const knownSuffix = knownCount === 0 ? "" : `, ${knownCount} known`;
   return [
     ...lines,
-    `${countOutcome("applied") - known} applied${knownSuffix}, ${countOutcome("parked")} parked, ${countOutcome("refused")} refused`,
+    `${countOutcome("applied") - knownCount} applied${knownSuffix}, ${countOutcome("parked")} parked, ${countOutcome("refused")} refused`,
     "",
   ].join("\n");
 }

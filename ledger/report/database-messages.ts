@@ -28,8 +28,8 @@ export function formatMigrationProblem(problem: MigrationProblem): string {
     case "foreign":
       return `another program stores its migration history in the table ${problem.name}: use a separate database for the ledger`;
     case "edited": {
-      const [before, now] = [problem.applied.slice(0, 8), problem.now.slice(0, 8)];
-      return `${problem.name} was applied with digest ${before}, but the digest is now ${now}, so it or an earlier migration was edited: revert the edit and add a new migration`;
+      const [appliedDigest, currentDigest] = [problem.applied.slice(0, 8), problem.now.slice(0, 8)];
+      return `${problem.name} was applied with digest ${appliedDigest}, but the digest is now ${currentDigest}, so it or an earlier migration was edited: revert the edit and add a new migration`;
     }
   }
 }

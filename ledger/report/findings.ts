@@ -26,13 +26,13 @@ export function listFindings(
     ]),
     ...listHistoryFindings(verification, names),
     ...toFindings("anchor", "heads", verification.anchor?.lost ?? [], (it) => {
-      const now =
+      const currentState =
         it.found === null
           ? "the chain now ends before it"
           : "a different journal is now at that position";
       return [
         it.group,
-        `journal ${it.sequence} of ${names.group(it.group)} was anchored as ${it.digest}: ${now}`,
+        `journal ${it.sequence} of ${names.group(it.group)} was anchored as ${it.digest}: ${currentState}`,
       ];
     }),
   ];

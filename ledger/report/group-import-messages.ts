@@ -69,14 +69,17 @@ function formatAmbiguity(ambiguity: NameAmbiguity, group: string): string {
 }
 
 /** Summarises what an import wrote, and what it left alone. */
-export function formatImportSummary(imported: ImportResult, dropped: boolean): readonly string[] {
-  const { group, isNewGroup, joining, added, known, corrected } = imported;
+export function formatImportSummary(
+  imported: ImportResult,
+  dropMissing: boolean,
+): readonly string[] {
+  const { group, isNewGroup, joining, added, alreadyImported, corrected } = imported;
   const counts = [
     formatCount(added, "new entry", "new entries"),
     ...(corrected.length > 0 ? [`${corrected.length} corrected`] : []),
-    `${known} already imported`,
+    `${alreadyImported} already imported`,
   ];
-  const status = dropped ? "reversed" : "still counted; pass --drop-missing to reverse it";
+  const status = dropMissing ? "reversed" : "still counted; pass --drop-missing to reverse it";
   return [
     `${group.name}: ${counts.join(", ")}`,
     ...(isNewGroup ? [`${group.name} is a new group`] : []),

@@ -53,10 +53,10 @@ export function formatTotalWarnings(
   file: string,
   { people, sums, unreadableTotals }: ParsedExport,
 ): readonly string[] {
-  const unread = unreadableTotals.map(
+  const unreadableWarnings = unreadableTotals.map(
     (each) => `${file}: row ${each.row}: the total was not checked: ${formatRowProblem(each)}`,
   );
-  const unequal = sums.flatMap((each) => {
+  const mismatchWarnings = sums.flatMap((each) => {
     const { stated, columnTotals } = each;
     if (stated === undefined || matchesStatedTotal(each)) return [];
     const differences = stated.amounts.flatMap((amount, index) => {
@@ -71,7 +71,7 @@ export function formatTotalWarnings(
       ...differences,
     ];
   });
-  return [...unread, ...unequal];
+  return [...unreadableWarnings, ...mismatchWarnings];
 }
 
 /** Formats an amount from a file, which may have more decimals than its currency. */

@@ -82,18 +82,18 @@ async function runStatements(
   database: Database,
   { role, sql }: { readonly role: "app" | "owner"; readonly sql: readonly string[] },
 ): Promise<StepResult> {
-  let at = "COMMIT";
+  let location = "COMMIT";
   try {
     await database.transaction(role === "app" ? "append" : "owner", async (session) => {
       for (const [index, statement] of sql.entries()) {
-        at = `statement ${index + 1} of ${sql.length}`;
+        location = `statement ${index + 1} of ${sql.length}`;
         await session.script(statement);
       }
-      at = "COMMIT";
+      location = "COMMIT";
     });
     return { outcome: "done" };
   } catch (error) {
-    return toRejection(error, at);
+    return toRejection(error, location);
   }
 }
 

@@ -33,13 +33,13 @@ const blockedPollsMax = 50;
 /** How long a step that is expected to proceed runs before the first poll, in milliseconds. */
 const firstPollDelayMs = 20;
 
-/** Turns a wait that polling cannot detect into a failure. */
+/** Makes a statement fail if it waits for something that polling for blocked locks cannot detect. */
 const setStatementTimeout = "set statement_timeout to '20s'";
 
 /**
- * Runs a schedule on a server, with one connection per operation. An operation that the model says is blocked is
- * started and checked to be blocked. `schemaName` names a temporary schema, which precedes evenly's on the search
- * path.
+ * Runs a schedule on a server, with one connection per operation. If the model predicts that an operation blocks, its
+ * step is started and the server is checked to block it too. `schemaName` names a temporary schema, which precedes
+ * evenly's on the search path.
  */
 export async function executeSchedule(
   connect: () => Promise<ScheduleConnection>,

@@ -29,9 +29,9 @@ export async function executeOnSingleConnection(
   schedule: readonly Pick<InterleavingStep, "operation" | "step" | "waiting" | "state">[],
   schemaName: string,
 ): Promise<SingleConnectionExecution> {
-  const needed = findConnectionConflict(schedule, database);
-  if (needed !== undefined) {
-    throw new Error(`step ${needed.step} of the schedule needs a second connection`);
+  const conflict = findConnectionConflict(schedule, database);
+  if (conflict !== undefined) {
+    throw new Error(`step ${conflict.step} of the schedule needs a second connection`);
   }
   try {
     await run(`create schema ${schemaName}`);
@@ -52,7 +52,7 @@ async function runSteps(
   database: ScenarioDatabase,
   schedule: Parameters<typeof executeOnSingleConnection>[2],
 ): Promise<SingleConnectionExecution> {
-  const open = listOpenTransactions(schedule, database);
+  const openTransactions = listOpenTransactions(schedule, database);
   const states: (readonly CellValue[] | undefined)[] = [];
   for (const [index, scheduled] of schedule.entries()) {
     const withDifference = (message: string): SingleConnectionExecution => ({
@@ -61,7 +61,8 @@ async function runSteps(
     });
     const failure = await tryStatements(run, () => getStepStatements(database, scheduled));
     if (failure !== undefined) return withDifference(`failed: ${failure}`);
-    const state = open[index]?.size === 0 ? await observeCells(run, database) : undefined;
+    const state =
+      openTransactions[index]?.size === 0 ? await observeCells(run, database) : undefined;
     states.push(state);
     const mismatch = state && findStateMismatch(state, scheduled.state);
     if (mismatch !== undefined) return withDifference(mismatch);

@@ -18,7 +18,7 @@ export type SingleConnection = {
   readonly close: () => Promise<void>;
 };
 
-/** Starts and migrates PGlite. `from` is as for `openPglite`. */
+/** Starts and migrates PGlite. `from` has the same meaning as in `openPglite`. */
 export async function openSingleConnection({
   from,
   progress = () => undefined,

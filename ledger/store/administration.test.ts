@@ -64,8 +64,10 @@ test("a data-only dump can be restored table by table", async ({ skip }) => {
     "insert into journals select (jsonb_populate_record(j, jsonb_build_object(" +
     `'journal_id', '${id("f1")}', 'sequence', 99, 'idempotency_key', 'x:1'))).* from journals as j limit 1`;
   expect(await tryScript(restored, "owner", journal)).toMatch(/^23514 .* lines and has 0$/);
-  const asDump = `set local row_security = off; set local check_function_bodies = off; ${journal}`;
-  expect(await tryScript(restored, "append", asDump)).toMatch(/^23514 .* lines and has 0$/);
+  const insertAsDumpSql = `set local row_security = off; set local check_function_bodies = off; ${journal}`;
+  expect(await tryScript(restored, "append", insertAsDumpSql)).toMatch(
+    /^23514 .* lines and has 0$/,
+  );
   await restored.close();
 });
 
@@ -83,20 +85,20 @@ test("logical replication copies a ledger and streams its changes, and the repli
     url,
     `create subscription whole connection '${source}' publication whole with (create_slot = false)`,
   );
-  const copied = "select bool_and(srsubstate = 'r') from pg_subscription_rel";
-  await expect.poll(() => psql(url, copied).trim(), { interval: 500 }).toBe("t");
-  const later = eventsFile(expense({ event: id("e3"), expense: id("3"), minor: 500n }));
-  await applyEventsFile(ledger, later, { live: testIdsAndClock("later") });
-  const copy = await openPostgres(url);
+  const isSyncedQuery = "select bool_and(srsubstate = 'r') from pg_subscription_rel";
+  await expect.poll(() => psql(url, isSyncedQuery).trim(), { interval: 500 }).toBe("t");
+  const laterEvents = eventsFile(expense({ event: id("e3"), expense: id("3"), minor: 500n }));
+  await applyEventsFile(ledger, laterEvents, { live: testIdsAndClock("later") });
+  const replica = await openPostgres(url);
   const heads = await readHeads(ledger);
-  await expect.poll(() => readHeads(copy)).toEqual(heads);
+  await expect.poll(() => readHeads(replica)).toEqual(heads);
   psql(url, "drop subscription whole");
-  await recordEvent(copy, expense({ event: id("e4"), expense: id("4"), minor: 30n }));
-  expect(await relayRound(copy, { stamps: testIdsAndClock("after") })).toMatchObject({
+  await recordEvent(replica, expense({ event: id("e4"), expense: id("4"), minor: 30n }));
+  expect(await relayRound(replica, { stamps: testIdsAndClock("after") })).toMatchObject({
     applied: 1,
   });
-  expect(countFindings(await verifyLedger(copy))).toBe(0);
-  await copy.close();
+  expect(countFindings(await verifyLedger(replica))).toBe(0);
+  await replica.close();
 });
 
 test("a statement timeout is reported with advice about the server's limit", async ({ skip }) => {

@@ -16,8 +16,8 @@ export const LEDGER_ROLE_QUERY = `
   limit 1`;
 
 /**
- * Selects the role for a new ledger. That is the default, unless it serves another owner's ledger, whose
- * logins could then read this one. A grant WITH ADMIN OPTION counts as consent to share it.
+ * Selects the role for a new ledger. It picks the default role, unless that role already serves another owner's
+ * ledger, whose logins could then read this one. A grant WITH ADMIN OPTION counts as consent to share the role.
  */
 export const NEW_LEDGER_ROLE_QUERY = `
   select name as role

@@ -136,13 +136,13 @@ export function databaseConformance(engine: () => Database): void {
             deferrable initially deferred for each row execute function refuse_kept();
         `),
       );
-      let reached = false;
+      let callbackFinished = false;
       const work = database.transaction("append", async (session) => {
         await session.query("insert into kept values (4, 4)");
-        reached = true;
+        callbackFinished = true;
       });
       const error = await work.catch((thrown: unknown) => thrown);
-      expect(reached).toBe(true);
+      expect(callbackFinished).toBe(true);
       expect(getSqlState(error)).toBe(SQL_STATE.check);
       expect(await selectValue("(select count(*) from kept)")).toBe(0n);
     });

@@ -15,14 +15,16 @@ export type Session = {
   query(sql: string, parameters?: readonly SqlParameter[]): Promise<readonly Row[]>;
   /** Runs any number of statements, without parameters and without rows. */
   script(sql: string): Promise<void>;
-  /** The library's caller owns the transaction, so its planner settings must stay unchanged. */
+  /** Set when the library's caller owns the transaction, in which case its planner settings must stay unchanged. */
   readonly isJoined?: true;
 };
 
 /**
- * The role and isolation level of a transaction.\n`append`: the application role at READ COMMITTED, which may add rows
- * but never rewrite them.\n`snapshot`: the same role, read-only, with one view of the data for all its
- * statements.\n`owner`: the role that opened the database, for migrations and repairs.
+ * The role and isolation level of a transaction.
+ *
+ * - `append`: the application role at READ COMMITTED, which may add rows but never rewrite them.
+ * - `snapshot`: the same role, read-only, with one view of the data for all its statements.
+ * - `owner`: the role that opened the database, for migrations and repairs.
  */
 export type TransactionMode = "append" | "snapshot" | "owner";
 

@@ -3,22 +3,22 @@ import { APP_ROLE } from "./database.ts";
 import { getText } from "./row.ts";
 
 /**
- * Returns SQL that recreates the schema, without rows or migration history. Equal schemas give equal text,
- * however they came about.
+ * Returns SQL that recreates the schema, without rows or migration history. Equal schemas give equal text, regardless
+ * of how they were created.
  */
 export function describeSchema(database: Database): Promise<string> {
   return database.transaction("owner", async (session) => {
     const parts = [
       header,
-      ...(await queryStatements(session, domains)),
-      ...(await queryStatements(session, tables)),
+      ...(await queryStatements(session, domainsQuery)),
+      ...(await queryStatements(session, tablesQuery)),
       "set check_function_bodies = off;\n",
-      ...(await queryStatements(session, functions)),
-      ...(await queryStatements(session, defaults)),
-      ...(await queryStatements(session, constraints)),
-      ...(await queryStatements(session, indexes)),
-      ...(await queryStatements(session, triggers)),
-      ...(await queryStatements(session, grants)),
+      ...(await queryStatements(session, functionsQuery)),
+      ...(await queryStatements(session, defaultsQuery)),
+      ...(await queryStatements(session, constraintsQuery)),
+      ...(await queryStatements(session, indexesQuery)),
+      ...(await queryStatements(session, triggersQuery)),
+      ...(await queryStatements(session, grantsQuery)),
     ];
     return `${parts.map((part) => part.trimEnd()).join("\n\n")}\n`;
   });
@@ -28,14 +28,14 @@ const header = `-- Written by \`evenly migrate --schema ledger/schema.sql\`: add
 -- What all migrations add up to. The role ${APP_ROLE} must exist.`;
 
 /** Selects the ledger's tables, with their oid, name and owner. */
-const ledgerTables = `
+const ledgerTablesQuery = `
   select c.oid, c.relname::text as name, c.relowner
   from pg_class as c
   where c.relnamespace = current_schema()::regnamespace
     and c.relkind = 'r'
     and c.relname <> 'schema_migrations'`;
 
-const domains = `
+const domainsQuery = `
   select string_agg(
     format(
       'create domain %I as %s%s%s;', t.typname, format_type(t.typbasetype, t.typtypmod),
@@ -57,8 +57,8 @@ const domains = `
   where t.typtype = 'd' and t.typnamespace = current_schema()::regnamespace
   having count(*) > 0`;
 
-const tables = `
-  with ours as (${ledgerTables})
+const tablesQuery = `
+  with ours as (${ledgerTablesQuery})
   select format(
     E'create table %I (\\n%s\\n);', o.name,
     string_agg(
@@ -78,14 +78,14 @@ const tables = `
   group by o.name
   order by o.name collate "C"`;
 
-const functions = `
+const functionsQuery = `
   select trim(trailing E'\\n' from pg_get_functiondef(p.oid)) || ';' as statement
   from pg_proc as p
   where p.pronamespace = current_schema()::regnamespace
   order by p.proname::text collate "C", pg_get_function_identity_arguments(p.oid) collate "C"`;
 
-const defaults = `
-  with ours as (${ledgerTables})
+const defaultsQuery = `
+  with ours as (${ledgerTablesQuery})
   select string_agg(
     format(
       'alter table %I alter column %I set default %s;',
@@ -99,8 +99,8 @@ const defaults = `
   having count(*) > 0`;
 
 /** Keys come before the foreign keys that refer to them. NOT NULL is part of the column definitions. */
-const constraints = `
-  with ours as (${ledgerTables}), found as (
+const constraintsQuery = `
+  with ours as (${ledgerTablesQuery}), found as (
     select
       case k.contype when 'p' then 1 when 'u' then 2 when 'c' then 3 else 4 end as place,
       o.name, k.conname::text as constraint_name, pg_get_constraintdef(k.oid, true) as definition
@@ -116,8 +116,8 @@ const constraints = `
   group by place
   order by place`;
 
-const indexes = `
-  with ours as (${ledgerTables})
+const indexesQuery = `
+  with ours as (${ledgerTablesQuery})
   select string_agg(pg_get_indexdef(i.indexrelid) || ';', E'\\n' order by c.relname::text collate "C")
     as statement
   from ours as o
@@ -126,8 +126,8 @@ const indexes = `
   where not exists (select from pg_constraint as k where k.conindid = i.indexrelid)
   having count(*) > 0`;
 
-const triggers = `
-  with ours as (${ledgerTables})
+const triggersQuery = `
+  with ours as (${ledgerTablesQuery})
   select string_agg(
     pg_get_triggerdef(t.oid) || ';' || case t.tgenabled
       when 'A' then format(E'\\nalter table %I enable always trigger %I;', o.name, t.tgname)
@@ -139,8 +139,8 @@ const triggers = `
   join pg_trigger as t on t.tgrelid = o.oid and not t.tgisinternal
   having count(*) > 0`;
 
-const grants = `
-  with ours as (${ledgerTables}), granted as (
+const grantsQuery = `
+  with ours as (${ledgerTablesQuery}), granted as (
     select
       o.name, g.grantee::regrole::text as grantee,
       string_agg(lower(g.privilege_type), ', ' order by g.privilege_type) as privileges

@@ -88,16 +88,16 @@ export function migrateConformance({ engine, fresh }: TestLedgers): void {
     });
 
     test("a write-off is rejected before its migration and accepted after it, on the same data", async () => {
-      const before = migrationSources.filter(({ name }) => name < "0008");
+      const earlyMigrations = migrationSources.filter(({ name }) => name < "0008");
       // Retry as the commands do, so that statements prepared before the migration are prepared again.
-      const ledger = withRetries(await fresh(before));
+      const ledger = withRetries(await fresh(earlyMigrations));
       await applyEventsFile(ledger, eventsFile(), { live: testIdsAndClock("old") });
       for (const event of [
         expense({ event: id("e1"), expense: id("1"), minor: 900n }),
         settlement(id("2"), { event: id("e2"), minor: 100n }),
       ]) {
         await recordEvent(ledger, event);
-        // Call `consume` directly, because full delivery needs tables from later migrations.
+        // Call `consumeEvent` directly, because full delivery needs tables from later migrations.
         const consumed = await ledger.transaction("append", (session) =>
           consumeEvent(session, event, testIdsAndClock(event.id)),
         );
@@ -123,8 +123,10 @@ export function migrateConformance({ engine, fresh }: TestLedgers): void {
         value: migrationSources.filter(({ name }) => name >= "0008").map(({ name }) => name),
       });
       const laterEvents = eventsFile(writeOff(id("3"), { event: id("e3"), minor: 50n }));
-      const after = await applyEventsFile(ledger, laterEvents, { live: testIdsAndClock("late") });
-      expect(after.ok && after.value.map(({ tag }) => tag)).toEqual(["applied"]);
+      const laterResult = await applyEventsFile(ledger, laterEvents, {
+        live: testIdsAndClock("late"),
+      });
+      expect(laterResult.ok && laterResult.value.map(({ tag }) => tag)).toEqual(["applied"]);
       const { deep, ...basicChecks } = await verifyLedger(ledger);
       expect({ ...basicChecks, ...deep }).toMatchObject({
         unbalancedJournals: [],

@@ -101,7 +101,7 @@ async function buildDigestChain(migrations: readonly Migration[]): Promise<reado
   return links;
 }
 
-/** Sets the search path that new functions keep, so that their callers cannot shadow our tables. */
+/** Sets the search path that newly created functions capture, so that their callers cannot shadow the ledger's tables. */
 async function pinSearchPath(session: Session): Promise<void> {
   const rows = await session.query("select quote_ident(current_schema()) as schema");
   const schema = getText(getOnlyRow(rows), "schema");

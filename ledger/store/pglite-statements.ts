@@ -18,8 +18,8 @@ export type StatementCache = {
 type PreparedStatement = { readonly name: string; readonly types: readonly number[] };
 
 /**
- * After this many executions, all statements are planned again. Nothing analyzes the engine's tables, so nothing else
- * would replace a plan that was made while they were small.
+ * After this many executions, all statements are prepared again. PGlite never runs ANALYZE, so a plan that was made
+ * while the tables were small would otherwise never be replaced.
  */
 const runsBeforeReplanMax = 1000;
 

@@ -23,7 +23,7 @@ const parsers = {
   [types.JSONB]: keepAsText,
 };
 
-/** PGlite's files, for a page, where it cannot locate them itself. */
+/** PGlite's files. A web page has to supply them, because PGlite cannot locate them there. */
 export type EngineFiles = {
   /** `pglite.wasm` of the package, compiled. */
   readonly engine: WebAssembly.Module;
@@ -74,8 +74,8 @@ export function createPgliteDatabase(engine: PGlite): Database {
 }
 
 /**
- * PGlite zeroes its shared memory at every start, which at the default of 128 MB costs a short command more than
- * its queries. The operating system caches a directory's files anyway.
+ * A small buffer pool. PGlite zeroes its shared memory at every start, and at the default of 128 MB that costs a short
+ * command more than its queries do. The operating system caches a data directory's files anyway.
  */
 const sharedBuffers = "shared_buffers=16MB";
 
@@ -101,7 +101,10 @@ function getOptionsFromFiles({ engine, bundle, image }: EngineFiles): PGliteOpti
 
 type Transaction = Parameters<Parameters<PGlite["transaction"]>[0]>[0];
 
-/** Wraps a transaction as a session. With `statements`, those that have parameters are prepared, as on a server. */
+/**
+ * Wraps a transaction as a session. If a statement cache is given, queries with parameters are prepared, as on a
+ * server.
+ */
 function createSession(transaction: Transaction, statements?: StatementCache): Session {
   return {
     query: async (sql: string, parameters: readonly SqlParameter[] = []) => {

@@ -62,14 +62,17 @@ for (const { name, server } of servers) {
   });
 
   test(`on ${name}, a connection killed between two statements fails only its own transaction`, async () => {
-    const [ledger, other] = [await openPostgres(server.url()), await openPostgres(server.url())];
+    const [ledger, adminConnection] = [
+      await openPostgres(server.url()),
+      await openPostgres(server.url()),
+    ];
     const findSessions = async (pid: number) =>
-      other.transaction("owner", (session) =>
+      adminConnection.transaction("owner", (session) =>
         session.query("select from pg_stat_activity where pid = $1::integer", [pid]),
       );
     const work = ledger.transaction("owner", async (session) => {
       const pid = getInt(getOnlyRow(await session.query("select pg_backend_pid() as pid")), "pid");
-      await other.transaction("owner", (killer) =>
+      await adminConnection.transaction("owner", (killer) =>
         killer.query("select pg_terminate_backend($1::integer)", [pid]),
       );
       while ((await findSessions(pid)).length > 0);
@@ -77,7 +80,7 @@ for (const { name, server } of servers) {
     });
     await expect(work).rejects.toThrow();
     expect(await ledger.transaction("owner", async () => "goes on")).toBe("goes on");
-    await Promise.all([ledger.close(), other.close()]);
+    await Promise.all([ledger.close(), adminConnection.close()]);
   });
 
   test(`on ${name}, a transaction uses the role of its mode, whatever the connection ran before`, async () => {
@@ -94,32 +97,32 @@ for (const { name, server } of servers) {
         );
         return row?.["who"];
       });
-    const application = await getRoleAndIsolation("append");
+    const appendSettings = await getRoleAndIsolation("append");
     // The second ledger on a server has its own role name.
-    expect(application).toMatch(/^ledger_app\w* read committed$/);
-    const reader = String(application).replace("read committed", "repeatable read");
-    const owner = "postgres read committed";
+    expect(appendSettings).toMatch(/^ledger_app\w* read committed$/);
+    const snapshotSettings = String(appendSettings).replace("read committed", "repeatable read");
+    const ownerSettings = "postgres read committed";
     for (let round = 0; round < 2; round += 1) {
       expect([await getRoleAndIsolation("append"), await getRoleAndIsolation("append")]).toEqual([
-        application,
-        application,
+        appendSettings,
+        appendSettings,
       ]);
       expect([await getRoleAndIsolation("owner"), await getRoleAndIsolation("append")]).toEqual([
-        owner,
-        application,
+        ownerSettings,
+        appendSettings,
       ]);
       expect([await getRoleAndIsolation("snapshot"), await getRoleAndIsolation("append")]).toEqual([
-        reader,
-        application,
+        snapshotSettings,
+        appendSettings,
       ]);
       await ledger.transaction("append", (session) => session.script("reset role"));
-      expect(await getRoleAndIsolation("append")).toBe(application);
+      expect(await getRoleAndIsolation("append")).toBe(appendSettings);
       for (const mode of ["append", "owner", "snapshot"] as const) {
         const failing = ledger.transaction(mode, (session) => session.query("select 1 / 0"));
         await expect(failing).rejects.toThrow("division by zero");
         expect([await getRoleAndIsolation("owner"), await getRoleAndIsolation("append")]).toEqual([
-          owner,
-          application,
+          ownerSettings,
+          appendSettings,
         ]);
       }
     }
@@ -139,12 +142,12 @@ for (const { name, server } of servers) {
     const { query } = createAutocommitSession(ledger);
     const settingsQuery = `select current_user ~ '^ledger_app' as app, now() = statement_timestamp() as alone,
       current_setting('transaction_isolation') as isolation`;
-    for (const disturb of [
+    for (const changeSessionState of [
       () => ledger.transaction("owner", async () => undefined),
       () => ledger.transaction("snapshot", async () => undefined),
       () => createAutocommitSession(ledger).script("reset role"),
     ]) {
-      await disturb();
+      await changeSessionState();
       const expected = { app: true, isolation: "read committed" };
       expect(await query(settingsQuery)).toMatchObject([expected]);
       await expect(query("delete from journals")).rejects.toThrow("permission denied");

@@ -29,8 +29,8 @@ const PARSERS: ReadonlyMap<number, (text: string) => unknown> = new Map<
 const MAX_CONNECTIONS = 20;
 
 /**
- * Ends an idle transaction, which would hold back the outbox watermark. Set inside the transaction, because a pooler
- * rejects or drops connection settings.
+ * Makes the server end an idle transaction, which would otherwise hold back the outbox watermark. It is set inside the
+ * transaction, because a pooler rejects or drops connection-level settings.
  */
 const SET_IDLE_TIMEOUT = "set local idle_in_transaction_session_timeout = '60s'";
 
@@ -104,8 +104,8 @@ type StartedSession = Session & {
 };
 
 /**
- * The application role that each connection is known to have. Empty if it had one, but a later transaction may
- * have changed it.
+ * The application role that each connection is known to have. An empty string means that the role was set once, but a
+ * later transaction may have changed it.
  */
 type ConnectionRoles = WeakMap<pg.PoolClient, string>;
 
@@ -166,12 +166,16 @@ function startDirect(
 function buildAppBeginSql(role: string, previousRole: string | undefined): string {
   const begin = "begin isolation level read committed";
   if (previousRole === role) return begin;
-  // For queries without BEGIN: after waiting for a lock, an append has to see what its holder wrote.
+  // Set the default isolation level for queries that run without BEGIN. After waiting for a lock, an append has to see
+  // what the lock's holder wrote, which requires READ COMMITTED.
   const isolation = "set default_transaction_isolation = 'read committed'";
   return `${begin}; ${isolation}; ${SET_IDLE_TIMEOUT.replace("set local", "set")}; set role ${role}`;
 }
 
-/** The number of schema changes seen: so far for a pool, and at first use for a connection. */
+/**
+ * Counts detected schema changes. A pool's entry is the current count, and a connection's entry is the count when the
+ * connection was first used.
+ */
 const schemaGenerations = new WeakMap<pg.Pool | pg.PoolClient, number>();
 
 /** Returns a connection, discarding any whose prepared statements predate a known schema change. */
@@ -204,12 +208,12 @@ async function withClient<Result>(
     // Discard a connection that cannot roll back, or whose prepared statements predate a migration.
     const isStale = getSqlState(error) === SQL_STATE.stalePlan;
     if (isStale) schemaGenerations.set(pool, (schemaGenerations.get(pool) ?? 0) + 1);
-    const broken = await client.query("rollback").then(
+    const isBroken = await client.query("rollback").then(
       () => false,
       () => true,
     );
     client.off("error", ignore);
-    client.release(broken || isStale);
+    client.release(isBroken || isStale);
     throw error;
   }
 }
@@ -232,13 +236,13 @@ function createSession(client: Client, nameStatement?: (sql: string) => string):
   return {
     query: async (sql: string, parameters: readonly SqlParameter[] = []) => {
       const name = parameters.length === 0 ? undefined : nameStatement?.(sql);
-      const named = name === undefined ? {} : { name };
+      const nameOption = name === undefined ? {} : { name };
       const values = [...parameters];
       const { rows } = await client.query({
         text: sql,
         values,
         types,
-        ...named,
+        ...nameOption,
       });
       return rows.map(toExactRow);
     },

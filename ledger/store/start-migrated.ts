@@ -7,7 +7,10 @@ import { createPgliteDatabase, startPglite } from "./pglite.ts";
 /** The current phase, for a progress display. */
 export type StartStep = "starting" | "migrating";
 
-/** Starts and migrates PGlite. `from` is as for `openPglite`. Throws if the migration history does not match. */
+/**
+ * Starts and migrates PGlite. `from` has the same meaning as in `openPglite`. Throws if the migration history does not
+ * match.
+ */
 export async function startMigrated({
   from,
   progress,

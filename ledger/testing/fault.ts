@@ -9,8 +9,11 @@ export type Fault = {
   /** Returns how many milliseconds the shared clock advances after a relay round. May be negative. */
   readonly clockStepMs?: (random: RandomBits) => number;
   /** The number of workers that deliver events twice, too early or not at all. Defaults to 2. */
-  readonly messengers?: number;
-  /** Returns how often the fault was injected so far. If omitted, each event that arrives at the wrong time counts. */
+  readonly deliveryWorkers?: number;
+  /**
+   * Returns how often the fault was injected so far. If omitted, the number of events delivered too early or more than
+   * once is used instead.
+   */
   readonly injectedCount?: () => number;
   /** Removes the fault. Everything works again once the promise resolves. */
   readonly lift: () => Promise<void>;

@@ -3,7 +3,7 @@ import { countFindings } from "@receipts/formats/ledger/verification.ts";
 import { rebuildBalances } from "../audit/rebuild.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { getSubjectKey } from "../delivery/event.ts";
-import { buildPostings, isFact } from "../journal/build-postings.ts";
+import { buildPostings, createsPostings } from "../journal/build-postings.ts";
 import type { Database } from "../store/database.ts";
 import { getBigInt, getText } from "../store/row.ts";
 
@@ -25,13 +25,13 @@ export async function findLedgerViolations(
 }
 
 /**
- * Checks a group that received each fact at least once. Returns nothing if no fact is lost, doubled, waiting or
- * parked, and rebuild changes nothing.
+ * Checks a group after each of its events was recorded at least once. Returns no violations if no event is lost,
+ * duplicated, waiting or parked, and a rebuild changes nothing.
  */
 export async function findGroupViolations(
   database: Database,
   group: string,
-  facts: readonly Event[],
+  events: readonly Event[],
 ): Promise<readonly SimulationViolation[]> {
   const { changed } = await rebuildBalances(database, group);
   const { keys, balances, waiting } = await database.transaction("snapshot", async (session) => ({
@@ -50,14 +50,17 @@ export async function findGroupViolations(
     ),
   }));
   const actualKeys = keys.map((row) => getText(row, "key"));
-  const expectedKeys = facts.flatMap(getJournalKeys);
+  const expectedKeys = events.flatMap(getJournalKeys);
   const sums = new Map(
     balances.map((row) => [
       `${getText(row, "member")} ${getText(row, "currency")}`,
       getBigInt(row, "amount"),
     ]),
   );
-  const [actual, expected] = [formatBalances(sums), formatBalances(computeExpectedBalances(facts))];
+  const [actual, expected] = [
+    formatBalances(sums),
+    formatBalances(computeExpectedBalances(events)),
+  ];
   return [
     ...toViolations("lost", multisetDifference(expectedKeys, actualKeys)),
     ...toViolations("doubled", multisetDifference(actualKeys, expectedKeys)),
@@ -121,11 +124,11 @@ function getJournalKeys(event: Event): readonly string[] {
 }
 
 /** Computes the expected balances from each subject's last event. */
-function computeExpectedBalances(facts: readonly Event[]): ReadonlyMap<string, bigint> {
-  const last = new Map(facts.map((event) => [getSubjectKey(event), event]));
+function computeExpectedBalances(events: readonly Event[]): ReadonlyMap<string, bigint> {
+  const lastEventBySubject = new Map(events.map((event) => [getSubjectKey(event), event]));
   const sums = new Map<string, bigint>();
-  for (const event of last.values()) {
-    if (!isFact(event)) continue;
+  for (const event of lastEventBySubject.values()) {
+    if (!createsPostings(event)) continue;
     const postings = buildPostings(event);
     if (!postings.ok) throw new Error(`${event.id}: ${postings.error.code}`);
     for (const { member, currency, amount } of postings.value) {

@@ -15,7 +15,8 @@ export function inSchema(database: Database, schema: string): Database {
       database.transaction(mode, async (session) => {
         await session.script(`set local search_path to ${schema}, pg_temp`);
         return work({
-          // A prepared statement keeps the types of one schema: each schema has statements of its own.
+          // A prepared statement keeps the types of one schema, so the comment prefix gives each schema its own
+          // statements.
           query: (sql, parameters) => session.query(`/* ${schema} */ ${sql}`, parameters),
           script: (sql) => session.script(sql),
         });
@@ -35,12 +36,12 @@ export type TestLedgers = {
    * The template schema that fresh ledgers are copied from. It is created with the first of them, and is never used as
    * a ledger.
    */
-  readonly sample: string;
+  readonly templateSchema: string;
 };
 
 /** Creates a source of test ledgers. `prefix` keeps the schemas of two sources on one server apart. */
 export function createTestLedgers(engine: () => Database, prefix = "ledger"): TestLedgers {
-  const sample = `${prefix}_sample`;
+  const templateSchema = `${prefix}_sample`;
   let count = 0;
   let copySqlPromise: Promise<(schema: string) => string> | undefined;
   const createEmptySchema = async (schema: string) => {
@@ -57,37 +58,37 @@ export function createTestLedgers(engine: () => Database, prefix = "ledger"): Te
     count += 1;
     const schema = `${prefix}_${count}`;
     if (migrations !== migrationSources) return createMigratedSchema(schema, migrations);
-    copySqlPromise ??= createMigratedSchema(sample, migrations).then((it) =>
-      createCopySqlBuilder(it, sample),
+    copySqlPromise ??= createMigratedSchema(templateSchema, migrations).then((it) =>
+      createCopySqlBuilder(it, templateSchema),
     );
     const buildCopySql = await copySqlPromise;
     const ledger = await createEmptySchema(schema);
     await ledger.transaction("owner", (session) => session.script(buildCopySql(schema)));
     return ledger;
   };
-  return { engine, fresh, withFresh: async (work) => work(await fresh()), sample };
+  return { engine, fresh, withFresh: async (work) => work(await fresh()), templateSchema };
 }
 
 /** Returns a builder of SQL that copies an unused ledger into a schema, in half the time of migrating. */
 async function createCopySqlBuilder(
   ledger: Database,
-  sample: string,
+  templateSchema: string,
 ): Promise<(schema: string) => string> {
-  const described = await describeSchema(ledger);
+  const schemaSql = await describeSchema(ledger);
   const text = `
-    create table schema_migrations (like ${sample}.schema_migrations including all);
+    create table schema_migrations (like ${templateSchema}.schema_migrations including all);
     grant select on schema_migrations to ${APP_ROLE};
     grant usage on schema THE_SCHEMA to ${APP_ROLE};
-    ${described.replaceAll(sample, "THE_SCHEMA")}
+    ${schemaSql.replaceAll(templateSchema, "THE_SCHEMA")}
     do $$
     declare
       filled name;
       has_rows boolean;
     begin
-      for filled in select relname from pg_class where relnamespace = '${sample}'::regnamespace and relkind = 'r' loop
-        execute format('select exists (select from ${sample}.%I)', filled) into has_rows;
+      for filled in select relname from pg_class where relnamespace = '${templateSchema}'::regnamespace and relkind = 'r' loop
+        execute format('select exists (select from ${templateSchema}.%I)', filled) into has_rows;
         if has_rows then
-          execute format('insert into %I select * from ${sample}.%I', filled, filled);
+          execute format('insert into %I select * from ${templateSchema}.%I', filled, filled);
         end if;
       end loop;
     end

@@ -3,7 +3,10 @@ import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import type { RandomBits } from "../journal/uuidv7.ts";
 import { createUuidv7Generator } from "../journal/uuidv7.ts";
 
-/** A generated group and its events, in an order that the application accepts. */
+/**
+ * A generated history. `events` declares the group and has no events. `facts` lists the group's events, in an order
+ * that the application accepts.
+ */
 export type RandomHistory = { readonly events: EventsFile; readonly facts: readonly Event[] };
 
 const CURRENCIES = ["EUR", "JPY", "KWD"] as const;

@@ -7,35 +7,35 @@ import type { TestLedgers } from "./fresh-ledger.ts";
  * is not reused if its test failed or may have changed its schema, or if `beforeAll` created it. Registers hooks in
  * the current suite.
  */
-export function reuseLedgers({ engine, fresh, sample }: TestLedgers): TestLedgers {
-  const spare: Database[] = [];
-  let lent: Set<Database> | undefined;
+export function reuseLedgers({ engine, fresh, templateSchema }: TestLedgers): TestLedgers {
+  const idleLedgers: Database[] = [];
+  let ledgersInUse: Set<Database> | undefined;
   beforeEach(() => {
-    lent = new Set();
+    ledgersInUse = new Set();
   });
   afterEach(({ task }) => {
-    if (task.result?.state === "pass") spare.push(...(lent ?? []));
-    lent = undefined;
+    if (task.result?.state === "pass") idleLedgers.push(...(ledgersInUse ?? []));
+    ledgersInUse = undefined;
   });
-  const take = async () => {
-    const ledger = spare.pop();
+  const acquire = async () => {
+    const ledger = idleLedgers.pop();
     if (ledger === undefined) return fresh();
-    await ledger.transaction("owner", (session) => session.script(buildResetSql(sample)));
+    await ledger.transaction("owner", (session) => session.script(buildResetSql(templateSchema)));
     return ledger;
   };
-  const lend = (ledger: Database) => {
-    lent?.add(ledger);
-    return watchForSchemaChanges(ledger, () => lent?.delete(ledger));
+  const trackUse = (ledger: Database) => {
+    ledgersInUse?.add(ledger);
+    return watchForSchemaChanges(ledger, () => ledgersInUse?.delete(ledger));
   };
   return {
     engine,
-    sample,
+    templateSchema,
     fresh: async (migrations) =>
-      migrations === undefined ? lend(await take()) : fresh(migrations),
+      migrations === undefined ? trackUse(await acquire()) : fresh(migrations),
     withFresh: async (work) => {
-      const ledger = await take();
-      await work(lend(ledger));
-      if (lent?.delete(ledger)) spare.push(ledger);
+      const ledger = await acquire();
+      await work(trackUse(ledger));
+      if (ledgersInUse?.delete(ledger)) idleLedgers.push(ledger);
     },
   };
 }
@@ -62,7 +62,7 @@ function watchForSchemaChanges(ledger: Database, onSchemaChange: () => void): Da
 }
 
 /** Returns SQL that gives the current schema the rows and trigger states of an unused one. */
-function buildResetSql(pristine: string): string {
+function buildResetSql(templateSchema: string): string {
   return `
     set local session_replication_role = replica;
     do $$
@@ -80,18 +80,18 @@ function buildResetSql(pristine: string): string {
           and pg_relation_size(c.oid) > 0
       loop
         execute format(
-          'select array(select r::text from %1$I as r) <> array(select r::text from ${pristine}.%1$I as r)',
+          'select array(select r::text from %1$I as r) <> array(select r::text from ${templateSchema}.%1$I as r)',
           it.relname
         ) into is_used;
         continue when not is_used;
-        execute format('delete from %1$I; insert into %1$I table ${pristine}.%1$I', it.relname);
+        execute format('delete from %1$I; insert into %1$I table ${templateSchema}.%1$I', it.relname);
       end loop;
       execute guard;
       for it in
         select c.relname, t.tgname, case t.tgenabled when 'A' then 'always' end as mode
         from pg_class as c
         join pg_trigger as t on t.tgrelid = c.oid and not t.tgisinternal
-        where c.relnamespace = '${pristine}'::regnamespace and t.tgenabled <> (
+        where c.relnamespace = '${templateSchema}'::regnamespace and t.tgenabled <> (
           select tgenabled from pg_trigger where tgrelid = to_regclass(c.relname::text) and tgname = t.tgname
         )
       loop

@@ -33,7 +33,8 @@ export async function createSeededLedger(ledgers: TestLedgers): Promise<Database
     ),
     { live: testIdsAndClock("verify") },
   );
-  if (!outcome.ok || outcome.value.some(({ tag }) => tag !== "applied")) throw new Error("refused");
+  if (!outcome.ok || outcome.value.some(({ tag }) => tag !== "applied"))
+    throw new Error("a seed event was not applied");
   return ledger;
 }
 
@@ -61,7 +62,7 @@ export function getNonEmptyFindings({
   ...basicChecks
 }: Verification): Partial<Omit<Verification, "anchor"> & DeepFindings> {
   if (schema !== "evenly.verification/1" || anchor !== undefined) {
-    throw new Error(`${schema}, and an anchor that was not asked for`);
+    throw new Error(`expected evenly.verification/1 without an anchor, got ${schema}`);
   }
   return Object.fromEntries(
     Object.entries({ ...basicChecks, ...deep }).filter(([, items]) => items.length > 0),

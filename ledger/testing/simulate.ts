@@ -56,7 +56,7 @@ export async function simulateGroup(
   };
 }
 
-/** The most polls for which a killed connection may still hold the watermark. */
+/** The maximum number of polls to wait for a killed connection to stop holding back the outbox watermark. */
 const MAX_POLLS = 1000;
 
 /** Delivers the remaining events and retries the parked ones, after the fault has been lifted. */

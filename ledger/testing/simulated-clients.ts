@@ -13,7 +13,7 @@ import { isInjectedFailure } from "./fault.ts";
 export type ClientFailureCounts = {
   /** Calls that failed without a response. */
   failed: number;
-  /** Retried facts whose first attempt had been committed. */
+  /** Retried events whose first attempt had been committed, although the client got no reply. */
   unheard: number;
   /** Events that were delivered too early or more than once. */
   untimely: number;
@@ -30,8 +30,8 @@ type ClientOptions = {
 };
 
 /**
- * Runs the simulated clients under a fault until all facts are recorded. Two writers record events and retry when they
- * get no response, messengers deliver events early, late and twice, and a relay delivers the outbox.
+ * Runs the simulated clients under a fault until all events are recorded. Two writers record events and retry when
+ * they get no response, delivery workers deliver events early, late and twice, and a relay delivers the outbox.
  */
 export async function runSimulatedClients(
   ledger: Database,
@@ -67,15 +67,16 @@ export async function runSimulatedClients(
       return;
     }
   };
-  const writer = async (assignedEvents: readonly Event[]) => {
+  const runWriter = async (assignedEvents: readonly Event[]) => {
     for (const event of assignedEvents) {
       await recordWithRetry(event);
       publish(event);
-      // Submit it twice, as after a double click. Under another id it is still the same fact.
+      // Sometimes submit the event twice, as after a double click. Even under another id, it would count as the same
+      // change.
       if (random(2) === 0n) await ignoreInjectedFailure(() => recordOrThrow(faultyLedger, event));
     }
   };
-  const messenger = async () => {
+  const runDeliveryWorker = async () => {
     while (recorded.length < facts.length) {
       await nextRecorded.promise;
       // Pick any recorded event: some are delivered again, some before the event that they correct, and some never.
@@ -90,7 +91,7 @@ export async function runSimulatedClients(
       if (!isFirstDelivery) counts.untimely += 1;
     }
   };
-  const relay = async () => {
+  const runRelay = async () => {
     for (let round = 0; round < 4; round += 1) {
       await ignoreInjectedFailure(() =>
         relayRound(faultyLedger, { stamps: idsAndClock, size: 1 + Number(random(2)) }),
@@ -101,10 +102,10 @@ export async function runSimulatedClients(
   const subjects = [...Map.groupBy(facts, getSubjectKey).values()];
   const half = Math.ceil(subjects.length / 2);
   await Promise.all([
-    writer(subjects.slice(0, half).flat()),
-    writer(subjects.slice(half).flat()),
-    relay(),
-    ...Array.from({ length: fault.messengers ?? 2 }, messenger),
+    runWriter(subjects.slice(0, half).flat()),
+    runWriter(subjects.slice(half).flat()),
+    runRelay(),
+    ...Array.from({ length: fault.deliveryWorkers ?? 2 }, runDeliveryWorker),
   ]);
   return counts;
 }

@@ -56,7 +56,7 @@ function unpackDataDirectory(): void {
   if (status !== 0) throw new Error(`tar: ${stderr}`);
 }
 
-function noBalance(): never {
+function throwNoBalances(): never {
   throw new Error("the ledger has no balances");
 }
 
@@ -66,7 +66,7 @@ const storedLedgers = [
     name: "a 0.1.0 dump restored on another server",
     restore: restoreDump,
     at: { database: server.url("ledger_owner", "restored") },
-    where: { server: server.url("ledger_owner", "restored") },
+    apiLocation: { server: server.url("ledger_owner", "restored") },
     isOtherCluster: true,
     normalizeOutput: (output: string) => output,
   },
@@ -74,110 +74,116 @@ const storedLedgers = [
     name: "a 0.1.0 data directory",
     restore: async () => unpackDataDirectory(),
     at: { data: join(directory, "folder") },
-    where: { folder: join(directory, "folder") },
+    apiLocation: { folder: join(directory, "folder") },
     isOtherCluster: false,
     normalizeOutput: (output: string) => output.replace(/since .*|[0-9a-f]{64}$/gm, ""),
   },
 ];
 
-describe.each(storedLedgers)("$name", ({ restore, at, where, isOtherCluster, normalizeOutput }) => {
-  beforeAll(restore);
+describe.each(storedLedgers)(
+  "$name",
+  ({ restore, at: locationFlags, apiLocation, isOtherCluster, normalizeOutput }) => {
+    beforeAll(restore);
 
-  test("reads back unchanged, verifies, and accepts new events", async () => {
-    // Open it once for all commands, because opening a data directory takes seconds.
-    const database = await createNodeServices().open(at, "read");
-    const flags = Object.entries(at).flatMap(([name, value]) => [`--${name}`, value]);
-    const evenly = (...args: readonly string[]) =>
-      runEvenlyWith({ open: async () => ({ ...database, close: async () => undefined }) }, [
-        ...args,
-        ...flags,
-      ]);
+    test("reads back unchanged, verifies, and accepts new events", async () => {
+      // Open it once for all commands, because opening a data directory takes seconds.
+      const database = await createNodeServices().open(locationFlags, "read");
+      const flags = Object.entries(locationFlags).flatMap(([name, value]) => [`--${name}`, value]);
+      const evenly = (...args: readonly string[]) =>
+        runEvenlyWith({ open: async () => ({ ...database, close: async () => undefined }) }, [
+          ...args,
+          ...flags,
+        ]);
 
-    for (const [args, expected] of [
-      [["balances"], "expected-balances"],
-      [["feed"], "expected-feed"],
-      [["heads"], "expected-heads"],
-      [["parked", "list"], "expected-parked"],
-    ] as const) {
-      const { out, err } = await evenly(...args);
-      expect(err).toBe("");
-      expect(normalizeOutput(out)).toBe(normalizeOutput(readFixture(expected)));
-    }
+      for (const [args, expected] of [
+        [["balances"], "expected-balances"],
+        [["feed"], "expected-feed"],
+        [["heads"], "expected-heads"],
+        [["parked", "list"], "expected-parked"],
+      ] as const) {
+        const { out, err } = await evenly(...args);
+        expect(err).toBe("");
+        expect(normalizeOutput(out)).toBe(normalizeOutput(readFixture(expected)));
+      }
 
-    const verified = await evenly("verify-ledger", "--format", "json");
-    expect(verified.status).toBe(1);
-    const { parkedEvents, deep, scanned, ...sums } = JSON.parse(verified.out);
-    expect(parkedEvents).toMatchObject([{ reason: "predecessor_missing" }]);
-    // Its events have transaction ids that the other server has not reached yet.
-    expect(deep.futureEvents).toHaveLength(isOtherCluster ? 17 : 0);
-    for (const [name, findings] of Object.entries({ ...sums, ...deep, futureEvents: [] })) {
-      if (name !== "schema") expect(findings, name).toEqual([]);
-    }
-    expect(scanned).toEqual({ journals: 15, postings: 48, balances: 15 });
+      const verified = await evenly("verify-ledger", "--format", "json");
+      expect(verified.status).toBe(1);
+      const { parkedEvents, deep, scanned, ...sums } = JSON.parse(verified.out);
+      expect(parkedEvents).toMatchObject([{ reason: "predecessor_missing" }]);
+      // Its events have transaction ids that the other server has not reached yet.
+      expect(deep.futureEvents).toHaveLength(isOtherCluster ? 17 : 0);
+      for (const [name, findings] of Object.entries({ ...sums, ...deep, futureEvents: [] })) {
+        if (name !== "schema") expect(findings, name).toEqual([]);
+      }
+      expect(scanned).toEqual({ journals: 15, postings: 48, balances: 15 });
 
-    if (isOtherCluster) {
-      const refused = await evenly("relay");
-      expect(refused.err).toContain("the database was restored");
-      expect(refused.status).toBe(2);
-      expect(await evenly("relay", "rebase")).toMatchObject({ status: 0, err: "" });
-    }
-    expect((await evenly("relay")).out).toContain(": 2 applied, ");
-    expect((await evenly("balances")).out).toBe(readFixture("after-relay-balances"));
-    const after = JSON.parse((await evenly("verify-ledger", "--format", "json")).out);
-    expect(after.scanned).toEqual({ journals: 17, postings: 55, balances: 16 });
-    expect(after.deep).toEqual({ ...deep, futureEvents: [] });
+      if (isOtherCluster) {
+        const rejectedRelay = await evenly("relay");
+        expect(rejectedRelay.err).toContain("the database was restored");
+        expect(rejectedRelay.status).toBe(2);
+        expect(await evenly("relay", "rebase")).toMatchObject({ status: 0, err: "" });
+      }
+      expect((await evenly("relay")).out).toContain(": 2 applied, ");
+      expect((await evenly("balances")).out).toBe(readFixture("after-relay-balances"));
+      const after = JSON.parse((await evenly("verify-ledger", "--format", "json")).out);
+      expect(after.scanned).toEqual({ journals: 17, postings: 55, balances: 16 });
+      expect(after.deep).toEqual({ ...deep, futureEvents: [] });
 
-    await database.close();
+      await database.close();
 
-    // The library opens it in the same way.
-    const ledger = orThrow(await open(where));
-    expect(orThrow(await verify(ledger))).toMatchObject({
-      findings: [{ code: "parkedEvents" }],
-      journals: 17,
+      // The library opens it in the same way.
+      const ledger = orThrow(await open(apiLocation));
+      expect(orThrow(await verify(ledger))).toMatchObject({
+        findings: [{ code: "parkedEvents" }],
+        journals: 17,
+      });
+
+      // Event types that were added after 0.1.0 can be recorded like any others.
+      const [{ group, member: from } = throwNoBalances(), { member: to } = throwNoBalances()] =
+        orThrow(await balances(ledger));
+      const common = { at: "2026-12-21T09:00:00.000Z", group, date: "2026-12-21" };
+      const [exchange, expense] = [randomUUID(), randomUUID()];
+      const exchangeFields = {
+        amount: { currency: "JPY", minor: 2000n },
+        into: "INR",
+        rate: "0.58",
+      };
+      const total = { currency: "INR", minor: 101n };
+      const recorded = await record(ledger, {
+        events: [
+          {
+            ...common,
+            type: "exchange.recorded",
+            id: randomUUID(),
+            exchange,
+            from,
+            to,
+            ...exchangeFields,
+          },
+          {
+            ...common,
+            type: "expense.created",
+            id: randomUUID(),
+            expense,
+            version: 1,
+            title: "Tea",
+            total,
+            paidBy: [{ member: from, minor: total.minor }],
+            split: { mode: "equal", among: [from, to], remainder: "in_turns" },
+          },
+        ],
+      });
+      expect(orThrow(recorded).map(({ outcome }) => outcome)).toEqual(["recorded", "recorded"]);
+      expect(orThrow(await deliver(ledger, { at: common.at, seed: "later" }))).toMatchObject({
+        applied: 2,
+      });
+      const rupees = orThrow(await balances(ledger)).filter(({ currency }) => currency === "INR");
+      expect(rupees.reduce((sum, { minor }) => sum + minor, 0n)).toBe(0n);
+      expect(orThrow(await verify(ledger))).toMatchObject({
+        findings: [{ code: "parkedEvents" }],
+        journals: 19,
+      });
+      await ledger.close();
     });
-
-    // Event types that were added after 0.1.0 can be recorded like any others.
-    const [{ group, member: from } = noBalance(), { member: to } = noBalance()] = orThrow(
-      await balances(ledger),
-    );
-    const common = { at: "2026-12-21T09:00:00.000Z", group, date: "2026-12-21" };
-    const [exchange, expense] = [randomUUID(), randomUUID()];
-    const exchangeFields = { amount: { currency: "JPY", minor: 2000n }, into: "INR", rate: "0.58" };
-    const total = { currency: "INR", minor: 101n };
-    const recorded = await record(ledger, {
-      events: [
-        {
-          ...common,
-          type: "exchange.recorded",
-          id: randomUUID(),
-          exchange,
-          from,
-          to,
-          ...exchangeFields,
-        },
-        {
-          ...common,
-          type: "expense.created",
-          id: randomUUID(),
-          expense,
-          version: 1,
-          title: "Tea",
-          total,
-          paidBy: [{ member: from, minor: total.minor }],
-          split: { mode: "equal", among: [from, to], remainder: "in_turns" },
-        },
-      ],
-    });
-    expect(orThrow(recorded).map(({ outcome }) => outcome)).toEqual(["recorded", "recorded"]);
-    expect(orThrow(await deliver(ledger, { at: common.at, seed: "later" }))).toMatchObject({
-      applied: 2,
-    });
-    const rupees = orThrow(await balances(ledger)).filter(({ currency }) => currency === "INR");
-    expect(rupees.reduce((sum, { minor }) => sum + minor, 0n)).toBe(0n);
-    expect(orThrow(await verify(ledger))).toMatchObject({
-      findings: [{ code: "parkedEvents" }],
-      journals: 19,
-    });
-    await ledger.close();
-  });
-});
+  },
+);

@@ -1,9 +1,9 @@
 /** Returns the name that a misspelt word was probably meant to be, if one is close enough. */
 export function findClosestName(word: string, names: readonly string[]): string | undefined {
   const [closest] = names
-    .map((name) => ({ name, changes: editDistance(word, name) }))
-    .filter(({ name, changes: distance }) => distance <= Math.max(1, name.length / 3))
-    .sort((one, other) => one.changes - other.changes);
+    .map((name) => ({ name, distance: editDistance(word, name) }))
+    .filter(({ name, distance }) => distance <= Math.max(1, name.length / 3))
+    .sort((one, other) => one.distance - other.distance);
   return closest?.name;
 }
 

@@ -1,4 +1,4 @@
-/** The input and output available to a command. A shell and a page each implement it. */
+/** The input and output available to a command. There is one implementation for the shell and one for the browser. */
 export type CommandContext = {
   readonly files: FileReader;
   readonly out: (text: string) => void;

@@ -26,7 +26,7 @@ export function parseArguments<Extra extends object>(
     rest: [...argv],
     operands: [],
     values: new Map(),
-    isLiteral: false,
+    isAfterDoubleDash: false,
   };
   while (state.rest.length > 0) {
     const result = consumeArgument(state);
@@ -49,16 +49,16 @@ type ParserState<Extra extends object> = {
   /** The values given so far, by flag name. */
   readonly values: Map<string, string[]>;
   /** Whether `--` was read. */
-  isLiteral: boolean;
+  isAfterDoubleDash: boolean;
 };
 
 function consumeArgument<Extra extends object>(
   state: ParserState<Extra>,
 ): ParsedCommand<Extra> | undefined {
   const arg = state.rest.shift() ?? "";
-  if (state.isLiteral || !isFlag(arg)) return consumeOperand(arg, state);
+  if (state.isAfterDoubleDash || !isFlag(arg)) return consumeOperand(arg, state);
   if (arg !== "--") return consumeFlag(arg, state);
-  state.isLiteral = true;
+  state.isAfterDoubleDash = true;
   return undefined;
 }
 
@@ -112,32 +112,32 @@ function consumeFlag<Extra extends object>(
   if (isBuiltInFlag("help", arg)) return { asks: "text", text: formatHelp(path) };
   if (isBuiltInFlag("version", arg)) return { asks: "text", text: `${program.version}\n` };
   if (isBuiltInFlag("manual", arg)) return { asks: "text", text: formatManPage(program) };
-  const [, long = arg, attached] = /^(--[^=]+)=(.*)$/s.exec(arg) ?? [];
+  const [, flagName = arg, inlineValue] = /^(--[^=]+)=(.*)$/s.exec(arg) ?? [];
   const flagEntry = getAvailableFlags(path).find(([name, flag]) =>
-    listFlagNames(name, flag).includes(long),
+    listFlagNames(name, flag).includes(flagName),
   );
-  if (flagEntry === undefined) return rejectUnknownFlag(long, state);
-  const usageError = consumeValues(flagEntry, attached, state);
+  if (flagEntry === undefined) return rejectUnknownFlag(flagName, state);
+  const usageError = consumeValues(flagEntry, inlineValue, state);
   return usageError === undefined ? undefined : rejectUsage(state, usageError);
 }
 
-/** Consumes a flag's values, and returns a usage error if any. `attached` is the text after `=`. */
+/** Consumes a flag's values, and returns a usage error if any. `inlineValue` is the text after `=`. */
 function consumeValues<Extra extends object>(
   [name, flag]: readonly [string, Flag],
-  attached: string | undefined,
+  inlineValue: string | undefined,
   { rest, values }: ParserState<Extra>,
 ): string | undefined {
   const previousValues = values.get(name) ?? [];
   if (flag.valueName === undefined) {
     values.set(name, previousValues);
-    return attached === undefined ? undefined : `${toFlagName(name)} takes no value`;
+    return inlineValue === undefined ? undefined : `${toFlagName(name)} takes no value`;
   }
-  const value = attached ?? rest.shift();
+  const value = inlineValue ?? rest.shift();
   if (value === undefined) return `${formatFlag(name, flag)} needs a value`;
   values.set(name, [...previousValues, value]);
-  if (flag.many !== "in a row" || attached !== undefined) return undefined;
-  const punctuation = rest.findIndex(isFlag);
-  values.get(name)?.push(...rest.splice(0, punctuation < 0 ? rest.length : punctuation));
+  if (flag.many !== "in a row" || inlineValue !== undefined) return undefined;
+  const nextFlagIndex = rest.findIndex(isFlag);
+  values.get(name)?.push(...rest.splice(0, nextFlagIndex < 0 ? rest.length : nextFlagIndex));
   return undefined;
 }
 

@@ -3,7 +3,10 @@ import { CannotRunError, type CommandContext } from "./context.ts";
 import { type FileUse, getFileUse } from "./files.ts";
 import { parseArguments } from "./parse-arguments.ts";
 
-/** The environment in which a command runs. The context's `write` comes from `claim`, once the outputs are known. */
+/**
+ * The environment in which a command runs. `claim` checks the command's output paths, and returns the context's
+ * `write` function.
+ */
 export type CommandEnvironment<Extra extends object> = {
   readonly context: Omit<CommandContext, "write"> & Extra;
   /** Throws `CannotRunError` where an output would overwrite an input or another output. */

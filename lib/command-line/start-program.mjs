@@ -17,7 +17,7 @@ export function startProgram(name, load) {
       : {};
     if (enableCompileCache) enableCompileCache();
     if (isBundled || process.features.typescript) return load();
-    // A variable keeps tsx out of the bundles.
+    // The module name is in a variable so that the bundler does not include tsx.
     const loader = "tsx/esm/api";
     return import(loader).then((tsx) => tsx.register()).then(load);
   }

@@ -31,7 +31,7 @@ export function formatOperands(operands: Operands): string {
     .join(" ");
 }
 
-/** Returns the program itself as the group of its commands. */
+/** Converts a program to the root of its command tree. */
 export function toRootCommand<Extra extends object>(program: Program<Extra>): Command<Extra> {
   return { operands: {}, flags: {}, ...program };
 }

@@ -12,8 +12,8 @@ const getCached = async (name: string, inputs: readonly string[], text: string) 
 
 test.each([
   ["the same inputs", ["a", "bc"], "first"],
-  ["another input", ["a", "bd"], "second"],
-  ["another order", ["bc", "a"], "second"],
+  ["a different input", ["a", "bd"], "second"],
+  ["the inputs in a different order", ["bc", "a"], "second"],
   ["the same characters split differently", ["ab", "c"], "second"],
   ["an additional empty input", ["a", "bc", ""], "second"],
 ])("a cache lookup with %s (%j) returns the %s value", async (name, inputs, expected) => {

@@ -36,9 +36,9 @@ export function readUtf8(path: string): FileText {
   return { ok: true, value: text };
 }
 
-function decodeUtf8(octets: Uint8Array): string | undefined {
+function decodeUtf8(bytes: Uint8Array): string | undefined {
   try {
-    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(octets);
+    return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {
     return undefined;
   }

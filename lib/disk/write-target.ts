@@ -41,7 +41,7 @@ export function resolveWriteTarget(path: string, linkDepth = 0): WriteTarget {
   return { kind: "nothing", path: resolvedPath, parentStat };
 }
 
-/** Tells whether two targets are the same file, whatever links and spellings led to them. */
+/** Returns whether two targets are the same file, even if they were reached through different links or spellings. */
 export function isSameTarget(one: WriteTarget, other: WriteTarget): boolean {
   if (one.kind === "file" && other.kind === "file") return isSameFile(one.stat, other.stat);
   if (one.kind !== "nothing" || other.kind !== "nothing") return false;
@@ -73,7 +73,10 @@ function foldName(name: string): string {
   return name.normalize("NFD").toUpperCase();
 }
 
-/** Returns whether a directory treats two names as the same. Creates a test file, since directories can differ. */
+/**
+ * Returns whether a directory treats two names as the same file. Creates a probe file, because case sensitivity can
+ * vary by directory.
+ */
 function areNamesEquivalent(directory: string, name: string, otherName: string): boolean {
   const probeDirectory = mkdtempSync(join(directory, ".unfinished-"));
   try {

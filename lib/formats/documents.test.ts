@@ -22,7 +22,7 @@ function isValid(name: string, document: unknown): boolean {
   return validators.get(name)?.safeParse(document).success === true;
 }
 
-const accepted = manifest.runs.flatMap(({ id, products }) =>
+const acceptedDocuments = manifest.runs.flatMap(({ id, products }) =>
   products.flatMap(({ name, schema }) => {
     if (schema === undefined) return [];
     const text = readFileSync(path.join(root, "accepted", id, name), "utf8");
@@ -32,7 +32,7 @@ const accepted = manifest.runs.flatMap(({ id, products }) =>
 
 describe("published schemas", () => {
   test("cover every document that a run writes, and the manifest", () => {
-    for (const name of [...accepted.map(({ schema }) => schema), manifest.schema]) {
+    for (const name of [...acceptedDocuments.map(({ schema }) => schema), manifest.schema]) {
       expect([...documentSchemas.keys()]).toContain(name);
     }
   });
@@ -59,11 +59,11 @@ describe("published schemas", () => {
     },
   );
 
-  test.for(accepted)("$where is valid under $schema", ({ schema, document }) => {
+  test.for(acceptedDocuments)("$where is valid under $schema", ({ schema, document }) => {
     expect(isValid(schema, document)).toBe(true);
   });
 
-  test.for(accepted)(
+  test.for(acceptedDocuments)(
     "$where is rejected with a missing, mistyped or extra field",
     ({ schema, document }) => {
       for (const variant of invalidVariants(document)) expect(isValid(schema, variant)).toBe(false);
@@ -73,9 +73,12 @@ describe("published schemas", () => {
   test("accept the manifest, and reject a truncated digest or a run without a command", () => {
     expect(isValid(manifest.schema, manifest)).toBe(true);
     const [run] = manifest.runs;
-    const short = { ...run, products: [{ ...run?.products[0], digest: { sha256: "0" } }] };
+    const runWithTruncatedDigest = {
+      ...run,
+      products: [{ ...run?.products[0], digest: { sha256: "0" } }],
+    };
     const { command: _, ...withoutCommand } = run ?? {};
-    for (const runs of [[short], [withoutCommand], [run, 1], {}]) {
+    for (const runs of [[runWithTruncatedDigest], [withoutCommand], [run, 1], {}]) {
       expect(isValid(manifest.schema, { ...manifest, runs })).toBe(false);
     }
   });
@@ -84,9 +87,9 @@ describe("published schemas", () => {
 /** Yields invalid variants of a document: each field omitted or mistyped in turn, an extra field, and another version. */
 function* invalidVariants(document: Record<string, unknown>): Generator<unknown> {
   for (const field of Object.keys(document)) {
-    const { [field]: _, ...without } = document;
+    const { [field]: _, ...withoutField } = document;
     if (field !== "schema") yield { ...document, [field]: true };
-    yield without;
+    yield withoutField;
   }
   yield { ...document, one: "more" };
   yield { ...document, schema: `${String(document["schema"])}9` };

@@ -1,5 +1,5 @@
 import type pg from "pg";
-import { type Settings, unsupported } from "./parameters.ts";
+import { type ConnectionSettings, createUnsupportedError } from "./parameters.ts";
 
 const methods = ["password", "md5", "scram-sha-256", "gss", "sspi", "oauth", "none"];
 
@@ -9,28 +9,30 @@ export type AuthenticationPolicy = {
   readonly requiresChannelBinding: boolean;
 };
 
-export function parseAuthenticationPolicy(settings: Settings): AuthenticationPolicy {
+export function parseAuthenticationPolicy(settings: ConnectionSettings): AuthenticationPolicy {
   const requiresChannelBinding = settings.get("channel_binding")?.value === "require";
   const setting = settings.get("require_auth");
   if (!setting?.value) return { allowedMethods: methods, requiresChannelBinding };
-  const listed = setting.value.split(",");
+  const entries = setting.value.split(",");
   const prefix = setting.value.startsWith("!") ? "!" : "";
-  const named = methods.filter((method) => listed.includes(`${prefix}${method}`));
-  if (named.length !== listed.length) {
-    throw unsupported(
+  const listedMethods = methods.filter((method) => entries.includes(`${prefix}${method}`));
+  if (listedMethods.length !== entries.length) {
+    throw createUnsupportedError(
       setting,
       `List any of ${methods.join(", ")} once, with ! before all or none of them`,
     );
   }
-  const allowedMethods = prefix ? methods.filter((method) => !named.includes(method)) : named;
+  const allowedMethods = prefix
+    ? methods.filter((method) => !listedMethods.includes(method))
+    : listedMethods;
   return { allowedMethods, requiresChannelBinding };
 }
 
 /** Makes a client that has not connected yet fail if the server breaks the policy, before a password is sent. */
 export function enforceAuthentication(client: pg.Client, policy: AuthenticationPolicy): void {
   const { connection } = client;
-  const check = (method: string, isBound: boolean) => {
-    const problem = describeViolation(policy, method, isBound);
+  const check = (method: string, hasChannelBinding: boolean) => {
+    const problem = describeViolation(policy, method, hasChannelBinding);
     if (problem === undefined) return;
     connection.stream.destroy();
     connection.emit("error", new Error(problem));
@@ -60,11 +62,11 @@ export function enforceAuthentication(client: pg.Client, policy: AuthenticationP
 function describeViolation(
   policy: AuthenticationPolicy,
   method: string,
-  isBound: boolean,
+  hasChannelBinding: boolean,
 ): string | undefined {
   if (!policy.allowedMethods.includes(method)) {
     return `the server's authentication method is ${method}, which require_auth does not allow. Check the host, or change require_auth`;
   }
-  if (!policy.requiresChannelBinding || isBound) return undefined;
+  if (!policy.requiresChannelBinding || hasChannelBinding) return undefined;
   return "channel_binding is require, but the server did not offer SCRAM with channel binding over TLS. Check the host and sslmode, or use channel_binding=prefer";
 }

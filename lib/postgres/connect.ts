@@ -25,10 +25,10 @@ export async function connectAsPsql<Connection>(
     for (const configs of hosts) {
       try {
         return await tryTlsModes(configs, (config) =>
-          open(defineClient(config, authentication, type)),
+          open(createClientClass(config, authentication, type)),
         );
       } catch (error) {
-        if (!allowsNextHost(error)) throw error;
+        if (!shouldTryNextHost(error)) throw error;
         errors.push(error);
       }
     }
@@ -74,8 +74,11 @@ async function tryTlsModes<Connection>(
   }
 }
 
-/** As in libpq, an unreachable or unsuitable server leads to the next host, and a failed login does not. */
-function allowsNextHost(error: unknown): boolean {
+/**
+ * Returns whether to try the next host. As in libpq, that happens after an unreachable or unsuitable server, but not
+ * after a failed login.
+ */
+function shouldTryNextHost(error: unknown): boolean {
   const { code, syscall, message } = getErrorFields(error);
   const isUnreachable =
     syscall === "connect" || syscall === "getaddrinfo" || error instanceof AggregateError;
@@ -92,8 +95,11 @@ function getErrorFields(error: unknown): Partial<NodeJS.ErrnoException> {
   return error instanceof Error ? error : {};
 }
 
-/** Returns a subclass, because that is how a pool lets us check each of its connections. */
-function defineClient(
+/**
+ * Creates a `pg.Client` subclass, because a custom client class is the only way to check every connection that a pool
+ * opens.
+ */
+function createClientClass(
   config: pg.ClientConfig,
   policy: AuthenticationPolicy,
   sessionType: string,

@@ -50,7 +50,7 @@ test.each([
     { database: "shop" },
   ],
   [`${base}?schema=app&options=-csearch_path%3Dapp`, { options: "-csearch_path=app" }],
-])("the URL %j of another client is accepted", (url, config) => {
+])("accepts the URL %j, written for another PostgreSQL client", (url, config) => {
   expect(plan(url)).toMatchObject(config);
 });
 
@@ -91,12 +91,15 @@ test.each<[string, string, Environment?]>([
   ["?sslmode=verify-full", "PGSSLROOTCERT", { PGSSLROOTCERT: "/absent" }],
   ["", "PGSERVICE: there is no [absent]", { PGSERVICE: "absent" }],
   ["?service=a", "PGSERVICEFILE: cannot read /absent", { PGSERVICEFILE: "/absent" }],
-])("%j is refused with %j", (query, message, environment) => {
-  expect(() => plan(base + query, environment)).toThrow(message);
-  expect(() => plan(base + query, environment)).not.toThrow("s3cret");
-});
+])(
+  "the URL parameters %j are rejected with an error that contains %j",
+  (query, message, environment) => {
+    expect(() => plan(base + query, environment)).toThrow(message);
+    expect(() => plan(base + query, environment)).not.toThrow("s3cret");
+  },
+);
 
-test("a default database that depends on USER is refused", () => {
+test("a URL without a database is rejected when USER differs from the system account", () => {
   expect(() => plan("postgres://db", { USER: "somebody-else" })).toThrow("Name the database");
   expect(plan("postgres://db/shop", { USER: "somebody-else" })?.user).toBe("somebody-else");
 });
@@ -109,7 +112,7 @@ test.each([
   ['[a]\ndbname="staging"', /services:2: remove the quotes/],
   ["[a]\nservice=b", /nested services/],
   ["[a]\n\ndatabase=staging", /database at .*services:3 is not a known/],
-])("the service file %j gives %s", (text, expected) => {
+])("reading the database from the service file %j gives %s", (text, expected) => {
   const PGSERVICEFILE = join(home, "services");
   writeFileSync(PGSERVICEFILE, text);
   const read = () => plan("postgres://ann@db?service=a", { PGSERVICEFILE })?.database;
@@ -117,7 +120,7 @@ test.each([
   else expect(read).toThrow(expected);
 });
 
-test("property: an unescaped password is accepted or refused, and never appears in a message", () => {
+test("property: an unescaped password never appears in an error message", () => {
   const piece = fc.constantFrom("s3cret", "12", ...":/?&=@#%,[] +");
   const password = fc.array(piece, { maxLength: 6 }).map((pieces) => pieces.join(""));
   fc.assert(

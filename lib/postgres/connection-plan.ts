@@ -4,7 +4,11 @@ import { userInfo } from "node:os";
 import { join } from "node:path";
 import type pg from "pg";
 import { type AuthenticationPolicy, parseAuthenticationPolicy } from "./authentication.ts";
-import { ConnectionSettingsError, type Settings, unsupported } from "./parameters.ts";
+import {
+  type ConnectionSettings,
+  ConnectionSettingsError,
+  createUnsupportedError,
+} from "./parameters.ts";
 import { type Environment, joinHome, readPassword, resolveSettings } from "./settings.ts";
 import { listTlsOptions } from "./tls-options.ts";
 
@@ -42,7 +46,7 @@ export function planConnection(url: string, environment: Environment): Connectio
       const password = () =>
         get("password") ??
         readPassword(get("passfile") ?? getDefaultPasswordFile(environment), keys);
-      const plain = {
+      const configWithoutTls = {
         ...session,
         host: address,
         port,
@@ -53,17 +57,17 @@ export function planConnection(url: string, environment: Environment): Connectio
       if (address.startsWith("/")) {
         const peer = settings.get("requirepeer");
         if (peer?.value)
-          throw unsupported(
+          throw createUnsupportedError(
             peer,
             "Remove it, and keep the socket in a directory that only the server can write to",
           );
-        return [plain];
+        return [configWithoutTls];
       }
       return listTlsOptions(settings, environment).map((tls) =>
         tls === false
-          ? plain
+          ? configWithoutTls
           : {
-              ...plain,
+              ...configWithoutTls,
               ssl: { ...tls, host: name, ...(isIP(name) === 0 && { servername: name }) },
               sslnegotiation: get("sslnegotiation") === "direct" ? "direct" : "postgres",
               enableChannelBinding: (get("channel_binding") ?? "disable") !== "disable",
@@ -75,7 +79,10 @@ export function planConnection(url: string, environment: Environment): Connectio
   return { hosts, authentication: parseAuthenticationPolicy(settings), sessionType };
 }
 
-/** Returns `USER`, as node-postgres does. libpq uses the system's account, so the two may disagree on the database. */
+/**
+ * Returns `USER`, as node-postgres does. libpq uses the system account instead, so this throws if the two would select
+ * different default databases.
+ */
 function findDefaultUser(environment: Environment, hasDatabase: boolean): string {
   const account = findAccountName();
   const user = environment["USER"] || environment["LOGNAME"] || account;
@@ -102,7 +109,10 @@ function getDefaultPasswordFile(environment: Environment): string {
 }
 
 /** Returns only the options that are set, so that a program's defaults apply to the others. */
-function getSessionOptions(settings: Settings, environment: Environment): pg.ClientConfig {
+function getSessionOptions(
+  settings: ConnectionSettings,
+  environment: Environment,
+): pg.ClientConfig {
   const get = (name: string) => settings.get(name)?.value || undefined;
   const getNumber = (name: string, factor = 1) => {
     const number = Number.parseInt(get(name) ?? "", 10);
@@ -125,11 +135,11 @@ function getSessionOptions(settings: Settings, environment: Environment): pg.Cli
 }
 
 /** Pairs the entries of `host`, `hostaddr` and `port`. A single port applies to every host. */
-function listEndpoints(settings: Settings): readonly Endpoint[] {
+function listEndpoints(settings: ConnectionSettings): readonly Endpoint[] {
   const split = (name: string) =>
     settings.get(name)?.value ? settings.get(name)?.value.split(",") : undefined;
   const reject = (name: string, fix: string) =>
-    unsupported(settings.get(name) ?? { label: name }, fix);
+    createUnsupportedError(settings.get(name) ?? { label: name }, fix);
   const [names, addresses, ports = [""]] = [split("host"), split("hostaddr"), split("port")];
   const entries = addresses ?? names ?? [""];
   if (names !== undefined && names.length !== entries.length)

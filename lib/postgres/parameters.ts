@@ -4,14 +4,14 @@ export class ConnectionSettingsError extends Error {
 }
 
 /** A parameter's value and where it was set. */
-export type Setting = {
+export type ConnectionSetting = {
   readonly value: string;
   readonly origin: "url" | "service file" | "environment";
   /** Names the setting in messages, such as `PGPORT` or `port in the URL`. */
   readonly label: string;
 };
 
-export type Settings = ReadonlyMap<string, Setting>;
+export type ConnectionSettings = ReadonlyMap<string, ConnectionSetting>;
 
 type ParameterRule = {
   /** The environment variable that supplies the default. */
@@ -23,11 +23,14 @@ type ParameterRule = {
   readonly fix?: string;
 };
 
-const integer = { pattern: /^\s*(?:[+-]?\d+)?\s*$/, fix: "Use a whole number" };
-const milliseconds = { pattern: /^\d*(?:ms)?$/, fix: "Use a whole number of milliseconds" };
+const integerRule = { pattern: /^\s*(?:[+-]?\d+)?\s*$/, fix: "Use a whole number" };
+const millisecondsRule = { pattern: /^\d*(?:ms)?$/, fix: "Use a whole number of milliseconds" };
 const tlsVersions = ["TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3", ""];
-const usePassword = { values: [""], fix: "Remove it, and use a password or a client certificate" };
-const useSearchPath = "Remove it, and select the schema with options=-csearch_path%3DNAME";
+const unsupportedAuthRule = {
+  values: [""],
+  fix: "Remove it, and use a password or a client certificate",
+};
+const searchPathHint = "Remove it, and select the schema with options=-csearch_path%3DNAME";
 
 /** The parameters of libpq in PostgreSQL 18, followed by those of other clients. */
 const rules: Readonly<Record<string, ParameterRule>> = {
@@ -42,9 +45,9 @@ const rules: Readonly<Record<string, ParameterRule>> = {
   options: { variable: "PGOPTIONS" },
   application_name: { variable: "PGAPPNAME" },
   fallback_application_name: {},
-  connect_timeout: { variable: "PGCONNECT_TIMEOUT", ...integer },
-  keepalives: integer,
-  keepalives_idle: integer,
+  connect_timeout: { variable: "PGCONNECT_TIMEOUT", ...integerRule },
+  keepalives: integerRule,
+  keepalives_idle: integerRule,
   target_session_attrs: {
     variable: "PGTARGETSESSIONATTRS",
     values: ["any", "read-write", "read-only", "primary", "standby", "prefer-standby"],
@@ -82,27 +85,27 @@ const rules: Readonly<Record<string, ParameterRule>> = {
   min_protocol_version: { variable: "PGMINPROTOCOLVERSION", values: ["3.0"] },
   max_protocol_version: { variable: "PGMAXPROTOCOLVERSION", values: ["3.0", "3.2", "latest"] },
   replication: { values: ["false", "off", "no", "0", ""], fix: "Remove it" },
-  scram_client_key: usePassword,
-  scram_server_key: usePassword,
-  oauth_issuer: usePassword,
-  oauth_client_id: usePassword,
-  oauth_client_secret: usePassword,
-  oauth_scope: usePassword,
+  scram_client_key: unsupportedAuthRule,
+  scram_server_key: unsupportedAuthRule,
+  oauth_issuer: unsupportedAuthRule,
+  oauth_client_id: unsupportedAuthRule,
+  oauth_client_secret: unsupportedAuthRule,
+  oauth_scope: unsupportedAuthRule,
 
   // node-postgres
   ssl: { values: ["true", "1", "false", "0", "require", "no-verify"] },
   uselibpqcompat: { values: ["true", "false"] },
-  statement_timeout: milliseconds,
-  lock_timeout: milliseconds,
-  idle_in_transaction_session_timeout: milliseconds,
-  query_timeout: milliseconds,
+  statement_timeout: millisecondsRule,
+  lock_timeout: millisecondsRule,
+  idle_in_transaction_session_timeout: millisecondsRule,
+  query_timeout: millisecondsRule,
 
   // Prisma and JDBC
   schema: {},
   sslaccept: { values: ["strict", "accept_invalid_certs"] },
   sslidentity: { values: [""], fix: "Convert the file to PEM, and use sslcert and sslkey" },
-  currentSchema: { values: ["public"], fix: useSearchPath },
-  search_path: { values: ["public"], fix: useSearchPath },
+  currentSchema: { values: ["public"], fix: searchPathHint },
+  search_path: { values: ["public"], fix: searchPathHint },
 };
 
 /** Parameters that neither select nor secure a connection, and have no effect here. */
@@ -137,7 +140,7 @@ export function isKnownParameter(name: string): boolean {
 }
 
 /** Throws if a parameter is unknown or its value is not supported. The message omits the value. */
-export function assertSupported(name: string, setting: Setting): void {
+export function assertSupported(name: string, setting: ConnectionSetting): void {
   if (!isKnownParameter(name)) {
     const fix = /^(?:db|database)$/i.test(name) ? "Use dbname" : "Correct or remove it";
     throw new ConnectionSettingsError(
@@ -150,23 +153,24 @@ export function assertSupported(name: string, setting: Setting): void {
     fix = `Use ${values?.filter(Boolean).join(", ")}, or remove it`,
   } = rules[name] ?? {};
   // In the startup message, a zero byte would end the value and start another parameter.
-  if (setting.value.includes("\0")) throw unsupported(setting, "Remove the zero byte");
+  if (setting.value.includes("\0")) throw createUnsupportedError(setting, "Remove the zero byte");
   if (values?.includes(setting.value) === false || pattern?.test(setting.value) === false) {
-    throw unsupported(setting, fix);
+    throw createUnsupportedError(setting, fix);
   }
 }
 
 /** Throws if Prisma's `schema` names a schema that the session would not use. */
-export function assertSchemaSelected(settings: Settings): void {
+export function assertSchemaSelected(settings: ConnectionSettings): void {
   const schema = settings.get("schema");
   const options = settings.get("options")?.value ?? "";
-  const selected = [...options.matchAll(/search_path="?([^\s,"]+)/g)].at(-1)?.[1] ?? "public";
-  if (schema?.value && schema.value !== selected) throw unsupported(schema, useSearchPath);
+  const selectedSchema = [...options.matchAll(/search_path="?([^\s,"]+)/g)].at(-1)?.[1] ?? "public";
+  if (schema?.value && schema.value !== selectedSchema)
+    throw createUnsupportedError(schema, searchPathHint);
 }
 
 /** Returns the error for a setting that cannot be applied. */
-export function unsupported(
-  { label }: Pick<Setting, "label">,
+export function createUnsupportedError(
+  { label }: Pick<ConnectionSetting, "label">,
   fix: string,
 ): ConnectionSettingsError {
   return new ConnectionSettingsError(`${label} has an unsupported value. ${fix}`);

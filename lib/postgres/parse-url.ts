@@ -1,8 +1,8 @@
 import {
+  type ConnectionSetting,
+  type ConnectionSettings,
   ConnectionSettingsError,
   isKnownParameter,
-  type Setting,
-  type Settings,
 } from "./parameters.ts";
 
 /** Also matches the schemes of other clients, such as `postgresql+psycopg` and `postgis`. */
@@ -21,7 +21,7 @@ type Entry = readonly [name: string, value: string | undefined];
  * Parses a connection URL as libpq does: the query overrides the other parts, and the last of two equal parameters
  * applies. Unlike libpq, it accepts an unescaped `@` or `%` in a password, as node-postgres does.
  */
-export function parseConnectionUrl(text: string): Settings {
+export function parseConnectionUrl(text: string): ConnectionSettings {
   const url = text.trim() || "postgres://";
   const [, directory, database] = socketPathPattern.exec(url) ?? [];
   if (directory !== undefined)
@@ -77,8 +77,12 @@ function parseHosts(list: string): readonly Entry[] {
   ];
 }
 
-function toSettings(parts: readonly Entry[], query: string, mayStartInSecret = false): Settings {
-  const settings = new Map<string, Setting>();
+function toSettings(
+  parts: readonly Entry[],
+  query: string,
+  mayStartInSecret = false,
+): ConnectionSettings {
+  const settings = new Map<string, ConnectionSetting>();
   for (const [name, value] of parts) {
     if (value)
       settings.set(name, { value: decode(value), origin: "url", label: `${name} in the URL` });

@@ -4,17 +4,17 @@ import { join } from "node:path";
 import {
   assertSchemaSelected,
   assertSupported,
+  type ConnectionSetting,
+  type ConnectionSettings,
   ConnectionSettingsError,
   parameterVariables,
-  type Setting,
-  type Settings,
 } from "./parameters.ts";
 import { parseConnectionUrl } from "./parse-url.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Merges the URL, its service and the environment, in that order of precedence, and validates the result. */
-export function resolveSettings(url: string, environment: Environment): Settings {
+export function resolveSettings(url: string, environment: Environment): ConnectionSettings {
   const fromUrl = replaceRequireSsl(parseConnectionUrl(url));
   const fromEnvironment = new Map(
     parameterVariables.flatMap(([name, label]) => {
@@ -36,7 +36,10 @@ export function joinHome(environment: Environment, name: string): string {
 }
 
 /** Reads the file that a setting names. The error names the setting. */
-export function readSettingFile({ value, label }: Pick<Setting, "value" | "label">): string {
+export function readSettingFile({
+  value,
+  label,
+}: Pick<ConnectionSetting, "value" | "label">): string {
   try {
     return readFileSync(value, "utf8");
   } catch (error) {
@@ -70,14 +73,14 @@ export function readPassword(file: string, keys: readonly (readonly string[])[])
 }
 
 /** In a URL, `requiressl=1` means `sslmode=require`, and so takes precedence over PGSSLMODE. */
-function replaceRequireSsl(settings: Settings): Settings {
+function replaceRequireSsl(settings: ConnectionSettings): ConnectionSettings {
   const setting = settings.get("requiressl");
   if (setting?.value !== "1") return settings;
   return new Map([["sslmode", { ...setting, value: "require" }], ...settings]);
 }
 
 /** Searches the user's service file, then the one in PGSYSCONFDIR. Only libpq knows its built-in directory. */
-function readService(service: Setting, environment: Environment): Settings {
+function readService(service: ConnectionSetting, environment: Environment): ConnectionSettings {
   const { PGSERVICEFILE: namedFile, PGSYSCONFDIR: systemDirectory } = environment;
   const userFile = namedFile || joinHome(environment, ".pg_service.conf");
   const files = [userFile, ...(systemDirectory ? [join(systemDirectory, "pg_service.conf")] : [])];
@@ -95,17 +98,25 @@ function readService(service: Setting, environment: Environment): Settings {
 }
 
 /** Returns the first section with this name. As in libpq, the first of two equal parameters applies. */
-function parseServiceFile(text: string, service: string, file: string): Settings | undefined {
+function parseServiceFile(
+  text: string,
+  service: string,
+  file: string,
+): ConnectionSettings | undefined {
   const lines = text.split(/\r\n?|\n/).map((line) => line.trim());
   const start = lines.findIndex((line) => line.startsWith(`[${service}]`));
   if (start === -1) return undefined;
-  const settings = new Map<string, Setting>();
+  const settings = new Map<string, ConnectionSetting>();
   for (const [index, line] of lines.entries()) {
     if (index <= start || line === "" || line.startsWith("#")) continue;
     if (line.startsWith("[")) break;
     const location = `${file}:${index + 1}`;
     const [name, value] = parseServiceLine(line, location);
-    const setting: Setting = { value, origin: "service file", label: `${name} at ${location}` };
+    const setting: ConnectionSetting = {
+      value,
+      origin: "service file",
+      label: `${name} at ${location}`,
+    };
     if (!settings.has(name)) settings.set(name, setting);
   }
   return settings;

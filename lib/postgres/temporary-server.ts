@@ -38,7 +38,10 @@ const initdbArguments = [
 
 const defaultSettings = { listen_addresses: "", fsync: "off", full_page_writes: "off" };
 
-/** The server's group under root. It has no members: Debian reserves 65000 to 65533. */
+/**
+ * The group ID that the server uses when this process is root. The group has no members, since Debian reserves 65000
+ * to 65533.
+ */
 const serverGroupId = 65_530;
 
 /** Cached, because spawning is slow in a process with a large heap. */
@@ -64,7 +67,7 @@ export function createServerDirectory(prefix: string, parent = tmpdir()): Server
 
 /** Creates an empty cluster in `directory.data`. Rejects with the error output of initdb. */
 export async function initializeCluster({ initdb }: Installation, directory: ServerDirectory) {
-  const child = spawnIn(directory, initdb, ["-D", directory.data, ...initdbArguments]);
+  const child = spawnAsServerUser(directory, initdb, ["-D", directory.data, ...initdbArguments]);
   killOnExit(child, "KILL", { withGroup: true });
   const output = await readErrorOutput(child);
   if (child.exitCode !== 0) throw new Error(output);
@@ -80,7 +83,7 @@ export async function launchServer(
     "-c",
     `${name}=${value}`,
   ]);
-  const child = spawnIn(directory, postgres, [
+  const child = spawnAsServerUser(directory, postgres, [
     "-D",
     directory.data,
     "-k",
@@ -104,7 +107,11 @@ export async function launchServer(
 }
 
 /** Spawns a program in its own process group, so that Ctrl-C reaches only this process. */
-function spawnIn({ spawnOptions }: ServerDirectory, program: string, args: readonly string[]) {
+function spawnAsServerUser(
+  { spawnOptions }: ServerDirectory,
+  program: string,
+  args: readonly string[],
+) {
   return spawn(program, args, {
     ...spawnOptions,
     detached: true,

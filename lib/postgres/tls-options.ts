@@ -1,6 +1,10 @@
 import { existsSync } from "node:fs";
 import type { ConnectionOptions, SecureVersion } from "node:tls";
-import { ConnectionSettingsError, type Settings, unsupported } from "./parameters.ts";
+import {
+  type ConnectionSettings,
+  ConnectionSettingsError,
+  createUnsupportedError,
+} from "./parameters.ts";
 import { type Environment, joinHome, readSettingFile } from "./settings.ts";
 
 /** Reads the file of a parameter, or else the one with `defaultName` in `~/.postgresql`. */
@@ -16,11 +20,11 @@ const modesBySsl: Readonly<Record<string, string>> = {
   "no-verify": "no-verify",
 };
 
-const modesWithoutGuarantee = ["disable", "allow", "prefer"];
+const nonEnforcingModes = ["disable", "allow", "prefer"];
 
 /** Returns the TLS options to try in order on a TCP connection. `false` is a connection without TLS. */
 export function listTlsOptions(
-  settings: Settings,
+  settings: ConnectionSettings,
   environment: Environment,
 ): readonly (ConnectionOptions | false)[] {
   const mode = resolveSslMode(settings);
@@ -35,30 +39,31 @@ export function listTlsOptions(
       ? readSettingFile({ value, label: setting?.label ?? parameter })
       : undefined;
   };
-  const unverified = getClientOptions(settings, readFile);
-  if (mode === "allow") return [false, unverified];
-  if (mode === "prefer") return [unverified, false];
-  if (mode === "no-verify") return [unverified];
-  return [{ ...unverified, ...getVerificationOptions(settings, mode, readFile) }];
+  const unverifiedOptions = getClientOptions(settings, readFile);
+  if (mode === "allow") return [false, unverifiedOptions];
+  if (mode === "prefer") return [unverifiedOptions, false];
+  if (mode === "no-verify") return [unverifiedOptions];
+  return [{ ...unverifiedOptions, ...getVerificationOptions(settings, mode, readFile) }];
 }
 
 /** Combines `sslmode` with the other parameters that imply a mode. */
-function resolveSslMode(settings: Settings): string {
+function resolveSslMode(settings: ConnectionSettings): string {
   const get = (name: string) => settings.get(name)?.value;
-  const inUrl = (name: string) => settings.get(name)?.origin === "url";
+  const isSetInUrl = (name: string) => settings.get(name)?.origin === "url";
   const impliesVerification = get("sslnegotiation") === "direct" || get("sslrootcert") === "system";
   const defaultMode = get("requiressl") === "1" ? "require" : "prefer";
-  const bySsl = inUrl("sslmode") ? undefined : modesBySsl[get("ssl") ?? ""];
-  const mode = bySsl ?? get("sslmode") ?? (impliesVerification ? "verify-full" : defaultMode);
+  const modeFromSslParameter = isSetInUrl("sslmode") ? undefined : modesBySsl[get("ssl") ?? ""];
+  const mode =
+    modeFromSslParameter ?? get("sslmode") ?? (impliesVerification ? "verify-full" : defaultMode);
   if (mode === "disable" || mode === "no-verify") return mode;
   // A URL written for node-postgres keeps that driver's meaning, in which every other mode verifies.
-  const isForDriver = ["ssl", "uselibpqcompat", "sslnegotiation"].some(inUrl);
-  const hasDriverMode = isForDriver && inUrl("sslmode") && get("uselibpqcompat") !== "true";
+  const isForDriver = ["ssl", "uselibpqcompat", "sslnegotiation"].some(isSetInUrl);
+  const hasDriverMode = isForDriver && isSetInUrl("sslmode") && get("uselibpqcompat") !== "true";
   return hasDriverMode || get("sslaccept") === "strict" ? "verify-full" : mode;
 }
 
-function assertNoConflict(settings: Settings, mode: string): void {
-  const isOptional = modesWithoutGuarantee.includes(mode);
+function assertNoConflict(settings: ConnectionSettings, mode: string): void {
+  const isOptional = nonEnforcingModes.includes(mode);
   const conflicts: Readonly<Record<string, (value: string) => boolean>> = {
     sslrootcert: (value) => value === "system" && mode !== "verify-full",
     sslnegotiation: (value) => value === "direct" && isOptional,
@@ -66,7 +71,7 @@ function assertNoConflict(settings: Settings, mode: string): void {
   };
   for (const [name, setting] of settings) {
     if (!conflicts[name]?.(setting.value)) continue;
-    throw unsupported(
+    throw createUnsupportedError(
       setting,
       `It conflicts with sslmode=${mode}: use sslmode=verify-full, or remove it`,
     );
@@ -74,7 +79,7 @@ function assertNoConflict(settings: Settings, mode: string): void {
 }
 
 /** Returns the client certificate and the protocol versions, without verification of the server. */
-function getClientOptions(settings: Settings, readFile: FileReader): ConnectionOptions {
+function getClientOptions(settings: ConnectionSettings, readFile: FileReader): ConnectionOptions {
   const get = (name: string) => settings.get(name)?.value;
   const cert = get("sslcertmode") === "disable" ? undefined : readFile("sslcert", "postgresql.crt");
   const key = cert && readFile("sslkey", "postgresql.key");
@@ -90,7 +95,7 @@ function getClientOptions(settings: Settings, readFile: FileReader): ConnectionO
 
 /** Without a root certificate, `require` verifies nothing and `verify-full` uses Node's certificate authorities. */
 function getVerificationOptions(
-  settings: Settings,
+  settings: ConnectionSettings,
   mode: string,
   readFile: FileReader,
 ): ConnectionOptions {
@@ -115,7 +120,10 @@ function getVerificationOptions(
   return { rejectUnauthorized: true, ca, crl, ...hostCheck };
 }
 
-function readRootCertificate(settings: Settings, readFile: FileReader): string | undefined {
+function readRootCertificate(
+  settings: ConnectionSettings,
+  readFile: FileReader,
+): string | undefined {
   if (settings.get("sslrootcert")?.value === "system") return undefined;
   // Prisma names the root certificate in sslcert.
   const isPrismaRoot =

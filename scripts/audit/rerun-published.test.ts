@@ -19,7 +19,7 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 // Bundling takes longer than an audit, so all copies share one bundle.
 const programs = await provided.programs(new Set(["yichus"]));
-const bundled = { ...provided, programs: async () => programs };
+const bundledRuntime = { ...provided, programs: async () => programs };
 
 let manifestRun: Run;
 let genuineExecution: Execution;
@@ -41,38 +41,33 @@ async function publishAndAudit(execution: Execution, modifyCopy?: (directory: st
   modifyCopy?.(directory);
   const progressLines: string[] = [];
   const report = await auditFurther(await folderPlace(directory), {
-    provided: bundled,
-    checks: [createCertificateCheck(bundled)],
+    provided: bundledRuntime,
+    checks: [createCertificateCheck(bundledRuntime)],
     rerun: true,
     digests: {},
     signatures: undefined,
     tell: (line) => progressLines.push(line),
   });
-  return { folder: directory, status: report.status, text: auditText(report), told: progressLines };
+  return { directory, status: report.status, text: auditText(report), progressLines };
 }
 
 function tamperWith(
   execution: Execution,
-  part: "products" | "materials",
+  fileKind: "products" | "materials",
   from: RegExp,
   to: string,
 ) {
   const files = new Map(
-    [...execution[part]].map(([name, bytes]) => [
+    [...execution[fileKind]].map(([name, bytes]) => [
       name,
       Buffer.from(bytes.toString("utf8").replace(from, to)),
     ]),
   );
-  return { ...execution, [part]: files };
+  return { ...execution, [fileKind]: files };
 }
 
 test("a genuine copy is clean, and the report no longer lists reruns or certificates as unchecked", async () => {
-  const {
-    folder: directory,
-    status,
-    text,
-    told: progressLines,
-  } = await publishAndAudit(genuineExecution);
+  const { directory, status, text, progressLines } = await publishAndAudit(genuineExecution);
   expect(text).toMatch(/\nclean: .*\nreran 1 of 1\n$/);
   expect(text).not.toMatch(/certificates|--rerun/);
   expect(progressLines).toEqual(["same     admission/escrow"]);

@@ -10,10 +10,10 @@ export type ConvertedFile = {
 
 /** A range of the generated code and its position in the source, both in UTF-16 code units. */
 type Span = {
-  readonly at: number;
+  readonly codeStart: number;
   readonly length: number;
-  readonly from: number;
-  readonly fromLength: number;
+  readonly sourceStart: number;
+  readonly sourceLength: number;
 };
 
 /** Errors for code that Astro accepts and TSX does not: duplicate attributes and a top-level return. */
@@ -27,11 +27,11 @@ export function convertPage(
   source: string,
 ): { readonly files: readonly ConvertedFile[]; readonly errors: readonly string[] } {
   const { code, mappings, scripts, diagnostics } = convertToTsx(source, { filename: page });
-  const spans = mappings.map(([at, length, from, fromLength]) => ({
-    at,
+  const spans = mappings.map(([codeStart, length, sourceStart, sourceLength]) => ({
+    codeStart,
     length,
-    from,
-    fromLength,
+    sourceStart,
+    sourceLength,
   }));
   const modules = scripts.filter(
     ({ type, content }) => /module$/.test(type) && content.trim() !== "",
@@ -45,7 +45,7 @@ export function convertPage(
           page,
           source,
           code: content,
-          spans: [{ at: 0, length, from: start, fromLength: length }],
+          spans: [{ codeStart: 0, length, sourceStart: start, sourceLength: length }],
         };
       }),
     ],
@@ -57,8 +57,8 @@ export function convertPage(
 }
 
 /**
- * Moves the compiler's errors from converted files to their places in the pages. An error reads
- * `file(line,column): error TS…: message`, with more of the message indented below.
+ * Maps the compiler's errors from converted files to their positions in the pages. An error has the form
+ * `file(line,column): error TS…: message`, and may continue on indented lines.
  */
 export function mapDiagnosticsToPages(
   compilerOutput: string,
@@ -74,12 +74,17 @@ export function mapDiagnosticsToPages(
       const file = files.get(name);
       if (match === undefined || file === undefined) return [diagnostic];
       const offset = toOffset(file.code, Number(line), Number(column));
-      const span = file.spans.find((each) => each.at <= offset && offset < each.at + each.length);
+      const span = file.spans.find(
+        (each) => each.codeStart <= offset && offset < each.codeStart + each.length,
+      );
       if (codesAllowedInPages.has(code) || (span === undefined && unusedDeclarationCodes.has(code)))
         return [];
-      const from = span === undefined ? 0 : span.from + Math.min(offset - span.at, span.fromLength);
+      const sourceStart =
+        span === undefined
+          ? 0
+          : span.sourceStart + Math.min(offset - span.codeStart, span.sourceLength);
       const rest = diagnostic.slice(diagnostic.indexOf("): ") + "): ".length);
-      return [`${formatPosition(file.page, file.source, from)}: ${rest}`];
+      return [`${formatPosition(file.page, file.source, sourceStart)}: ${rest}`];
     });
 }
 

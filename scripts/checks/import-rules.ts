@@ -12,56 +12,56 @@ const yichus = ["yichus", "yichus/**"];
 const evenly = ["evenly", "evenly/**"];
 const programs = [...yichus, ...evenly];
 const ourPackages = ["@receipts/**", ...programs];
-const disk = ["@receipts/disk/**", "@receipts/postgres/**", "node:*"];
-const shell = "@receipts/command-line/run-in-shell.ts";
-const parent = "../**";
-/** The subdirectories of lib/formats/ share these names, and stay allowed. */
+const systemImports = ["@receipts/disk/**", "@receipts/postgres/**", "node:*"];
+const shellModule = "@receipts/command-line/run-in-shell.ts";
+const parentImports = "../**";
+/** Builds patterns that deny these directories. Subdirectories of lib/formats/ with the same names stay allowed. */
 const denyDirectories = (...names: readonly string[]) => [
   ...names.map((name) => `**/${name}/**`),
   "!@receipts/formats/**",
 ];
 const outsideSolver = denyDirectories("ledger", "scripts", "site");
 const programSources = [...programs, ...denyDirectories("solver", "ledger")];
-/** The decision procedures of the solver run in a browser, below its entry points. */
+/** The imports denied to the solver's decision procedures, which run in a browser and must not import its entry points. */
 const belowSolverApi = [
-  ...disk,
+  ...systemImports,
   ...programs,
   ...outsideSolver,
   "@receipts/command-line/**",
   "**/main.ts",
   "**/index.ts",
 ];
-const pure = [...ourPackages, "node:*"];
+const nonLocalImports = [...ourPackages, "node:*"];
 const phaseMessage =
   "A compiler phase imports only tree/ and its own directory. Phases meet in compile.ts.";
 
 /** Only the last rule that matches a file applies to it. */
 // biome-ignore format: one rule per line
 const table: readonly (readonly [files: string, deny: readonly string[], message: string])[] = [
-  ["lib/formats/**", [...pure, "../../**"], "lib/formats/ imports no other part of the project and no Node module."],
-  ["lib/formats/*.ts", [...pure, parent], "lib/formats/ imports no other part of the project and no Node module."],
-  ["lib/disk/**", [...ourPackages, parent], "This library imports no other part of the project."],
-  ["lib/postgres/**", ["@receipts/formats/**", "@receipts/command-line/**", ...programs, parent], "This library imports no other part of the project, except lib/disk/."],
-  ["lib/command-line/**", [...pure, parent], "lib/command-line/ imports no program, and runs in a browser."],
-  ["lib/command-line/run-in-shell.ts", ["@receipts/formats/**", ...programs, parent], "lib/command-line/ imports no program."],
+  ["lib/formats/**", [...nonLocalImports, "../../**"], "lib/formats/ imports no other part of the project and no Node module."],
+  ["lib/formats/*.ts", [...nonLocalImports, parentImports], "lib/formats/ imports no other part of the project and no Node module."],
+  ["lib/disk/**", [...ourPackages, parentImports], "This library imports no other part of the project."],
+  ["lib/postgres/**", ["@receipts/formats/**", "@receipts/command-line/**", ...programs, parentImports], "This library imports no other part of the project, except lib/disk/."],
+  ["lib/command-line/**", [...nonLocalImports, parentImports], "lib/command-line/ imports no program, and runs in a browser."],
+  ["lib/command-line/run-in-shell.ts", ["@receipts/formats/**", ...programs, parentImports], "lib/command-line/ imports no program."],
 
   ["solver/{main,shell-commands}.ts", [...evenly, ...outsideSolver], "The solver does not import the ledger, the scripts or the site."],
-  ["solver/index.ts solver/command-line.ts solver/tasks/**", [...disk, shell, ...evenly, ...outsideSolver], "This module runs in a browser: no file system and no Node module."],
-  ["solver/bosatsu/*.ts", [...pure, parent], "These modules only connect the compiler phases."],
-  ["solver/bosatsu/tree/**", [...pure, parent], "tree/ defines data and imports nothing outside itself."],
-  ["solver/bosatsu/{parse,resolve,check,evaluate,report,library}/**", [...pure, parent, "!../tree/**", "!../../tree/**"], phaseMessage],
-  ["solver/bosatsu/check/*/**", [...pure, "../../**", "!../../tree/**"], phaseMessage],
-  ["solver/bosatsu/inspect/**", [...pure, "../../**", "../evaluate/**"], "inspect/ answers editor queries and evaluates nothing."],
-  ["solver/bosatsu/evaluate/hosts/**", [...pure, parent, "!../*.ts", "!../../tree/**"], "A host function imports only tree/ and evaluate/."],
-  ["solver/orders/**", [...pure, parent], "The order engine is independent of Bosatsu, batches and the file system."],
-  ["solver/certificate/**", [...disk, ...programs, parent], "The certificate checker trusts no part of the solver: it imports only the formats."],
+  ["solver/index.ts solver/command-line.ts solver/tasks/**", [...systemImports, shellModule, ...evenly, ...outsideSolver], "This module runs in a browser: no file system and no Node module."],
+  ["solver/bosatsu/*.ts", [...nonLocalImports, parentImports], "These modules only connect the compiler phases."],
+  ["solver/bosatsu/tree/**", [...nonLocalImports, parentImports], "tree/ defines data and imports nothing outside itself."],
+  ["solver/bosatsu/{parse,resolve,check,evaluate,report,library}/**", [...nonLocalImports, parentImports, "!../tree/**", "!../../tree/**"], phaseMessage],
+  ["solver/bosatsu/check/*/**", [...nonLocalImports, "../../**", "!../../tree/**"], phaseMessage],
+  ["solver/bosatsu/inspect/**", [...nonLocalImports, "../../**", "../evaluate/**"], "inspect/ answers editor queries and evaluates nothing."],
+  ["solver/bosatsu/evaluate/hosts/**", [...nonLocalImports, parentImports, "!../*.ts", "!../../tree/**"], "A host function imports only tree/ and evaluate/."],
+  ["solver/orders/**", [...nonLocalImports, parentImports], "The order engine is independent of Bosatsu, batches and the file system."],
+  ["solver/certificate/**", [...systemImports, ...programs, parentImports], "The certificate checker trusts no part of the solver: it imports only the formats."],
   ["solver/program/**", [...belowSolverApi, ...denyDirectories("admission", "interleaving", "orders")], "program/ reads compiled packages and decides nothing."],
   ["solver/admission/**", [...belowSolverApi, ...denyDirectories("interleaving")], "Admission imports only the formats, bosatsu/, program/ and orders/."],
   ["solver/interleaving/**", [...belowSolverApi, ...denyDirectories("admission")], "The interleaving checker imports only the formats, bosatsu/, program/ and orders/."],
-  ["solver/postgres/**", ["@receipts/disk/**", shell, ...programs, ...outsideSolver, ...denyDirectories("interleaving", "race")], "The database writer imports only admission and the modules below it."],
+  ["solver/postgres/**", ["@receipts/disk/**", shellModule, ...programs, ...outsideSolver, ...denyDirectories("interleaving", "race")], "The database writer imports only admission and the modules below it."],
   ["solver/race/**", ["@receipts/disk/**", "@receipts/command-line/**", ...programs, ...outsideSolver, ...denyDirectories("admission", "bosatsu", "interleaving")], "The race checker is independent of Bosatsu and starts its own server."],
 
-  ["ledger/**", [...disk, shell, ...programs, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],
+  ["ledger/**", [...systemImports, shellModule, ...programs, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],
   ["ledger/main.ts ledger/commands/** ledger/store/postgres.ts ledger/schedules/connect.ts", [...yichus, ...denyDirectories("solver", "scripts", "site")], "The ledger does not import the solver."],
 
   ["engine/**", [...programSources, ...denyDirectories("scripts", "site")], "The engine runs any program: it imports none of ours, and no page."],

@@ -10,7 +10,7 @@ type DirectDependency = {
   readonly licence: string;
   /** The install directory, relative to the repository root. */
   readonly directory: string;
-  /** Why the project needs it; undefined when `reasons.json` does not say. */
+  /** Why the project needs the package. Undefined if `reasons.json` has no entry for it. */
   readonly reason: string | undefined;
 };
 
@@ -42,13 +42,16 @@ export const lockSchema = z.object({
 
 const nodeModules = "node_modules/";
 
-/** A lock file and the reasons, as JSON. */
+/** The parsed contents of a lock file and of `reasons.json`, which explains each direct dependency. */
 export type DependencyFiles = { readonly lock: unknown; readonly reasons: unknown };
 
 /** Reads this repository's lock file and reasons. */
 export function readDependencyFiles(): DependencyFiles {
-  const json = (file: string): unknown => JSON.parse(readFileSync(inRoot(file), "utf8"));
-  return { lock: json("package-lock.json"), reasons: json("scripts/dependencies/reasons.json") };
+  const readJson = (file: string): unknown => JSON.parse(readFileSync(inRoot(file), "utf8"));
+  return {
+    lock: readJson("package-lock.json"),
+    reasons: readJson("scripts/dependencies/reasons.json"),
+  };
 }
 
 /** Lists the dependencies in a lock file, sorted by name. Throws a zod error on malformed input. */

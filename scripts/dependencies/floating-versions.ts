@@ -19,14 +19,15 @@ const manifestSchema = z.object({ overrides: overridesSchema.optional() });
 export function findFloatingVersionsInRepository(): readonly string[] {
   const names = ["*package-lock.json", "*npm-shrinkwrap.json"];
   const files = execFileSync("git", ["ls-files", ...names], { cwd: inRoot(), encoding: "utf8" });
-  const json = (file: string): unknown => JSON.parse(readFileSync(inRoot(file), "utf8"));
+  const readJson = (file: string): unknown => JSON.parse(readFileSync(inRoot(file), "utf8"));
   return files
     .trimEnd()
     .split("\n")
     .flatMap((file) =>
-      findFloatingVersions(json(file), json(path.join(path.dirname(file), "package.json"))).map(
-        (message) => `${file}: ${message}`,
-      ),
+      findFloatingVersions(
+        readJson(file),
+        readJson(path.join(path.dirname(file), "package.json")),
+      ).map((message) => `${file}: ${message}`),
     );
 }
 
@@ -63,7 +64,8 @@ function flattenOverrides(overrides: Overrides): readonly (readonly [string, str
 function isFloating(request: string): boolean {
   const alias = /^npm:@?[^@]+(?:@(.*))?$/.exec(request);
   if (alias) return isFloating(alias[1] ?? "");
-  // `$name` in an override repeats what package.json asks for; a folder or an archive has no registry.
+  // `$name` in an override refers to the version in package.json. A directory or an archive does not come from a
+  // registry.
   if (/^(?:\$|(?:file|link|workspace|https?):)/.test(request)) return false;
   const isGit = /^(?:git[+:@]|github:|gitlab:|bitbucket:|gist:|ssh:)|^[\w.-]+\/[\w.-]+(?:#|$)/.test(
     request,

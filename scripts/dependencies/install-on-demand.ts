@@ -4,12 +4,12 @@ import path from "node:path";
 import { printLine } from "@receipts/command-line/terminal.ts";
 import { inRoot } from "../paths.ts";
 
-// Packages that only one command needs are left out of the main install. They have a separate folder
-// with a lock file, and are installed when that command first runs.
+// Packages that only one command needs are left out of the main install. They have a separate directory with a lock
+// file, and are installed when that command first runs.
 
 /**
- * Runs `npm ci` in such a folder unless it is up to date, and returns its `node_modules`. Throws if npm
- * fails.
+ * Runs `npm ci` in `directory` unless its packages are up to date, and returns the path of its `node_modules`. Throws
+ * if npm fails.
  */
 export function installOnDemand(directory: string, description: string): string {
   const packages = inRoot(directory, "node_modules");

@@ -5,7 +5,7 @@ import path from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { inRoot } from "../paths.ts";
 
-// The packaged executables are built for glibc, which neither package declares.
+// The optional packages that contain executables are built for glibc, but neither package declares that.
 
 const directory = mkdtempSync(path.join(os.tmpdir(), "receipts-machine-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));

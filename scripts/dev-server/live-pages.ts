@@ -20,9 +20,9 @@ export function createLivePages(): LivePages {
     base,
     plugin: {
       name: "receipts-live-pages",
-      configureServer(started) {
-        server = started;
-        started.middlewares.use((request, response, next) => {
+      configureServer(devServer) {
+        server = devServer;
+        devServer.middlewares.use((request, response, next) => {
           const file = resolvePublishedFile(decodeURIComponent(request.url ?? ""), base());
           if (file === undefined) return next();
           const type = file.endsWith(".json") ? "application/json" : "text/plain";

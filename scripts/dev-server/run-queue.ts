@@ -15,24 +15,24 @@ export type RunQueue = {
 export function openRunQueue(pages: LivePages): RunQueue {
   const pending = new Set<string>();
   let background = new AbortController();
-  let last: Promise<unknown> = Promise.resolve();
+  let queueTail: Promise<unknown> = Promise.resolve();
 
   const execute = async (ids: ReadonlySet<string>, signal?: AbortSignal) => {
     const failed: Judged[] = [];
-    const report = (judged: Judged) => {
-      pending.delete(judged.row.id);
-      printLine(progressLine(judged));
-      if (judged.verdict !== "good") printLine(`\n${explanation(judged)}\n`);
-      if (judged.verdict === "fail") failed.push(judged);
+    const report = (comparison: Judged) => {
+      pending.delete(comparison.row.id);
+      printLine(progressLine(comparison));
+      if (comparison.verdict !== "good") printLine(`\n${explanation(comparison)}\n`);
+      if (comparison.verdict === "fail") failed.push(comparison);
     };
     await rerunEdited(ids, provided, report, signal);
-    // After an interruption, the runs that caused it reload the pages.
+    // If these runs were interrupted, the runs that interrupted them reload the pages.
     if (!signal?.aborted) pages.reload();
-    for (const judged of failed) pages.showError(explanation(judged));
+    for (const comparison of failed) pages.showError(explanation(comparison));
   };
   const enqueue = (work: () => Promise<void>) => {
-    const result = last.then(work);
-    last = result.catch(() => undefined);
+    const result = queueTail.then(work);
+    queueTail = result.catch(() => undefined);
     return result;
   };
 

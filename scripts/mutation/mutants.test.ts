@@ -68,10 +68,11 @@ test("each mutant changes the result, and the result is unchanged when no mutant
       return sum;
     }`;
   const { text, mutants } = instrument("a.ts", source, 0);
-  const computed: number[] = [];
-  for (const on of [-1, ...mutants.keys()]) computed.push(await runWithMutant(text, on));
+  const results: number[] = [];
+  for (const activeMutant of [-1, ...mutants.keys()])
+    results.push(await runWithMutant(text, activeMutant));
   expect(
-    mutants.map(({ before, after }, index) => `${before} → ${after}: ${computed[index + 1]}`),
+    mutants.map(({ before, after }, index) => `${before} → ${after}: ${results[index + 1]}`),
   ).toEqual([
     "0 → 1: 13",
     "2 → 3: 9",
@@ -82,7 +83,7 @@ test("each mutant changes the result, and the result is unchanged when no mutant
     "+= → -=: -12",
     "sum += each; → : 0",
   ]);
-  expect(computed[0]).toBe(12);
+  expect(results[0]).toBe(12);
 });
 
 test("loop iterations are counted from the start of each loop, even without braces", async () => {
@@ -116,18 +117,20 @@ test("loop iterations are counted even when a mutant removes the loop's only sta
   expect(iterations).toEqual([1, 2, 3, 4, 5]);
 });
 
-let loads = 0;
+let loadCount = 0;
 
 /** Calls the instrumented function with the numbers 1 to 5 and one active mutant. */
 async function runWithMutant(
   text: string,
-  on: number,
+  activeMutant: number,
   tick: (iterations: number) => unknown = () => undefined,
 ): Promise<number> {
-  Object.assign(globalThis, { __mutation: { on: (number: number) => number === on, tick } });
-  loads += 1;
+  Object.assign(globalThis, {
+    __mutation: { on: (number: number) => number === activeMutant, tick },
+  });
+  loadCount += 1;
   const options = { module: ts.ModuleKind.ES2022, target: ts.ScriptTarget.ES2022 };
-  const code = `${ts.transpileModule(text, { compilerOptions: options }).outputText}\n// ${loads}`;
+  const code = `${ts.transpileModule(text, { compilerOptions: options }).outputText}\n// ${loadCount}`;
   const loaded: unknown = await import(`data:text/javascript,${encodeURIComponent(code)}`);
   const { f } = z
     .object({ f: z.function({ input: [z.array(z.number())], output: z.number() }) })

@@ -23,11 +23,11 @@ const switchName = "__mutation";
 const counterName = "__turns";
 
 /**
- * Rewrites a file so that it contains every mutant behind `__mutation.on(number)`, numbered from
- * `first`. Each loop calls `__mutation.tick(turns)`, to detect mutants that never end. Top-level code
- * and `throw` statements are not mutated.
+ * Rewrites a file so that it contains every mutant behind `__mutation.on(number)`, numbered from `firstNumber`. Each
+ * loop calls `__mutation.tick(iterations)`, to detect mutants that never end. Top-level code and `throw` statements
+ * are not mutated.
  */
-export function instrument(file: string, source: string, first: number): InstrumentedSource {
+export function instrument(file: string, source: string, firstNumber: number): InstrumentedSource {
   const tree = ts.createSourceFile(file, source, ts.ScriptTarget.ES2024, true);
   const lines = source.split("\n");
   const mutants: Mutant[] = [];
@@ -35,39 +35,39 @@ export function instrument(file: string, source: string, first: number): Instrum
   const registerMutant = (node: ts.Node, { before, after, offset = 0 }: Mutation): number => {
     const { line } = tree.getLineAndCharacterOfPosition(node.getStart() + offset);
     mutants.push({ file, line: line + 1, code: lines[line]?.trim() ?? "", before, after });
-    return first + mutants.length - 1;
+    return firstNumber + mutants.length - 1;
   };
 
   const wrapWithMutants = (node: ts.Node, text: string): string =>
     listMutations(node).reduce((original, change) => {
-      const on = `${switchName}.on(${registerMutant(node, change)})`;
+      const switchCall = `${switchName}.on(${registerMutant(node, change)})`;
       return ts.isExpressionStatement(node)
-        ? `{if(${on}){}else{${original}}}`
-        : `(${on}?(${change.text}):(${original}))`;
+        ? `{if(${switchCall}){}else{${original}}}`
+        : `(${switchCall}?(${change.text}):(${original}))`;
     }, text);
 
-  const render = (node: ts.Node, isReached: boolean): string => {
+  const render = (node: ts.Node, isInFunction: boolean): string => {
     if (isExcluded(node)) return node.getText();
-    const isInside = isReached || ts.isFunctionLike(node);
+    const areChildrenInFunction = isInFunction || ts.isFunctionLike(node);
     let text = "";
     let position = node.getStart();
     for (const child of getChildren(node)) {
-      text += source.slice(position, child.getStart()) + render(child, isInside);
+      text += source.slice(position, child.getStart()) + render(child, areChildrenInFunction);
       position = child.end;
     }
     text += source.slice(position, node.end);
     if (ts.isIterationStatement(node, false)) text = `{let ${counterName} = 0;${text}}`;
-    if (isReached) text = wrapWithMutants(node, text);
+    if (isInFunction) text = wrapWithMutants(node, text);
     // The tick goes outside the switches, so that it also counts when a mutant removes the body.
     return isBodyOfLoop(node) ? `{${switchName}.tick(${counterName} += 1);${text}}` : text;
   };
 
   const text = getChildren(tree).reduce(
-    (done, child) => ({
-      text: done.text + source.slice(done.at, child.getStart()) + render(child, false),
-      at: child.end,
+    (output, child) => ({
+      text: output.text + source.slice(output.position, child.getStart()) + render(child, false),
+      position: child.end,
     }),
-    { text: `const ${switchName} = globalThis.${switchName};`, at: 0 },
+    { text: `const ${switchName} = globalThis.${switchName};`, position: 0 },
   ).text;
   return { text, mutants };
 }
@@ -93,7 +93,7 @@ function isExcluded(node: ts.Node): boolean {
   );
 }
 
-/** Tells whether a node is the name in a property declaration. */
+/** Returns whether a node is the name in a property declaration. */
 function isName(node: ts.Node): boolean {
   const { parent } = node;
   return (

@@ -139,9 +139,10 @@ function mutateRegexAnchors(node: ts.RegularExpressionLiteral): readonly Mutatio
 /** Returns the mutations of a condition to `true` and to `false`. */
 function mutateCondition(node: ts.Node): readonly Mutation[] {
   if (!isCondition(node)) return [];
-  const isRepeated = !ts.isIfStatement(node.parent) && !ts.isConditionalExpression(node.parent);
+  const isLoopCondition =
+    !ts.isIfStatement(node.parent) && !ts.isConditionalExpression(node.parent);
   return [
-    ...(isRepeated ? [] : [replaceNode(node, "true")]),
+    ...(isLoopCondition ? [] : [replaceNode(node, "true")]),
     ...(isUndefinedGuard(node) ? [] : [replaceNode(node, "false")]),
   ];
 }

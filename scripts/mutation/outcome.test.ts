@@ -25,7 +25,7 @@ const reached = (...numbers: readonly number[]): Trial => ({
   kind: "reached",
   numbers: [...numbers],
 });
-const reasonFor = (code: string, file = "k.ts") => ({
+const createSurvivorReason = (code: string, file = "k.ts") => ({
   file,
   reason: "the same comes out",
   faults: [{ code, before: "-", after: "+" }],
@@ -53,7 +53,10 @@ describe("the outcome of a mutation target", () => {
   });
 
   test("accepts a survivor that has a reason, even if its line has moved", () => {
-    const reasons = [reasonFor("const g = () => a - b;"), reasonFor("elsewhere", "other.ts")];
+    const reasons = [
+      createSurvivorReason("const g = () => a - b;"),
+      createSurvivorReason("elsewhere", "other.ts"),
+    ];
     const outcome = summarizeTrials(target, [detected(0), detected(2)], reasons);
     expect(listOutcomeProblems(outcome)).toEqual([
       "k: 66.7% of the mutants are detected, below the minimum of 90%",
@@ -61,7 +64,7 @@ describe("the outcome of a mutation target", () => {
   });
 
   test("reports a reason for a mutant that does not survive", () => {
-    const reasons = [reasonFor("const g = () => a - b;")];
+    const reasons = [createSurvivorReason("const g = () => a - b;")];
     const outcome = summarizeTrials(target, [detected(0), detected(1), detected(2)], reasons);
     expect(listOutcomeProblems(outcome)).toEqual([
       "survivors.json lists a mutant that does not survive. Remove this entry: k.ts: - → + in: const g = () => a - b;",

@@ -10,9 +10,9 @@ import type { Trial } from "./trials.ts";
 export type MutationOutcome = {
   readonly kernel: string;
   readonly faults: number;
-  /** Some test failed. */
+  /** The number of mutants that made a test fail. */
   readonly killed: number;
-  /** Timed out, which counts as detected. */
+  /** The number of mutants that timed out, which counts as detected. */
   readonly endless: number;
   readonly survivors: readonly Survivor[];
   /** Reasons for mutants that did not survive or no longer exist. */
@@ -52,8 +52,10 @@ export function findUnknownTitles(
   skipped: readonly string[],
   trials: readonly Trial[],
 ): readonly string[] {
-  const seen = new Set(trials.flatMap((trial) => (trial.kind === "skipped" ? trial.titles : [])));
-  return skipped.filter((title) => !seen.has(title));
+  const existingTitles = new Set(
+    trials.flatMap((trial) => (trial.kind === "skipped" ? trial.titles : [])),
+  );
+  return skipped.filter((title) => !existingTitles.has(title));
 }
 
 /** Summarizes the trials of a target. */
@@ -71,8 +73,8 @@ export function summarizeTrials(
   const reasons = new Map(
     survivorReasons
       .filter(({ file }) => files.has(file))
-      .flatMap(({ file, reason, faults }) =>
-        faults.map((mutation) => [toMutantKey({ file, ...mutation }), reason] as const),
+      .flatMap(({ file, reason, faults: mutations }) =>
+        mutations.map((mutation) => [toMutantKey({ file, ...mutation }), reason] as const),
       ),
   );
   const survivors = [...mutants.entries()]
@@ -82,15 +84,15 @@ export function summarizeTrials(
       isReached: reached.has(number),
       reason: reasons.get(toMutantKey(mutant)),
     }));
-  const needed = new Set(survivors.map(({ mutant }) => toMutantKey(mutant)));
-  const endless = [...detections.values()].filter((each) => each === "timed out").length;
+  const survivorKeys = new Set(survivors.map(({ mutant }) => toMutantKey(mutant)));
+  const timedOut = [...detections.values()].filter((each) => each === "timed out").length;
   return {
     kernel: name,
     faults: mutants.length,
-    killed: detections.size - endless,
-    endless,
+    killed: detections.size - timedOut,
+    endless: timedOut,
     survivors,
-    stale: [...reasons.keys()].filter((key) => !needed.has(key)),
+    stale: [...reasons.keys()].filter((key) => !survivorKeys.has(key)),
   };
 }
 
@@ -101,12 +103,12 @@ export function toMutantKey({ file, code, before, after }: Omit<Mutant, "line">)
 
 /** Returns a message for each unexplained survivor, each stale reason, and a score that is too low. */
 export function listOutcomeProblems({
-  kernel,
-  faults,
+  kernel: target,
+  faults: mutantCount,
   survivors,
   stale,
 }: MutationOutcome): readonly string[] {
-  const detectedPercent = (100 * (faults - survivors.length)) / faults;
+  const detectedPercent = (100 * (mutantCount - survivors.length)) / mutantCount;
   return [
     ...survivors
       .filter(({ reason }) => reason === undefined)
@@ -119,7 +121,7 @@ export function listOutcomeProblems({
     ),
     ...(detectedPercent < detectedPercentMin
       ? [
-          `${kernel}: ${detectedPercent.toFixed(1)}% of the mutants are detected, below the minimum of ${detectedPercentMin}%`,
+          `${target}: ${detectedPercent.toFixed(1)}% of the mutants are detected, below the minimum of ${detectedPercentMin}%`,
         ]
       : []),
   ];
@@ -131,21 +133,27 @@ function toOneLine(text: string): string {
 
 /** Updates a target's row in `results.json`, keeping the order of `names`. */
 export function saveOutcome(outcome: MutationOutcome, names: readonly string[]): void {
-  const { kernel, faults, killed, endless, survivors } = outcome;
+  const { kernel: target, faults: mutantCount, killed, endless: timedOut, survivors } = outcome;
   const rows = decodeMutation(readFileSync(resultsPath, "utf8"));
-  const row = { kernel, faults, killed, endless, survived: survivors.length };
-  const known = new Map([...rows, row].map((each) => [each.kernel, each]));
-  const all = names.flatMap((name) => known.get(name) ?? []);
-  writeFileSync(resultsPath, encodeMutation(all));
+  const row = {
+    kernel: target,
+    faults: mutantCount,
+    killed,
+    endless: timedOut,
+    survived: survivors.length,
+  };
+  const rowsByTarget = new Map([...rows, row].map((each) => [each.kernel, each]));
+  const orderedRows = names.flatMap((name) => rowsByTarget.get(name) ?? []);
+  writeFileSync(resultsPath, encodeMutation(orderedRows));
 }
 
 /** Returns the counts as one line. */
 export function formatOutcome({
-  kernel,
-  faults,
+  kernel: target,
+  faults: mutantCount,
   killed,
-  endless,
+  endless: timedOut,
   survivors,
 }: MutationOutcome): string {
-  return `${kernel}: ${faults} mutants, ${killed} killed, ${endless} timed out, ${survivors.length} survived`;
+  return `${target}: ${mutantCount} mutants, ${killed} killed, ${timedOut} timed out, ${survivors.length} survived`;
 }

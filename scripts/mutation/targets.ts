@@ -57,7 +57,7 @@ export const mutationTargets: readonly MutationTarget[] = [
     skipped: [
       ...unrelatedSections,
       "database constraints on raw SQL writes",
-      "the seal check must be deferred: an immediate check rejects a valid journal at its first line",
+      "a non-deferred completeness trigger would reject a valid journal at its first posting",
       "append-only triggers and privileges",
       "query plans cached while the ledger is empty do not cause sequential scans later",
       "a ledger with every kind of corruption at once",

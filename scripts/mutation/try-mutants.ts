@@ -9,30 +9,30 @@ import { readTrials, writeTrial } from "./trials.ts";
 /** Every mutant sees the same random cases, and failures are not shrunk. */
 fc.configureGlobal({ seed: 1986, endOnFailure: true });
 
-const { MUTATION_TRIALS: trials, MUTATION_COUNT: count } = z
+const { MUTATION_TRIALS: trialLogPath, MUTATION_COUNT: mutantCount } = z
   .object({ MUTATION_TRIALS: z.string(), MUTATION_COUNT: z.coerce.number() })
   .parse(process.env);
 
 const skipped = z.array(z.string()).parse(JSON.parse(process.env["MUTATION_SKIPPED"] ?? "[]"));
 
 const noMutant = -1;
-let active = noMutant;
-let reached = new Uint8Array(count);
+let activeMutant = noMutant;
+let reached = new Uint8Array(mutantCount);
 
 /** Loop iteration counts: the longest single loop, and the total. */
-type IterationCounts = { longest: number; all: number };
+type IterationCounts = { longest: number; total: number };
 
-let iterations: IterationCounts = { longest: 0, all: 0 };
+let iterations: IterationCounts = { longest: 0, total: 0 };
 let iterationsMax: Readonly<IterationCounts> | undefined;
 
 Object.assign(globalThis, {
   __mutation: {
     on(number: number): boolean {
       reached[number] = 1;
-      return number === active;
+      return number === activeMutant;
     },
     tick(iteration: number): void {
-      iterations.all += 1;
+      iterations.total += 1;
       if (iteration > iterations.longest) iterations.longest = iteration;
       if (hasTimedOut()) throw new Error("the mutant timed out");
     },
@@ -42,20 +42,20 @@ Object.assign(globalThis, {
 function hasTimedOut(): boolean {
   return (
     iterationsMax !== undefined &&
-    (iterations.longest > iterationsMax.longest || iterations.all > iterationsMax.all)
+    (iterations.longest > iterationsMax.longest || iterations.total > iterationsMax.total)
   );
 }
 
 const detected = new Set(
-  readTrials(trials).flatMap((trial) => (trial.kind === "noticed" ? [trial.number] : [])),
+  readTrials(trialLogPath).flatMap((trial) => (trial.kind === "noticed" ? [trial.number] : [])),
 );
 
 beforeEach(({ task, skip }) => {
-  reached = new Uint8Array(count);
-  iterations = { longest: 0, all: 0 };
+  reached = new Uint8Array(mutantCount);
+  iterations = { longest: 0, total: 0 };
   const titles = getTitlePath(task).filter((title) => skipped.includes(title));
   if (titles.length === 0) return;
-  writeTrial(trials, { kind: "skipped", titles });
+  writeTrial(trialLogPath, { kind: "skipped", titles });
   skip();
 });
 
@@ -67,24 +67,27 @@ afterEach(async ({ task }) => {
   const isFailed = (task.result?.errors ?? []).length > 0;
   if (isFailed) return;
   const numbers = [...reached.keys()].filter((number) => reached[number] === 1);
-  writeTrial(trials, { kind: "reached", numbers });
+  writeTrial(trialLogPath, { kind: "reached", numbers });
   const run = TestRunner.getTestFn(task);
   const test = `${task.file.name}: ${task.name}`;
   // Allow ten times as many iterations, plus a margin for tests that have few.
-  const limits = { longest: iterations.longest * 10 + 1_000, all: iterations.all * 10 + 10_000 };
+  const limits = {
+    longest: iterations.longest * 10 + 1_000,
+    total: iterations.total * 10 + 10_000,
+  };
   for (const number of numbers) {
     if (detected.has(number)) continue;
-    active = number;
-    iterations = { longest: 0, all: 0 };
+    activeMutant = number;
+    iterations = { longest: 0, total: 0 };
     iterationsMax = limits;
     const isDetected = await fails(run);
     const how = hasTimedOut() ? "timed out" : "killed";
-    active = noMutant;
+    activeMutant = noMutant;
     iterationsMax = undefined;
     if (!isDetected) continue;
     detected.add(number);
-    writeTrial(trials, { kind: "noticed", number, how, test });
-    // A test that keeps failing with no mutant active would appear to detect every mutant.
+    writeTrial(trialLogPath, { kind: "noticed", number, how, test });
+    // Fail here if the test still fails with no mutant active, because it would then appear to detect every mutant.
     if (await fails(run)) throw new Error(`mutant ${number} survives the test: ${test}`);
   }
 });

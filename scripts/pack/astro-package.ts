@@ -82,7 +82,7 @@ export async function buildAstroPackage(): Promise<NpmPackage> {
       // Otherwise npm would request a package of this name from its registry.
       peerDependenciesMeta: { receipts: { optional: true } },
     },
-    bundled: Object.keys(metafile.inputs),
+    bundleInputs: Object.keys(metafile.inputs),
     files,
   });
 }

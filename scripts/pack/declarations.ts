@@ -7,7 +7,7 @@ import { inRoot } from "../paths.ts";
 
 /**
  * Returns one self-contained declaration file for each module, given by its path relative to the repository root. The
- * native compiler emits the declarations, and the slower one only bundles them.
+ * native TypeScript compiler emits the declarations, and the slower JavaScript compiler only bundles them.
  */
 export async function bundleDeclarations(modules: readonly string[]): Promise<readonly string[]> {
   // Packages are resolved upwards from a declaration file, so it must be inside the repository.
@@ -34,7 +34,8 @@ export async function bundleDeclarations(modules: readonly string[]): Promise<re
     const declarationFiles = modules.map((module) =>
       path.join(directory, module.replace(/\.ts$/, ".d.ts")),
     );
-    // Importing it loads the compiler, which a build with cached packages does not need.
+    // Imported lazily, because the module loads the TypeScript compiler, which a build with cached packages does not
+    // need.
     const { generateDtsBundle } = await import("dts-bundle-generator");
     return generateDtsBundle(
       declarationFiles.map((filePath) => ({ filePath, output: { noBanner: true } })),

@@ -26,7 +26,7 @@ export async function buildEnginePackage(): Promise<NpmPackage> {
     oldestNode,
     modules: { ".": { types: "./bin/index.d.ts", default: "./bin/index.mjs" } },
     fields: { bin: { receipts: "bin/receipts.mjs" } },
-    bundled: inputs,
+    bundleInputs: inputs,
     files: new Map([
       ...[...files].map(([name, bytes]) => [`bin/${name}`, bytes] as const),
       ["bin/index.d.ts", await readFile(inRoot("scripts", "pack", "engine-types.d.ts"))],

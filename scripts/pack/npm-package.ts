@@ -29,7 +29,7 @@ type PackageContents = {
   /** Further fields of package.json. */
   readonly fields: object;
   /** The inputs of the bundles. The licences of third-party packages among them are included. */
-  readonly bundled: readonly string[];
+  readonly bundleInputs: readonly string[];
   readonly files: ReadonlyMap<string, Uint8Array>;
 };
 
@@ -46,7 +46,7 @@ const manifestSchema = z.object({
  * repository URL give the same bytes.
  */
 export async function createNpmPackage(contents: PackageContents): Promise<NpmPackage> {
-  const { workspace, readme, oldestNode, modules, fields, bundled, files } = contents;
+  const { workspace, readme, oldestNode, modules, fields, bundleInputs, files } = contents;
   const { name, version, license, description } = readPackageJson(workspace);
   const manifest = {
     name,
@@ -66,7 +66,7 @@ export async function createNpmPackage(contents: PackageContents): Promise<NpmPa
     ["package.json", Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`)],
     ["README.md", Buffer.from(assembleReadme(name, pages, getRepositoryUrl()))],
     ["LICENSE", readFileSync(inRoot("LICENSE"))],
-    ["THIRD-PARTY.txt", Buffer.from(renderThirdPartyNotice(bundled))],
+    ["THIRD-PARTY.txt", Buffer.from(renderThirdPartyNotice(bundleInputs))],
   ]);
   return { name, version, bytes: await createArchive(packageFiles) };
 }

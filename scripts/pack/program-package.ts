@@ -69,7 +69,7 @@ const contents = {
 /** Modules that tests import. Jest loads only CommonJS unless it is given a flag, so they come in both formats. */
 const commonJsModules = ["race"];
 
-/** Files dropped from those dependencies: other builds of the same code, and unused extensions. */
+/** Files that are dropped from the unbundled dependencies: other builds of the same code, and unused extensions. */
 const excludedFiles = /\.(?:map|cjs|cts|tar\.gz)$/;
 
 /** The inputs of a package, except its npm dependencies, which the lock file pins. */
@@ -111,21 +111,21 @@ export async function buildProgramPackage(program: Program): Promise<NpmPackage>
   }
 }
 
-async function packFrom(bin: string, program: Program): Promise<NpmPackage> {
+async function packFrom(binDirectory: string, program: Program): Promise<NpmPackage> {
   const { directory, unbundled, example, readme } = contents[program];
-  const bundled = [...(await bundleProgram(program, bin, { asPackage: true }))];
+  const bundleInputs = [...(await bundleProgram(program, binDirectory, { asPackage: true }))];
   for (const [name, module] of Object.entries(getLibraryModules(program))) {
     if (!commonJsModules.includes(name)) continue;
-    bundled.push(...(await bundleAsCommonJs(module, path.join(bin, `${name}.cjs`))));
+    bundleInputs.push(...(await bundleAsCommonJs(module, path.join(binDirectory, `${name}.cjs`))));
   }
   const manual = await promisify(execFile)(process.execPath, [
-    path.join(bin, `${program}.mjs`),
+    path.join(binDirectory, `${program}.mjs`),
     "--manual",
   ]);
   const files = new Map<string, Buffer>([
     [`man/${program}.1`, Buffer.from(manual.stdout)],
     ...(await buildDeclarations(program)),
-    ...(await readDirectoryFiles(bin, "bin")),
+    ...(await readDirectoryFiles(binDirectory, "bin")),
     ...(await readDirectoryFiles(inRoot(example), "example")),
   ]);
   for (const name of unbundled) {
@@ -146,7 +146,7 @@ async function packFrom(bin: string, program: Program): Promise<NpmPackage> {
       dependencies: Object.fromEntries(unbundled.map((name) => [name, dependencies[name]])),
       bundleDependencies: unbundled,
     },
-    bundled,
+    bundleInputs,
     files,
   });
 }

@@ -23,30 +23,30 @@ export function assembleReadme(
   pages: readonly Page[],
   repository: string | undefined,
 ): string {
-  const titled = pages.length > 1;
-  const outlined = pages.map((page) => ({ ...page, ...parseOutline(page.text) }));
+  const addsTitle = pages.length > 1;
+  const outlinedPages = pages.map((page) => ({ ...page, ...parseOutline(page.text) }));
   const slugger = new GithubSlugger();
-  if (titled) slugger.slug(title);
+  if (addsTitle) slugger.slug(title);
   const anchors: Anchors = new Map(
-    outlined.map(({ file, headings }) => {
+    outlinedPages.map(({ file, headings }) => {
       const pairs = headings.map(({ anchor, text }) => [anchor, slugger.slug(text)] as const);
       return [file, new Map([["", pairs[0]?.[1] ?? ""], ...pairs])];
     }),
   );
-  const sections = outlined.map(({ file, text, headings, links }) => {
+  const sections = outlinedPages.map(({ file, text, headings, links }) => {
     const demotions = headings
-      .filter(({ depth }) => titled && depth < 6)
+      .filter(({ depth }) => addsTitle && depth < 6)
       .map(({ start }) => {
         if (text[start] !== "#") throw new Error(`${file}: start every heading with "#".`);
         return { start, end: start, text: "#" };
       });
-    const relinks = links.flatMap((link) => relink(file, link, anchors, repository));
-    return applyEdits(text, [...demotions, ...relinks]).trim();
+    const linkEdits = links.flatMap((link) => rewriteLink(file, link, anchors, repository));
+    return applyEdits(text, [...demotions, ...linkEdits]).trim();
   });
-  return `${[...(titled ? [`# ${title}`] : []), ...sections].join("\n\n")}\n`;
+  return `${[...(addsTitle ? [`# ${title}`] : []), ...sections].join("\n\n")}\n`;
 }
 
-function relink(
+function rewriteLink(
   page: string,
   { kind, url, label, start, end }: MarkdownLink,
   anchors: Anchors,
@@ -57,9 +57,9 @@ function relink(
   if (kind !== "link") {
     throw new Error(`${page}: a packaged page can refer to ${url} only with an inline link.`);
   }
-  const included = anchors.get(target.file);
-  if (included !== undefined) {
-    const anchor = included.get(target.anchor);
+  const targetAnchors = anchors.get(target.file);
+  if (targetAnchors !== undefined) {
+    const anchor = targetAnchors.get(target.anchor);
     if (anchor === undefined) throw new Error(`${page}: the link to ${url} matches no heading.`);
     return [{ start, end, text: `[${label}](#${anchor})` }];
   }

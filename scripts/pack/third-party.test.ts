@@ -17,17 +17,17 @@ function installPackages(packages: Record<string, Record<string, string>>): read
   });
 }
 
-const licensed = (name: string, version: string) => ({
+const createLicensedPackage = (name: string, version: string) => ({
   "package.json": JSON.stringify({ name, version, license: "MIT" }),
   LICENSE: `Licence of ${name} ${version}`,
 });
 
 test("each version of a nested package gets one notice, whatever the order of the inputs", () => {
   const inputs = installPackages({
-    inner: licensed("inner", "2.0.0"),
-    "@scope/outer": { ...licensed("@scope/outer", "1.0.0"), NOTICE: "Attribution" },
-    "@scope/outer/node_modules/inner": licensed("inner", "1.0.0"),
-    "other/node_modules/inner": licensed("inner", "1.0.0"),
+    inner: createLicensedPackage("inner", "2.0.0"),
+    "@scope/outer": { ...createLicensedPackage("@scope/outer", "1.0.0"), NOTICE: "Attribution" },
+    "@scope/outer/node_modules/inner": createLicensedPackage("inner", "1.0.0"),
+    "other/node_modules/inner": createLicensedPackage("inner", "1.0.0"),
   });
   const expected = [
     "@scope/outer 1.0.0\n\nLicence of @scope/outer 1.0.0\n\nAttribution\n",
@@ -38,7 +38,7 @@ test("each version of a nested package gets one notice, whatever the order of th
   expect(renderThirdPartyNotice(inputs.toReversed())).toBe(expected);
 });
 
-test("a package without a licence is refused by name", () => {
+test("renderThirdPartyNotice throws on a package without a licence, and names the package", () => {
   const manifest = JSON.stringify({ name: "bare", version: "1.0.0" });
   const inputs = installPackages({ bare: { "package.json": manifest } });
   expect(() => renderThirdPartyNotice(inputs)).toThrow("bare has no licence");

@@ -12,11 +12,11 @@ const manifestSchema = z.object({
 
 /**
  * Returns the licences of the packages whose files went into a bundle, sorted by name and version. `inputs` are
- * absolute or relative to the repository. Throws on a package without a licence, which must not be passed on.
+ * absolute or relative to the repository. Throws on a package without a licence, which must not be redistributed.
  */
 export function renderThirdPartyNotice(inputs: readonly string[]): string {
   const directories = new Set(inputs.flatMap((file) => findPackageDirectory(file) ?? []));
-  // One version of a package may be installed in several places.
+  // One version of a package may be installed in several directories.
   return [...new Set([...directories].map(readNotice))].sort().join("\n");
 }
 

@@ -31,14 +31,14 @@ export async function createAccessibilityReport(out: string): Promise<Accessibil
   });
   try {
     const pages: PageReport[] = [];
-    let axe = "";
+    let axeVersion = "";
     for (const colours of ["light", "dark"] as const) {
       const context = await browser.newContext({ colorScheme: colours });
       const tab = await context.newPage();
       for (const page of inEveryLanguage(pageKinds)) {
         await tab.goto(preview.url + page);
         const result = await runAxe(tab);
-        axe = result.testEngine.version;
+        axeVersion = result.testEngine.version;
         pages.push({
           page,
           colours,
@@ -52,7 +52,7 @@ export async function createAccessibilityReport(out: string): Promise<Accessibil
       }
       await context.close();
     }
-    return { schema: "receipts.accessibility/1", axe, pages };
+    return { schema: "receipts.accessibility/1", axe: axeVersion, pages };
   } finally {
     await browser.close();
     await preview.stop();

@@ -111,7 +111,7 @@ function createReadabilityCheck(
     return elements.filter((it) => isPainted(it) && (!it.isSolid || isRisky(it.background)));
   });
   const getBox = memoize(({ element }: StyledElement) => element.getBoundingClientRect());
-  const scrolls = memoize(({ style }: StyledElement) => /auto|scroll/.test(style.overflow));
+  const isScrollable = memoize(({ style }: StyledElement) => /auto|scroll/.test(style.overflow));
   const overlaps = (a: DOMRect, b: DOMRect): boolean =>
     a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
   const contains = (a: DOMRect, b: DOMRect): boolean =>
@@ -128,12 +128,13 @@ function createReadabilityCheck(
     if (!styled.isSolid || !isFlat || backdrop === undefined) return false;
     const riskyBackgrounds = findRiskyBackgrounds(colour);
     // Scrolling can move a text over any background under its scroll container.
-    const scrolling = riskyBackgrounds.length === 0 ? [] : styled.ancestors.filter(scrolls);
+    const scrollContainers =
+      riskyBackgrounds.length === 0 ? [] : styled.ancestors.filter(isScrollable);
     return riskyBackgrounds.every((other) => {
       if (other === backdrop) return false;
       if (backdrop.ancestors.includes(other)) return covers(backdrop, styled);
-      const moved = scrolling.filter((it) => !other.ancestors.includes(it));
-      return ![styled, ...moved].some((it) => overlaps(getBox(it), getBox(other)));
+      const independentScrollers = scrollContainers.filter((it) => !other.ancestors.includes(it));
+      return ![styled, ...independentScrollers].some((it) => overlaps(getBox(it), getBox(other)));
     });
   };
 }

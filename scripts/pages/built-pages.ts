@@ -17,13 +17,13 @@ export function readBuiltPages(directory: string, base: string): readonly BuiltP
     .filter((name) => name.endsWith(".html"))
     .map((name) => {
       const html = readFileSync(path.join(directory, name), "utf8");
-      let all: readonly Attribute[] | undefined;
+      let attributes: readonly Attribute[] | undefined;
       const getAttributeValues = (attributeName: string) => {
-        all ??= parseAttributes(html);
-        return all.filter(({ name }) => name === attributeName).map(({ value }) => value);
+        attributes ??= parseAttributes(html);
+        return attributes.filter(({ name }) => name === attributeName).map(({ value }) => value);
       };
       let ids: readonly string[] | undefined;
-      // Most callers look into a few pages, so a page is parsed on first use.
+      // Most callers inspect only a few pages, so a page is parsed on first use.
       return {
         url: `${base}${name.replace(/index\.html$/, "")}`,
         html,
@@ -53,16 +53,19 @@ export function listBuiltFiles(directory: string): readonly string[] {
 
 type Attribute = { readonly name: string; readonly value: string };
 
-/** Returns the attributes of tags with an id or a reference, and ignores text and scripts that look like some. */
+/**
+ * Returns the attributes of the tags that have an id or a reference. Ignores text and scripts that resemble
+ * attributes.
+ */
 function parseAttributes(html: string): readonly Attribute[] {
   const markup = html.replaceAll(/(<script\b[^>]*>)[\s\S]*?<\/script>/gi, "$1");
   const tags = markup.matchAll(/<[a-z][\w-]*\s((?:"[^"]*"|'[^']*'|[^'">])*)>/gi);
   return [...tags.filter(([tag]) => /(?:id|href|src|srcset)=/i.test(tag))].flatMap(
-    ([, inside = ""]) =>
-      [...inside.matchAll(/([^\s"'=/]+)=(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/g)].map(
-        ([, name = "", double, single, bare]) => ({
+    ([, attributeText = ""]) =>
+      [...attributeText.matchAll(/([^\s"'=/]+)=(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/g)].map(
+        ([, name = "", doubleQuoted, singleQuoted, unquoted]) => ({
           name: name.toLowerCase(),
-          value: decodeEntities(double ?? single ?? bare ?? ""),
+          value: decodeEntities(doubleQuoted ?? singleQuoted ?? unquoted ?? ""),
         }),
       ),
   );

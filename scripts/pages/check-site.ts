@@ -78,8 +78,8 @@ function findCrossOriginLoads({ html }: BuiltPage): readonly string[] {
 }
 
 function findDuplicateIds(file: string, { ids }: BuiltPage): readonly SiteProblem[] {
-  const seen = new Set<string>();
-  const duplicates = new Set(ids.filter((id) => seen.size === seen.add(id).size));
+  const seenIds = new Set<string>();
+  const duplicates = new Set(ids.filter((id) => seenIds.size === seenIds.add(id).size));
   return [...duplicates].map((id) => ({
     file,
     message: `has the id ${id} on more than one element`,
@@ -118,12 +118,12 @@ function findScriptReferences(text: string): readonly string[] {
 }
 
 function resolveAsset(file: string, base: string, reference: string): string {
-  const bare = reference.replace(/[?#].*$/, "");
-  if (bare.startsWith(base)) return bare.slice(base.length);
-  if (bare.startsWith(".") || !bare.includes("/")) {
-    return path.posix.join(path.posix.dirname(file), bare);
+  const pathname = reference.replace(/[?#].*$/, "");
+  if (pathname.startsWith(base)) return pathname.slice(base.length);
+  if (pathname.startsWith(".") || !pathname.includes("/")) {
+    return path.posix.join(path.posix.dirname(file), pathname);
   }
-  return bare.startsWith("/") ? `..${bare}` : bare;
+  return pathname.startsWith("/") ? `..${pathname}` : pathname;
 }
 
 type RunPages = Pick<Run, "id" | "pages">;

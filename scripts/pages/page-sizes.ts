@@ -14,7 +14,7 @@ const budget = {
 };
 
 /** The features that load on demand, identified by a substring of their file names. */
-const parts = [
+const features = [
   { part: "solver", script: "solver.worker", bytesMax: 150_000 },
   { part: "language for the editor", script: "editor.worker", bytesMax: 152_000 },
   { part: "editor", script: "open-editor", bytesMax: 115_000 },
@@ -56,13 +56,13 @@ export function measurePageSizes(
     schema: "receipts.weights/1",
     budget,
     pages: pages.map((page) => measurePage(page, base, files)),
-    parts: parts.map(({ part, script, folder: dataDirectory, bytesMax }) => {
+    parts: features.map(({ part, script, folder: dataDirectory, bytesMax }) => {
       const scripts = names.filter((name) => name.includes(script) && name.endsWith(".js"));
-      const rest =
+      const dataFiles =
         dataDirectory === undefined ? [] : names.filter((name) => name.startsWith(dataDirectory));
       if (scripts.length !== 1) throw new Error(`${scripts.length} scripts are called ${script}`);
       // The files in the data directory are already compressed.
-      const bytes = files.gzipBytes(files.listImportsOnDemand(scripts)) + files.bytes(rest);
+      const bytes = files.gzipBytes(files.listImportsOnDemand(scripts)) + files.bytes(dataFiles);
       return { part, bytes, bytesMax };
     }),
   };
@@ -141,11 +141,11 @@ function openSiteFiles(directory: string) {
     /** Also includes the largest dynamic import, with its own static imports. */
     listImportsOnDemand: (scripts: readonly string[]): readonly string[] => {
       const eagerScripts = listStaticImports(scripts);
-      const choices = eagerScripts
+      const candidateSets = eagerScripts
         .flatMap((name) => findImports(name, /\bimport\(\s*["'`]\.\/([^"'`]+\.js)["'`]/g))
         .map((name) => listStaticImports([...eagerScripts, name]))
         .sort((a, b) => sum(b, getGzipSize) - sum(a, getGzipSize));
-      return choices[0] ?? eagerScripts;
+      return candidateSets[0] ?? eagerScripts;
     },
   };
 }

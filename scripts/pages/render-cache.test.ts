@@ -17,10 +17,7 @@ function write(name: string, text: string): void {
 }
 
 /** Builds with a renderer that writes this page, and returns the page that the output directory contains afterwards. */
-async function build(
-  page: string,
-  { environment = {}, meanwhile: duringRender = (): number => 0 } = {},
-) {
+async function build(page: string, { environment = {}, duringRender = (): number => 0 } = {}) {
   const out = path.join(root, "out");
   const render = async () => {
     write("out/index.html", page);
@@ -61,12 +58,12 @@ test("restoring a cached rendering removes stray files and keeps .git", async ()
 });
 
 test("a rendering is not cached if it failed or an input changed while it ran", async () => {
-  await build("failed", { meanwhile: () => 1 });
+  await build("failed", { duringRender: () => 1 });
   const duringRender = () => {
     write("content/post.mdx", "b");
     return 0;
   };
-  expect(await build("mixed", { meanwhile: duringRender })).toBe("mixed");
+  expect(await build("mixed", { duringRender })).toBe("mixed");
   write("content/post.mdx", "a");
   expect(await build("whole")).toBe("whole");
 });

@@ -19,7 +19,7 @@ type RenderOptions = {
   readonly render: () => Promise<number>;
 };
 
-/** Paths that pages never read. The lock file stands in for the packages. */
+/** Paths that pages never read. The installed packages are covered by hashing the lock file instead. */
 const ignoredPaths =
   /^(?:\.git|\.astro|dist|build\/(?!deploy\b).*|artifacts\/(?:reuse\.json|\..*))$|\bnode_modules$/;
 

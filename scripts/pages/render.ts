@@ -4,7 +4,7 @@ import { inRoot } from "../paths.ts";
 /** Renders the pages with Astro into `out`. Returns its exit status. */
 export function renderSite(out: string): Promise<number> {
   const astro = inRoot("node_modules", "astro", "bin", "astro.mjs");
-  // Pages are short-lived text: a larger young generation collects it less often.
+  // Rendering allocates many short-lived strings. A larger young generation makes V8 collect garbage less often.
   const args = ["--min-semi-space-size=64", astro, "build", "--silent", "--outDir", out];
   const child = spawn(process.execPath, args, {
     cwd: inRoot(),

@@ -16,8 +16,8 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 const siteDirectory = (name: string) => path.join(scratch, name);
 const daysFromNow = (count: number) => new Date(Date.now() + count * 86_400_000);
-const after: Manifest = { schema: "receipts.manifest/1", runs: [] };
-const rerun = { executions: new Map(), unavailable: new Map(), after };
+const manifest: Manifest = { schema: "receipts.manifest/1", runs: [] };
+const rerun = { executions: new Map(), unavailable: new Map(), after: manifest };
 
 /** Publishes a site with these files, optionally after a previous deploy. Returns the warnings. */
 async function deploy(
@@ -38,7 +38,7 @@ async function deploy(
       ? new Map<string, string>()
       : await retainAssets(siteDirectory(name), previous.place, { now, tell: warn });
   const deployChanges = await sinceDeploy(previous, rerun);
-  const builders = thisBuilder({ before: after, judged: [] });
+  const builders = thisBuilder({ before: manifest, judged: [] });
   await publish(siteDirectory(name), rerun, {
     startedOn: new Date(0),
     since: deployChanges,
@@ -56,13 +56,13 @@ const listAssets = (name: string) =>
   listBuiltFiles(siteDirectory(name)).filter((file) => /^(_astro|database)\//.test(file));
 
 /** Edits the entry for one file in a published `execution.json`. */
-function editListedFile(name: string, file: string, change: (listed: object) => object): void {
+function editListedFile(name: string, file: string, change: (entry: object) => object): void {
   const reportPath = path.join(siteDirectory(name), "execution.json");
   const report = JSON.parse(readFileSync(reportPath, "utf8"));
-  const listed = report.files.map((each: { name: string }) =>
+  const entries = report.files.map((each: { name: string }) =>
     each.name === file ? change(each) : each,
   );
-  writeFileSync(reportPath, JSON.stringify({ ...report, files: listed }));
+  writeFileSync(reportPath, JSON.stringify({ ...report, files: entries }));
 }
 
 beforeAll(async () => {
@@ -89,10 +89,10 @@ describe("the assets of earlier deploys", () => {
       "database/engine-1.packed",
     ]);
     const [first, second] = ["first", "second"].map((name) => readExecution(name).finishedOn);
-    const listed = readExecution("third").files.flatMap(({ name, keptFrom }) =>
+    const retentionTimes = readExecution("third").files.flatMap(({ name, keptFrom }) =>
       keptFrom === undefined ? [] : [[name, keptFrom]],
     );
-    expect(Object.fromEntries(listed)).toEqual({
+    expect(Object.fromEntries(retentionTimes)).toEqual({
       "_astro/page.B.js": first,
       "_astro/part.C.js": first,
       "database/engine-1.packed": first,
@@ -114,8 +114,8 @@ describe("the assets of earlier deploys", () => {
   });
 
   test("are dropped a whole deploy at a time, oldest first, when they exceed 40 MB", async () => {
-    editListedFile("second", "_astro/part.C.js", (listed) => ({
-      ...listed,
+    editListedFile("second", "_astro/part.C.js", (entry) => ({
+      ...entry,
       bytes: 40 * 1024 * 1024,
     }));
     await deploy("bounded", { "_astro/page.G.js": "5" }, { from: "second" });
@@ -139,7 +139,7 @@ describe("the assets of earlier deploys", () => {
   ] as const)("are skipped with a warning if the previous deploy has %s", async (testCase) => {
     const [name, change, message] = testCase;
     await deploy(`${name}, before`, { "_astro/old.H.js": "6" });
-    editListedFile(`${name}, before`, "_astro/old.H.js", (listed) => ({ ...listed, ...change }));
+    editListedFile(`${name}, before`, "_astro/old.H.js", (entry) => ({ ...entry, ...change }));
     const warnings = await deploy(name, { "_astro/new.I.js": "7" }, { from: `${name}, before` });
     expect(warnings).toEqual([expect.stringContaining(message)]);
     expect(listAssets(name)).toEqual(["_astro/new.I.js"]);
@@ -147,8 +147,8 @@ describe("the assets of earlier deploys", () => {
 
   test("cannot use `..` to escape the asset directories", async () => {
     await deploy("sly", { "_astro/old.J.js": "8", "stray.js": "8" });
-    editListedFile("sly", "_astro/old.J.js", (listed) => ({
-      ...listed,
+    editListedFile("sly", "_astro/old.J.js", (entry) => ({
+      ...entry,
       name: "_astro/../stray.js",
     }));
     await deploy("safe", { "_astro/new.K.js": "9" }, { from: "sly" });

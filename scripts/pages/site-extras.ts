@@ -19,7 +19,7 @@ export async function collectSiteExtras(
   const schemas = [...renderJsonSchemas(documentSchemas)].map(
     ([name, text]) => [name, Buffer.from(text)] as const,
   );
-  const moved = [...movedSources].map(
+  const movedSourceFiles = [...movedSources].map(
     async ([from, to]) => [`sources/${from}`, await readFile(inRoot(to))] as const,
   );
   const formerDownloads = formerVersions.flatMap((version) =>
@@ -33,7 +33,7 @@ export async function collectSiteExtras(
       ...takeHome,
       ...formerDownloads,
     ]),
-    formerFiles: new Map(await Promise.all(moved)),
+    formerFiles: new Map(await Promise.all(movedSourceFiles)),
     packages: ["astro", "esbuild", "zod", "@electric-sql/pglite"],
   };
 }

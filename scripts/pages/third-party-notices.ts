@@ -19,14 +19,16 @@ const helperModule = /^\0(vite|rolldown)\//;
  * and of PostgreSQL.
  */
 export function thirdPartyNotices(): AstroIntegration {
-  const bundled = new Set<string>();
+  const bundledModules = new Set<string>();
   const recordModules = (): Plugin => ({
     name: "record-bundled-modules",
     generateBundle(_, bundle) {
       const chunks = Object.values(bundle).filter((output) => output.type === "chunk");
       for (const id of chunks.flatMap(({ moduleIds }) => moduleIds)) {
         const bundler = helperModule.exec(id)?.[1];
-        bundled.add(bundler ? `node_modules/${bundler}/package.json` : id.replace(/^\0/, ""));
+        bundledModules.add(
+          bundler ? `node_modules/${bundler}/package.json` : id.replace(/^\0/, ""),
+        );
       }
     },
   });
@@ -34,13 +36,13 @@ export function thirdPartyNotices(): AstroIntegration {
     name: "third-party-notices",
     hooks: {
       "astro:config:setup": ({ updateConfig }) => {
-        // The code that renders the pages is not published.
-        const forPages: Plugin = {
+        // Records only the client bundles, because the server code that renders the pages is not published.
+        const clientPlugin: Plugin = {
           ...recordModules(),
           applyToEnvironment: ({ name }) => name === "client",
         };
         updateConfig({
-          vite: { plugins: [forPages], worker: { plugins: () => [recordModules()] } },
+          vite: { plugins: [clientPlugin], worker: { plugins: () => [recordModules()] } },
         });
       },
       "astro:build:done": async ({ dir }) => {
@@ -49,7 +51,7 @@ export function thirdPartyNotices(): AstroIntegration {
         const postgres = await readFile(inRoot("scripts/pages/postgresql.LICENSE.txt"), "utf8");
         const parts = [
           introduction,
-          renderThirdPartyNotice([...bundled, ...fonts]),
+          renderThirdPartyNotice([...bundledModules, ...fonts]),
           `PostgreSQL, as part of @electric-sql/pglite\n\n${postgres}`,
         ];
         await writeFile(new URL("THIRD-PARTY.txt", dir), parts.join("\n"));

@@ -15,13 +15,13 @@ type Bundle = {
   readonly files: ReadonlyMap<string, Uint8Array>;
 };
 
-const common = ["lib", "scripts/programs"];
+const sharedDirectories = ["lib", "scripts/programs"];
 
-/** The source directories of each program. The lock file stands in for the packages. */
-const madeFrom: Readonly<Record<BundledProgram, readonly string[]>> = {
-  yichus: [...common, "solver"],
-  evenly: [...common, "ledger"],
-  "race-ledger": [...common, "solver", "ledger", "examples/ledger-races"],
+/** The source directories of each program. Changes to npm packages are detected through the lock file. */
+const sourceDirectories: Readonly<Record<BundledProgram, readonly string[]>> = {
+  yichus: [...sharedDirectories, "solver"],
+  evenly: [...sharedDirectories, "ledger"],
+  "race-ledger": [...sharedDirectories, "solver", "ledger", "examples/ledger-races"],
 };
 
 const extensions = ["ts", "mjs", "json"];
@@ -60,7 +60,7 @@ export async function writeBundle(program: BundledProgram, directory: string): P
 function readCacheInputs(program: BundledProgram): readonly (string | Buffer)[] {
   // A bundle contains the relative paths of its packages, which may be symlinks.
   const packages = path.relative(root, realpathSync(inRoot("node_modules", "zod")));
-  const sourcePattern = `{${madeFrom[program].join()}}/**/*.{${extensions.join()}}`;
+  const sourcePattern = `{${sourceDirectories[program].join()}}/**/*.{${extensions.join()}}`;
   return [program, packages, ...readSources("{package-lock,tsconfig}.json", sourcePattern)];
 }
 
@@ -69,7 +69,8 @@ async function createBundle(program: BundledProgram): Promise<Bundle> {
   try {
     const inputs = await bundleProgram(program, directory);
     const unlisted = inputs.filter((file) => !isListed(program, file));
-    if (unlisted.length > 0) throw new Error(`madeFrom.${program} lacks ${unlisted.join(", ")}`);
+    if (unlisted.length > 0)
+      throw new Error(`sourceDirectories.${program} lacks ${unlisted.join(", ")}`);
     if (program === "yichus") await prepareBytecode(directory);
     const files = new Map<string, Uint8Array>();
     for (const name of await readdir(directory)) {
@@ -84,15 +85,15 @@ async function createBundle(program: BundledProgram): Promise<Bundle> {
 /** Returns whether a change to this input of a program invalidates its cached bundle. */
 function isListed(program: BundledProgram, file: string): boolean {
   if (file.includes("node_modules/")) return true;
-  const isInside = madeFrom[program].some((directory) => file.startsWith(`${directory}/`));
+  const isInside = sourceDirectories[program].some((directory) => file.startsWith(`${directory}/`));
   return isInside && extensions.some((extension) => file.endsWith(`.${extension}`));
 }
 
 /** Returns one digest of these files and of PGlite, which is not bundled. */
 async function hashInputs(inputs: readonly string[]): Promise<string> {
-  const engine = "node_modules/@electric-sql/pglite/package.json";
+  const pglitePackageJson = "node_modules/@electric-sql/pglite/package.json";
   const digest = createHash("sha256");
-  const namedFiles = [...inputs, engine].map((file) => [
+  const namedFiles = [...inputs, pglitePackageJson].map((file) => [
     file.replace(/^.*node_modules\//, ""),
     file,
   ]);

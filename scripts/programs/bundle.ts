@@ -61,11 +61,12 @@ export const bundleDirectory = inRoot("build", "programs");
 export function getReadableDirectories(): readonly string[] {
   const directories = [bundleDirectory, inRoot("node_modules", "@electric-sql")];
   // Packages may be symlinks, which are resolved by one path and read by another.
-  const present = directories
+  const existingDirectories = directories
     .filter(existsSync)
     .flatMap((directory) => [directory, realpathSync(directory)]);
-  // Node 22.12 also needs permission for the location that it probes on the way up from the bundles.
-  return [...present, inRoot("build", "node_modules", "@electric-sql", "pglite")];
+  // Node 22.12 also needs permission for the path that it probes while it searches the bundles' parent directories for
+  // PGlite.
+  return [...existingDirectories, inRoot("build", "node_modules", "@electric-sql", "pglite")];
 }
 
 /** Embeds the interfaces of the Bosatsu library, so that no run has to compile it. */
@@ -76,12 +77,12 @@ const libraryInterfaces: Plugin = {
       const args = [inRoot("solver", "print-interfaces.ts")];
       const inputs = () =>
         readSources("solver/print-interfaces.ts", "{solver/bosatsu,lib/formats}/**/*.ts");
-      const printed = await cacheWithStableInputs(inputs, async () => {
+      const interfacesJson = await cacheWithStableInputs(inputs, async () => {
         const options = { encoding: "buffer", maxBuffer: 2 ** 26 } as const;
         return (await promisify(execFile)(process.execPath, args, options)).stdout;
       });
-      // Getters keep the texts that a command never reads out of its cached bytecode.
-      const getters = Object.entries(JSON.parse(printed.toString())).map(
+      // Getters keep the interfaces that a command never reads out of its cached bytecode.
+      const getters = Object.entries(JSON.parse(interfacesJson.toString())).map(
         ([name, text]) => `get ${JSON.stringify(name)}() { return ${JSON.stringify(text)}; }`,
       );
       return { contents: `export const libraryInterfaces = {${getters.join()}};`, loader: "js" };
@@ -187,7 +188,10 @@ async function bundleScript(directory: string, sourcemap: boolean) {
   return { inputs: metafile.inputs, launcher };
 }
 
-/** Escapes what esbuild leaves in regular expressions. ASCII loads without decoding, in half the memory. */
+/**
+ * Escapes the non-ASCII characters that esbuild leaves in regular expressions. An ASCII file loads without decoding,
+ * in half the memory.
+ */
 function escapeNonAscii(text: string): string {
   return text.replace(
     /[\x80-\uffff]/g,

@@ -6,7 +6,7 @@ import { bundleDirectory, getReadableDirectories, isProgram } from "./bundle.ts"
 import { writeBundle } from "./bundle-cache.ts";
 import { withoutBubblewrap } from "./trusted-runs.ts";
 
-/** What this repository provides to its runs: its bundled programs, PostgreSQL and npm packages. */
+/** The programs and requirements that this repository provides to its runs: its bundles, PostgreSQL and npm packages. */
 export const provided: Provided = {
   async programs(names) {
     const entries = [...names].filter(isProgram).map(async (name) => {

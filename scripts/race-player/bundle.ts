@@ -4,7 +4,7 @@ import { inRoot, root } from "../paths.ts";
 /** The bundle is committed, because the solver imports nothing from the site and runs without a build step. */
 export const playerFile = inRoot("solver", "race", "page", "player.generated.json");
 
-/** Returns the text of that file: the script and the styles of a race report, as lines that diff and merge well. */
+/** Returns the contents of `playerFile`: the script and the styles of a race report, as lines that diff and merge well. */
 export async function bundlePlayer(): Promise<string> {
   const [script, style] = await Promise.all(
     ["site/islands/race/report-player.ts", "site/styles/race-report.css"].map(bundleToLines),

@@ -48,18 +48,18 @@ function parseDeclarations(statement: ts.Statement): readonly Declaration[] {
   const comment = getDocComment(statement);
   if (ts.isExportDeclaration(statement)) {
     const { exportClause } = statement;
-    const renamed = exportClause !== undefined && ts.isNamedExports(exportClause);
-    return (renamed ? exportClause.elements : []).map((element) => ({
+    const hasNamedExports = exportClause !== undefined && ts.isNamedExports(exportClause);
+    return (hasNamedExports ? exportClause.elements : []).map((element) => ({
       name: element.name.text,
       isType: statement.isTypeOnly || element.isTypeOnly,
       code: `export { ${element.getText()} };`,
       comment: getDocComment(element) || comment,
     }));
   }
-  const named = ts.isVariableStatement(statement)
+  const declaration = ts.isVariableStatement(statement)
     ? statement.declarationList.declarations[0]
     : statement;
-  const name = named?.getChildren().find(ts.isIdentifier)?.text;
+  const name = declaration?.getChildren().find(ts.isIdentifier)?.text;
   if (name === undefined) throw new Error(`This declaration has no name: ${statement.getText()}`);
   const isType = ts.isTypeAliasDeclaration(statement) || ts.isInterfaceDeclaration(statement);
   const code = statement

@@ -103,11 +103,12 @@ function formatAlternatives(schema: Schema, indent: string): readonly string[] {
 }
 
 function formatArrayShape({ items, prefixItems }: Schema, indent: string): string {
-  const first = prefixItems?.map((it) => formatShape(it, indent));
-  if (typeof items !== "object") return first === undefined ? "any[]" : `[${first.join(", ")}]`;
-  const each = formatAlternatives(items, indent);
-  const list = each.length > 1 ? `(${each.join(" | ")})[]` : `${each.join("")}[]`;
-  return first === undefined ? list : `[${[...first, `...${list}`].join(", ")}]`;
+  const prefixShapes = prefixItems?.map((it) => formatShape(it, indent));
+  if (typeof items !== "object")
+    return prefixShapes === undefined ? "any[]" : `[${prefixShapes.join(", ")}]`;
+  const itemShapes = formatAlternatives(items, indent);
+  const list = itemShapes.length > 1 ? `(${itemShapes.join(" | ")})[]` : `${itemShapes.join("")}[]`;
+  return prefixShapes === undefined ? list : `[${[...prefixShapes, `...${list}`].join(", ")}]`;
 }
 
 function formatObjectShape(schema: Schema, indent: string): string {

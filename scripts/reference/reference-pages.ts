@@ -21,18 +21,20 @@ type Manifest = { readonly exports: Readonly<Record<string, string | { readonly 
 export async function generateReferencePages(
   packages: readonly NpmPackage[],
 ): Promise<Readonly<Record<string, string>>> {
-  const packaged = await cached(
+  const packagePagesJson = await cached(
     [
       ...readSources("package-lock.json", "scripts/reference/*.ts"),
       ...packages.map((it) => it.bytes),
     ],
     async () => Buffer.from(JSON.stringify(await generatePackagePages(packages))),
   );
-  const { commands, apis }: Record<"commands" | "apis", Page[]> = JSON.parse(packaged.toString());
+  const { commands, apis }: Record<"commands" | "apis", Page[]> = JSON.parse(
+    packagePagesJson.toString(),
+  );
   const schemas = renderJsonSchemas(documentSchemas);
   const pages: readonly Page[] = [
     ...commands,
-    // Its package has no man page.
+    // The receipts package has no man page, so one is generated here.
     ["receipts", renderCommandReference("receipts", formatManPage(receipts))],
     ...apis,
     ...["yichus", "evenly", "receipts"].map(
@@ -43,7 +45,7 @@ export async function generateReferencePages(
 }
 
 async function generatePackagePages(packages: readonly NpmPackage[]) {
-  // Importing it loads the compiler, which a build with cached pages does not need.
+  // Imported lazily, because the module loads the TypeScript compiler, which a build with cached pages does not need.
   const { renderApiReference } = await import("./api.ts");
   const commands: Page[] = [];
   const apis: Page[] = [];

@@ -75,15 +75,18 @@ export {};`;
 });
 
 test("the format reference shows optional fields, unions, arrays and maps of one program", () => {
-  const own = z.object({
+  const toolSchema = z.object({
     schema: z.literal("tool.list/1"),
     note: z.string().nullable().optional(),
     kinds: z.array(z.enum(["a", "b"])),
     pair: z.tuple([z.int(), z.boolean()]),
     byName: z.record(z.string(), z.object({ count: z.int() })),
   });
-  const other = z.object({ schema: z.literal("other.list/1") });
-  const page = renderFormatReference("tool", renderJsonSchemas(indexSchemasByName([own, other])));
+  const otherSchema = z.object({ schema: z.literal("other.list/1") });
+  const page = renderFormatReference(
+    "tool",
+    renderJsonSchemas(indexSchemasByName([toolSchema, otherSchema])),
+  );
   expect(page.slice(page.indexOf("## "))).toBe(`## \`tool.list/1\`
 
 [JSON Schema](/schemas/tool.list-1.json)

@@ -24,7 +24,7 @@ export async function getCachedCluster(
   { initdb, postgres }: Installation,
   create: () => Promise<ServerDirectory>,
 ): Promise<string> {
-  // The launcher contains the options of initdb.
+  // The launcher's source is part of the cache key, because it contains the options of initdb.
   const launcher = join(import.meta.dirname, "../../lib/postgres/temporary-server.ts");
   const key = createHash("sha256").update(readFileSync(launcher));
   for (const program of [initdb, postgres]) {

@@ -36,7 +36,8 @@ async function installFromCondaForge(): Promise<Installation | undefined> {
 async function installFromDebian(): Promise<Installation | undefined> {
   if (!canInstallPackages()) return undefined;
   printLine("PostgreSQL was not found. Installing the postgresql package with apt-get.");
-  // A service that was there before, such as that of an older version, is not ours to stop.
+  // Stop the service only if this installation created it. An existing one, such as that of an older version, is left
+  // running.
   const hadClusters = statSync("/etc/postgresql", { throwIfNoEntry: false }) !== undefined;
   await installPackages([["postgresql"]]);
   const installation = findInstallation();

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { createServerDirectory } from "@receipts/postgres/temporary-server.ts";
 import type { Server } from "./postgres.ts";
 
-/** Debian installs it outside most users' `PATH`. */
+/** Debian installs PgBouncer outside most users' `PATH`. */
 const programs = ["pgbouncer", "/usr/sbin/pgbouncer"];
 
 /** Returns the path of PgBouncer, if it is installed. */

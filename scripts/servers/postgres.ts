@@ -78,12 +78,12 @@ const freeBytesMin = 2 ** 31;
 
 /** Prefers a file system in memory unless TMPDIR is set, because a server creates thousands of files. */
 function findFastTemporaryDirectory(): string {
-  const memory = "/dev/shm";
+  const sharedMemoryDirectory = "/dev/shm";
   if (process.env["TMPDIR"] !== undefined) return tmpdir();
   try {
-    accessSync(memory, constants.W_OK);
-    const { bavail, bsize } = statfsSync(memory);
-    return bavail * bsize >= freeBytesMin ? memory : tmpdir();
+    accessSync(sharedMemoryDirectory, constants.W_OK);
+    const { bavail, bsize } = statfsSync(sharedMemoryDirectory);
+    return bavail * bsize >= freeBytesMin ? sharedMemoryDirectory : tmpdir();
   } catch {
     return tmpdir();
   }
@@ -130,8 +130,8 @@ async function killWithChildren({ pid }: ChildProcess): Promise<void> {
 
 /** Lists the children of a process, on Linux. */
 export function listChildren(pid: number): readonly number[] {
-  const listed = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim();
-  return listed === "" ? [] : listed.split(" ").map(Number);
+  const childPids = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim();
+  return childPids === "" ? [] : childPids.split(" ").map(Number);
 }
 
 /** Returns whether a process has ended, reaped or not, on Linux. */

@@ -8,7 +8,7 @@ import {
   postgresPrograms,
   postgresServer,
 } from "@receipts/formats/site/run-requirements.ts";
-import { type Installation, notFoundMessage } from "@receipts/postgres/installations.ts";
+import { formatNotFoundMessage, type Installation } from "@receipts/postgres/installations.ts";
 import type { ServerDirectory } from "@receipts/postgres/temporary-server.ts";
 import { type Requirements, Unavailable } from "receipts/runs/requirements.ts";
 import { readPackageFiles } from "./npm-packages.ts";
@@ -26,35 +26,36 @@ type RequirementsOptions = {
  * use.
  */
 export function openRequirements(
-  find: typeof listInstallations = listInstallations,
+  findInstallations: typeof listInstallations = listInstallations,
   {
     useClusterCache = false,
     modules = path.join(import.meta.dirname, "../../node_modules"),
   }: RequirementsOptions = {},
 ): Requirements {
   let cluster: ServerDirectory | undefined;
-  let creating: Promise<ServerDirectory> | undefined;
+  let pendingCluster: Promise<ServerDirectory> | undefined;
   const findPreferredInstallation = async (): Promise<Installation> => {
-    const [installation] = await find();
-    if (installation === undefined) throw new Unavailable(notFoundMessage());
+    const [installation] = await findInstallations();
+    if (installation === undefined) throw new Unavailable(formatNotFoundMessage());
     return installation;
   };
-  const newServer = async (installation: Installation) => {
+  const startRunServer = async (installation: Installation) => {
     if (useClusterCache) return startServer(installation);
-    creating ??= createCluster(installation);
-    cluster = await creating;
+    pendingCluster ??= createCluster(installation);
+    cluster = await pendingCluster;
     return startServer(installation, { cluster });
   };
   return {
     async provide({ requires }, work) {
-      const unknown = requires.find((name) => !isProvided(name));
-      if (unknown !== undefined) throw new Unavailable(`nothing here provides ${unknown}`);
+      const unsupportedRequirement = requires.find((name) => !isProvided(name));
+      if (unsupportedRequirement !== undefined)
+        throw new Unavailable(`nothing here provides ${unsupportedRequirement}`);
       const programs = requires.includes(postgresPrograms)
         ? await findPreferredInstallation()
         : undefined;
       const files = readPackageFiles(getNpmRequirements({ requires }), modules);
       const server = requires.includes(postgresServer)
-        ? await newServer(await findPreferredInstallation())
+        ? await startRunServer(await findPreferredInstallation())
         : undefined;
       let packages: string | undefined;
       try {

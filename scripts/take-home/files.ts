@@ -15,8 +15,8 @@ import { bundleRerunProgram, createRunArchive } from "./run-archive.ts";
 import { packSiteAudit } from "./site-audit-archive.ts";
 
 /**
- * Returns the downloads by their names on the site: the packages, for each run of yichus or evenly an archive
- * that repeats it, and one archive that repeats all runs. The same sources give the same bytes.
+ * Returns the site's downloads by name: the npm packages, one archive for each run of yichus or evenly that reruns it,
+ * and one archive that reruns all runs. The same sources give the same bytes.
  */
 export async function buildTakeHomeFiles(
   {
@@ -38,7 +38,8 @@ export async function buildTakeHomeFiles(
     const result = executions.get(run.id) ?? unavailable.get(run.id);
     const program = builds.get(run.command[0]);
     if (result === undefined) throw new Error(`${run.id} was not run`);
-    // This site's run pages and archives claim identical bytes, from the published inputs alone.
+    // This site's run pages and archives promise identical bytes from the published inputs alone, so observed runs,
+    // whose inputs were found by tracing, are not supported.
     if (run.observed) {
       throw new UnusableFile(
         `deploy-manifest.json: ${run.id} is an observed run, which this site cannot publish. Declare it by hand, as CONTRIBUTING.md describes.`,

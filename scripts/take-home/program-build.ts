@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 
 /**
- * Identifies one build of a program: an archive's `program.json`. The version cannot, because every deploy
- * publishes the current program under the same version and URL.
+ * Identifies one build of a program, as stored in an archive's `program.json`. The version alone is not enough,
+ * because every deploy publishes the current program under the same version and URL.
  */
 export type ProgramBuild = {
   readonly version: string;

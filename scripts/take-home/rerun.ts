@@ -77,10 +77,10 @@ async function rerun(): Promise<number> {
       ["stdout.txt", stdout] as const,
       ["stderr.txt", stderr] as const,
     ]);
-    const differing = [...outputs].filter(([file, bytes]) => !compareOutput(file, bytes));
+    const differingOutputs = [...outputs].filter(([file, bytes]) => !compareOutput(file, bytes));
     if (status !== run.exitCode)
       printLine(`differs     exit code ${status}, published ${run.exitCode}`);
-    if (differing.length === 0 && status === run.exitCode) {
+    if (differingOutputs.length === 0 && status === run.exitCode) {
       rmSync(scratch, { recursive: true, force: true });
       printLine("same bytes");
       return 0;
@@ -120,15 +120,15 @@ function chooseSandbox(): Environment {
 
 /** Prints a notice if the installed program is not the build that produced the published outputs. */
 function reportOtherBuild(program: string): void {
-  const built: ProgramBuild = JSON.parse(
+  const publishedBuild: ProgramBuild = JSON.parse(
     readFileSync(path.join(archiveDirectory, "program.json"), "utf8"),
   );
-  const installedDigest = hashFiles(built.files, (file) =>
+  const installedDigest = hashFiles(publishedBuild.files, (file) =>
     readIfExists(path.join(program, "..", file)),
   );
-  if (installedDigest === built.sha256) return;
+  if (installedDigest === publishedBuild.sha256) return;
   printLine(`The program differs: ${program} is not the ${name} build that produced this archive.`);
-  printLine(`  published  ${built.sha256}`);
+  printLine(`  published  ${publishedBuild.sha256}`);
   printLine(`  here       ${installedDigest}`);
   printLine(
     "Its outputs may differ too. Download the archive and the program from the same deploy.",
@@ -160,9 +160,9 @@ function readIfExists(file: string): Buffer | undefined {
 }
 
 /** Returns the environment that a program needs to start another, such as a server. */
-function getSystemEnvironment(provided: Environment): Environment {
+function getSystemEnvironment(runEnvironment: Environment): Environment {
   const { PATH, SystemRoot = "" } = process.env;
-  const directories = [provided["PATH"], PATH, path.dirname(process.execPath)];
+  const directories = [runEnvironment["PATH"], PATH, path.dirname(process.execPath)];
   return { PATH: directories.filter(Boolean).join(path.delimiter), SystemRoot };
 }
 

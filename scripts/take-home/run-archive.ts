@@ -31,12 +31,12 @@ export function createRunArchive(
     engines: { node: ">=20" },
     bin: { rerun: "rerun.mjs" },
   };
-  const json = (value: unknown) => Buffer.from(`${JSON.stringify(value, null, 2)}\n`);
+  const toJsonBuffer = (value: unknown) => Buffer.from(`${JSON.stringify(value, null, 2)}\n`);
   return createArchive(
     new Map([
-      ["package.json", json(manifest)],
-      ["run.json", json(run)],
-      ["program.json", json(program)],
+      ["package.json", toJsonBuffer(manifest)],
+      ["run.json", toJsonBuffer(run)],
+      ["program.json", toJsonBuffer(program)],
       ["rerun.mjs", rerun],
       ["README.md", Buffer.from(renderReadme(run, version))],
       ...[...materials].map(
@@ -73,7 +73,7 @@ function renderReadme(run: Run, version: string): string {
   const [runFile, packageFile] = [getArchivePath(run), getProgramPath(program, version)].map(
     (file) => file.split("/").at(-1) ?? file,
   );
-  const needs = [
+  const requirementNotes = [
     ...(needsPostgres(run) ? ["It also needs PostgreSQL 15 or newer.\n"] : []),
     ...(mayStartProcesses(run)
       ? ["It starts processes, inside bubblewrap where that works.\n"]
@@ -95,7 +95,7 @@ the same site into the directory that has this archive, and run:
 
     npx --yes --package=./${packageFile} --package=./${runFile} rerun
 
-${needs}The rerun compares each output with the published one, and prints "same bytes" last if all match. If
+${requirementNotes}The rerun compares each output with the published one, and prints "same bytes" last if all match. If
 \`${program}\` is already installed, \`node rerun.mjs\` in this directory does the same.
 
 \`program.json\` has the digest of the \`${program}\` build that produced \`expected/\`. With any other build, the

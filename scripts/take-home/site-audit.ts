@@ -14,42 +14,43 @@ import { openRequirements } from "../servers/requirements.ts";
 // The program of `archives/site-audit.tgz`: `receipts audit` with this site's programs and servers, without a
 // clone. npx installs the packages of yichus and evenly beside this one.
 
-const home = path.dirname(import.meta.dirname);
+const packageRoot = path.dirname(import.meta.dirname);
 const packageDirectories = new Map([
-  ["race-ledger", home],
-  ...downloadablePrograms.map((name) => [name, path.join(home, "..", name)] as const),
+  ["race-ledger", packageRoot],
+  ...downloadablePrograms.map((name) => [name, path.join(packageRoot, "..", name)] as const),
 ]);
 
 const provided: Provided = {
   async programs(names) {
-    const wanted = [...packageDirectories].filter(([name]) => names.has(name));
+    const requestedPackages = [...packageDirectories].filter(([name]) => names.has(name));
     return new Map(
-      wanted.map(([name, directory]) => {
-        const module = moduleOf(name, directory);
+      requestedPackages.map(([name, directory]) => {
+        const module = getEntryPoint(name, directory);
         return [name, { program: { kind: "node", module, reads: [directory] }, identity: name }];
       }),
     );
   },
-  requirements: () => openRequirements(listInstallations, { modules: path.join(home, "packages") }),
+  requirements: () =>
+    openRequirements(listInstallations, { modules: path.join(packageRoot, "packages") }),
 };
 
 const siteAudit = command({
   ...auditEntry,
   description: `${auditEntry.description}, and verify the certificates inside its results`,
   flags: { ...auditEntry.flags, json: { description: "print the report as JSON" } },
-  run: ({ place, ...options }) => {
+  run: ({ place: location, ...options }) => {
     for (const [name, directory] of packageDirectories) {
-      if (existsSync(moduleOf(name, directory))) continue;
+      if (existsSync(getEntryPoint(name, directory))) continue;
       throw new CannotRunError(
         `${name} is not installed beside site-audit. Use the whole command on the site's audit page.`,
       );
     }
-    return audit(place, { ...options, provided, checks: [createCertificateCheck(provided)] });
+    return audit(location, { ...options, provided, checks: [createCertificateCheck(provided)] });
   },
 });
 
 await runInShell({ ...siteAudit, name: "site-audit", version: receipts.version }, {});
 
-function moduleOf(program: string, directory: string): string {
+function getEntryPoint(program: string, directory: string): string {
   return path.join(directory, "bin", `${program}.mjs`);
 }

@@ -91,14 +91,16 @@ type NamedJob = {
 
 function executeJob({ name, job, env }: NamedJob, state: WorkflowState): JobResult {
   const { options, results, context, isSelected } = state;
-  const needed = (job.needs ?? []).map((each) => results.get(each));
-  if (needsGitHub(job) || needed.includes("needs GitHub")) return "needs GitHub";
+  const dependencyResults = (job.needs ?? []).map((each) => results.get(each));
+  if (needsGitHub(job) || dependencyResults.includes("needs GitHub")) return "needs GitHub";
   if (!isSelected) return job.if === undefined ? "not asked for" : "skipped";
-  const isOk = needed.every((each) => each === "success" || each === "not asked for");
+  const isOk = dependencyResults.every((each) => each === "success" || each === "not asked for");
   if (!shouldRun(job.if, isOk, context)) return "skipped";
   if (job.uses !== undefined) {
-    const called = dryRun(path.basename(job.uses), { ...options, only: [] });
-    return [...called.values()].every((each) => each === "success") ? "success" : "failure";
+    const calledJobResults = dryRun(path.basename(job.uses), { ...options, only: [] });
+    return [...calledJobResults.values()].every((each) => each === "success")
+      ? "success"
+      : "failure";
   }
   const matrix = Object.entries(job.strategy?.matrix ?? {})[0];
   const matrixValues = matrix?.[1] ?? [""];

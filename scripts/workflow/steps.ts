@@ -82,7 +82,7 @@ export function runStep(step: WorkflowStep, job: JobEnvironment): StepResult {
   return typeof result === "boolean" ? { ok: result, outputs: {} } : result;
 }
 
-/** Tells whether a step runs, given its `if` and whether the earlier steps succeeded. */
+/** Returns whether a step runs, given its `if` and whether the earlier steps succeeded. */
 export function shouldRun(
   condition: string | undefined,
   isOk: boolean,

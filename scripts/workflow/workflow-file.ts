@@ -86,7 +86,7 @@ export function readWorkflow(name: string): { readonly text: string; readonly wo
   return { text, workflow: workflowSchema.parse(parse(text)) };
 }
 
-/** Tells whether a job has a write permission, and so cannot run locally. */
+/** Returns whether a job has a write permission, and so cannot run locally. */
 export function needsGitHub({ permissions }: Pick<WorkflowJob, "permissions">): boolean {
   return Object.values(permissions).includes("write");
 }

@@ -24,9 +24,9 @@ test("adds no digest for an external script", () => {
 
 test("lists identical scripts once, and sorts the digests", () => {
   const page = insertPolicy(`${head}<script>b</script><script>b</script><script>a</script>`);
-  const listed = /script-src ([^;]*);/.exec(page)?.[1]?.split(" ") ?? [];
-  expect(listed).toHaveLength(3);
-  expect(listed.slice(1)).toEqual(listed.slice(1).sort());
+  const scriptSources = /script-src ([^;]*);/.exec(page)?.[1]?.split(" ") ?? [];
+  expect(scriptSources).toHaveLength(3);
+  expect(scriptSources.slice(1)).toEqual(scriptSources.slice(1).sort());
 });
 
 test("contains no unsafe keyword, scheme source or wildcard", () => {

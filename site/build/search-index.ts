@@ -35,7 +35,7 @@ export function searchIndex(): AstroIntegration {
   };
 }
 
-/** Cuts a page before its first chapter or block of code, so that the files it prints are not parsed. */
+/** Truncates a page before its first `h2` section or code block, so that the files that it lists are not parsed. */
 function truncateToFirstSection(page: string): string {
   const end = page.search(/<h2 id=|<pre\b/);
   return end === -1 ? page : page.slice(0, end);

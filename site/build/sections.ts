@@ -35,20 +35,21 @@ type SectionDraft = {
   readonly heading: string;
   text: string;
   readonly also?: string | undefined;
-  /** The former name of the next heading. */
-  next?: string | undefined;
+  /** The former names of the next heading, which become its extra search terms. */
+  nextHeadingAliases?: string | undefined;
 };
 
 type Collector = {
   readonly title: Node;
   /** The elements that begin a section. */
   readonly headings: readonly string[];
-  readonly parts: SectionDraft[];
+  readonly sections: SectionDraft[];
 };
 
 /**
- * Returns the searchable text of a built page, code included: one section for each `h2` with an id, and in the
- * documentation for each `h3` too. A page without a title has none. `address` is relative to the language's home.
+ * Returns the searchable text of a built page, including code: one section for each `h2` with an id, and in the
+ * documentation for each `h3` too. A page without a title has no sections. `url` is relative to the language's home
+ * page.
  */
 export function extractSections(page: string, url: string): readonly SearchSection[] {
   // The header and the sidebar are not parsed.
@@ -57,16 +58,16 @@ export function extractSections(page: string, url: string): readonly SearchSecti
   const main: Node = querySelector(parse(page.slice(start)), "main");
   const title: Node | null = querySelector(main, "h1");
   if (title === null) return [];
-  // A URL often contains its page's subject or original title.
+  // The URL's slug is a useful search term, because it often contains the page's subject or original title.
   const slug = /^(?:blog|demos|notes|docs)\/(.+)\/$/.exec(url)?.[1];
   const label = /class="docs-sidebar".*?aria-current="page">([^<]*)/s.exec(page)?.[1];
   const also = normalizeText(`${slug?.replaceAll(/[-/]/g, " ") ?? ""} ${label ?? ""}`) || undefined;
-  const parts = [{ anchor: "", heading: "", text: "", also }];
+  const sections = [{ anchor: "", heading: "", text: "", also }];
   const isUntranslated =
     title.type === ELEMENT_NODE && title.attributes["lang"] === defaultLanguage;
   const headings = url.startsWith("docs/") ? ["h2", "h3"] : ["h2"];
-  collect(main, { title, headings, parts }, false);
-  return parts
+  collect(main, { title, headings, sections }, false);
+  return sections
     .map(({ anchor, heading, text, also }) => ({
       address: `${url}${anchor}`,
       title: getText(title),
@@ -79,27 +80,34 @@ export function extractSections(page: string, url: string): readonly SearchSecti
 }
 
 function collect(node: Node, collector: Collector, isCode: boolean): void {
-  const { title, headings, parts } = collector;
-  if (node.type === TEXT_NODE) append(parts, node.value);
+  const { title, headings, sections } = collector;
+  if (node.type === TEXT_NODE) append(sections, node.value);
   if (node.type !== ELEMENT_NODE || node === title || isExcluded(node)) return;
   const id = node.attributes["id"];
-  const last = parts.at(-1);
+  const last = sections.at(-1);
   if (headings.includes(node.name) && id !== undefined) {
-    parts.push({ anchor: `#${id}`, heading: getText(node), text: "", also: last?.next });
+    sections.push({
+      anchor: `#${id}`,
+      heading: getText(node),
+      text: "",
+      also: last?.nextHeadingAliases,
+    });
     return;
   }
   if (node.attributes["class"] === "formerly" && last !== undefined) {
-    last.next = [last.next, id?.replaceAll("-", " ")].filter(Boolean).join(" ");
+    last.nextHeadingAliases = [last.nextHeadingAliases, id?.replaceAll("-", " ")]
+      .filter(Boolean)
+      .join(" ");
   }
   // In code, spans only colour the tokens.
   const gap = isCode || inlineElements.has(node.name) ? "" : " ";
-  append(parts, gap);
+  append(sections, gap);
   for (const child of node.children) collect(child, collector, isCode || node.name === "pre");
-  append(parts, gap);
+  append(sections, gap);
 }
 
-function append(parts: readonly SectionDraft[], text: string): void {
-  const last = parts.at(-1);
+function append(sections: readonly SectionDraft[], text: string): void {
+  const last = sections.at(-1);
   if (last !== undefined) last.text += text;
 }
 
@@ -109,12 +117,12 @@ function isExcluded({ name, attributes }: ElementNode): boolean {
 }
 
 function getText(node: Node): string {
-  const raw = (it: Node): string => {
+  const getRawText = (it: Node): string => {
     if (it.type === TEXT_NODE) return it.value;
-    const text = "children" in it ? it.children.map(raw).join("") : "";
+    const text = "children" in it ? it.children.map(getRawText).join("") : "";
     return it.type === ELEMENT_NODE && !inlineElements.has(it.name) ? ` ${text} ` : text;
   };
-  return normalizeText(raw(node));
+  return normalizeText(getRawText(node));
 }
 
 function normalizeText(text: string): string {

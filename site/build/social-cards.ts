@@ -22,8 +22,8 @@ const fontPackages = [
 ];
 
 /**
- * Renders a PNG for every page that names its own in `og:image`. It shows the page's title or its most surprising run
- * result. Only fonts from packages are used, so every machine renders the same image.
+ * Renders a social card PNG for every page that refers to its own card in `og:image`. The card shows the page's title
+ * or its most surprising run result. Only fonts from npm packages are used, so every machine renders the same image.
  */
 export function socialCards(): AstroIntegration {
   return {
@@ -39,8 +39,8 @@ export function socialCards(): AstroIntegration {
           for (const name of (await readdir(home, { recursive: true })).sort()) {
             if (!name.endsWith(".html")) continue;
             const card = parseCard(await readFile(path.join(home, name), "utf8"), language, scenes);
-            // Pages without a card of their own share that of the home page.
-            if (card !== undefined && (card.own || !cards.has(card.name)))
+            // Pages without a card of their own share the home page's card.
+            if (card !== undefined && (card.isOwnCard || !cards.has(card.name)))
               cards.set(card.name, card.card);
           }
         }
@@ -82,7 +82,7 @@ function parseCard(
     new RegExp(`<meta property="og:url" content="[^"]*/${language}/"`).test(html);
   return {
     name: image,
-    own: isOwnCard,
+    isOwnCard,
     card: { title: decodeEntities(title), language, scene: scenes[path.basename(image, ".png")] },
   };
 }
@@ -92,7 +92,7 @@ async function renderCards(
   directory: string,
 ): Promise<void> {
   const svgs = [...cards].map(([name, card]) => [name, renderCard(card)] as const);
-  const program = await readFile(new URL(import.meta.url));
+  const moduleSource = await readFile(new URL(import.meta.url));
   const fonts = await mkdtemp(path.join(tmpdir(), "card-fonts-"));
   let fontFiles: Promise<string[]> | undefined;
   const draw = async (svg: string) => {
@@ -108,7 +108,10 @@ async function renderCards(
     await Promise.all(
       svgs.map(async ([name, svg]) => {
         await mkdir(path.dirname(path.join(directory, name)), { recursive: true });
-        await writeFile(path.join(directory, name), await cached([program, svg], () => draw(svg)));
+        await writeFile(
+          path.join(directory, name),
+          await cached([moduleSource, svg], () => draw(svg)),
+        );
       }),
     );
   } finally {

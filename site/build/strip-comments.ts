@@ -1,8 +1,8 @@
 import type { Plugin } from "vite";
 
 /**
- * Strips the comments from the Bosatsu library, which a page loads with the solver but never shows. The lines remain,
- * empty, so that line numbers do not change.
+ * Strips the comments from the Bosatsu library, which a page loads with the solver but never shows. Comment lines are
+ * left empty, so that line numbers do not change.
  */
 export function stripLibraryComments(): Plugin {
   return {

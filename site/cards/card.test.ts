@@ -38,13 +38,13 @@ const recorded = {
 };
 
 test.each(languages)(
-  "scenes in %s show the run results in text that is legible at 300 pixels",
+  "the %s card illustrations show the run results in text that is legible on a card 300 pixels wide",
   (language) => {
     const scenes = buildScenes(language, recorded);
-    const all = Object.values(scenes).map((scene) => renderCard({ ...card, language, scene }));
-    for (const svg of all) {
+    const svgs = Object.values(scenes).map((scene) => renderCard({ ...card, language, scene }));
+    for (const svg of svgs) {
       const sizes = [...svg.matchAll(/font-size="(\d+)"/g)].map(([, size]) => Number(size));
-      // The site's name alone is smaller.
+      // Only the site's name is smaller than 60 pixels.
       expect(sizes.filter((size) => size < 60)).toEqual([40]);
       expect(svg).not.toMatch(/undefined|NaN/);
     }

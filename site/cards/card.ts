@@ -44,7 +44,7 @@ function renderLines(lines: readonly string[], size: number, top: number): reado
 }
 type WrapOptions = { readonly language: Language; readonly ems: number; readonly max: number };
 
-/** Wraps a text into lines of at most `ems` ems, and ends it with dots where it does not fit. */
+/** Wraps a text into lines of at most `ems` ems. If it needs more than `max` lines, it is truncated with an ellipsis. */
 function wrapText(text: string, { language, ems, max }: WrapOptions): readonly string[] {
   const parts = cardMessages[language].splitAtBreaks(text);
   if (text === "") return [];

@@ -9,7 +9,7 @@ import { formatThousands } from "../views/yen.ts";
 
 /** A page's most surprising result, with a two-line caption. */
 export type CardScene = {
-  /** SVG above the text, in the 1200 by 370 pixels that a card has for it. */
+  /** The SVG illustration above the caption, drawn in an area of 1200 by 370 pixels. */
   readonly picture: string;
   readonly lines: readonly [string, string];
 };
@@ -30,7 +30,7 @@ const colours = {
   wait: "#8f5210",
   bad: "#a3262a",
 };
-const left = 72;
+const leftMargin = 72;
 
 /** Returns the scenes by the names of their cards. */
 export function buildScenes(
@@ -39,14 +39,14 @@ export function buildScenes(
 ): Readonly<Record<string, CardScene>> {
   const messages = cardMessages[language];
   const interleavings = listCompletedInterleavings(relay);
-  const failing = interleavings.flatMap(({ isBroken }, index) => (isBroken ? [index] : []));
+  const failingIndices = interleavings.flatMap(({ isBroken }, index) => (isBroken ? [index] : []));
   const { operations } = admission;
   const admittedCount = operations.filter(({ verdict }) => verdict === "admitted").length;
-  const admitted: CardScene = {
+  const admissionScene: CardScene = {
     picture: operations
       .map(({ id, verdict }, index) => {
         const colour = verdict === "admitted" ? colours.good : colours.wait;
-        const x = left + index * 133;
+        const x = leftMargin + index * 133;
         return `${renderSquare(x, 160, 122, colour)}${renderText(id, { x: x + 61, y: 241, size: 62, fill: "#fbfaf7", anchor: "middle" })}`;
       })
       .join(""),
@@ -61,20 +61,20 @@ export function buildScenes(
       picture: renderGrid(interleavings.length, {
         columns: 14,
         size: 64,
-        isBad: (index) => failing.includes(index),
+        isBad: (index) => failingIndices.includes(index),
       }),
-      lines: messages.watermark(failing.length, interleavings.length),
+      lines: messages.watermark(failingIndices.length, interleavings.length),
     },
     "blog-the-append-only-ledger": {
       picture: [
-        renderText(formatShare(bill), { x: left, y: 300, size: 130, fill: colours.soft }),
-        `<path d="M${left} 258h400" stroke="${colours.soft}" stroke-width="9"/>`,
+        renderText(formatShare(bill), { x: leftMargin, y: 300, size: 130, fill: colours.soft }),
+        `<path d="M${leftMargin} 258h400" stroke="${colours.soft}" stroke-width="9"/>`,
         renderText(formatShare(forged), { x: 560, y: 300, size: 170, fill: colours.bad }),
       ].join(""),
       lines: messages.ledger,
     },
-    "blog-admission-without-locks": admitted,
-    "demos-admission": admitted,
+    "blog-admission-without-locks": admissionScene,
+    "demos-admission": admissionScene,
     audit: {
       picture: renderGrid(126, { columns: 21, size: 42, isBad: (index) => index === 50 }),
       lines: messages.audit,
@@ -93,15 +93,16 @@ function renderTicketRace(race: Race, language: Language): string {
       const read = steps
         .flatMap(({ answers }) => answers)
         .find((it) => it.who === participantIndex && "rows" in it.answer);
-      const seen = read !== undefined && "rows" in read.answer ? read.answer.rows?.[0]?.[0] : "";
+      const stockRead =
+        read !== undefined && "rows" in read.answer ? read.answer.rows?.[0]?.[0] : "";
       const buyer = name.slice(0, 1).toUpperCase() + name.slice(1);
       return [
-        renderText(buyer, { x: left, y: y + 22, size: 64, fill: colours.ink }),
+        renderText(buyer, { x: leftMargin, y: y + 22, size: 64, fill: colours.ink }),
         `<path d="M250 ${y}H1128" stroke="#d9d5cb" stroke-width="4"/>`,
         renderBox(300 + participantIndex * 130, {
           y,
           width: 300,
-          label: messages.sees(String(seen)),
+          label: messages.sees(String(stockRead)),
           fill: "#fbfaf7",
           ink: colours.ink,
         }),
@@ -137,10 +138,10 @@ type Grid = {
 };
 
 function renderGrid(count: number, { columns, size, isBad }: Grid): string {
-  const step = (1200 - 2 * left + 8) / columns;
+  const step = (1200 - 2 * leftMargin + 8) / columns;
   return Array.from({ length: count }, (_, index) => {
     const [x, y] = [
-      left + (index % columns) * step,
+      leftMargin + (index % columns) * step,
       128 + Math.floor(index / columns) * (size + 8),
     ];
     return renderSquare(x, y, size, isBad(index) ? colours.bad : "#a9c8b8");
@@ -163,7 +164,7 @@ function renderText(label: string, { x, y, size, fill, anchor = "start" }: TextP
   return `<text x="${x}" y="${y}" font-size="${size}" fill="${fill}" text-anchor="${anchor}">${label}</text>`;
 }
 
-/** Formats what Asha owes for the only bill in a ledger snapshot. */
+/** Formats the share of the demo member Asha in the only bill of a ledger snapshot. */
 function formatShare({ groups }: LedgerSnapshot): string {
   const [group] = groups;
   const asha = group?.members.find(({ name }) => name === "Asha")?.member;

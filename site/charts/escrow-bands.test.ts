@@ -74,7 +74,7 @@ test("draws a deferred withdrawal from the remaining headroom to beyond the floo
   const [row] = layOutEscrowBands(admission([key], [["t4", short]]), frame).rows;
   const [excess] = row?.excesses ?? [];
   expect(excess).toMatchObject({ id: "t4", kind: "short", shortfall: "20" });
-  // The scale now begins at -20, so 220 amounts share the 100 units.
+  // The scale now begins at -20, so a range of 220 is mapped to 100 units.
   expect([excess?.from, excess?.limit, excess?.to]).toEqual([46.36, 19.09, 10]);
 });
 

@@ -28,7 +28,10 @@ type BandPiece = {
   readonly showsName: boolean;
 };
 
-/** How far a deferred operation would have gone, and the limit that it would have crossed. */
+/**
+ * The overshoot of a deferred operation: how far it would have moved the balance, and the limit that it would have
+ * crossed.
+ */
 export type BandExcess = {
   readonly id: string;
   readonly kind: "short" | "over";
@@ -77,9 +80,12 @@ const excessHeight = 18;
 /** The maximum number of deferred operations drawn for one key. */
 const excessesMax = 8;
 const rowGap = 16;
-/** Half the width of the initial balance's label, and the approximate widths of a limit's label, in chart units. */
+/**
+ * `startWidth` is half the width of the initial balance's label. `limitWidths` are the approximate widths of a limit's
+ * label. Both are in chart units.
+ */
 const startWidth = 16;
-const limitWidths = { wide: 62, terse: 40 };
+const limitWidths = { wide: 62, compact: 40 };
 
 /** The part of an admission that the bands show, one band for each key. */
 type BandData = Pick<Admission, "keys" | "operations">;
@@ -99,21 +105,19 @@ export function layOutEscrowBands(admission: BandData, frame: BandFrame): BandLa
   return { width: frame.width, height: y, left: line.left, right: line.left + line.width, rows };
 }
 
-type Deferral = { readonly id: string; readonly why: BoundWhyTrace };
+type Deferral = { readonly id: string; readonly trace: BoundWhyTrace };
 
 function groupDeferralsByKey(admission: BandData): ReadonlyMap<string, readonly Deferral[]> {
   const deferrals = admission.operations.flatMap((operation) =>
     operation.verdict === "deferred"
-      ? operation.why.flatMap((trace) =>
-          "bound" in trace ? [{ id: operation.id, why: trace }] : [],
-        )
+      ? operation.why.flatMap((trace) => ("bound" in trace ? [{ id: operation.id, trace }] : []))
       : [],
   );
-  return Map.groupBy(deferrals, ({ why: trace }) => trace.key);
+  return Map.groupBy(deferrals, ({ trace }) => trace.key);
 }
 
 /** Returns the balances at which a deferred operation would start and end. */
-function getExtent({ why: trace }: Deferral): { readonly from: bigint; readonly to: bigint } {
+function getExtent({ trace }: Deferral): { readonly from: bigint; readonly to: bigint } {
   const limit = BigInt(trace.limit);
   const direction = trace.heldBy.side === "debits" ? 1n : -1n;
   return {
@@ -127,8 +131,8 @@ function createScale(
   deferrals: ReadonlyMap<string, readonly Deferral[]>,
   line: { readonly left: number; readonly width: number },
 ): Scale {
-  const drawn = [...deferrals.values()].flatMap((list) => list.slice(0, excessesMax));
-  const ends = drawn.flatMap((deferral) => {
+  const drawnDeferrals = [...deferrals.values()].flatMap((list) => list.slice(0, excessesMax));
+  const ends = drawnDeferrals.flatMap((deferral) => {
     const { from, to } = getExtent(deferral);
     return [from, to];
   });
@@ -148,9 +152,9 @@ function layOutRow(
 ): BandRow {
   const { y, scale, frame } = context;
   const start = { x: scale(BigInt(key.initial)), text: key.initial };
-  const drawn = deferrals.slice(0, excessesMax);
-  const more = deferrals.length - drawn.length;
-  const lines = drawn.length + (more > 0 ? 1 : 0);
+  const drawnDeferrals = deferrals.slice(0, excessesMax);
+  const hiddenCount = deferrals.length - drawnDeferrals.length;
+  const lines = drawnDeferrals.length + (hiddenCount > 0 ? 1 : 0);
   return {
     key,
     y,
@@ -160,30 +164,32 @@ function layOutRow(
       const x = scale(BigInt(limit));
       return { kind, limit, x, labelSide: chooseLabelSide(x, start.x, frame) };
     }),
-    excesses: drawn.map((deferral, index) => {
+    excesses: drawnDeferrals.map((deferral, index) => {
       const { from, to } = getExtent(deferral);
       return {
         id: deferral.id,
-        kind: deferral.why.heldBy.side === "debits" ? "short" : "over",
-        shortfall: deferral.why.shortfall,
+        kind: deferral.trace.heldBy.side === "debits" ? "short" : "over",
+        shortfall: deferral.trace.shortfall,
         from: scale(from),
         to: scale(to),
-        limit: scale(BigInt(deferral.why.limit)),
+        limit: scale(BigInt(deferral.trace.limit)),
         y: belowBand + 10 + index * excessHeight,
       };
     }),
     moreExcesses:
-      more > 0 ? { count: more, y: belowBand + 14 + drawn.length * excessHeight } : undefined,
+      hiddenCount > 0
+        ? { count: hiddenCount, y: belowBand + 14 + drawnDeferrals.length * excessHeight }
+        : undefined,
     listY: belowBand + lines * excessHeight + (frame.compact ? listLine : 0),
   };
 }
 
-/** Returns the side of a limit on which its label avoids the edge and the start's label. */
+/** Chooses the side of a limit on which its label avoids both the chart's edge and the initial balance's label. */
 function chooseLabelSide(x: number, start: number, frame: BandFrame): "left" | "right" {
-  const width = frame.compact ? limitWidths.terse : limitWidths.wide;
+  const width = frame.compact ? limitWidths.compact : limitWidths.wide;
   const leavesFrame = x + width > frame.width;
-  const meetsStart = start + startWidth > x && start - startWidth < x + width;
-  return leavesFrame || meetsStart ? "left" : "right";
+  const overlapsStartLabel = start + startWidth > x && start - startWidth < x + width;
+  return leavesFrame || overlapsStartLabel ? "left" : "right";
 }
 
 /** Lays out a band's pieces in arrival order: debits leftwards from the start, credits rightwards. */

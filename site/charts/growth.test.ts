@@ -33,8 +33,8 @@ describe("a curve on logarithmic axes", () => {
   });
 
   test("is horizontal for a constant value", () => {
-    const [, level = []] = layout.lines;
-    expect(level.map(({ y }) => y)).toEqual([126, 126]);
+    const [, constantLine = []] = layout.lines;
+    expect(constantLine.map(({ y }) => y)).toEqual([126, 126]);
   });
 
   test("has ticks at the positions of their values", () => {

@@ -38,14 +38,14 @@ export type GrowthLayout = {
 const top = 12;
 const margin = 14;
 /** Offsets below the plot area of the tick labels, axis title and legend, and the legend's line height. */
-const offsetsBelowPlot = { sizes: 18, along: 38, names: 64, name: 20 };
+const offsetsBelowPlot = { tickLabels: 18, axisTitle: 38, legend: 64, legendLineHeight: 20 };
 
 /** Returns the y coordinate of the horizontal axis title. */
 export function getAxisTitleY({ field }: Pick<GrowthLayout, "field">): number {
-  return field.bottom + offsetsBelowPlot.along;
+  return field.bottom + offsetsBelowPlot.axisTitle;
 }
 
-/** Lays out a curve on logarithmic axes, where a power of the size is a straight line. */
+/** Lays out a curve on log-log axes, on which a power law is a straight line. */
 export function layOutGrowthChart(
   { series }: Pick<BenchmarkCurve, "series">,
   { width, field, gutter }: GrowthFrame,
@@ -60,17 +60,17 @@ export function layOutGrowthChart(
     points.flatMap(({ value }) => [value.low, value.high]),
     { from: bottom - margin, to: top + margin },
   );
-  const ticks = ({ toCoordinate, low, high }: LogScale) =>
+  const createTicks = ({ toCoordinate, low, high }: LogScale) =>
     chooseTickValues(low, high).map((amount) => ({
       at: toCoordinate(amount),
       text: formatMeasurement(amount),
     }));
   return {
     width,
-    height: bottom + offsetsBelowPlot.names + series.length * offsetsBelowPlot.name,
+    height: bottom + offsetsBelowPlot.legend + series.length * offsetsBelowPlot.legendLineHeight,
     field: { left: gutter, right: width, bottom },
-    sizes: ticks(xScale),
-    amounts: ticks(yScale),
+    sizes: createTicks(xScale),
+    amounts: createTicks(yScale),
     lines: series.map((line) =>
       line.points.map(({ at, value }) => ({
         x: xScale.toCoordinate(at),
@@ -80,14 +80,14 @@ export function layOutGrowthChart(
       })),
     ),
     legendYs: series.map(
-      (_, index) => bottom + offsetsBelowPlot.names + index * offsetsBelowPlot.name,
+      (_, index) => bottom + offsetsBelowPlot.legend + index * offsetsBelowPlot.legendLineHeight,
     ),
   };
 }
 
 /** Returns the y coordinate of the horizontal axis labels. */
 export function getTickLabelY({ field }: Pick<GrowthLayout, "field">): number {
-  return field.bottom + offsetsBelowPlot.sizes;
+  return field.bottom + offsetsBelowPlot.tickLabels;
 }
 
 type LogScale = {
@@ -118,12 +118,14 @@ export function chooseTickValues(low: number, high: number): readonly number[] {
   const first = Math.floor(Math.log10(low));
   const last = Math.ceil(Math.log10(high));
   const powers = Array.from({ length: last - first + 1 }, (_, index) => first + index);
-  const within = (amounts: readonly number[]) =>
+  const filterInRange = (amounts: readonly number[]) =>
     amounts.filter((amount) => amount >= low && amount <= high);
   // Divide for negative powers: multiplying by 0.1 adds rounding errors.
-  const scaled = (power: number, digit: number) =>
+  const scaleByPower = (power: number, digit: number) =>
     power < 0 ? digit / 10 ** -power : digit * 10 ** power;
-  const tens = within(powers.map((power) => scaled(power, 1)));
-  if (tens.length > 2) return tens;
-  return within(powers.flatMap((power) => [1, 2, 5].map((digit) => scaled(power, digit))));
+  const powersOfTen = filterInRange(powers.map((power) => scaleByPower(power, 1)));
+  if (powersOfTen.length > 2) return powersOfTen;
+  return filterInRange(
+    powers.flatMap((power) => [1, 2, 5].map((digit) => scaleByPower(power, digit))),
+  );
 }

@@ -16,14 +16,14 @@ export async function listPosts(language: Language): Promise<readonly Post[]> {
     .toSorted((a, b) => compare(b.data.date, a.data.date) || compareWithinDay(a, b));
 }
 
-/** Returns a post's title for use away from its page: with its subject, if it has one. */
+/** Returns a post's title for use outside its own page, prefixed with its subject if it has one. */
 export function formatTitleWithSubject(post: Post): string {
   const { subject, title } = post.data;
   if (subject === undefined) return title;
   return `${subject}${locales[getEntryLanguage(post)].subjectSeparator}${title}`;
 }
 
-/** Returns the articles before and after one, in the order in which they are read. */
+/** Returns the posts before and after this one, in reading order. */
 export function findAdjacentPosts(post: Post, posts: readonly Post[]) {
   const sorted = posts.toSorted(
     (a, b) => compare(a.data.date, b.data.date) || compareWithinDay(a, b),
@@ -40,9 +40,13 @@ function compareWithinDay(a: Post, b: Post): number {
 function resolveFigures<Entry extends Post | Note>(entry: Entry): Entry {
   const { figures, title, description, standfirst } = entry.data;
   const language = getEntryLanguage(entry);
-  const text = (it: string) =>
+  const interpolate = (it: string) =>
     interpolateFigures(it, figures, { language, where: `${entry.id}.mdx` });
-  const data = { title: text(title), description: text(description), standfirst: text(standfirst) };
+  const data = {
+    title: interpolate(title),
+    description: interpolate(description),
+    standfirst: interpolate(standfirst),
+  };
   return { ...entry, data: { ...entry.data, ...data } };
 }
 

@@ -24,7 +24,10 @@ export function loadBenchmark(): BenchmarkReport {
   return decodeBenchmark(readBenchmarkText());
 }
 
-/** The comparisons with other tools that open the page, in order. Ids without a result are left out. */
+/**
+ * The comparisons with other tools that appear at the top of the benchmarks page, in order. Ids without a result are
+ * omitted.
+ */
 const headlineIds = [
   "admission/postgres-hot-1000",
   "admission/postgres-uniform-1000",
@@ -37,7 +40,7 @@ const headlineIds = [
   "manifest/one-change",
 ];
 
-/** Returns the headline figures that the measurement has, and the other figures and the curves by subject. */
+/** Splits a report into its headline figures and, grouped by subject, the remaining figures and the curves. */
 export function groupBenchmarkSections({ figures, curves }: BenchmarkReport) {
   const headline = headlineIds.flatMap((id) => figures.filter((figure) => figure.id === id));
   const subjects = benchmarkSubjects

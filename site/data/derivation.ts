@@ -13,8 +13,9 @@ export type DerivationStep = {
 type Source = { readonly path: string; readonly text: string };
 
 /**
- * Returns the input lines behind a value of an admission: the operation in the batch and its row in the
- * specification. Returns none for values that depend on the whole batch, and for other kinds of result.
+ * Returns the input lines that a value in an admission result derives from: the operation in the batch and its
+ * declaration in the specification. Returns none for values that depend on the whole batch, and for other kinds of
+ * result.
  */
 export function findDerivation(
   run: Run,

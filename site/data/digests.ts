@@ -33,8 +33,8 @@ export function loadOutputFile(run: Run, name: string, location?: string): Diges
   return toDigestedFile(name, readArtifactText(run, name, location));
 }
 
-/** Returns the two ends of a digest, enough to compare by eye. */
-export function shortDigest(sha256: string): string {
+/** Abbreviates a digest to its first and last characters, which is enough to compare by eye. */
+export function abbreviateSha256(sha256: string): string {
   return `${sha256.slice(0, 6)}…${sha256.slice(-4)}`;
 }
 

@@ -6,8 +6,8 @@ type Excerpt = { readonly text: string; readonly first: number; readonly last: n
 export type ExcerptResult = Result<Excerpt, string>;
 
 /**
- * Returns the lines from the one that contains `from` through the next one that equals `to`, or else contains it.
- * `from` must be unique in the file, so that an excerpt cannot silently move when the file changes.
+ * Returns the lines from the one that contains `from` through the next one that equals `to` or, failing that, contains
+ * `to`. `from` must be unique in the file, so that an excerpt cannot silently move when the file changes.
  */
 export function extractExcerpt(text: string, from: string, to: string): ExcerptResult {
   const lines = text.split("\n");

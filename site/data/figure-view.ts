@@ -20,19 +20,25 @@ type FigureRequest = {
   readonly product?: string | undefined;
 };
 
-/** Reads one value. Fails the build if the pointer matches nothing or a value of another type. */
+/**
+ * Reads the value at the JSON pointer `at` from a run's output (`product`). Fails the build if the pointer matches
+ * nothing or a value of another type. `where` is the page location for that error.
+ */
 export function loadFigure(
   run: Run,
   { at, kind = "number", product: name }: FigureRequest,
-  { language, where }: { readonly language: Language; readonly where: string | undefined },
+  {
+    language,
+    where: location,
+  }: { readonly language: Language; readonly where: string | undefined },
 ): FigureView {
-  const { product, document } = loadJsonOutput(run, name, where);
+  const { product, document } = loadJsonOutput(run, name, location);
   const figure = formatFigure(document, at, kind, () =>
-    parseExactJson(readArtifactText(run, product.name, where)),
+    parseExactJson(readArtifactText(run, product.name, location)),
   );
   if (!figure.ok) {
     return failBuild(
-      where,
+      location,
       `<Figure run="${run.id}" at="${at}">: ${figure.error} in ${product.name}`,
     );
   }

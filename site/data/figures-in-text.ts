@@ -8,25 +8,25 @@ import { getRun, getRuns } from "./runs.ts";
 type FigureContext = { readonly language: Language; readonly where: string };
 
 /**
- * Replaces `{name}` and `{name in words}` with the value of that figure. Stops the build if the figure or its
- * value is missing.
+ * Replaces `{name}` with the value of that figure, and `{name in words}` with the value spelled out. Fails the build
+ * if the figure or its value is missing.
  */
 export function interpolateFigures(
   text: string,
   figures: Readonly<Record<string, string>>,
-  { language, where }: FigureContext,
+  { language, where: location }: FigureContext,
 ): string {
   return text.replace(
     /\{(\w+)( in words)?\}/g,
     (_, name: string, inWords: string, offset: number) => {
       const [id = "", pointer = ""] = figures[name]?.split("#") ?? [];
-      if (id === "") return failBuild(where, `figures has no "${name}"`);
+      if (id === "") return failBuild(location, `figures has no "${name}"`);
       const kind = pointer.endsWith("/*") ? "count" : "number";
       const request = { at: pointer.replace(/\/\*$/, ""), kind } as const;
       const figure =
         id === "manifest"
           ? String(getRuns().filter(({ run }) => run.pages.includes(pointer.slice(1))).length)
-          : loadFigure(getRun(id, where).run, request, { language, where }).text;
+          : loadFigure(getRun(id, location).run, request, { language, where: location }).text;
       // An amount is shown without its sign, because the sentence says who owes it.
       if (inWords === undefined) {
         return /^\D?\d+$/.test(figure)

@@ -3,7 +3,10 @@ import { loadSnapshot } from "./ledger.ts";
 import { readArtifactText } from "./outputs.ts";
 import { getRun } from "./runs.ts";
 
-/** The runs that forge a bill, in page order, each with a pattern for the line that reports its outcome. */
+/**
+ * The demo runs that try to tamper with a bill in the ledger, in page order. Each has a pattern for the output line
+ * that reports its outcome.
+ */
 const attempts = [
   ["forgery/as-application", "stderr.txt", /permission denied/],
   ["forgery/as-owner", "stderr.txt", /is refused/],
@@ -40,7 +43,8 @@ export function loadForgeries(): readonly Forgery[] {
       .split("\n")
       .find((it) => pattern.test(it));
     if (line === undefined) return failBuild(undefined, `"${id}" prints no line like ${pattern}`);
-    // A rejected attempt leaves the bill unchanged, and the last run forges nothing further.
+    // Two kinds of run write no snapshot and keep the previous bill: a rejected attempt, and the last run, which
+    // changes nothing further.
     if (run.products.length > 0) bill = loadBill(id);
     return { run: id, title: run.title, message: shortenMessage(line), bill };
   });

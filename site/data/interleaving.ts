@@ -16,7 +16,7 @@ import { getRun, getRuns } from "./runs.ts";
 export type LoadedInterleaving = {
   readonly run: Run;
   readonly interleaving: InterleavingResult;
-  /** The name of its file. */
+  /** The name of the output file that holds the result. */
   readonly product: string;
   /** The same schedules executed on PostgreSQL, if a run did that. */
   readonly executed:

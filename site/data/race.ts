@@ -19,8 +19,8 @@ export type RecordedRace = {
 };
 
 /**
- * Returns the race that a run recorded. Stops the build if a level is undecided, since its figures would be
- * missing.
+ * Returns the race that a run recorded. Fails the build if any isolation level is undecided, since its figures would
+ * be missing.
  */
 export function loadRace(id: string, language: Language, location?: string): RecordedRace {
   const { run } = getRun(id, location);

@@ -1,7 +1,7 @@
 import { root } from "astro:config/server";
 import { existsSync, readFileSync } from "node:fs";
 
-/** A cache by path. Every page reads the manifest many times. */
+/** File contents by path, cached because every page reads the manifest many times. */
 const texts = new Map<string, string | undefined>();
 
 /**

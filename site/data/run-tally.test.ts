@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { layoutMessages } from "../i18n/messages/layout.ts";
-import { tally } from "./run-tally.ts";
+import { tallyRuns } from "./run-tally.ts";
 
 test.for([
   [["good", "good"], "good", "2 runs, 2 reproduced", "2件の実行、一致2件"],
@@ -14,7 +14,7 @@ test.for([
     "3件中、一致1件、未実行1件",
   ],
 ] as const)("the verdicts %j are summarized as %s: %s", ([verdicts, ...expected]) => {
-  const counts = tally(verdicts.map((verdict) => ({ verdict })));
+  const counts = tallyRuns(verdicts.map((verdict) => ({ verdict })));
   expect([
     counts.mark,
     layoutMessages.en.runSummary(counts),

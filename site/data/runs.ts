@@ -55,7 +55,7 @@ export function getRunSandbox({ id }: Run): Sandbox | undefined {
   return decodeSandboxes(readRepositoryFile(`artifacts/${sandboxesFileName}`)).get(id);
 }
 
-/** Returns whether all of these runs were executed for this build. Otherwise a page must not say that they ran. */
+/** Returns whether all of these runs were executed for this build. If not, a page must not claim that they ran. */
 export function wereExecuted(...ids: readonly string[]): boolean {
   return ids.every((id) => getRun(id).verdict !== "unavailable");
 }

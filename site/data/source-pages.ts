@@ -6,11 +6,11 @@ import { getRuns } from "./runs.ts";
 export type SourcePage = {
   /** Relative to the repository root. */
   readonly path: string;
-  /** The runs that have it as an input. Its bytes are published if there are any. */
+  /** The runs that have this file as an input. The raw file is published only if there is at least one. */
   readonly runs: readonly Run[];
 };
 
-/** Files that a released page quoted. Their pages stay. */
+/** Files that a released page once quoted. Their pages are kept. */
 const formerlyQuoted = ["ledger/README.md", "ledger/migrations/0001_journals_and_postings.sql"];
 
 /** Returns every file that has a page, by path. */

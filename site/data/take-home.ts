@@ -4,9 +4,9 @@ import {
   findProgramVersion,
   formatInstallCommand,
   formatRerunCommand,
+  formatSiteAuditCommand,
   getArchivePath,
   getProgramPath,
-  siteAuditCommand,
   siteAuditFile,
 } from "@receipts/formats/site/take-home.ts";
 import { readRepositoryFile } from "./repository.ts";
@@ -36,7 +36,7 @@ export function getTakeHomeCommands(run: Run, siteUrl: string): TakeHomeCommands
 }
 
 /** Returns the command that repeats all runs of the site at `siteUrl`, or undefined if no build has made its packages. */
-export function rerunAllCommand(siteUrl: string): string | undefined {
+export function getRerunAllCommand(siteUrl: string): string | undefined {
   const digests = readDigests();
   const programs = downloadablePrograms.map((program) =>
     getProgramPath(program, findProgramVersion(program, Object.keys(digests)) ?? ""),
@@ -47,7 +47,7 @@ export function rerunAllCommand(siteUrl: string): string | undefined {
   }));
   return packages.some(({ digest }) => digest === "")
     ? undefined
-    : siteAuditCommand(siteUrl, packages);
+    : formatSiteAuditCommand(siteUrl, packages);
 }
 
 function readDigests(): Readonly<Record<string, string>> {

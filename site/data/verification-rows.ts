@@ -48,7 +48,7 @@ function formatFields(
   const labels: Readonly<Record<string, string>> = messages.fields;
   return Object.entries(finding).map(([name, value]) => ({
     name: labels[name] ?? name,
-    text: value === null ? messages.noRow : formatField(name, value, { finding, book: snapshot }),
+    text: value === null ? messages.noRow : formatField(name, value, { finding, snapshot }),
   }));
 }
 
@@ -57,13 +57,13 @@ function formatField(
   value: unknown,
   {
     finding,
-    book: snapshot,
-  }: { readonly finding: Finding; readonly book: LedgerSnapshot | undefined },
+    snapshot,
+  }: { readonly finding: Finding; readonly snapshot: LedgerSnapshot | undefined },
 ): string {
   if (typeof value === "bigint") {
     const currency = String(finding["currency"]);
-    const isKnown = snapshot?.currencies.some((it) => it.currency === currency) === true;
-    return isKnown
+    const isKnownCurrency = snapshot?.currencies.some((it) => it.currency === currency) === true;
+    return isKnownCurrency
       ? formatLedgerAmount(snapshot, currency, value)
       : value.toString().replace(/^-/, "\u2212");
   }

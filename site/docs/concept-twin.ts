@@ -10,17 +10,17 @@ export type ConceptResolvers = {
 
 /** Turns the MDX body of a concept page into plain Markdown. Throws on a component that it cannot replace. */
 export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): string {
-  const replace = (tag: string, name: string): string => {
-    const value = (key: string) => new RegExp(` ${key}="([^"]*)"`).exec(tag)?.[1] ?? "";
+  const replaceComponent = (tag: string, name: string): string => {
+    const getAttribute = (key: string) => new RegExp(` ${key}="([^"]*)"`).exec(tag)?.[1] ?? "";
     if (name === "Formerly") return "";
     if (name === "Excerpt") {
-      const language = value("file").replace(/^.*\./, "");
-      return `\`\`\`${language}\n${resolvers.excerpt(value("file"), value("from"), value("to"))}\n\`\`\`\n\n`;
+      const language = getAttribute("file").replace(/^.*\./, "");
+      return `\`\`\`${language}\n${resolvers.excerpt(getAttribute("file"), getAttribute("from"), getAttribute("to"))}\n\`\`\`\n\n`;
     }
-    if (value("run") !== "") return `${resolvers.runLink(value("run"))}\n\n`;
+    if (getAttribute("run") !== "") return `${resolvers.runLink(getAttribute("run"))}\n\n`;
     throw new Error(`${tag.trim()} has no Markdown form. Add one in site/docs/concept-twin.ts.`);
   };
-  // Odd parts are code blocks, which stay as they are.
+  // The pieces at odd indices are code blocks, which are left unchanged.
   const pieces = mdx
     .split(/(^```[\s\S]*?^```)/m)
     .map((piece, index) =>
@@ -28,7 +28,7 @@ export function conceptToMarkdown(mdx: string, resolvers: ConceptResolvers): str
         ? piece
         : piece
             .replaceAll(/(?<=\]\()\.{1,2}\/[^)]*/g, resolvers.resolve)
-            .replaceAll(/^<([A-Z]\w*) .*\/>\n*/gm, replace),
+            .replaceAll(/^<([A-Z]\w*) .*\/>\n*/gm, replaceComponent),
     );
   return pieces.join("").trim();
 }

@@ -19,7 +19,7 @@ test.each([
   expect(getPagePath(file)).toBe(path);
 });
 
-test("a page that the index lacks joins the section of its directory, or else the last section", () => {
+test("a page missing from the docs index is added to the section of its directory, or else to the last section", () => {
   const text = [
     "# Docs\n\nSee [B](a/b.md).",
     "## A\n\n- [`One`](a/one.md): continued\n  on this line.",

@@ -22,9 +22,9 @@ import { addUnlistedPages, buildSidebar, type SidebarSection } from "./sidebar.t
 
 /** The Markdown behind a documentation page. */
 export type DocsPage = {
-  /** Without the language. */
+  /** The page's URL path, without the language prefix. */
   readonly path: string;
-  /** Relative to the repository. A generated page has the name that it would have in docs/. */
+  /** The source file, relative to the repository. A generated page has the name that it would have in docs/. */
   readonly file: string;
   readonly title: string;
   readonly text: string;
@@ -39,7 +39,7 @@ This site also distributes libraries, fonts and PostgreSQL under their own licen
 [THIRD-PARTY.txt](THIRD-PARTY.txt).
 `;
 
-const outline = memoize(parseOutline);
+const getOutline = memoize(parseOutline);
 const render = memoize(renderMarkdown);
 const cache = new Map<Language, readonly DocsPage[]>();
 
@@ -50,11 +50,11 @@ export function getDocsPages(language: Language): readonly DocsPage[] {
   return pages;
 }
 
-const sidebars = memoize((index) => buildSidebar(JSON.parse(index)));
+const getSidebar = memoize((index) => buildSidebar(JSON.parse(index)));
 
 export function getDocsSidebar(language: Language): readonly SidebarSection[] {
   const { file, text } = getDocsPages(language)[0] ?? { file: indexFile, text: "" };
-  return sidebars(JSON.stringify({ file, text }));
+  return getSidebar(JSON.stringify({ file, text }));
 }
 
 /** Renders a page. Its links are relative, so an untranslated page is rendered once for all languages. */
@@ -87,18 +87,24 @@ function prepareMarkdown(
   { file, text }: DocsPage,
   urls: Omit<LinkResolvers, "repository">,
 ): string {
-  const { links } = outline(text);
-  const linked = rewriteLinks({ file, text, links }, { ...urls, repository: getRepositoryUrl() });
+  const { links } = getOutline(text);
+  const withLinks = rewriteLinks(
+    { file, text, links },
+    { ...urls, repository: getRepositoryUrl() },
+  );
   const downloads = Object.keys(
     JSON.parse(readRepositoryFile("build/deploy/take-home.json") ?? "{}"),
   );
   const programs = downloads.filter((name) => name.startsWith("programs/"));
-  return addDownloadCommands(linked, programs.map(toAbsoluteUrl));
+  return addDownloadCommands(withLinks, programs.map(toAbsoluteUrl));
 }
 
-/** Gives each heading of a translation the anchor of its original too, because untranslated pages link to those. */
+/**
+ * Also gives each heading of a translation the anchor of the English heading, because untranslated pages link to the
+ * English anchors.
+ */
 function addOriginalAnchors({ html, headings }: RenderedMarkdown, { file }: DocsPage): string {
-  const originals = outline(readRepositoryFile(getOriginalFile(file)) ?? "").headings.slice(1);
+  const originals = getOutline(readRepositoryFile(getOriginalFile(file)) ?? "").headings.slice(1);
   if (originals.length !== headings.length) return html;
   let index = -1;
   return html.replaceAll(/<h[2-6] id="/g, (tag) => {
@@ -109,14 +115,14 @@ function addOriginalAnchors({ html, headings }: RenderedMarkdown, { file }: Docs
   });
 }
 
-/** Reads the pages, the index first. */
+/** Reads all pages, with the index first. */
 function readPages(language: Language): readonly DocsPage[] {
   const files = globSync("docs/**/*.md", { cwd: fileURLToPath(root) }).sort();
   const originals = files.filter((file) => file === getOriginalFile(file) && file !== indexFile);
   const generated: Record<string, string> = JSON.parse(
     readRepositoryFile("build/deploy/reference.json") ?? "{}",
   );
-  const others = [
+  const otherPages = [
     ...[...originals, ...projectFiles.keys()].map((file) => readPage(file, language)),
     ...Object.entries(generated).map(([file, text]) => ({
       ...createPage(file, text),
@@ -124,7 +130,7 @@ function readPages(language: Language): readonly DocsPage[] {
     })),
   ];
   const index = readPage(indexFile, language);
-  return [{ ...index, text: addUnlistedPages(index, others) }, ...others];
+  return [{ ...index, text: addUnlistedPages(index, otherPages) }, ...otherPages];
 }
 
 function readPage(original: string, language: Language): DocsPage {

@@ -12,13 +12,13 @@ export type RenderedMarkdown = {
   readonly description: string;
 };
 
-/** Each further grammar would slow the build down for a single block. */
+/** Only these languages are highlighted, because loading another grammar for a single block would slow down the build. */
 const highlightedLanguages = new Set(["sh", "ts", "json", "sql", "bosatsu"]);
 
 // Unlike posts, documentation may contain digits, and `--flag` must not become a dash.
 const processor = createMarkdownProcessor({
   smartypants: false,
-  remarkPlugins: [remarkCjkFriendly, () => prepare],
+  remarkPlugins: [remarkCjkFriendly, () => prepareTree],
   rehypePlugins: [scrollableTables],
   shikiConfig: {
     langs: codeLanguages,
@@ -35,7 +35,7 @@ export async function renderMarkdown(markdown: string): Promise<RenderedMarkdown
   return { html: code, headings: metadata.headings, description: frontmatter.description };
 }
 
-function prepare(
+function prepareTree(
   tree: TreeNode,
   file: { readonly data: { astro?: { frontmatter?: Record<string, unknown> } } },
 ): void {

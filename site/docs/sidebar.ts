@@ -35,20 +35,20 @@ export function buildSidebar(index: IndexFile): readonly SidebarSection[] {
 }
 
 /**
- * Returns the index with a list item for each page that it lacks, so that no page is unreachable. A page joins the
- * last section that has a page of the same directory, or else the last section.
+ * Adds a list item to the index for each page that it lacks, so that no page is unreachable. A page is added to the
+ * last section that has a page from the same directory, or else to the last section.
  */
 export function addUnlistedPages(
   index: IndexFile,
   pages: readonly { readonly file: string; readonly title: string }[],
 ): string {
   const sections = parseSections(index);
-  const listed = new Set([index, ...sections.flatMap(({ items }) => items)].map(getPath));
-  const unlisted = pages.filter((page) => !listed.has(getPath(page)));
+  const listedPaths = new Set([index, ...sections.flatMap(({ items }) => items)].map(getPath));
+  const unlistedPages = pages.filter((page) => !listedPaths.has(getPath(page)));
   const findSection = ({ file }: { readonly file: string }) =>
     sections.findLast(({ directories }) => directories.includes(getDirectory(file))) ??
     sections.at(-1);
-  const edits = [...Map.groupBy(unlisted, findSection)].map(([section, sectionPages]) => {
+  const edits = [...Map.groupBy(unlistedPages, findSection)].map(([section, sectionPages]) => {
     const end = section?.items.at(-1)?.end ?? index.text.length;
     const lines = sectionPages.map(
       ({ file, title }) => `\n- [${title}](${posix.relative(posix.dirname(index.file), file)})`,
@@ -68,9 +68,9 @@ function parseSections({ file, text }: IndexFile): readonly IndexSection[] {
     const end = start + text.slice(start).search(/\n(?! +\S)|$/);
     return [{ label: label.replaceAll("`", ""), path, file: target, end }];
   });
-  const chapters = headings.filter(({ depth }) => depth === 2);
-  return chapters.flatMap(({ text: title, start }, index) => {
-    const end = chapters[index + 1]?.start ?? text.length;
+  const sectionHeadings = headings.filter(({ depth }) => depth === 2);
+  return sectionHeadings.flatMap(({ text: title, start }, index) => {
+    const end = sectionHeadings[index + 1]?.start ?? text.length;
     const sectionItems = items.filter((item) => item.end > start && item.end <= end);
     const directives = [...text.slice(start, end).matchAll(/<!-- also (\S+) -->/g)];
     const directories = [

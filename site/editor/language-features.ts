@@ -16,14 +16,14 @@ type CompletionList = {
     readonly name: string;
     readonly type: string;
     readonly from: string | null;
-    readonly importing: { readonly at: number; readonly text: string } | undefined;
+    readonly importEdit: { readonly at: number; readonly text: string } | undefined;
   }[];
 };
 
 /** The language commands for one file. Each applies its own result to the editor. */
 export type LanguageCommands = {
   readonly complete: (offset: number) => Promise<CompletionList | undefined>;
-  /** Jumps to the definition of the name at an offset. Returns a message if it cannot. */
+  /** Jumps to the definition of the name at an offset. Returns an error message on failure. */
   readonly goToDefinition: (offset: number) => Promise<string | undefined>;
   readonly rename: (offset: number, name: string) => Promise<string | undefined>;
   readonly format: () => Promise<string | undefined>;
@@ -83,7 +83,7 @@ async function getCompletions(
   return {
     from: completions.replaces.start,
     validFor: /^\w*$/,
-    options: completions.items.map(({ name, type, from, importing: importEdit }, index) => ({
+    options: completions.items.map(({ name, type, from, importEdit }, index) => ({
       label: name,
       detail: from ?? type,
       sortText: String(index).padStart(5, "0"),
@@ -103,7 +103,7 @@ function withImport(importEdit: { readonly at: number; readonly text: string }) 
   };
 }
 
-/** Prompts for a new name and renames the name at the cursor. Returns a message if it cannot. */
+/** Prompts for a new name and renames the symbol at the cursor. Returns an error message on failure. */
 async function promptRename(
   view: EditorView,
   commands: LanguageCommands,

@@ -37,7 +37,7 @@ export type EditorDiagnostic = {
 export type EditorOptions = {
   readonly files: readonly EditedFile[];
   readonly onChange: (name: string, text: string) => void;
-  readonly typeAt: (name: string, offset: number) => Promise<TypeInfo | undefined>;
+  readonly getTypeAt: (name: string, offset: number) => Promise<TypeInfo | undefined>;
   readonly messages: { readonly noTypeInfo: string };
 };
 
@@ -68,8 +68,8 @@ export type TextChange = {
 };
 
 /**
- * Opens the editor in a shadow tree of `host`. There it uses constructed style sheets, which the content
- * security policy allows. Tab leaves the editor.
+ * Opens the editor in a shadow tree of `host`. In a shadow tree CodeMirror uses constructed style sheets, which the
+ * content security policy allows. The Tab key moves the focus out of the editor.
  */
 export function openEditor(host: HTMLElement, options: EditorOptions): CodeEditor {
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
@@ -171,11 +171,11 @@ function toChangeSpec({ region, text }: TextChange): ChangeSpec {
 
 function createFileState(
   { name, language, label, text }: EditedFile,
-  { typeAt, messages }: EditorOptions,
+  { getTypeAt, messages }: EditorOptions,
 ): EditorState {
   const isBosatsu = language === "bosatsu";
   const types: Extension = isBosatsu
-    ? typeTooltip((offset) => typeAt(name, offset), messages.noTypeInfo)
+    ? typeTooltip((offset) => getTypeAt(name, offset), messages.noTypeInfo)
     : [];
   return EditorState.create({
     doc: text,
@@ -189,7 +189,7 @@ function createFileState(
       isBosatsu ? bosatsu : json,
       markedLine,
       editorTheme,
-      // It is focusable anyway, but tools that only read attributes need the tabindex.
+      // The content is focusable anyway, but tools that only read attributes need the tabindex.
       EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
     ],
   });
@@ -205,8 +205,8 @@ function getFileState(states: ReadonlyMap<string, EditorState>, name: string): E
 }
 
 /**
- * Converts a diagnostic to CodeMirror's format. Widens an empty range so that it is visible, and clamps a stale one to
- * the text.
+ * Converts a diagnostic to CodeMirror's format. Widens an empty range so that it is visible, and clamps a stale range
+ * to the current text.
  */
 function toCodeMirrorDiagnostic(
   { region, severity, message, hint }: EditorDiagnostic,

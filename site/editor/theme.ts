@@ -33,7 +33,10 @@ const highlightStyle = HighlightStyle.define(
   classes.map((name) => ({ tag: tagByTokenClass[name], color: getTokenColour(name) })),
 );
 
-/** Returns a wavy underline. The content security policy would block the editor's own images. */
+/**
+ * Returns the style of a wavy underline. CodeMirror's default uses images, which the content security policy would
+ * block.
+ */
 const wavyUnderline = (colour: string) => ({
   backgroundImage: "none",
   paddingBottom: "0",

@@ -16,7 +16,7 @@ export type TypeInfo = {
 
 export type TypeSource = (offset: number) => Promise<TypeInfo | undefined>;
 
-/** Shows a name's type on hover, and on Ctrl+I, which also announces it. */
+/** Shows a name's type in a tooltip on hover or on Ctrl+I. Ctrl+I also announces the type to screen readers. */
 export function typeTooltip(source: TypeSource, noTypeMessage: string): Extension {
   const hover = hoverTooltip(async (_, offset) => {
     const info = await source(offset);
@@ -46,7 +46,8 @@ function showAtCursor(source: TypeSource, noTypeMessage: string): Command {
   return (view) => {
     const { state } = view;
     void source(state.selection.main.head).then((info) => {
-      // Other changes, such as new diagnostics, do not make the answer stale.
+      // Discard the result if the text or selection has changed. Other updates, such as new diagnostics, do not make
+      // it stale.
       const { doc, selection } = view.state;
       if (doc !== state.doc || !selection.eq(state.selection)) return;
       const announcement = info === undefined ? noTypeMessage : formatTypeLines(info).join("\n");

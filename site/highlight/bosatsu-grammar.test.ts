@@ -30,8 +30,8 @@ async function getBuildRoles(text: string): Promise<readonly string[]> {
 function getEditorRoles(text: string): readonly string[] {
   let open: OpenRules = [];
   return text.split("\n").flatMap((line, index) => {
-    const { tokens, open: after } = tokenizeLine(line, bosatsuTokens, open);
-    open = after;
+    const { tokens, open: stillOpen } = tokenizeLine(line, bosatsuTokens, open);
+    open = stillOpen;
     const roles: string[] = index === 0 ? [] : ["plain"];
     let from = 0;
     for (const { end, class: name } of tokens) {
@@ -42,12 +42,12 @@ function getEditorRoles(text: string): readonly string[] {
   });
 }
 
-function collect(node: object, role: string, into: string[]): void {
+function collect(node: object, role: string, roles: string[]): void {
   const { value, properties, children } = nodeSchema.parse(node);
-  const own = String(properties["class"] ?? "");
-  const inner = own.startsWith("c-") ? own.slice(2) : role;
-  for (let index = 0; index < value.length; index += 1) into.push(inner);
-  for (const child of children) collect(child, inner, into);
+  const className = String(properties["class"] ?? "");
+  const innerRole = className.startsWith("c-") ? className.slice(2) : role;
+  for (let index = 0; index < value.length; index += 1) roles.push(innerRole);
+  for (const child of children) collect(child, innerRole, roles);
 }
 
 /** The visible parts of a node in the highlighter's tree. */
@@ -86,7 +86,10 @@ function toSpan({ tag, text, name, region, literal }: Readonly<Record<string, un
   return { label: kind, region, roles: literalRoles.get(kind) ?? [] };
 }
 
-/** The region of an operator's name holds the word `operator` as well. */
+/**
+ * Returns the roles that a name may have. The source region of an operator's name also includes the keyword
+ * `operator`.
+ */
 function getNameRoles(text: string): readonly string[] {
   if (text === "True" || text === "False") return ["number"];
   if (/^[A-Z]/.test(text)) return ["type"];
@@ -120,24 +123,28 @@ describe("the build and editor highlighters agree with the parser", () => {
       const roles = await getBuildRoles(text);
       expect(roles.length).toBe(text.trimEnd().length);
       const isText = (index: number) => !/\s/.test(text.charAt(index));
-      const seen = getEditorRoles(text.trimEnd());
-      const differing = roles.flatMap((role, index) => {
-        if (role === seen[index] || !isText(index)) return [];
+      const editorRoles = getEditorRoles(text.trimEnd());
+      const disagreements = roles.flatMap((role, index) => {
+        if (role === editorRoles[index] || !isText(index)) return [];
         const line = text.slice(0, index).split("\n").length;
         return [
-          `line ${line}: ${text.charAt(index)} is ${role} in the build, ${seen[index]} in the editor`,
+          `line ${line}: ${text.charAt(index)} is ${role} in the build, ${editorRoles[index]} in the editor`,
         ];
       });
-      expect(differing).toEqual([]);
+      expect(disagreements).toEqual([]);
       const mismatches = collectSpans(parsed.product).flatMap(
         ({ label, region, roles: allowed }) => {
           const inside = roles.slice(region.start, region.end);
           // The end of a line has no role.
-          const seen = new Set(inside.filter((_, index) => text[region.start + index] !== "\n"));
-          const others = [...seen].filter((role) => !allowed.includes(role));
-          if (others.length === 0) return [];
+          const spanRoles = new Set(
+            inside.filter((_, index) => text[region.start + index] !== "\n"),
+          );
+          const unexpectedRoles = [...spanRoles].filter((role) => !allowed.includes(role));
+          if (unexpectedRoles.length === 0) return [];
           const line = text.slice(0, region.start).split("\n").length;
-          return [`line ${line}: ${label} \`${text.slice(region.start, region.end)}\`: ${others}`];
+          return [
+            `line ${line}: ${label} \`${text.slice(region.start, region.end)}\`: ${unexpectedRoles}`,
+          ];
         },
       );
       expect(mismatches).toEqual([]);

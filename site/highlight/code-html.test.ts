@@ -11,14 +11,14 @@ test.each([
 ])(
   "highlights %s identically on a machine so slow that each step takes a second",
   async (kind, text) => {
-    const quick = await renderCodeHtml({ name: `quick.${kind}`, text });
-    expect(quick).toContain('<span class="c-number">');
+    const expectedHtml = await renderCodeHtml({ name: `quick.${kind}`, text });
+    expect(expectedHtml).toContain('<span class="c-number">');
     let now = Date.now();
     vi.spyOn(Date, "now").mockImplementation(() => {
       now += 1000;
       return now;
     });
-    expect(await renderCodeHtml({ name: `slow.${kind}`, text })).toBe(quick);
+    expect(await renderCodeHtml({ name: `slow.${kind}`, text })).toBe(expectedHtml);
   },
 );
 

@@ -9,7 +9,7 @@ export type CodeBlock = {
   readonly text: string;
   /** The file name, whose extension selects the language. */
   readonly name: string;
-  /** Numbers the lines, and gives each an id that begins with this. */
+  /** If set, the lines are numbered and each gets an id with this prefix. */
   readonly anchor?: string | undefined;
 };
 

@@ -4,33 +4,33 @@ import { type HighlightToken, type OpenRules, tokenizeLine } from "./tokenize.ts
 import type { Grammar } from "./tokens.ts";
 
 /**
- * Returns a block of code in the editor's colours. Pages print megabytes of JSON and Bosatsu: this is quicker
- * than the general highlighter and makes fewer elements. `anchor` numbers the lines as `lineNumbers` does.
+ * Renders a block of code with the editor's tokenizer. Pages show megabytes of JSON and Bosatsu, and this is faster
+ * than Shiki and creates fewer elements. `anchor` numbers the lines as `lineNumbers` does.
  */
 export function renderCodeMarkup(text: string, grammar: Grammar, anchor?: string): Markup {
   // JSON has no plain text, so the block takes the colour of its punctuation, which then needs no elements.
-  const inherited = grammar.name === "json" ? "punctuation" : undefined;
-  let open: OpenRules = [];
+  const inheritedRole = grammar.name === "json" ? "punctuation" : undefined;
+  let openRules: OpenRules = [];
   const lines = text
     .replace(/\r?\n$/, "")
     .split(/\r?\n/)
     .map((line, index) => {
-      const tokenized = tokenizeLine(line, grammar, open);
-      open = tokenized.open;
-      const coloured = mergeTokens(line, tokenized.tokens).map(({ role, text: part }) =>
-        role === undefined || role === inherited
+      const tokenized = tokenizeLine(line, grammar, openRules);
+      openRules = tokenized.open;
+      const spans = mergeTokens(line, tokenized.tokens).map(({ role, text: part }) =>
+        role === undefined || role === inheritedRole
           ? part
           : element("span", { class: `c-${role}` }, part),
       );
       return [
         index > 0 ? "\n" : "",
-        anchor === undefined ? coloured : addLineNumber(coloured, anchor, index + 1),
+        anchor === undefined ? spans : addLineNumber(spans, anchor, index + 1),
       ];
     });
   return element(
     "pre",
     { class: anchor !== undefined && "numbered", tabindex: 0, "data-language": grammar.name },
-    element("code", { class: inherited && `c-${inherited}` }, lines),
+    element("code", { class: inheritedRole && `c-${inheritedRole}` }, lines),
   );
 }
 
@@ -38,17 +38,17 @@ type RoleSpan = { readonly role: HighlightRole | undefined; text: string };
 
 /** Joins neighbouring tokens of one role. */
 function mergeTokens(line: string, tokens: readonly HighlightToken[]): readonly RoleSpan[] {
-  const joined: RoleSpan[] = [];
+  const merged: RoleSpan[] = [];
   let from = 0;
   for (const { end, class: name } of tokens) {
     if (end <= from) continue;
     const role = name && roleByTokenClass[name];
-    const last = joined.at(-1);
+    const last = merged.at(-1);
     if (last !== undefined && last.role === role) last.text += line.slice(from, end);
-    else joined.push({ role, text: line.slice(from, end) });
+    else merged.push({ role, text: line.slice(from, end) });
     from = end;
   }
-  return joined;
+  return merged;
 }
 
 function addLineNumber(line: Markup, anchor: string, number: number): Markup {

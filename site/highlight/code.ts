@@ -38,19 +38,19 @@ const roles = [
   { name: "punctuation", scopes: ["punctuation", "meta.brace"] },
 ] as const;
 
-const plain = "#000000";
+const plainColour = "#000000";
 
 export const codeTheme = {
   name: "receipts",
   type: "light" as const,
-  colors: { "editor.foreground": plain, "editor.background": "#ffffff" },
+  colors: { "editor.foreground": plainColour, "editor.background": "#ffffff" },
   settings: [
     ...roles.map(({ scopes }, index) => ({
       scope: [...scopes],
       settings: { foreground: getRoleColour(index) },
     })),
     // Interpolated code does not take the string's colour.
-    { scope: ["meta.embedded"], settings: { foreground: plain } },
+    { scope: ["meta.embedded"], settings: { foreground: plainColour } },
   ],
 };
 
@@ -108,7 +108,7 @@ export function getCodeLanguage(name: string): "sql" | "js" | "ts" | "plaintext"
   return name.endsWith(".ts") ? "ts" : "plaintext";
 }
 
-/** Languages of our own, beside those that come with the highlighter. */
+/** This project's own grammars, in addition to those that come with Shiki. */
 export const codeLanguages: LanguageDefinition[] = [toTextMate(bosatsuTokens)];
 
 function getRoleColour(index: number): string {

@@ -12,7 +12,7 @@ export type HighlightRole =
   | "operator"
   | "punctuation";
 
-/** Classes of the same colour share a role. */
+/** Maps each token class to its role. Classes with the same colour share a role. */
 export const roleByTokenClass: Readonly<Record<TokenClass, HighlightRole>> = {
   comment: "comment",
   keyword: "keyword",

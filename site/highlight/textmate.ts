@@ -24,9 +24,9 @@ export function toTextMate({ name, rules }: Grammar): LanguageDefinition {
   const repository: Record<string, Pattern> = {};
   const names = new Map<readonly GrammarRule[], string>();
   const include = (inside: readonly GrammarRule[]): Pattern => {
-    const known = names.get(inside);
-    const key = known ?? `inside-${names.size}`;
-    if (known === undefined) {
+    const existingKey = names.get(inside);
+    const key = existingKey ?? `inside-${names.size}`;
+    if (existingKey === undefined) {
       // Register the name first, because the rules are recursive: a string can contain a string.
       names.set(inside, key);
       repository[key] = { patterns: inside.map((rule) => toPattern(rule, name, include)) };

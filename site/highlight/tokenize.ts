@@ -8,7 +8,10 @@ type DelimitedRule = Extract<GrammarRule, { readonly tag: "between" }>;
 /** The constructs that are open at the end of a line, outermost first. */
 export type OpenRules = readonly DelimitedRule[];
 
-/** Returns the tokens of one line, which together cover it, and what is open after it. */
+/**
+ * Returns the tokens of one line, which together cover the whole line, and the delimited rules that are still open at
+ * its end.
+ */
 export function tokenizeLine(
   line: string,
   grammar: Grammar,
@@ -31,9 +34,9 @@ type Step = { readonly tokens: readonly HighlightToken[]; readonly stack: OpenRu
 
 function scanNext(line: string, offset: number, { grammar, stack }: TokenizerState): Step {
   const top = stack.at(-1);
-  const closing = top === undefined ? offset : findMatchEnd(top.end, line, offset);
-  if (top !== undefined && closing > offset) {
-    return { tokens: [{ end: closing, class: top.delimiterClass }], stack: stack.slice(0, -1) };
+  const closingEnd = top === undefined ? offset : findMatchEnd(top.end, line, offset);
+  if (top !== undefined && closingEnd > offset) {
+    return { tokens: [{ end: closingEnd, class: top.delimiterClass }], stack: stack.slice(0, -1) };
   }
   for (const rule of top === undefined ? grammar.rules : top.inside()) {
     const end = findMatchEnd(rule.tag === "match" ? rule.pattern : rule.begin, line, offset);
@@ -70,13 +73,13 @@ function findMatchEnd(pattern: string, line: string, offset: number): number {
   return regex.test(line) ? regex.lastIndex : offset;
 }
 
-const compiled = new Map<string, RegExp>();
+const regexCache = new Map<string, RegExp>();
 
 function getRegexAt(pattern: string, offset: number): RegExp {
-  let regex = compiled.get(pattern);
+  let regex = regexCache.get(pattern);
   if (regex === undefined) {
     regex = new RegExp(pattern, "dyu");
-    compiled.set(pattern, regex);
+    regexCache.set(pattern, regex);
   }
   regex.lastIndex = offset;
   return regex;

@@ -2,7 +2,7 @@ import { copyMessages } from "../i18n/messages/copy.ts";
 import { pageLanguage } from "./widget/define.ts";
 import { button, element } from "./widget/elements.ts";
 
-// Adds a copy button to each command and code block of a page. A source file has its own (copy-file.ts).
+// Adds a copy button to each command and code block of a page. Source files have their own button (see copy-file.ts).
 
 const messages = copyMessages[pageLanguage];
 /** The origin in absolute URLs when the build was not given RECEIPTS_SITE. */
@@ -26,7 +26,7 @@ function createCopyControl(source: Element, variant: "icon" | "label"): HTMLElem
   const status = element("span", { role: "status", lang: pageLanguage });
   const copy = async () => {
     try {
-      // Without the last line break, a pasted command waits for Enter.
+      // Trim the trailing line break, so that a pasted command does not run until the reader presses Enter.
       await navigator.clipboard.writeText((source.textContent ?? "").trimEnd());
       status.textContent = messages.copied;
     } catch {
@@ -47,7 +47,10 @@ function isInWidget({ parentElement: parent }: Element): boolean {
   return parent !== null && (parent.localName.includes("-") || isInWidget(parent));
 }
 
-/** Makes the download commands of a build without RECEIPTS_SITE work wherever it is served. */
+/**
+ * Replaces the placeholder origin with the page's own, so that the download commands of a build without RECEIPTS_SITE
+ * work wherever it is served.
+ */
 function replacePlaceholderOrigin(block: Element): void {
   if (!block.textContent?.includes(placeholderOrigin)) return;
   const texts = document.createTreeWalker(block, NodeFilter.SHOW_TEXT);

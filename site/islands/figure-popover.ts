@@ -5,7 +5,10 @@ import { pageLanguage } from "./widget/define.ts";
 import { button, element } from "./widget/elements.ts";
 import { fetchText } from "./widget/load.ts";
 
-/** Opens a popover with the line of output that contains a number. Throws if it cannot get the line. */
+/**
+ * Opens a popover with the line of output that a figure (a number in the text) comes from. Throws if the line cannot
+ * be fetched or found.
+ */
 export async function showFigurePopover(figure: HTMLAnchorElement): Promise<void> {
   const origin = getFigureOrigin(figure);
   const [text, stdout] = await Promise.all([
@@ -30,10 +33,10 @@ export async function showFigurePopover(figure: HTMLAnchorElement): Promise<void
   popover.addEventListener("toggle", ({ newState }) => {
     if (newState === "closed") popover.remove();
   });
-  // Insert it after the number, to keep the tab order.
+  // Insert the popover directly after the figure, to preserve the tab order.
   figure.after(popover);
   figure.focus({ preventScroll: true });
-  // Position it before it opens, because the browser scrolls to the focused element.
+  // Position the popover before it opens, because the browser scrolls to the focused element.
   const { left, bottom } = figure.getBoundingClientRect();
   popover.style.setProperty("--top", `${bottom + scrollY + 6}px`);
   popover.showPopover();
@@ -41,7 +44,10 @@ export async function showFigurePopover(figure: HTMLAnchorElement): Promise<void
   popover.style.setProperty("--left", `${Math.max(16, Math.min(left, maxLeft)) + scrollX}px`);
 }
 
-/** Returns a number's run, file and pointer from its link, which may go through the page's list of origins. */
+/**
+ * Returns the run, file and JSON pointer in a figure's link. If the figure links to an entry in the page's list of
+ * origins, uses that entry's link.
+ */
 function getFigureOrigin(figure: HTMLAnchorElement) {
   const link = figure.getAttribute("href")?.startsWith("#")
     ? document.querySelector<HTMLAnchorElement>(`${figure.hash} a`)

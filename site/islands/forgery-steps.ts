@@ -1,6 +1,9 @@
 import { defineWidget, queryRequired } from "./widget/define.ts";
 
-/** `<forgery-steps>` steps through the stages that the build rendered. The last leads to the correction. */
+/**
+ * `<forgery-steps>` steps through the pre-rendered stages of an attempt to forge a bill. After the last stage, the
+ * button scrolls to the `<correct-bill>` widget.
+ */
 defineWidget("forgery-steps", (host) => {
   const nextButton = queryRequired(host, "button.go");
   const restartButton = queryRequired(host, "button.again");

@@ -11,7 +11,7 @@ import { setContent } from "./widget/elements.ts";
 /** `<no-lock>` lets the reader change the transfer amounts, and force a deferred transfer into the batch. */
 defineWidget("no-lock", (host) => {
   const transfers: readonly Transfer[] = JSON.parse(host.dataset["transfers"] ?? "[]");
-  let batch: EscrowFigureState = {
+  let figureState: EscrowFigureState = {
     language: pageLanguage,
     accounts: JSON.parse(host.dataset["accounts"] ?? "[]"),
     transfers,
@@ -21,26 +21,26 @@ defineWidget("no-lock", (host) => {
     if (!(target instanceof HTMLInputElement)) return;
     const amount = Number(target.value);
     target.nextElementSibling?.replaceChildren(String(amount));
-    const changed = batch.transfers.map((transfer) =>
+    const updatedTransfers = figureState.transfers.map((transfer) =>
       transfer.id === target.dataset["id"] ? { ...transfer, amount } : transfer,
     );
-    batch = { ...batch, transfers: changed, forced: undefined };
-    draw(host, batch);
+    figureState = { ...figureState, transfers: updatedTransfers, forced: undefined };
+    draw(host, figureState);
   });
   host.addEventListener("click", ({ target }) => {
     const button = target instanceof Element ? target.closest("button") : null;
     const id = button?.dataset["force"];
     if (id === undefined) return;
-    batch = { ...batch, forced: batch.forced === id ? undefined : id };
-    draw(host, batch);
+    figureState = { ...figureState, forced: figureState.forced === id ? undefined : id };
+    draw(host, figureState);
     host.querySelector<HTMLElement>(`[data-force="${id}"]`)?.focus();
   });
 });
 
-function draw(host: HTMLElement, batch: EscrowFigureState): void {
-  setContent(queryRequired(host, "[data-part=picture]"), renderEscrowChart(batch));
-  setContent(queryRequired(host, "[data-part=says]"), renderEscrowStatus(batch));
+function draw(host: HTMLElement, figureState: EscrowFigureState): void {
+  setContent(queryRequired(host, "[data-part=picture]"), renderEscrowChart(figureState));
+  setContent(queryRequired(host, "[data-part=says]"), renderEscrowStatus(figureState));
   for (const cell of host.querySelectorAll<HTMLElement>("[data-verdict]")) {
-    setContent(cell, renderTransferVerdict(batch, cell.dataset["verdict"] ?? ""));
+    setContent(cell, renderTransferVerdict(figureState, cell.dataset["verdict"] ?? ""));
   }
 }

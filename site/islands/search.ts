@@ -24,7 +24,9 @@ function mount(form: HTMLFormElement): void {
   if (field === null || status === null || list === null) return;
   form.hidden = false;
   const home = form.dataset["home"] ?? "";
-  const finder = lazy(async () => createSearch(JSON.parse(await fetchText(`${home}search.json`))));
+  const loadSearch = lazy(async () =>
+    createSearch(JSON.parse(await fetchText(`${home}search.json`))),
+  );
   const showResults = async () => {
     const query = field.value.trim();
     saveQueryToUrl(query);
@@ -34,7 +36,7 @@ function mount(form: HTMLFormElement): void {
       return;
     }
     try {
-      const results = (await finder())(query);
+      const results = (await loadSearch())(query);
       if (field.value.trim() !== query) return;
       status.textContent = formatStatus(results);
       list.replaceChildren(
@@ -44,7 +46,7 @@ function mount(form: HTMLFormElement): void {
       status.textContent = messages.broken;
     }
   };
-  preload(field, finder);
+  preload(field, loadSearch);
   field.addEventListener("input", () => void showResults());
   form.addEventListener("submit", (event) => {
     event.preventDefault();

@@ -13,6 +13,6 @@ export function renderHtml(markup: Markup): string {
   const attributes = toAttributePairs(markup.attributes).map(([name, value]) =>
     value === "" ? ` ${name}` : ` ${name}="${escapeHtml(value)}"`,
   );
-  const opening = `<${tag}${attributes.join("")}>`;
-  return voidTags.has(tag) ? opening : `${opening}${renderHtml(children)}</${tag}>`;
+  const openingTag = `<${tag}${attributes.join("")}>`;
+  return voidTags.has(tag) ? openingTag : `${openingTag}${renderHtml(children)}</${tag}>`;
 }

@@ -27,6 +27,6 @@ export function toAttributePairs(attributes: Attributes): readonly (readonly [st
 }
 
 /** Creates a verdict label, to which the style sheet adds a shape and a colour. */
-export function verdictBadge(verdict: string, label: string): MarkupElement {
+export function createVerdictBadge(verdict: string, label: string): MarkupElement {
   return element("span", { class: `mark ${verdict}` }, label);
 }

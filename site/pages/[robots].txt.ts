@@ -1,7 +1,7 @@
 import type { APIRoute } from "astro";
 import { fileLink } from "../i18n/links.ts";
 
-/** Generates the file only for a site at the root of its host, since crawlers look nowhere else. */
+/** Generates robots.txt only if the site is at the root of its host, because crawlers look for it nowhere else. */
 export function getStaticPaths() {
   return fileLink("") === "/" ? [{ params: { robots: "robots" } }] : [];
 }

@@ -13,10 +13,16 @@ const find = createSearch(
 );
 
 test.for([
-  ["a word that a page has, and no similar word", "getting", ["b"], [], []],
-  ["a phrase before its scattered words", "double-entry", ["d", "c"], [], []],
-  ["a word that no page has", "ledger vitest", ["d"], ["vitest"], []],
-  ["words that no one section has together", "getting started ledger", ["b"], ["ledger"], []],
+  ["a word that a page contains, without matching similar words", "getting", ["b"], [], []],
+  ["a phrase, ranked above the same words scattered", "double-entry", ["d", "c"], [], []],
+  ["a word that no page contains", "ledger vitest", ["d"], ["vitest"], []],
+  [
+    "words that no single section contains together",
+    "getting started ledger",
+    ["b"],
+    ["ledger"],
+    [],
+  ],
   ["a typo", "wattermark", ["d"], [], ["wattermark"]],
   ["part of a Japanese phrase", "複式簿記とは", ["e"], [], ["複式簿記とは"]],
   ["a Japanese term that only an English page has", "デプロイ", ["f"], [], ["デプロイ"]],

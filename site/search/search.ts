@@ -29,10 +29,10 @@ export type SearchResult = {
 
 export type SearchFunction = (query: string) => SearchResult;
 
-/** A word of the query, and the score of each section that has it, by the section's position. */
+/** A word of the query, with the score of each section that contains it, by section index. */
 type Match = {
   readonly word: string;
-  /** The word, or its English name if that was looked up instead. */
+  /** The word itself, or its English translation if that was looked up instead. */
   readonly term: string;
   readonly isExact: boolean;
   readonly scores: ReadonlyMap<number, number>;
@@ -67,7 +67,8 @@ export function createSearch(sections: readonly SearchSection[]): SearchFunction
     sections.map(({ title, ...section }, id) => ({
       id,
       ...section,
-      // Otherwise every section of a page would be found by its title.
+      // Only a page's first section is indexed with its title. Otherwise a title match would return every section of
+      // the page.
       title: section.heading === "" ? title : "",
     })),
   );
@@ -90,7 +91,7 @@ function getFallbackOptions(word: string) {
   return { fuzzy: (term: string) => (term.length > 4 ? 0.2 : false) };
 }
 
-/** Finds the section with the most words of the query, and returns all sections that have those words. */
+/** Finds the section that matches the most words of the query, and returns all sections that match those words. */
 function rankMatches(sections: readonly SearchSection[], matches: readonly Match[]): SearchResult {
   const ranked = sections
     .flatMap((section, id) => {
@@ -101,16 +102,16 @@ function rankMatches(sections: readonly SearchSection[], matches: readonly Match
       return [
         {
           section,
-          own: matched,
+          matched,
           score: sum * getWeight(section) * getPhraseBonus(section, phrase),
         },
       ];
     })
-    .sort((a, b) => b.own.length - a.own.length || b.score - a.score);
-  const bestMatched = ranked[0]?.own ?? [];
+    .sort((a, b) => b.matched.length - a.matched.length || b.score - a.score);
+  const bestMatched = ranked[0]?.matched ?? [];
   return {
     sections: ranked
-      .filter(({ own: matched }) => bestMatched.every((it) => matched.includes(it)))
+      .filter(({ matched }) => bestMatched.every((it) => matched.includes(it)))
       .slice(0, resultsMax)
       .map(({ section }) => section),
     dropped: matches.filter((it) => !bestMatched.includes(it)).map(({ word }) => word),
@@ -124,8 +125,8 @@ function getWeight({ address, lang }: SearchSection): number {
 }
 
 /**
- * Favours the top of a page whose title has the phrase, and then a section that has its words next to each other, as
- * in "double-entry" or "getting started".
+ * Returns a score multiplier. The largest goes to the first section of a page whose title contains the phrase. A
+ * smaller one goes to a section in which the phrase's words are adjacent, as in "double-entry" or "getting started".
  */
 function getPhraseBonus({ title, heading, text }: SearchSection, phrase: string): number {
   if (heading === "" && title.toLowerCase().includes(phrase.toLowerCase())) return 4;

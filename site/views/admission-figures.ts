@@ -7,7 +7,7 @@ export type FigureRenderer = (pointer: string, kind?: "number" | "count") => Mar
 
 type LabelledFigure = { readonly pointer: string; readonly label: string };
 
-/** Renders how many writes are saved. */
+/** Renders the number of write rounds needed with serial execution and with escrow admission. */
 export function renderWriteRounds(
   messages: AdmissionMessages["rounds"],
   renderFigure: FigureRenderer,
@@ -21,7 +21,10 @@ export function renderWriteRounds(
   );
 }
 
-/** Renders the cost of order independence. Labels sizes that are only upper bounds. */
+/**
+ * Renders the cost of order independence: how many operations were admitted, compared with the alternatives. Sizes
+ * that are only upper bounds are labelled as such.
+ */
 export function renderPriceFigures(
   price: AdmissionPrice,
   messages: AdmissionMessages["rounds"],
@@ -45,7 +48,10 @@ export function renderPriceFigures(
   );
 }
 
-/** Renders each searched component: its properties, its candidates and the order found. */
+/**
+ * Renders each component (a group of dependent operations) that the solver searched: its properties, its candidates
+ * and the order found.
+ */
 export function renderWitnesses(
   { components }: Pick<Admission, "components">,
   messages: AdmissionMessages,

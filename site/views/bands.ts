@@ -14,7 +14,10 @@ import {
   table,
 } from "./table.ts";
 
-/** Renders the escrow bands in two sizes, of which the style sheet shows one, and as a table. */
+/**
+ * Renders the escrow intervals as a chart and as a table. The chart is rendered in a wide and a narrow size, and the
+ * style sheet shows one of them.
+ */
 export function renderBands(
   admission: Pick<Admission, "keys" | "operations">,
   { bands: messages }: AdmissionMessages,

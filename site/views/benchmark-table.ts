@@ -6,7 +6,7 @@ import {
 } from "@receipts/formats/site/benchmark-format.ts";
 import { type Language, localize } from "@receipts/formats/site/languages.ts";
 import { type BenchmarkMessages, translateUnit } from "../i18n/messages/benchmark.ts";
-import { element, type Markup, type MarkupElement, verdictBadge } from "../markup/markup.ts";
+import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { renderInlineCode } from "./inline-code.ts";
 import { scrollable } from "./table.ts";
 
@@ -23,8 +23,11 @@ type RenderContext = {
   readonly models?: readonly ReferenceModel[];
 };
 
-/** Sizes that only have a budget. Their baseline, the whole site, says nothing about them. */
-const withoutBaseline: ReadonlySet<string> = new Set([
+/**
+ * The page-size figures that only have a budget. Their baseline would be the whole site, which is not a meaningful
+ * comparison.
+ */
+const figuresWithoutBaseline: ReadonlySet<string> = new Set([
   "site/weight-reading",
   "site/weight-scripts",
 ]);
@@ -54,7 +57,7 @@ export function renderBenchmarkTable(
   return element("div", { class: "wide" }, scrollable(title, [table]));
 }
 
-function figureAnchor(id: string): string {
+function getFigureAnchor(id: string): string {
   return id.replaceAll("/", "-");
 }
 
@@ -64,20 +67,21 @@ function renderRow(
 ): Markup {
   const { id, title, better, reference, target, outcome } = figure;
   const unit = translateUnit(figure.unit, language);
-  const measured = outcome.status === "measured" ? outcome : undefined;
-  const hasBaseline = !withoutBaseline.has(id);
-  const compared = hasBaseline ? measured : undefined;
+  const measurement = outcome.status === "measured" ? outcome : undefined;
+  const hasBaseline = !figuresWithoutBaseline.has(id);
+  const comparableMeasurement = hasBaseline ? measurement : undefined;
   const links = models
     .filter(({ figures }) => figures.includes(id))
     .map(({ name, href }) => [" · ", element("a", { href }, name)]);
-  const rounds = measured && element("span", { class: "range" }, messages.rounds(measured.rounds));
-  // On a phone each cell shows its column's name, and only screen readers get the table's head.
+  const rounds =
+    measurement && element("span", { class: "range" }, messages.rounds(measurement.rounds));
+  // On a phone each cell shows its column's name, and the header row is exposed only to screen readers.
   const { columns } = messages;
   const cell = (column: string, ...content: readonly Markup[]) =>
     element("td", { role: "cell", class: "number", "data-column": column }, ...content);
   return element(
     "tr",
-    { id: figureAnchor(id), role: "row" },
+    { id: getFigureAnchor(id), role: "row" },
     element(
       "th",
       { scope: "row", role: "rowheader" },
@@ -85,7 +89,7 @@ function renderRow(
       " ",
       element(
         "a",
-        { class: "permalink", href: `#${figureAnchor(id)}`, "aria-label": messages.linkTo(id) },
+        { class: "permalink", href: `#${getFigureAnchor(id)}`, "aria-label": messages.linkTo(id) },
         "#",
       ),
       hasBaseline
@@ -98,9 +102,12 @@ function renderRow(
           )
         : undefined,
     ),
-    cell(columns.measured, measured && formatWithUnit(unit, measured.value.median), rounds),
-    cell(columns.reference, compared && formatWithUnit(unit, compared.reference.median)),
-    cell(columns.ratio, compared && renderRatio(compared, messages)),
+    cell(columns.measured, measurement && formatWithUnit(unit, measurement.value.median), rounds),
+    cell(
+      columns.reference,
+      comparableMeasurement && formatWithUnit(unit, comparableMeasurement.reference.median),
+    ),
+    cell(columns.ratio, comparableMeasurement && renderRatio(comparableMeasurement, messages)),
     element(
       "td",
       { role: "cell", "data-column": columns.target },
@@ -121,10 +128,12 @@ function renderVerdict(outcome: BenchmarkFigure["outcome"], messages: BenchmarkM
   if (outcome.status === "unavailable") {
     const { why: reason, detail } = outcome;
     return [
-      verdictBadge("unavailable", messages.unavailable),
+      createVerdictBadge("unavailable", messages.unavailable),
       `: ${messages.reasons[reason]}${detail === null ? "" : ` (${detail})`}`,
     ];
   }
   if (outcome.met === null) return undefined;
-  return outcome.met ? verdictBadge("good", messages.met) : verdictBadge("bad", messages.missed);
+  return outcome.met
+    ? createVerdictBadge("good", messages.met)
+    : createVerdictBadge("bad", messages.missed);
 }

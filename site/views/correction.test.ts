@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { computeCorrectionJournals } from "./correction.ts";
 import { formatSignedYen, formatThousands } from "./yen.ts";
 
-test("splits every slider price the same way as the ledger", () => {
+test("the correction widget splits every price on its slider the same way as the ledger", () => {
   const names = ["asha", "jonas", "mika"];
   for (let price = 30_000n; price <= 90_000n; price += 3000n) {
     const parts = splitAmount(price, { mode: "equal", among: names }, "ryokan");

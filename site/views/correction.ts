@@ -28,7 +28,7 @@ export function computeCorrectionJournals(
   ];
 }
 
-/** Renders the journals as a table: each row adds up to zero, each column to what its member is owed. */
+/** Renders the journals as a table. Each row sums to zero, and each column sums to the amount that its member is owed. */
 export function renderCorrectionTable(
   journals: readonly NetAmounts[],
   names: readonly string[],

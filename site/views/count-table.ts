@@ -1,5 +1,5 @@
 import { formatMeasurement } from "@receipts/formats/site/benchmark-format.ts";
-import { element, type Markup, type MarkupElement, verdictBadge } from "../markup/markup.ts";
+import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { columnHead, numberCell, numberHead, row, rowHead, scrollable, table } from "./table.ts";
 
 /** A subject, and how often each outcome occurred. */
@@ -15,7 +15,7 @@ export function renderCountTable(
   const renderCount = (value: number, column: number) => {
     const text = formatMeasurement(value);
     return numberCell(
-      value !== 0 && failureColumns.includes(column) ? verdictBadge("bad", text) : text,
+      value !== 0 && failureColumns.includes(column) ? createVerdictBadge("bad", text) : text,
     );
   };
   const content = table({

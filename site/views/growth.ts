@@ -10,7 +10,10 @@ import { columnHead, numberCell, numberHead, row, rowHead, scrollable, table } f
 
 type RenderContext = { readonly language: Language; readonly messages: BenchmarkMessages };
 
-/** Renders a curve in two sizes, of which the style sheet shows one, and its amounts as a table. */
+/**
+ * Renders a growth curve as a chart and as a table. The chart is rendered in a wide and a narrow size, and the style
+ * sheet shows one of them.
+ */
 export function renderGrowthFigure(curve: BenchmarkCurve, context: RenderContext): MarkupElement {
   const { language, messages } = context;
   const name = `curve-${curve.id.replaceAll("/", "-")}`;

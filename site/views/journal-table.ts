@@ -11,7 +11,7 @@ import { formatLedgerAmount, getMemberName } from "./ledger-text.ts";
 import { cell, columnHead, numberCell, numberHead, row } from "./table.ts";
 
 type JournalTableOptions = {
-  readonly book: LedgerSnapshot;
+  readonly snapshot: LedgerSnapshot;
   readonly group: SnapshotGroup;
   readonly language: Language;
   readonly caption: Markup;
@@ -45,7 +45,7 @@ export function renderJournalTable(
 
 function renderJournalRows(
   journal: SnapshotJournal,
-  { book, group, language, remarks }: JournalTableOptions,
+  { snapshot, group, language, remarks }: JournalTableOptions,
 ): Markup {
   const { sequence, kind, title, date, key, postings } = journal;
   const messages = ledgerMessages[language];
@@ -66,7 +66,7 @@ function renderJournalRows(
       cell(getMemberName(group, member)),
       element("td", { class: "soft" }, messages.postings[postingKind]),
       [minor, -minor].map((side) =>
-        numberCell(side > 0n ? formatLedgerAmount(book, currency, side) : ""),
+        numberCell(side > 0n ? formatLedgerAmount(snapshot, currency, side) : ""),
       ),
       element("td", { class: "soft" }, currency),
     ),

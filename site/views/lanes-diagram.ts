@@ -9,7 +9,7 @@ import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { row } from "./table.ts";
 import { formatCellValue } from "./value-text.ts";
 
-/** Another execution of the same schedule. `same` says, for each column, whether its cells matched the model's. */
+/** Another execution of the same schedule. `same` records, for each step, whether its cell values matched the model's. */
 export type ComparisonLane = {
   readonly name: string;
   readonly same: readonly (boolean | undefined)[];
@@ -20,8 +20,8 @@ export type LanesDiagramOptions = {
   /** A description of each step. */
   readonly stepDescriptions: readonly string[];
   readonly comparisons: readonly ComparisonLane[];
-  /** The columns after which an invariant breaks. */
-  readonly breaks: ReadonlySet<number>;
+  /** The indexes of the steps after which an invariant is violated. */
+  readonly violatingSteps: ReadonlySet<number>;
 };
 
 /** With more steps than this, the labels do not fit side by side. */
@@ -108,8 +108,8 @@ function renderVertical(
   );
 }
 
-function renderStepNumber({ breaks }: LanesDiagramOptions, column: number): MarkupElement {
-  const kind = breaks.has(column) ? "column breaks" : "column";
+function renderStepNumber({ violatingSteps }: LanesDiagramOptions, column: number): MarkupElement {
+  const kind = violatingSteps.has(column) ? "column breaks" : "column";
   return element("th", { class: kind, "data-column": column + 1 }, String(column + 1));
 }
 
@@ -117,23 +117,30 @@ type LaneCell = { readonly column: number; readonly marks: readonly LaneMark[] }
 
 function renderStepCell(
   { states }: ScheduleLanes,
-  { messages, breaks }: LanesDiagramOptions,
+  { messages, violatingSteps }: LanesDiagramOptions,
   { column, marks }: LaneCell,
 ): MarkupElement {
   const mark = marks.find((candidate) => candidate.column === column);
   const box =
-    mark && renderStepBox(mark, states[column] ?? [], { messages, isBreak: breaks.has(column) });
+    mark &&
+    renderStepBox(mark, states[column] ?? [], {
+      messages,
+      isViolation: violatingSteps.has(column),
+    });
   return element("td", { "data-column": column + 1 }, box);
 }
 
 function renderStepBox(
   mark: LaneMark,
   before: readonly LaneValue[],
-  { messages, isBreak }: { readonly messages: InterleavingMessages; readonly isBreak: boolean },
+  {
+    messages,
+    isViolation,
+  }: { readonly messages: InterleavingMessages; readonly isViolation: boolean },
 ): MarkupElement {
   if (mark.what === "waits") return element("span", { class: "box waits" }, messages.box.waits);
   const changes = mark.writes.flatMap((entry) => describeWrite(entry, before, messages));
-  const kind = `${changes.length > 0 ? " writes" : ""}${isBreak ? " breaks" : ""}`;
+  const kind = `${changes.length > 0 ? " writes" : ""}${isViolation ? " breaks" : ""}`;
   const read = mark.reads.map(({ cell, value }) =>
     messages.box.reads(cell, formatCellValue(value)),
   );

@@ -20,12 +20,15 @@ test.each([
     "race.json/levels/2/orders",
     "serializable     the rule holds in all [24] interleavings; 22 need a retry (serialization failure)",
   ],
-])("finds the line that the run %s printed for %s", (run, location, expected) => {
-  const [name = "", ...pointer] = location.split("/");
-  const line = formatOutputLine(run, name, `/${pointer.join("/")}`);
-  expect(line).toMatch(/^stdout\.txt: /);
-  expect(line).toContain(expected);
-});
+])(
+  "finds the stdout line in which the run %s printed the value at %s",
+  (run, location, expected) => {
+    const [name = "", ...pointer] = location.split("/");
+    const line = formatOutputLine(run, name, `/${pointer.join("/")}`);
+    expect(line).toMatch(/^stdout\.txt: /);
+    expect(line).toContain(expected);
+  },
+);
 
 test.each([
   ["the preceding fields of its object", "/keys/0/initial", '"key": "A",\n"initial": ["200"],'],

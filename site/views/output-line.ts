@@ -22,8 +22,8 @@ export type RunOutputTexts = {
 type PatternBuilder = (document: unknown, pointer: string) => string;
 
 /**
- * How the programs print the values in their JSON outputs. Each entry pairs a pattern for pointers with a pattern for
- * the printed line, whose first group is the number.
+ * Describes how the programs print the values of their JSON outputs to stdout. Each entry pairs a pattern for JSON
+ * pointers with a function that builds a pattern for the printed line, whose first group captures the number.
  */
 const printedPatterns: readonly (readonly [RegExp, PatternBuilder])[] = [
   [

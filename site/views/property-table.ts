@@ -3,13 +3,16 @@ import type {
   InterleavingResult,
 } from "@receipts/formats/solver/interleaving.ts";
 import type { InterleavingMessages } from "../i18n/messages/interleaving.ts";
-import { element, type Markup, type MarkupElement, verdictBadge } from "../markup/markup.ts";
+import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { cell, columnHead, row, rowHead, scrollable, table } from "./table.ts";
 
 /** The style of mark for each verdict. */
 const markByVerdict = { holds: "good", violated: "bad", inconclusive: "inconclusive" } as const;
 
-/** Renders the properties with verdicts and exact counts, and how much was explored for them. */
+/**
+ * Renders a table of the properties with their verdicts and exact interleaving counts, followed by a summary of the
+ * explored state space.
+ */
 export function renderPropertyTable(
   { properties, explored }: InterleavingResult,
   messages: InterleavingMessages,
@@ -44,7 +47,7 @@ function renderPropertyRow(
       element("br"),
       element("small", {}, messages.expectation(property)),
     ]),
-    cell([verdictBadge(markByVerdict[verdict], messages.verdicts[verdict]), reasonLine]),
+    cell([createVerdictBadge(markByVerdict[verdict], messages.verdicts[verdict]), reasonLine]),
     cell(countText),
   );
 }

@@ -11,7 +11,7 @@ import {
   type ScheduleLanes,
 } from "@receipts/formats/solver/interleaving-lanes.ts";
 import type { InterleavingMessages } from "../i18n/messages/interleaving.ts";
-import { element, type Markup, type MarkupElement, verdictBadge } from "../markup/markup.ts";
+import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { type ComparisonLane, renderLanesDiagram } from "./lanes-diagram.ts";
 import { columnHead, scrollable, table } from "./table.ts";
 import { formatCellValue } from "./value-text.ts";
@@ -83,7 +83,7 @@ function renderLanes(view: ScheduleViewOptions): Markup {
       (description, index) => `${index + 1}. ${description}.`,
     ),
     comparisons: executions.map((entry) => toComparisonLane(entry, schedule)),
-    breaks: findViolationSteps(view),
+    violatingSteps: findViolationSteps(view),
   });
 }
 
@@ -99,7 +99,10 @@ function describeSteps(view: ScheduleViewOptions): readonly string[] {
   return view.schedule.steps.map((step, index) => describeStep(view, step, index));
 }
 
-/** Returns the states that the server had in this schedule, or none if it did not run it. */
+/**
+ * Returns the states that the PostgreSQL server recorded for this schedule, or an empty list if the server did not run
+ * it.
+ */
 export function getServerExecutions(
   { property, shows }: InterleavingSchedule,
   executed: ExecutedSchedules | undefined,
@@ -171,28 +174,28 @@ function describeStep(
 ): string {
   const formatCell = ({ cell, value }: CellValue) =>
     messages.cellValue(cell, formatCellValue(value));
-  const touched = [
+  const accessDescriptions = [
     ...(step.reads.length > 0 ? [messages.reads(step.reads.map(formatCell))] : []),
     ...(step.writes.length > 0 ? [messages.writes(step.writes.map(formatCell))] : []),
   ];
   const shownProperty = schedule.property;
-  const reached =
+  const isWitnessReached =
     schedule.shows === "witness" &&
     step.holds.includes(shownProperty) &&
     (index === 0 || !holdsAfter(schedule.steps, index - 1, shownProperty));
   const parts = [
     ...(step.preempts === null ? [] : [messages.interrupts(step.preempts)]),
     ...step.waiting.map(messages.waits),
-    ...(touched.length > 0 ? touched : [messages.noSharedState]),
+    ...(accessDescriptions.length > 0 ? accessDescriptions : [messages.noSharedState]),
     ...getOwnViolations(interleaving, schedule, index).map(messages.breaks),
-    ...(reached ? [messages.reaches(shownProperty)] : []),
+    ...(isWitnessReached ? [messages.reaches(shownProperty)] : []),
   ];
   return `${messages.translateName(step.operation)}: ${parts.join(messages.separator)}`;
 }
 
 /**
- * Returns the schedule's own property if it breaks at this step. Ignores others, since the schedule may stop
- * early.
+ * Returns the property that this schedule demonstrates, if it is violated at this step. Other properties are ignored,
+ * because the schedule may stop early.
  */
 function getOwnViolations(
   interleaving: InterleavingResult,
@@ -273,6 +276,6 @@ function renderObservedCell(
     return difference === undefined ? [] : [messages.other(entry.cell, difference)];
   });
   return differences.length === 0
-    ? verdictBadge("good", messages.same)
-    : [verdictBadge("bad", messages.differs), " ", differences.join(", ")];
+    ? createVerdictBadge("good", messages.same)
+    : [createVerdictBadge("bad", messages.differs), " ", differences.join(", ")];
 }

@@ -3,7 +3,7 @@ import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 type TableOptions = {
   readonly class?: string;
   readonly caption?: string;
-  /** A caption that only screen readers get. */
+  /** A caption that is exposed only to screen readers. */
   readonly label?: string;
   readonly head: Markup;
   readonly rows: Markup;

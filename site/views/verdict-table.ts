@@ -1,7 +1,7 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { buildOperationTable } from "../data/operation-table.ts";
 import type { AdmissionMessages } from "../i18n/messages/admission.ts";
-import { element, type Markup, type MarkupElement, verdictBadge } from "../markup/markup.ts";
+import { createVerdictBadge, element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { renderRichText } from "./rich-text.ts";
 import { columnHead, scrollable, table } from "./table.ts";
 
@@ -31,7 +31,7 @@ export function renderVerdictTable(
         { id: anchor(id), class: reasons.length > 0 && "has-reason" },
         element("th", { scope: "row" }, element("code", {}, id)),
         values,
-        element("td", {}, verdictBadge(verdict, messages.verdicts[verdict])),
+        element("td", {}, createVerdictBadge(verdict, messages.verdicts[verdict])),
       ),
       reasons.length > 0 && renderReasonRow(reasons, columns.length),
     ].filter((row) => row !== false);

@@ -1,7 +1,7 @@
 import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { formatFigure } from "../data/figure.ts";
 
-/** The most operations that a page lists. Larger batches also get totals by account. */
+/** The maximum number of operations that a page lists. Larger batches also get totals by account. */
 const operationsMax = 100;
 /** The maximum numbers of keys to draw, and of ids to name in a list. */
 const keysMax = 40;
@@ -34,7 +34,7 @@ type AccountCounts = {
   readonly deferred: number;
   readonly inconclusive: number;
   readonly refused: number;
-  /** The number of deferred operations that a bound on this key deferred. */
+  /** The number of operations that were deferred because of a bound on this key. */
   readonly turnedAway: number;
 };
 

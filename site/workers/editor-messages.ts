@@ -65,7 +65,7 @@ type Completions = {
     readonly type: string;
     /** The package to import the name from. `importing` is the edit that adds the import. */
     readonly from: string | null;
-    readonly importing: { readonly at: number; readonly text: string } | undefined;
+    readonly importEdit: { readonly at: number; readonly text: string } | undefined;
   }[];
 };
 
@@ -85,7 +85,10 @@ export type EditorFinding = {
   readonly hint: string | undefined;
 };
 
-/** The problems that have a position, and all problems as the command line prints them. */
+/**
+ * The diagnostics of a check. `located` lists those that have a position, and `printed` is all of them as the command
+ * line prints them.
+ */
 export type EditorFindings = {
   readonly located: readonly EditorFinding[];
   readonly printed: string;

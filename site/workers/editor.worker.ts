@@ -74,7 +74,7 @@ function toFindings({
   return { located, printed };
 }
 
-/** Kept here for `certify`, because it is too large to send back from the page. */
+/** The last result document, kept in the worker for `certify` because it is too large for the page to send back. */
 let lastResult = "";
 
 /**

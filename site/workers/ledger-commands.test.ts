@@ -9,10 +9,10 @@ const ledgerRuns = decodeManifest(read("deploy-manifest.json")).runs.filter(
   ({ command: [program], requires }) => program === "evenly" && requires.length === 0,
 );
 
-/** In Node, the database engine finds its own files. */
+/** A loader that loads nothing, because in Node the database engine finds its own files. */
 const loadNoFiles = async () => undefined;
 
-/** One run per command. Starting a database is slow, and every run is also executed as a process anyway. */
+/** One sample run per command, because starting a database is slow and every run is also executed as a process anyway. */
 const sampleRuns = [...new Map(ledgerRuns.map((run) => [run.command[1], run])).values()];
 
 test("every ledger run that needs no server is marked as repeatable in a browser", () => {

@@ -9,7 +9,7 @@ import { serveCalls } from "./serve.ts";
 serveCalls<CommandProtocol>((request, onStage) => {
   const load = async () => {
     onStage("loading");
-    return (await loadDatabaseFiles(databaseFiles, () => undefined)).ready;
+    return (await loadDatabaseFiles(databaseFiles, () => undefined)).engineFiles;
   };
   return runLedgerCommand(request, load, onStage);
 });

@@ -22,12 +22,12 @@ function toRequest({ command, directory, materials }: Run): CommandRequest {
 }
 
 describe("rerunning the solver's runs with the browser's command runner", () => {
-  test("covers every run except language/library, which needs the library comments that pages strip", () => {
+  test("every solver run is marked as repeatable in a browser except language/library, which needs library comments that the browser bundle strips", () => {
     const withoutBrowser = solverRuns.filter(({ browser }) => browser?.worker !== "solver");
     expect(withoutBrowser.map(({ id }) => id)).toEqual(["language/library"]);
   });
 
-  // tests/site/audit-page.test.ts repeats all of them in a browser, so the one slow run is left to it.
+  // Skip the one slow run here. tests/site/audit-page.test.ts repeats every run, including that one, in a browser.
   const quickRuns = solverRuns.filter(
     ({ id, browser }) => browser && id !== "language/conformance",
   );

@@ -23,7 +23,8 @@ export function serveCalls<Messages extends WorkerProtocol>(
         .then((response) =>
           send({ id, tag: "answer", answer: response }, getTransferables(response)),
         )
-        // Send every failure: the page never sees an unhandled rejection, and would wait forever.
+        // Report every failure to the page, which cannot see a worker's unhandled rejection and would otherwise wait
+        // forever.
         .catch((error: unknown) => {
           send({ id, tag: "broken", message: getErrorMessage(error) });
         });

@@ -20,7 +20,7 @@ const knownAnswers = readKnownAnswers(
 const sources = knownAnswers.map((knownAnswer, index) =>
   generateCaseSources(`Case${index}`, knownAnswer),
 );
-// One compilation for all, so that the library is compiled once.
+// All cases share one compilation, so that the library is compiled only once.
 const compilation = compile(sources.flat());
 
 test("all 145 known-answer cases load and compile without diagnostics", () => {
@@ -50,7 +50,7 @@ function runCase(knownAnswer: KnownAnswer, index: number): string | InputErrorIn
 
 /** Converts a result to the answer format of `cases.jsonl`. */
 function toCaseAnswer(admission: Admission): unknown {
-  const members = (component: number): readonly string[] =>
+  const getComponentMembers = (component: number): readonly string[] =>
     admission.components[component]?.candidates ?? [];
   return {
     verdicts: admission.operations.map((operation) => toCaseVerdict(operation, admission)),
@@ -60,7 +60,7 @@ function toCaseAnswer(admission: Admission): unknown {
         ? []
         : [
             {
-              component: members(index),
+              component: getComponentMembers(index),
               order: component.order,
               safeOrders: BigInt(component.safeOrders),
               orders: BigInt(component.allOrders),
@@ -183,7 +183,7 @@ describe("known-answer cases, compiled from Bosatsu", () => {
         status: expect.stringMatching("verified|not run"),
         drift: null,
       });
-      // The fields are already in the schema's order.
+      // Re-encoding changes nothing, because the result already has its fields in the schema's order.
       expect(result).toBe(encodeWith(anyAdmissionSchema, admission));
       const { maximum, withSomeOrder } = expected.measured;
       if (admission.price === null || maximum === undefined) return;

@@ -105,13 +105,13 @@ describe("the sample batch", () => {
 
   test("gives the same result regardless of input field order and integer notation", async () => {
     const baseline = await runAdmission(miniLedger);
-    const shuffled = edit(
+    const shuffleFields = edit(
       batchFileName,
       '"source": "A", "target": "D", "amount": "30"',
       '"amount": 30, "target": "D", "source": "A"',
     );
-    const { batch: _, ...other } = await runAdmission(shuffled(miniLedger));
-    expect(baseline).toMatchObject(other);
+    const { batch: _, ...shuffledResult } = await runAdmission(shuffleFields(miniLedger));
+    expect(baseline).toMatchObject(shuffledResult);
   });
 
   test("an empty batch succeeds with no operations", async () => {
@@ -236,7 +236,7 @@ describe("model drift makes the whole batch inconclusive", () => {
       "Model drift at step 1 of the witness order, t1 (transfer): B should be 60 and is missing. See ledger_handlers.bosatsu:19:10.",
     ],
     [
-      "and reports the first of several drifted keys, in view order",
+      "when several keys drift, reporting the first in view order",
       edit(handlersFileName, credit, `${credit}.with_balance("C", 0).with_balance("B", 0)`),
       "Model drift at step 1 of the witness order, t1 (transfer): B should be 60 and is 0. See ledger_handlers.bosatsu:19:10.",
     ],
@@ -259,7 +259,7 @@ describe("model drift makes the whole batch inconclusive", () => {
       "Model drift before the first operation: A should be 200 and is 5. See ledger_handlers.bosatsu:11:1.",
     ],
     [
-      "and points to the last write if the handler writes twice",
+      "when the handler writes twice, pointing to the last write",
       edit(
         handlersFileName,
         "    pure(True)",
@@ -283,14 +283,16 @@ describe("model drift makes the whole batch inconclusive", () => {
     });
   }
 
-  test("including operations that were already inconclusive and never ran", async () => {
+  test("for every operation, including those that were already inconclusive and never ran", async () => {
     const transfer = (id: string, source: string, target: string): object => ({
       id,
       operation: "transfer",
       input: { source, target, amount: "2" },
     });
-    const searched = Array.from({ length: 9 }, (_, index) => transfer(`d${index}`, "A", "D"));
-    const batch = [...searched, transfer("unknown", "A", "Z"), transfer("runs", "A", "B")];
+    const overSearchBound = Array.from({ length: 9 }, (_, index) =>
+      transfer(`d${index}`, "A", "D"),
+    );
+    const batch = [...overSearchBound, transfer("unknown", "A", "Z"), transfer("runs", "A", "B")];
     const files = withFile(parity, batchFileName, JSON.stringify(batch));
     const verdictsWithoutDrift = summarizeVerdicts(await runAdmission(files)).map((line) =>
       line.replace(/^\w+ /, ""),
@@ -314,8 +316,8 @@ describe("model drift makes the whole batch inconclusive", () => {
   });
 
   test("when only the subset replay reveals that a guard is too strict", async () => {
-    // The last transfer out of A is rejected when exactly t2 has run, and no full order that is replayed has that
-    // prefix.
+    // The edited guard rejects t3, the transfer out of B, only when t2 alone has run. None of the full orders that are
+    // replayed starts that way.
     const files = edit(
       handlersFileName,
       "if now.permits(request)",
@@ -326,13 +328,13 @@ describe("model drift makes the whole batch inconclusive", () => {
     expect(replay.drift?.after).toEqual(["t2"]);
   });
 
-  test("but removing the guard is not drift and changes only the source digest", async () => {
+  test("removing the handler's guard causes no drift and changes only the source digest", async () => {
     const unguarded = edit(handlersFileName, "if now.permits(request)", "if True")(miniLedger);
     const { sources: _, ...rest } = await runAdmission(unguarded);
     expect(await runAdmission(miniLedger)).toMatchObject(rest);
   });
 
-  test("but a handler that enforces the parity property itself does not drift in the witness order", async () => {
+  test("a handler that enforces the parity property itself causes no drift in the witness order", async () => {
     const files = edit(
       handlersFileName,
       "if now.permits(request)",

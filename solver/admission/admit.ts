@@ -34,14 +34,14 @@ export type AdmissionSubmission = {
   readonly batch: InputFile;
   /** The operations that earlier batches deferred, as a file with the schema `yichus.deferred`. */
   readonly carried?: Source | undefined;
-  /** Accepts a state other than the one that `carried` expects. */
+  /** Accepts a state that differs from the one recorded in the queue of deferred operations (`carried`). */
   readonly acceptState?: boolean | undefined;
-  /** The balances to start from, in place of those of the specification. */
+  /** The balances to start from, in place of the specification's initial balances. */
   readonly state?: InputFile | undefined;
-  /** The path for the state after the write, which is encoded only if this is set. */
+  /** The path of the file for the state after the write. That state is encoded only if this path is set. */
   readonly nextState?: string | undefined;
   readonly layout?: FileLayout | undefined;
-  /** Loads support for states and for batches other than JSON arrays. Pages leave it out. */
+  /** Loads the code that reads state files and batches other than JSON arrays. Callers in the browser omit this option. */
   readonly tables?: (() => Promise<{ readonly tables: TableSupport }>) | undefined;
   readonly options: AdmitOptions;
 };
@@ -89,7 +89,10 @@ export async function admit(submission: AdmissionSubmission): Promise<AdmitOutco
   }
 }
 
-/** Replaces a position in the program generated from JSON rules, which the user never sees, with the path. */
+/**
+ * Replaces a source position with the file's path if the program was generated from JSON rules, because the user never
+ * sees the generated program.
+ */
 export function stripGeneratedLocation(diagnostic: InputErrorInfo): InputErrorInfo {
   const { at, message } = diagnostic;
   if (at.tag !== "source" || !at.place.path.toLowerCase().endsWith(".json")) return diagnostic;
@@ -103,7 +106,7 @@ async function admitCompiled(compiled: CompiledSources, submission: AdmissionSub
   const queue =
     carried &&
     (await import("./state/queue.ts")).readQueue(carried, stateDigest, { scale, acceptState });
-  const { states, readerFor: createReader } = await loadReaders(submission, queue?.batchNumber);
+  const { states, createReader } = await loadReaders(submission, queue?.batchNumber);
   const batchDecision = decideBatch(compiled, batch.text, {
     ...options,
     carried: queue,
@@ -130,29 +133,29 @@ async function admitCompiled(compiled: CompiledSources, submission: AdmissionSub
 
 /** Loads the readers for a state and for a batch other than a JSON array, if the submission needs them. */
 async function loadReaders(submission: AdmissionSubmission, batchNumber: number | undefined) {
-  const { batch, state, nextState, layout, tables: load } = submission;
+  const { batch, state, nextState, layout, tables: loadTables } = submission;
   const usesState = state !== undefined || nextState !== undefined;
-  const needsOtherReader = !isJsonArray(batch) || (layout?.scale ?? 0) > 0;
-  const tables = usesState || needsOtherReader ? (await load?.())?.tables : undefined;
+  const needsFormatReader = !isJsonArray(batch) || (layout?.scale ?? 0) > 0;
+  const tables = usesState || needsFormatReader ? (await loadTables?.())?.tables : undefined;
   return {
-    states: usesState ? tables?.givenStates(layout) : undefined,
-    readerFor:
-      needsOtherReader && tables
+    states: usesState ? tables?.createStateIo(layout) : undefined,
+    createReader:
+      needsFormatReader && tables
         ? (program: AdmissionProgram) =>
-            tables.otherReader(program, batch, { ...layout, batchNumber })
+            tables.createBatchReader(program, batch, { ...layout, batchNumber })
         : undefined,
   };
 }
 
-/** Returns whether the batch starts like a JSON array, which can be read without `tables`. */
+/** Returns whether the batch starts like a JSON array, which can be read without loading the table support. */
 function isJsonArray({ text }: Source): boolean {
   const [first = "["] = stripByteOrderMark(text.slice(0, 1000)).trimStart();
   return first === "[";
 }
 
 /** Returns whether every operation is decided and the replay found no drift. */
-export function isClean({ decision, replay: replayed }: BatchDecision): boolean {
-  return replayed.drift === undefined && !decision.reasons.some(isUndecided);
+export function isClean({ decision, replay: replayResult }: BatchDecision): boolean {
+  return replayResult.drift === undefined && !decision.reasons.some(isUndecided);
 }
 
 /** Returns the path and digest of each input file. */

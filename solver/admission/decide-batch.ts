@@ -36,7 +36,7 @@ export type BatchDecision = ParsedBatch & {
   readonly problem: AdmissionProblem;
   readonly decision: AdmissionDecision;
   readonly replay: ReplayResult;
-  /** Source texts by path, for positions. */
+  /** The source texts by path, used to report lines and columns. */
   readonly texts: ReadonlyMap<string, string>;
   readonly startState?: StartState | undefined;
 };
@@ -79,7 +79,7 @@ export function prepareProgram(
   return { program, buildProblem, texts: compiled.texts, startState };
 }
 
-/** Returns the position of each key. Sums come after the keys and are left out. */
+/** Maps each key to its index in the problem. Bounded sums, which follow the real keys, are omitted. */
 export function indexKeys({ keys }: AdmissionProblem): ReadonlyMap<string, number> {
   const keyIndices = new Map<string, number>();
   for (const { key, sumOf } of keys) if (sumOf === undefined) keyIndices.set(key, keyIndices.size);
@@ -115,10 +115,10 @@ export function decidePreparedBatch(
   const decision = decide(problem, mode);
   const keyIndices = indexKeys(problem);
   onStage?.("replay");
-  const replayed = replayDecision(
+  const replayResult = replayDecision(
     { program, problem, requests, keyIndices, startState },
     decision,
     replayMode,
   );
-  return { ...parsedBatch, problem, decision, replay: replayed, texts, startState };
+  return { ...parsedBatch, problem, decision, replay: replayResult, texts, startState };
 }

@@ -95,14 +95,14 @@ test("property: the result is byte-identical regardless of field order and integ
       expect(encodeAdmission(admitBatch(parity, encodeBatch(batchTransfers, names, style)))).toBe(
         baseline,
       );
-      expect(encodeAdmission(admitBatch(loadedAgain, encodeBatch(batchTransfers, names)))).toBe(
+      expect(encodeAdmission(admitBatch(reloadedParity, encodeBatch(batchTransfers, names)))).toBe(
         baseline,
       );
     }),
   );
 });
 
-const loadedAgain = loadScaled(parityLedger);
+const reloadedParity = loadScaled(parityLedger);
 
 test("property: renaming operation ids changes no verdict or order", () => {
   const baseline = Array.from({ length: 8 }, (_, index) => `t${index}`);
@@ -113,35 +113,40 @@ test("property: renaming operation ids changes no verdict or order", () => {
         admitted: set,
         order,
       } = admitBatch(parity, encodeBatch(batchTransfers, names));
-      const other = admitBatch(parity, encodeBatch(batchTransfers, baseline));
-      const renamed = (id: string): string => names[baseline.indexOf(id)] ?? id;
-      expect(set).toEqual(other.admitted.map(renamed));
-      expect(order).toEqual(other.order === "any" ? "any" : other.order.map(renamed));
+      const baselineResult = admitBatch(parity, encodeBatch(batchTransfers, baseline));
+      const renameId = (id: string): string => names[baseline.indexOf(id)] ?? id;
+      expect(set).toEqual(baselineResult.admitted.map(renameId));
+      expect(order).toEqual(
+        baselineResult.order === "any" ? "any" : baselineResult.order.map(renameId),
+      );
       expect(operations.map(({ id, verdict }) => [id, verdict])).toEqual(
-        other.operations.map(({ id, verdict }) => [renamed(id), verdict]),
+        baselineResult.operations.map(({ id, verdict }) => [renameId(id), verdict]),
       );
     }),
   );
 });
 
-const small = loadScaled(miniLedger);
+const unscaledProgram = loadScaled(miniLedger);
 /** A prime above 2^64, so that any loss of precision in a product shows. */
 const factor = 18446744073709551629n;
-const large = loadScaled(miniLedger, factor);
+const scaledProgram = loadScaled(miniLedger, factor);
 
 test("property: scaling all amounts beyond 2^53 scales the result exactly", () => {
   const names = Array.from({ length: 8 }, (_, index) => `t${index}`);
   assertProperty(
     fc.property(transfers, (batchTransfers) => {
       const scaled = batchTransfers.map((each) => ({ ...each, amount: each.amount * factor }));
-      const { keys, operations, order, price } = admitBatch(large, encodeBatch(scaled, names));
-      const before = admitBatch(small, encodeBatch(batchTransfers, names));
+      const { keys, operations, order, price } = admitBatch(
+        scaledProgram,
+        encodeBatch(scaled, names),
+      );
+      const unscaledResult = admitBatch(unscaledProgram, encodeBatch(batchTransfers, names));
       const {
         keys: smallKeys,
         operations: smallOperations,
         order: smallOrder,
         price: smallPrice,
-      } = before;
+      } = unscaledResult;
       const expected = {
         keys: smallKeys,
         operations: smallOperations,

@@ -6,15 +6,15 @@ import { createBatchReader } from "./batch/batch-formats.ts";
 import { createStateIo } from "./state/state-io.ts";
 
 /**
- * Support for tables, states and compact results. Pages need none of it, so callers of `admit` pass `() =>
- * import("./tables.ts")` when they do.
+ * Support for tables, states and compact results. It is loaded on demand because the site's pages do not need it.
+ * Callers of `admit` that do need it pass `() => import("./tables.ts")`.
  */
 export const tables = {
-  compactText: streamCompactJson,
-  givenStates: createStateIo,
-  otherReader: createBatchReader,
-  programsOf: convertRuleSources,
-  savedText: decodeText,
+  streamCompactJson,
+  createStateIo,
+  createBatchReader,
+  convertRuleSources,
+  decodeText,
   sha256Hex,
 };
 

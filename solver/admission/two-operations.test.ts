@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { admitFiles, batchFileName, type DemoFiles } from "./cases/demo.testing.ts";
 
 /**
- * A specification with two operations whose inputs have different types, and a state that is not a dictionary and is
- * viewed through a listing.
+ * A specification with two operations whose inputs have different types. Its state is a struct rather than a
+ * dictionary, so its view lists the balances with a function.
  */
 const files: DemoFiles = new Map([
   [

@@ -42,7 +42,7 @@ function renderAll({ problems, texts }: Compilation): string {
     .join("\n");
 }
 
-/** The last top-level value of the package in the last source, as a literal. */
+/** Formats the last top-level value of the last source's package as a literal. */
 function formatLastValue({ packages }: Compilation, sources: readonly Source[]): string {
   const path = sources.at(-1)?.path;
   const last = packages.find(({ resolved }) => resolved.path === path);
@@ -77,16 +77,16 @@ describe("programs with known answers", () => {
     test(path, () => {
       const file = join(directory, path);
       const source = { path: relative(directory, file), text: readFileSync(file, "utf8") };
-      const [, verb, answer] = /^# (expect|reject): (.*)/.exec(source.text) ?? [];
-      if (verb === "expect") {
+      const [, directive, answer] = /^# (expect|reject): (.*)/.exec(source.text) ?? [];
+      if (directive === "expect") {
         expect(runCase([source], true)).toEqual({ kind: "value", text: answer });
         return;
       }
-      const found = compile([source]).problems.map(({ code, region }) => {
+      const diagnostics = compile([source]).problems.map(({ code, region }) => {
         const { line, column } = getLineAndColumn(source.text, region.start);
         return `${code} ${line}:${column}`;
       });
-      expect(found).toEqual([answer]);
+      expect(diagnostics).toEqual([answer]);
     });
   }
 });
@@ -97,13 +97,13 @@ describe("case coverage", () => {
   );
 
   /** Problems that need a program thousands of levels deep are tested in compile.test.ts. */
-  const shownElsewhere: ReadonlySet<string> = new Set([
+  const testedElsewhere: ReadonlySet<string> = new Set([
     "NestedTooDeep",
     "MoreProblems",
     "MoreLints",
   ]);
 
-  for (const code of Object.keys(messageFormatters).filter((it) => !shownElsewhere.has(it))) {
+  for (const code of Object.keys(messageFormatters).filter((it) => !testedElsewhere.has(it))) {
     test(`some case is rejected with ${code}`, () => {
       const heading = new RegExp(`^\\S+:\\d+:\\d+: ${code}(?: \\(lint\\)|:.*)?$`, "m");
       expect(cases.some(({ expected }) => heading.test(expected))).toBe(true);
@@ -111,12 +111,15 @@ describe("case coverage", () => {
   }
 
   test("there are more than 300 case programs", () => {
-    const inCases = cases.flatMap(({ sources }) => sources).length;
-    const inLists = listFiles(".programs").map(
+    const caseSourceCount = cases.flatMap(({ sources }) => sources).length;
+    const listedProgramCounts = listFiles(".programs").map(
       (path) => readFileSync(join(directory, path), "utf8").match(/^# /gm)?.length ?? 0,
     );
-    const known = listFiles(".bosatsu").length;
-    const count = inLists.reduce((sum, each) => sum + each, inCases + known);
+    const knownAnswerCount = listFiles(".bosatsu").length;
+    const count = listedProgramCounts.reduce(
+      (sum, each) => sum + each,
+      caseSourceCount + knownAnswerCount,
+    );
     expect(count).toBeGreaterThan(300);
   });
 });

@@ -57,11 +57,11 @@ function expectValidProblems(sources: readonly Source[]): void {
 }
 
 test("property: any mutated source either compiles or reports problems", () => {
-  const slips = fc.array(mutation, { minLength: 1, maxLength: 3 });
+  const mutationList = fc.array(mutation, { minLength: 1, maxLength: 3 });
   fc.assert(
-    fc.property(fc.constantFrom(...programs), slips, (sources, made) => {
+    fc.property(fc.constantFrom(...programs), mutationList, (sources, mutations) => {
       expectValidProblems(
-        sources.map(({ path, text }) => ({ path, text: made.reduce(applyMutation, text) })),
+        sources.map(({ path, text }) => ({ path, text: mutations.reduce(applyMutation, text) })),
       );
     }),
     { numRuns: runs },
@@ -83,21 +83,23 @@ function applySwap(text: string, { from, to }: Swap): string {
   const names = [...text.matchAll(/[a-zA-Z]\w*/g)].filter(([name]) => !keywords.has(name));
   const left = names[from % names.length];
   const isUpper = ([name]: RegExpExecArray): boolean => /^[A-Z]/.test(name);
-  const alike = names.filter((name) => left !== undefined && isUpper(name) === isUpper(left));
-  const right = alike[to % alike.length];
+  const sameCaseNames = names.filter(
+    (name) => left !== undefined && isUpper(name) === isUpper(left),
+  );
+  const right = sameCaseNames[to % sameCaseNames.length];
   if (left === undefined || right === undefined) return text;
   return text.slice(0, left.index) + right[0] + text.slice(left.index + left[0].length);
 }
 
 test("property: a source with swapped names either compiles or reports problems", () => {
-  const readable = programs.filter((sources) =>
+  const parsable = programs.filter((sources) =>
     compile(sources).problems.every(({ code }) => code !== "ParseFailure"),
   );
   const swaps = fc.array(swap, { minLength: 1, maxLength: 3 });
   fc.assert(
-    fc.property(fc.constantFrom(...readable), swaps, (sources, made) => {
+    fc.property(fc.constantFrom(...parsable), swaps, (sources, chosenSwaps) => {
       expectValidProblems(
-        sources.map(({ path, text }) => ({ path, text: made.reduce(applySwap, text) })),
+        sources.map(({ path, text }) => ({ path, text: chosenSwaps.reduce(applySwap, text) })),
       );
     }),
     { numRuns: runs },
@@ -105,9 +107,9 @@ test("property: a source with swapped names either compiles or reports problems"
 });
 
 test("property: the order of the files affects only the order of the messages", () => {
-  const several = programs.filter((sources) => sources.length > 1);
+  const multiFilePrograms = programs.filter((sources) => sources.length > 1);
   const shuffled = fc
-    .constantFrom(...several)
+    .constantFrom(...multiFilePrograms)
     .chain((sources) =>
       fc.tuple(
         fc.constant(sources),
@@ -115,8 +117,8 @@ test("property: the order of the files affects only the order of the messages", 
       ),
     );
   fc.assert(
-    fc.property(shuffled, ([sources, others]) => {
-      const [left, right] = [compile(sources), compile(others)];
+    fc.property(shuffled, ([sources, reordered]) => {
+      const [left, right] = [compile(sources), compile(reordered)];
       const getOrder = ({ packages }: typeof left) => packages.map(({ resolved }) => resolved.name);
       expect(getOrder(left)).toEqual(getOrder(right));
       expect(left.failed).toBe(right.failed);

@@ -15,20 +15,17 @@ function sources(...texts: readonly string[]): readonly Source[] {
   return texts.map((text, index) => ({ path: `${index + 1}.bosatsu`, text }));
 }
 
-function names(...texts: readonly string[]): readonly string[] {
+function compilePackageNames(...texts: readonly string[]): readonly string[] {
   return compile(sources(...texts)).packages.map(({ resolved }) => resolved.name);
 }
 
 const library = ["Bosatsu/Predef"];
 
 test("Predef is always included, and other library packages only when imported", () => {
-  expect(names()).toEqual(library);
-  expect(names("package A\nfrom Bosatsu/Eval import done\nexport x\nx = done(1)")).toEqual([
-    "Bosatsu/Predef",
-    "Bosatsu/Lazy",
-    "Bosatsu/Eval",
-    "A",
-  ]);
+  expect(compilePackageNames()).toEqual(library);
+  expect(
+    compilePackageNames("package A\nfrom Bosatsu/Eval import done\nexport x\nx = done(1)"),
+  ).toEqual(["Bosatsu/Predef", "Bosatsu/Lazy", "Bosatsu/Eval", "A"]);
 });
 
 test("every library package compiles without errors or lints", () => {
@@ -85,14 +82,14 @@ test("packages are ordered after their imports, regardless of file order", () =>
   const c = "package C\nfrom B import y\nexport z\nz = y";
   const b = "package B\nfrom A import x\nexport y\ny = x";
   const a = "package A\nexport x\nx = 1";
-  expect(names(c, b, a)).toEqual([...library, "A", "B", "C"]);
+  expect(compilePackageNames(c, b, a)).toEqual([...library, "A", "B", "C"]);
 });
 
 test("a package with errors and its importers are excluded, and other packages are kept", () => {
   const a = "package A\nexport x\nx = nope";
   const b = "package B\nfrom A import x\nexport y\ny = x";
   const c = "package C\nexport z\nz = 1";
-  expect(names(a, b, c)).toEqual([...library, "C"]);
+  expect(compilePackageNames(a, b, c)).toEqual([...library, "C"]);
   const { problems, failed } = compile(sources(a, b, c));
   expect(failed).toBe(true);
   expect(problems.map(({ code, path }) => `${path} ${code}`)).toEqual([
@@ -119,9 +116,9 @@ test.each([
   ["CR alone", "package A\rexport x\rx = nope\r"],
 ])("a file with %s compiles the same as one without", (_, text) => {
   const plain = compile(sources("package A\nexport x\nx = nope\n"));
-  const saved = compile(sources(text));
-  expect(saved.problems).toEqual(plain.problems);
-  expect(saved.texts).toEqual(plain.texts);
+  const variant = compile(sources(text));
+  expect(variant.problems).toEqual(plain.problems);
+  expect(variant.texts).toEqual(plain.texts);
 });
 
 test("the compilation has every source text by path, including the library's", () => {
@@ -141,19 +138,22 @@ test("lints fail a compilation unless they are warnings, and the package is retu
 });
 
 describe("chains of ten thousand elements compile", () => {
-  const times = (piece: string) => piece.repeat(10_000);
+  const repeatMany = (piece: string) => piece.repeat(10_000);
   const then = [
     "def then(o: Option[Int], f: Int -> Option[Int]) -> Option[Int]:",
     "  match o:\n    case Some(n): f(n)\n    case None: None\n",
   ].join("\n");
   const rows: readonly (readonly [string, string])[] = [
-    ["bindings with patterns", `x = (${times("\n  (a, _) = (1, 2)")}\n  a)`],
-    ["left applies", `${then}x = (${times("\n  a <- Some(1).then()")}\n  Some(a))`],
-    ["method calls", `x = 1${times(".add(1)")}`],
-    ["operators", `operator + = add\nx = 1${times(" + 1")}`],
-    ["elifs", `y = 1\nx = (\n  if eq_Int(y, 0): 0${times("\n  elif eq_Int(y, 1): 1")}\n  else: 2)`],
-    ["bindings", `x = (\n  a = 1${times("\n  a = add(a, 1)")}\n  a)`],
-    ["items", `x = [${times("1, ")}1]`],
+    ["bindings with patterns", `x = (${repeatMany("\n  (a, _) = (1, 2)")}\n  a)`],
+    ["left applies", `${then}x = (${repeatMany("\n  a <- Some(1).then()")}\n  Some(a))`],
+    ["method calls", `x = 1${repeatMany(".add(1)")}`],
+    ["operators", `operator + = add\nx = 1${repeatMany(" + 1")}`],
+    [
+      "elifs",
+      `y = 1\nx = (\n  if eq_Int(y, 0): 0${repeatMany("\n  elif eq_Int(y, 1): 1")}\n  else: 2)`,
+    ],
+    ["bindings", `x = (\n  a = 1${repeatMany("\n  a = add(a, 1)")}\n  a)`],
+    ["items", `x = [${repeatMany("1, ")}1]`],
   ];
   test.each(rows)("%s", (_, body) => {
     const { problems } = compile(sources(`package A\nexport x\n${body}`), { lints: "warn" });
@@ -161,7 +161,7 @@ describe("chains of ten thousand elements compile", () => {
   });
 });
 
-test("rejects an oversized file, and reports only the first of many problems", () => {
+test("accepts a file at the size limit and rejects a longer one", () => {
   const fits = `package A\nexport x\nx = 1\n`.padEnd(sourceLengthMax, " ");
   expect(compile(sources(fits)).problems).toEqual([]);
   const tooLong = compile(sources(`${fits}\n`));
@@ -173,8 +173,10 @@ test("rejects an oversized file, and reports only the first of many problems", (
 test.each([
   ["errors", "x = nope", "MoreProblems"],
   ["lints", "x = 1", "MoreLints"],
-])("reports the first of many %s, and counts the rest", (_, line, code) => {
-  const lines = Array.from({ length: problemsMax + 7 }, (_, at) => line.replace("x", `x${at}`));
+])("truncates a long list of %s and counts the omitted ones", (_, line, code) => {
+  const lines = Array.from({ length: problemsMax + 7 }, (_, index) =>
+    line.replace("x", `x${index}`),
+  );
   const { problems } = compile(sources(`package A\n${lines.join("\n")}\nlast = 1`));
   expect(problems).toHaveLength(problemsMax + 1);
   const last = problems.at(-1);

@@ -28,11 +28,14 @@ export type Compilation = {
   readonly failed: boolean;
   /** Every source text by path, including the library's, for showing problems. */
   readonly texts: ReadonlyMap<string, string>;
-  /** By path: files with types as far as they could be found, also where there are errors. */
+  /** The types that could be inferred for each file, by path. Includes files with errors. */
   readonly typed: ReadonlyMap<string, TypedFile>;
 };
 
-/** A file for an editor. Only what is in `packages` of a compilation has passed the checks. */
+/**
+ * A file with its inferred types, for use by an editor. It may have errors, unless it is also in the compilation's
+ * `packages`.
+ */
 export type TypedFile = { readonly syntax: PackageSyntax; readonly checked: CheckedPackage };
 
 /**
@@ -40,36 +43,39 @@ export type TypedFile = { readonly syntax: PackageSyntax; readonly checked: Chec
  * and every imported library package, unless a source declares a package of the same name.
  */
 export function compile(
-  written: readonly Source[],
+  rawSources: readonly Source[],
   { lints }: CompileOptions = { lints: "error" },
 ): Compilation {
-  const sources = written.map(normalizeSource);
+  const sources = rawSources.map(normalizeSource);
   const parsed = sources.map((source) => ({ source, phase: parse(source) }));
-  const read = parsed.flatMap(({ phase }) => (phase.ok ? [phase.product] : []));
-  const unread = parsed.flatMap(({ source, phase }) =>
+  const parsedPackages = parsed.flatMap(({ phase }) => (phase.ok ? [phase.product] : []));
+  const unparsedNames = parsed.flatMap(({ source, phase }) =>
     phase.ok ? [] : (scanPackageName(source) ?? []),
   );
-  const partly = parsed.flatMap(({ phase }) => (phase.ok ? [] : (phase.partial ?? [])));
-  const { asShipped, changed } = selectLibrary([...read, ...partly], unread);
-  const shipped = asShipped.map(loadLibraryPackage);
-  const syntaxes = [...changed, ...read];
+  const partialPackages = parsed.flatMap(({ phase }) => (phase.ok ? [] : (phase.partial ?? [])));
+  const { asShipped, changed } = selectLibrary(
+    [...parsedPackages, ...partialPackages],
+    unparsedNames,
+  );
+  const libraryPackages = asShipped.map(loadLibraryPackage);
+  const syntaxes = [...changed, ...parsedPackages];
   const ordered = orderPackages(syntaxes, {
-    paths: new Map(shipped.map(({ resolved }) => [resolved.name, resolved.path])),
+    paths: new Map(libraryPackages.map(({ resolved }) => [resolved.name, resolved.path])),
     names: libraryNames(),
   });
   const packages = ordered.ok ? ordered.product : [];
-  const state: State = {
-    resolved: new Map(shipped.map(({ resolved }) => [resolved.name, resolved])),
-    checked: new Map(shipped.map((each) => [each.resolved.name, each])),
-    unsound: new Set([...unread, ...findUnorderedPackages(syntaxes, packages)]),
+  const state: CompileState = {
+    resolved: new Map(libraryPackages.map(({ resolved }) => [resolved.name, resolved])),
+    checked: new Map(libraryPackages.map((each) => [each.resolved.name, each])),
+    failedPackages: new Set([...unparsedNames, ...findUnorderedPackages(syntaxes, packages)]),
     typed: new Map(),
     problems: [
       ...parsed.flatMap(({ phase }) => phase.problems),
-      ...ordered.problems.filter((problem) => !concernsUnparsedFile(problem, unread)),
+      ...ordered.problems.filter((problem) => !concernsUnparsedFile(problem, unparsedNames)),
     ],
   };
   for (const syntax of packages) compilePackage(state, syntax);
-  for (const syntax of partly) inferPartialFile(state, syntax);
+  for (const syntax of partialPackages) inferPartialFile(state, syntax);
   const problems = truncateProblems(dedupeProblems(state.problems));
   return {
     packages: [...state.checked.values()],
@@ -80,20 +86,20 @@ export function compile(
   };
 }
 
-/** The results so far. `unsound` names the packages that have errors. */
-type State = {
+/** The results so far. `failedPackages` names the packages that have errors. */
+type CompileState = {
   readonly resolved: Map<string, ResolvedPackage>;
   readonly checked: Map<string, CheckedPackage>;
-  readonly unsound: Set<string>;
+  readonly failedPackages: Set<string>;
   readonly typed: Map<string, TypedFile>;
   readonly problems: Problem[];
 };
 
 /** Resolves and checks a package, and makes it importable if it has no errors. */
-function compilePackage(state: State, syntax: PackageSyntax): void {
+function compilePackage(state: CompileState, syntax: PackageSyntax): void {
   const name = syntax.name.text;
   if (isBlocked(state, syntax)) {
-    state.unsound.add(name);
+    state.failedPackages.add(name);
     return;
   }
   const { resolved, checked, problems } = catchStackOverflow(syntax, () =>
@@ -102,7 +108,7 @@ function compilePackage(state: State, syntax: PackageSyntax): void {
   addProblems(state, problems);
   if (checked !== undefined) state.typed.set(syntax.path, { syntax, checked });
   if (resolved === undefined || checked === undefined || !problems.every(isLint)) {
-    state.unsound.add(name);
+    state.failedPackages.add(name);
     return;
   }
   state.resolved.set(name, resolved);
@@ -110,17 +116,17 @@ function compilePackage(state: State, syntax: PackageSyntax): void {
 }
 
 /** Appends one by one: spreading could exceed the limit on arguments. */
-function addProblems(state: State, problems: readonly Problem[]): void {
+function addProblems(state: CompileState, problems: readonly Problem[]): void {
   for (const problem of problems) state.problems.push(problem);
 }
 
-type Outcome = {
+type PackageOutcome = {
   readonly resolved: ResolvedPackage | undefined;
   readonly checked: CheckedPackage | undefined;
   readonly problems: readonly Problem[];
 };
 
-function runPhases(state: State, syntax: PackageSyntax): Outcome {
+function runPhases(state: CompileState, syntax: PackageSyntax): PackageOutcome {
   const resolved = resolve(syntax, state.resolved);
   if (!resolved.ok) {
     return {
@@ -141,7 +147,7 @@ function runPhases(state: State, syntax: PackageSyntax): Outcome {
  * Infers types for the parsed part of a file with syntax errors. Drops its problems, which may be
  * spurious.
  */
-function inferPartialFile(state: State, syntax: PackageSyntax): void {
+function inferPartialFile(state: CompileState, syntax: PackageSyntax): void {
   if (!syntax.imports.every((it) => state.checked.has(it.package.text))) return;
   const { checked } = catchStackOverflow(syntax, () => runPhases(state, syntax));
   if (checked !== undefined) state.typed.set(syntax.path, { syntax, checked });
@@ -150,8 +156,8 @@ function inferPartialFile(state: State, syntax: PackageSyntax): void {
 /** Runs `run`, and turns a stack overflow into a `NestedTooDeep` problem. */
 function catchStackOverflow(
   { path, name: { region } }: PackageSyntax,
-  run: () => Outcome,
-): Outcome {
+  run: () => PackageOutcome,
+): PackageOutcome {
   try {
     return run();
   } catch (thrown) {
@@ -165,10 +171,10 @@ function catchStackOverflow(
  * Returns whether a package must be skipped because an import is missing or has errors, and reports the
  * latter once.
  */
-function isBlocked(state: State, { path, name, imports }: PackageSyntax): boolean {
+function isBlocked(state: CompileState, { path, name, imports }: PackageSyntax): boolean {
   const needed = imports.map((it) => it.package);
   const missing = needed.filter(({ text }) => !state.checked.has(text));
-  const [blocker] = missing.filter(({ text }) => state.unsound.has(text));
+  const [blocker] = missing.filter(({ text }) => state.failedPackages.has(text));
   if (blocker !== undefined) {
     const { text, region } = blocker;
     state.problems.push({ code: "ImportHasErrors", name: text, path, region });
@@ -180,8 +186,8 @@ function compareLocations(left: Problem, right: Problem): number {
   return left.region.start - right.region.start || left.region.end - right.region.end;
 }
 
-function concernsUnparsedFile(problem: Problem, unread: readonly string[]): boolean {
-  return problem.code === "UnknownImportPackage" && unread.includes(problem.name);
+function concernsUnparsedFile(problem: Problem, unparsedNames: readonly string[]): boolean {
+  return problem.code === "UnknownImportPackage" && unparsedNames.includes(problem.name);
 }
 
 /** Returns the packages that could not be ordered because of an import cycle. */
@@ -201,22 +207,22 @@ export const problemsMax = 1000;
  * the rest are.
  */
 function truncateProblems(problems: readonly Problem[]): readonly Problem[] {
-  const left = problems.slice(problemsMax);
-  const error = left.find((problem) => !isLint(problem));
-  const next = error ?? left[0];
+  const omitted = problems.slice(problemsMax);
+  const error = omitted.find((problem) => !isLint(problem));
+  const next = error ?? omitted[0];
   if (next === undefined) return problems;
   const { path, region } = next;
   const code = error === undefined ? "MoreLints" : "MoreProblems";
-  return [...problems.slice(0, problemsMax), { code, count: left.length, path, region }];
+  return [...problems.slice(0, problemsMax), { code, count: omitted.length, path, region }];
 }
 
 /** Removes duplicates, which arise because a top-level pattern is matched once for each name it binds. */
 function dedupeProblems(problems: readonly Problem[]): readonly Problem[] {
-  const seen = new Set<string>();
+  const seenKeys = new Set<string>();
   return problems.filter(({ path, region, code }) => {
     const key = `${path}:${region.start}:${region.end}:${code}`;
-    const repeats = seen.has(key);
-    seen.add(key);
-    return !repeats;
+    const isDuplicate = seenKeys.has(key);
+    seenKeys.add(key);
+    return !isDuplicate;
   });
 }

@@ -7,8 +7,9 @@ import { libraryExternals } from "./evaluate/externals.ts";
 import { testPackage } from "./evaluate/package-tests.ts";
 import { collectFailures } from "./evaluate/test-lines.ts";
 
-// The language's own tests, which are also a demo. The run language/conformance takes them together, on
-// JavaScript's stack; here each package is compiled alone, and runs on the machine's stack.
+// Runs the conformance tests, which are written in Bosatsu and double as a demo. The manifest run language/conformance
+// executes them together on the JavaScript stack. Here each package is compiled alone and runs on the interpreter's
+// own stack.
 
 const directory = join(import.meta.dirname, "../../content/demos/language");
 const files = readdirSync(directory)
@@ -23,17 +24,17 @@ test.each(files)("%s", (name) => {
   const source = { path: name, text: readFileSync(join(directory, name), "utf8") };
   const { packages, problems } = compile([source]);
   expect(problems).toEqual([]);
-  const own = packages.find(({ resolved }) => resolved.path === name);
-  if (own === undefined) throw new Error(`${name} is not there`);
+  const checkedPackage = packages.find(({ resolved }) => resolved.path === name);
+  if (checkedPackage === undefined) throw new Error(`${name} is not there`);
   const host = { externals: libraryExternals(() => {}), prog: silentHost, deep: true };
-  const outcome = testPackage(own, packages, host);
+  const outcome = testPackage(checkedPackage, packages, host);
   if (outcome.tag !== "tested") throw new Error(JSON.stringify(outcome));
   expect(collectFailures(outcome.lines)).toEqual([]);
 });
 
 test("the manifest runs every conformance file", () => {
   const manifest = readFileSync(join(directory, "../../../deploy-manifest.json"), "utf8");
-  const row = decodeManifest(manifest).runs.find(({ id }) => id === "language/conformance");
-  expect(row?.materials.map(({ name }) => basename(name)).sort()).toEqual(files);
-  expect(row?.exitCode).toBe(0);
+  const run = decodeManifest(manifest).runs.find(({ id }) => id === "language/conformance");
+  expect(run?.materials.map(({ name }) => basename(name)).sort()).toEqual(files);
+  expect(run?.exitCode).toBe(0);
 });

@@ -12,20 +12,32 @@ function findMismatches(...texts: readonly string[]): readonly string[] {
 const lazy = "package Bosatsu/Lazy\nexport Lazy, lazy\nexternal struct Lazy[a: +*]\n";
 
 test.each([
-  ["the same", `${lazy}external def lazy[b](fn: () -> b) -> Lazy[b]`, []],
-  ["a Bosatsu function in its place", `${lazy}def lazy(n: Lazy[Int]): n`, []],
   [
-    "one that no host has",
+    "accepts a replacement external with the native type",
+    `${lazy}external def lazy[b](fn: () -> b) -> Lazy[b]`,
+    [],
+  ],
+  ["accepts a Bosatsu function that replaces an external", `${lazy}def lazy(n: Lazy[Int]): n`, []],
+  [
+    "ignores an external that has no native implementation",
     `${lazy}external def lazy[b](fn: () -> b) -> Lazy[b]\nexternal def x(n: Int) -> Int`,
     [],
   ],
-  ["another parameter", `${lazy}external def lazy[b](fn: b) -> Lazy[b]`, ["Bosatsu/Lazy::lazy"]],
   [
-    "a special case",
+    "reports an external with a different parameter type",
+    `${lazy}external def lazy[b](fn: b) -> Lazy[b]`,
+    ["Bosatsu/Lazy::lazy"],
+  ],
+  [
+    "reports an external with a less general type",
     `${lazy}external def lazy(fn: () -> Int) -> Lazy[Int]`,
     ["Bosatsu/Lazy::lazy"],
   ],
-  ["a package of its own", "package Own\nexternal def lazy(n: Int) -> Int", []],
+  [
+    "ignores externals outside library packages",
+    "package Own\nexternal def lazy(n: Int) -> Int",
+    [],
+  ],
 ])("%s", (_, text, expected) => {
   expect(findMismatches(text)).toEqual(expected);
 });

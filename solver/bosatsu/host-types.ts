@@ -19,7 +19,7 @@ function findMismatchesInPackage({ resolved, valueTypes }: CheckedPackage): read
   const expected = loadLibraryPackage(resolved.name).valueTypes;
   return resolved.values.flatMap(({ tag, name }) => {
     const [nativeType, actual] = [expected.get(name), valueTypes.get(name)];
-    const isUnfit = tag === "external" && nativeType && actual && !sameType(nativeType, actual);
-    return isUnfit ? [`${resolved.name}::${name}`] : [];
+    const isMismatch = tag === "external" && nativeType && actual && !sameType(nativeType, actual);
+    return isMismatch ? [`${resolved.name}::${name}`] : [];
   });
 }

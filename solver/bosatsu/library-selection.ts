@@ -6,7 +6,7 @@ import { predef } from "./tree/type.ts";
 
 /** The packages of the library that a program needs. */
 export type LibrarySelection = {
-  /** Names, imports first: packages that are the same for every program. */
+  /** The names of the packages that can be used unchanged, in dependency order. */
   readonly asShipped: readonly string[];
   /** Packages to recompile, because they depend on one that the program replaces. */
   readonly changed: readonly PackageSyntax[];
@@ -14,14 +14,14 @@ export type LibrarySelection = {
 
 /**
  * Selects Predef and the library packages that the user's packages import, transitively. A user package replaces a
- * library package of the same name. `unread` names the packages that did not parse.
+ * library package of the same name. `unparsedNames` lists the packages that did not parse.
  */
 export function selectLibrary(
   userPackages: readonly PackageSyntax[],
-  unread: readonly string[],
+  unparsedNames: readonly string[],
 ): LibrarySelection {
-  const declared = [...userPackages.map(({ name }) => name.text), ...unread];
-  const replaced = new Set(declared.filter((name) => !isFixed(name)));
+  const declared = [...userPackages.map(({ name }) => name.text), ...unparsedNames];
+  const replaced = new Set(declared.filter((name) => !isReservedPackage(name)));
   const requested = [predef, ...declared, ...userPackages.flatMap(getImportNames)];
   const needed = sortByImports(requested, replaced);
   const asShipped: string[] = [];
@@ -35,7 +35,7 @@ export function selectLibrary(
 }
 
 /** Returns whether a package cannot be replaced, because the evaluator and the solver rely on its types. */
-export function isFixed(name: string): boolean {
+export function isReservedPackage(name: string): boolean {
   return name === predef || name.startsWith("Yichus/");
 }
 
@@ -45,14 +45,14 @@ function getImportNames({ imports }: PackageSyntax): readonly string[] {
 
 /** Returns the named library packages and their imports in dependency order, except replaced ones. */
 function sortByImports(names: readonly string[], replaced: ReadonlySet<string>): readonly string[] {
-  const found = new Set<string>();
+  const sortedNames = new Set<string>();
   const visit = (name: string): void => {
-    if (found.has(name) || replaced.has(name) || !sourcesByName().has(name)) return;
+    if (sortedNames.has(name) || replaced.has(name) || !sourcesByName().has(name)) return;
     for (const each of libraryImports(name)) visit(each);
-    found.add(name);
+    sortedNames.add(name);
   };
   for (const name of [...names].sort()) visit(name);
-  return [...found];
+  return [...sortedNames];
 }
 
 let byName: ReadonlyMap<string, Source> | undefined;
@@ -77,8 +77,8 @@ export function librarySource(name: string): Source {
 
 /** Returns a library package's imports by scanning its text, which is much cheaper than parsing. */
 export function libraryImports(name: string): readonly string[] {
-  const named = scanImports(librarySource(name).text);
-  return name === predef ? named : [predef, ...named];
+  const importNames = scanImports(librarySource(name).text);
+  return name === predef ? importNames : [predef, ...importNames];
 }
 
 export function parseLibraryPackage(name: string): PackageSyntax {

@@ -51,21 +51,23 @@ test("compiling with precompiled interfaces gives the same results as without", 
   );
   vi.resetModules();
   vi.doMock("./library/interfaces.ts", () => ({ libraryInterfaces: interfaces }));
-  const { compile: compileWith } = await import("./compile.ts");
+  const { compile: compileWithInterfaces } = await import("./compile.ts");
   const directory = join(import.meta.dirname, "../../content/demos/language");
   const demos = readdirSync(directory).map((name): Source => {
     return { path: name, text: readFileSync(join(directory, name), "utf8") };
   });
-  const wrong: Source = {
+  const invalidSource: Source = {
     path: "wrong.bosatsu",
     text: "package Wrong\nfrom Bosatsu/Json import JNul, parse_Jsn, follow\nx = add(1, True)\n",
   };
-  const sources = [...demos, wrong];
-  const [without, withThem] = [compile(sources), compileWith(sources)];
-  expect(withThem.problems).toEqual(without.problems);
-  expect(without.problems.length).toBe(4);
-  expect(withThem.packages.map(listValueTypes)).toEqual(without.packages.map(listValueTypes));
-  const needed = collectTransitiveImports(withThem.packages, "Conformance/Library/Json");
+  const sources = [...demos, invalidSource];
+  const [fromSources, fromInterfaces] = [compile(sources), compileWithInterfaces(sources)];
+  expect(fromInterfaces.problems).toEqual(fromSources.problems);
+  expect(fromSources.problems.length).toBe(4);
+  expect(fromInterfaces.packages.map(listValueTypes)).toEqual(
+    fromSources.packages.map(listValueTypes),
+  );
+  const needed = collectTransitiveImports(fromInterfaces.packages, "Conformance/Library/Json");
   const evaluation = evaluate(
     needed,
     libraryExternals(() => {}),

@@ -10,7 +10,7 @@ export type PackageBody = {
   readonly checked: () => CheckedPackage;
 };
 
-type Interface = {
+type EncodedInterface = {
   readonly resolved: Omit<ResolvedPackage, "values">;
   readonly kinds: readonly (Omit<KindedType, "declaration" | "existentials"> & {
     readonly existentials: readonly (readonly [
@@ -23,28 +23,28 @@ type Interface = {
 
 /** Serializes what importers need to know of a package. */
 export function encodeInterface({ resolved, types, valueTypes }: CheckedPackage): string {
-  const { values: _, ...seen } = resolved;
-  const kinds = seen.types.map(({ name }) => {
+  const { values: _, ...header } = resolved;
+  const kinds = header.types.map(({ name }) => {
     const kinded = types.get(name);
     if (kinded === undefined) throw new Error(`${resolved.name} has no kind for ${name}`);
     return { params: kinded.params, existentials: [...kinded.existentials] };
   });
-  const encoded: Interface = { resolved: seen, kinds, valueTypes: [...valueTypes] };
+  const encoded: EncodedInterface = { resolved: header, kinds, valueTypes: [...valueTypes] };
   return JSON.stringify(encoded);
 }
 
 /** Restores a package from its interface. Its code and inner types are loaded on first access. */
 export function decodeInterface(text: string, body: PackageBody): CheckedPackage {
-  // Made by `encodeInterface` from a value of this type.
-  const { resolved: seen, kinds, valueTypes } = JSON.parse(text) as Interface;
-  const types = seen.types.map((declaration, at): readonly [string, KindedType] => {
+  // The cast is safe, because `encodeInterface` produced the text from a value of this type.
+  const { resolved: header, kinds, valueTypes } = JSON.parse(text) as EncodedInterface;
+  const types = header.types.map((declaration, at): readonly [string, KindedType] => {
     const { params = [], existentials = [] } = kinds[at] ?? {};
-    const hidden = existentials.map(([name, vars = []]) => [name, vars] as const);
-    return [declaration.name, { declaration, params, existentials: new Map(hidden) }];
+    const existentialEntries = existentials.map(([name, vars = []]) => [name, vars] as const);
+    return [declaration.name, { declaration, params, existentials: new Map(existentialEntries) }];
   });
   return {
     resolved: {
-      ...seen,
+      ...header,
       get values() {
         return body.values();
       },
@@ -68,7 +68,7 @@ export function valuesKey(name: string): string {
   return `values of ${name}`;
 }
 
-type Values = {
+type EncodedValues = {
   readonly values: readonly TopLevel[];
   /** The path and the text of each number that JSON cannot represent. */
   readonly numbers: readonly { readonly way: readonly string[]; readonly text: string }[];
@@ -76,16 +76,21 @@ type Values = {
 
 /** Serializes a package's code. */
 export function encodeValues({ values }: ResolvedPackage): string {
-  const encoded: Values = { values, numbers: [...numbersIn(values, [])] };
+  const encoded: EncodedValues = { values, numbers: [...findNonJsonNumbers(values, [])] };
   return JSON.stringify(encoded, (_, value) => (typeof value === "bigint" ? null : value));
 }
 
-function* numbersIn(tree: unknown, way: readonly string[]): Generator<Values["numbers"][number]> {
-  if (typeof tree === "bigint") yield { way, text: `${tree}n` };
-  if (typeof tree === "number" && !Number.isFinite(tree)) yield { way, text: String(tree) };
-  if (Object.is(tree, -0)) yield { way, text: "-0" };
+function* findNonJsonNumbers(
+  tree: unknown,
+  keyPath: readonly string[],
+): Generator<EncodedValues["numbers"][number]> {
+  if (typeof tree === "bigint") yield { way: keyPath, text: `${tree}n` };
+  if (typeof tree === "number" && !Number.isFinite(tree))
+    yield { way: keyPath, text: String(tree) };
+  if (Object.is(tree, -0)) yield { way: keyPath, text: "-0" };
   if (typeof tree !== "object" || tree === null) return;
-  for (const [key, value] of Object.entries(tree)) yield* numbersIn(value, [...way, key]);
+  for (const [key, value] of Object.entries(tree))
+    yield* findNonJsonNumbers(value, [...keyPath, key]);
 }
 
 /**
@@ -93,11 +98,11 @@ function* numbersIn(tree: unknown, way: readonly string[]): Generator<Values["nu
  * parsing.
  */
 export function decodeValues(encoded: string): readonly TopLevel[] {
-  const { values, numbers } = JSON.parse(encoded) as Values;
-  for (const { way, text } of numbers) {
+  const { values, numbers } = JSON.parse(encoded) as EncodedValues;
+  for (const { way: keyPath, text } of numbers) {
     let holder = values as unknown as Record<string, unknown>;
-    for (const key of way.slice(0, -1)) holder = holder[key] as Record<string, unknown>;
-    holder[way.at(-1) ?? ""] = text.endsWith("n") ? BigInt(text.slice(0, -1)) : Number(text);
+    for (const key of keyPath.slice(0, -1)) holder = holder[key] as Record<string, unknown>;
+    holder[keyPath.at(-1) ?? ""] = text.endsWith("n") ? BigInt(text.slice(0, -1)) : Number(text);
   }
   return values;
 }

@@ -23,13 +23,13 @@ export type RunOptions = {
   readonly externals?: Externals;
 } & EvaluateOptions;
 
-/** Compiles the body of a package `Test/Run` and makes it ready. Lints do not count. */
+/** Compiles `body` as the package `Test/Run`, and prepares it for evaluation. Lints are ignored. */
 export function run(body: string, options: RunOptions = {}): TestProgram {
   const name = "Test/Run";
   const source = { path: "run.bosatsu", text: `package ${name}\n\n${body}\n` };
   const { packages, problems } = compile([source], { lints: "warn" });
-  const found = packages.find(({ resolved }) => resolved.name === name);
-  if (found === undefined)
+  const checkedPackage = packages.find(({ resolved }) => resolved.name === name);
+  if (checkedPackage === undefined)
     throw new Error([...problems.map(formatOnOneLine), source.text].join("\n"));
   const needed = collectTransitiveImports(packages, name);
   const externals = new Map([
@@ -39,36 +39,36 @@ export function run(body: string, options: RunOptions = {}): TestProgram {
   const evaluation = evaluate(needed, externals, options);
   const types = createValueTypes(needed, evaluation);
   const type = (value: string) => {
-    const known = found.valueTypes.get(value);
-    if (known === undefined) throw new Error(`no value ${value}`);
-    return known;
+    const valueType = checkedPackage.valueTypes.get(value);
+    if (valueType === undefined) throw new Error(`no value ${value}`);
+    return valueType;
   };
-  const value = (of: string) => evaluation.value(name, of);
+  const value = (valueName: string) => evaluation.value(name, valueName);
   return {
     evaluation,
     types,
     value,
     type,
-    text: (of) => formatValueLiteral(value(of), type(of), types),
+    text: (valueName) => formatValueLiteral(value(valueName), type(valueName), types),
   };
 }
 
 function formatOnOneLine(problem: Problem): string {
-  return JSON.stringify(problem, (_, held: unknown) =>
-    typeof held === "bigint" ? String(held) : held,
+  return JSON.stringify(problem, (_, field: unknown) =>
+    typeof field === "bigint" ? String(field) : field,
   );
 }
 
 /**
- * What each expression gives, as a literal, below the same declarations. All of them make one
- * package, since compiling costs more than running.
+ * Evaluates each expression after the shared declarations, and returns the results as literals. All are compiled as
+ * one package, since compiling costs more than running.
  */
 export function evaluateExpressions(
   declarations: string,
   expressions: readonly string[],
   options: RunOptions = {},
 ): readonly string[] {
-  const values = expressions.map((expression, at) => `v${at} = ${expression}`);
-  const running = run([declarations, ...values].join("\n\n"), options);
-  return expressions.map((_, at) => running.text(`v${at}`));
+  const values = expressions.map((expression, index) => `v${index} = ${expression}`);
+  const program = run([declarations, ...values].join("\n\n"), options);
+  return expressions.map((_, index) => program.text(`v${index}`));
 }

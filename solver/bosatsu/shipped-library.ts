@@ -13,20 +13,22 @@ const cache = new Map<string, CheckedPackage>();
 
 /** Returns a library package. With a precompiled interface, its code is loaded lazily. */
 export function loadLibraryPackage(name: string): CheckedPackage {
-  const known = cache.get(name);
-  if (known !== undefined) return known;
-  const cached = buildPackage(name);
-  cache.set(name, cached);
-  return cached;
+  const existing = cache.get(name);
+  if (existing !== undefined) return existing;
+  const loaded = buildPackage(name);
+  cache.set(name, loaded);
+  return loaded;
 }
 
 function buildPackage(name: string): CheckedPackage {
-  const seen = libraryInterfaces[name];
-  if (seen === undefined) return typeShipped(resolveShipped(name));
+  const encodedInterface = libraryInterfaces[name];
+  if (encodedInterface === undefined) return typeCheckLibraryPackage(resolveLibraryPackage(name));
   const values = libraryInterfaces[valuesKey(name)];
-  return decodeInterface(seen, {
-    values: once(() => (values === undefined ? resolveShipped(name).values : decodeValues(values))),
-    checked: once(() => typeShipped(loadLibraryPackage(name).resolved)),
+  return decodeInterface(encodedInterface, {
+    values: once(() =>
+      values === undefined ? resolveLibraryPackage(name).values : decodeValues(values),
+    ),
+    checked: once(() => typeCheckLibraryPackage(loadLibraryPackage(name).resolved)),
   });
 }
 
@@ -38,7 +40,7 @@ function once<Result>(make: () => Result): () => Result {
   };
 }
 
-function resolveShipped(name: string): ResolvedPackage {
+function resolveLibraryPackage(name: string): ResolvedPackage {
   const imports = getTransitiveImports(name).map(
     (each) => [each, loadLibraryPackage(each).resolved] as const,
   );
@@ -47,7 +49,7 @@ function resolveShipped(name: string): ResolvedPackage {
   return phase.product;
 }
 
-function typeShipped(resolved: ResolvedPackage): CheckedPackage {
+function typeCheckLibraryPackage(resolved: ResolvedPackage): CheckedPackage {
   const imports = getTransitiveImports(resolved.name).map(
     (each) => [each, loadLibraryPackage(each)] as const,
   );
@@ -58,9 +60,9 @@ function typeShipped(resolved: ResolvedPackage): CheckedPackage {
 
 /** Returns a package's transitive imports. */
 function getTransitiveImports(name: string): readonly string[] {
-  const found = new Set(libraryImports(name));
-  for (const each of found) {
-    for (const further of libraryImports(each)) found.add(further);
+  const importNames = new Set(libraryImports(name));
+  for (const each of importNames) {
+    for (const imported of libraryImports(each)) importNames.add(imported);
   }
-  return [...found];
+  return [...importNames];
 }

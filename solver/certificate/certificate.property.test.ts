@@ -23,7 +23,7 @@ const options = fc.record({
 });
 
 test("property: every result that admission produces passes certificate verification", () => {
-  const seen = new Set<string>();
+  const seenOutcomes = new Set<string>();
   const batch = fc.oneof(
     fc.array(transfer, { maxLength: 7 }),
     fc.array(transfer, { minLength: 13, maxLength: 20 }),
@@ -36,12 +36,12 @@ test("property: every result that admission produces passes certificate verifica
       options,
       fc.option(queuedAges, { nil: undefined }),
       (program, transfers, admitOptions, ages) => {
-        const all = transfers.map((input, index) => ({
+        const allOperations = transfers.map((input, index) => ({
           id: `t${index}`,
           operation: "transfer",
           input,
         }));
-        const operations = all
+        const operations = allOperations
           .slice(0, ages?.length ?? 0)
           .map((each, index) => ({ ...each, age: ages?.[index] }));
         const carried =
@@ -51,18 +51,20 @@ test("property: every result that admission produces passes certificate verifica
                 path: "q.json",
                 text: JSON.stringify({ schema: "yichus.deferred/1", operations }),
               });
-        const newBatch = JSON.stringify(all.slice(operations.length));
+        const newBatch = JSON.stringify(allOperations.slice(operations.length));
         const batchDecision = decidePreparedBatch(program, newBatch, { ...admitOptions, carried });
         const text = encodeDecision(batchDecision);
         const result: Admission = JSON.parse(text);
-        for (const { verdict } of result.operations) seen.add(`${admitOptions.mode} ${verdict}`);
-        for (const { searched } of result.components) seen.add(searched ? "searched" : "too large");
+        for (const { verdict } of result.operations)
+          seenOutcomes.add(`${admitOptions.mode} ${verdict}`);
+        for (const { searched } of result.components)
+          seenOutcomes.add(searched ? "searched" : "too large");
         expect(verifyCertificate(text)).toMatchObject({ ok: true });
       },
     ),
     {
       numRuns: 150,
-      reached: () => expect(seen.size).toBe(8),
+      reached: () => expect(seenOutcomes.size).toBe(8),
     },
   );
 });

@@ -30,13 +30,16 @@ test.for<readonly [string, readonly string[]]>([
   ["two components", [...searchClaims, replayClaim]],
   ["drift in reverse", [driftClaim, replayClaim]],
   ["drift in the witness", [...searchClaims.slice(1), driftClaim, replayClaim]],
-])("lists the claims that need a rerun for the result with %s", async ([name, extraClaims]) => {
-  const verification = verifyCertificate(await getFixtureResult(name));
-  expect(verification).toMatchObject({
-    ok: true,
-    value: { rerun: [...commonClaims, ...extraClaims] },
-  });
-});
+])(
+  "lists the claims that only a rerun can verify, for the fixture: %s",
+  async ([name, extraClaims]) => {
+    const verification = verifyCertificate(await getFixtureResult(name));
+    expect(verification).toMatchObject({
+      ok: true,
+      value: { rerun: [...commonClaims, ...extraClaims] },
+    });
+  },
+);
 
 test("reports the number of verified claims before listing those that need a rerun", async () => {
   const verification = verifyCertificate(await getFixtureResult("all admitted"));
@@ -50,7 +53,7 @@ test("reports the number of verified claims before listing those that need a rer
 });
 
 test.for([12, 13])(
-  "with %i operations, the price needs a rerun only if there are more than 12",
+  "with %i operations, the `price` field (the cost of the guarantees) needs a rerun only if there are more than 12",
   async (count) => {
     const verification = verifyCertificate(
       await getTransfersResult(unitTransfersThen(count - 1, "B>A:1")),

@@ -41,9 +41,9 @@ export function verifyAdmission(admission: Admission): CertificateResult {
     assertSameJson(pointer, found, expected);
   };
   try {
-    const indexed = indexResult(admission, check);
-    for (const checkGroup of checkGroups) checkGroup(indexed, check);
-    return success({ checked, rerun: listRerunClaims(indexed) });
+    const indexedResult = indexResult(admission, check);
+    for (const checkGroup of checkGroups) checkGroup(indexedResult, check);
+    return success({ checked, rerun: listRerunClaims(indexedResult) });
   } catch (error) {
     if (!(error instanceof RefutationError)) throw error;
     return failure(error.claim);
@@ -51,8 +51,8 @@ export function verifyAdmission(admission: Admission): CertificateResult {
 }
 
 /** Lists the claims that only a rerun can confirm. */
-function listRerunClaims(indexed: IndexedResult): readonly string[] {
-  const { components, operations, price, replay, carried } = indexed.admission;
+function listRerunClaims(indexedResult: IndexedResult): readonly string[] {
+  const { components, operations, price, replay, carried } = indexedResult.admission;
   const reasons = operations.flatMap((each) =>
     each.verdict === "inconclusive" ? [each.about] : [],
   );
@@ -70,7 +70,7 @@ function listRerunClaims(indexed: IndexedResult): readonly string[] {
     ],
     [carried !== undefined, "the age of each carried operation"],
     [
-      price !== null && !isEnumerated(indexed),
+      price !== null && !isEnumerated(indexedResult),
       "that the set sizes under price are achievable and maximal",
     ],
     [
@@ -79,7 +79,7 @@ function listRerunClaims(indexed: IndexedResult): readonly string[] {
     ],
     [dependsOnWriteAnalysis, "which handlers can write the state"],
     [
-      violated.some((name) => !isBound(indexed, name)),
+      violated.some((name) => !isBound(indexedResult, name)),
       "that the initial state violates a property",
     ],
     [isDrifted, "which operations were searched together before drift invalidated the decision"],

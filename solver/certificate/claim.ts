@@ -15,10 +15,13 @@ export class RefutationError extends Error {
   }
 }
 
-/** Refutes the result unless both are the same JSON. `found` is the value at the pointer. */
+/** Refutes the result unless `found`, the value at the pointer, is the same JSON as `expected`. */
 export type ClaimCheck = (pointer: string, found: unknown, expected: unknown) => void;
 
-/** A description of acceptable values. It never equals a found value, so comparing with it refutes. */
+/**
+ * A description of acceptable values. It never equals an actual value, so a check against it always refutes the
+ * result.
+ */
 export class Expectation {
   readonly words: string;
   constructor(description: string) {
@@ -26,7 +29,10 @@ export class Expectation {
   }
 }
 
-/** Returns the value if it is acceptable, and otherwise a description that refutes it. */
+/**
+ * Returns the expected value for a check: the value itself if it is acceptable, and otherwise an `Expectation`, which
+ * makes the check fail.
+ */
 export function valueIf<Value>(
   value: Value,
   isAcceptable: boolean,
@@ -35,7 +41,7 @@ export function valueIf<Value>(
   return isAcceptable ? value : new Expectation(description);
 }
 
-/** Returns the expectation for a number that must be between `low` and `high`. */
+/** Returns the expected value for a check that `number` is between `low` and `high`. */
 export function valueInRange<Numeric extends number | bigint>(
   number: Numeric,
   low: Numeric,

@@ -3,31 +3,34 @@ import { type ClaimCheck, Expectation, valueIf, valueInRange } from "./claim.ts"
 import type { CheckGroup, IndexedResult } from "./indexed-result.ts";
 
 /** Checks each component's members and order, and that no other operation needed a search. */
-export const checkComponents: CheckGroup = (indexed, check) => {
-  const { admission, indexById, admitted, decided } = indexed;
+export const checkComponents: CheckGroup = (indexedResult, check) => {
+  const { admission, indexById, admitted, decided } = indexedResult;
   const { components } = admission;
   const componentById = new Map<string, number>();
-  let last = -1;
+  let previousFirstIndex = -1;
   for (const [index, component] of components.entries()) {
     const pointer = `/components/${index}`;
-    checkComponent(indexed, component, pointer, check);
+    checkComponent(indexedResult, component, pointer, check);
     const { candidates } = component;
-    const first = indexById.get(candidates[0] ?? "") ?? last;
-    const isNew = first > last && !candidates.some((id) => componentById.has(id));
+    const firstIndex = indexById.get(candidates[0] ?? "") ?? previousFirstIndex;
+    const isNew =
+      firstIndex > previousFirstIndex && !candidates.some((id) => componentById.has(id));
     check(
       `${pointer}/candidates`,
       candidates,
       valueIf(candidates, isNew, "other operations, in arrival order"),
     );
     for (const id of candidates) componentById.set(id, index);
-    last = first;
+    previousFirstIndex = firstIndex;
   }
   for (const { id, path } of decided) {
     const pointer = `/operations/${indexById.get(id)}/path`;
     check(pointer, path, componentById.has(id) ? "search" : "escrow");
   }
-  const next = components.map(({ order }) => order.values());
-  const order = admitted.map((id) => next[componentById.get(id) ?? -1]?.next().value ?? id);
+  const orderIterators = components.map(({ order }) => order.values());
+  const order = admitted.map(
+    (id) => orderIterators[componentById.get(id) ?? -1]?.next().value ?? id,
+  );
   const isSearched = components.some((each) => each.order.length > 0);
   check("/order", admission.order, isSearched ? order : "any");
   check("/admitted", admission.admitted, admitted);
@@ -49,11 +52,11 @@ function checkComponent(
     component.keys,
     existingKeys.map(({ key }) => key),
   );
-  const touching = operations.filter(({ effects }) =>
+  const operationsOnKeys = operations.filter(({ effects }) =>
     effects.some(({ key }) => component.keys.includes(key)),
   );
   const candidateIds = new Set(candidates);
-  const members = touching.filter((each) => {
+  const members = operationsOnKeys.filter((each) => {
     // A drift revokes all verdicts, so nothing else shows which operations were candidates.
     if (replay.drift !== null) return candidateIds.has(each.id);
     return each.verdict !== "inconclusive" || each.reason === "search bound exhausted";
@@ -80,7 +83,8 @@ function checkComponent(
   const orderCount = admitted.reduce((product, _, position) => product * BigInt(position + 1), 1n);
   const isEmpty = admitted.length === 0;
   check(`${pointer}/allOrders`, component.allOrders, isEmpty ? null : String(orderCount));
-  const safe = valueInRange(BigInt(safeOrders ?? 0), 1n, orderCount);
-  const expectedSafeOrders = safe instanceof Expectation ? safe : String(safe);
+  const safeOrdersInRange = valueInRange(BigInt(safeOrders ?? 0), 1n, orderCount);
+  const expectedSafeOrders =
+    safeOrdersInRange instanceof Expectation ? safeOrdersInRange : String(safeOrdersInRange);
   check(`${pointer}/safeOrders`, safeOrders, isEmpty ? null : expectedSafeOrders);
 }

@@ -48,7 +48,7 @@ const forgedDeferral = {
 /** Each case makes mutually consistent edits, so that only one impossible value reveals the tampering. */
 test.for<readonly [string, string, Readonly<Record<string, unknown>>, string, string?]>([
   [
-    "a duplicate key whose name equals the refutation's own wording",
+    'a duplicate key whose name equals the "another name" text of the error message',
     "all admitted",
     { "/keys/2/key": "another name", "/keys/3/key": "another name" },
     "/keys/3/key",
@@ -241,7 +241,10 @@ const repeat = (count: number, transfer: string): string =>
 const oneLargeManySmall = `A>B:150 ${repeat(17, "A>B:10")}`;
 const multiKeyConflicts = `${repeat(6, "A>D:9")} ${repeat(6, "A>B:30")} ${repeat(6, "B>D:10")}`;
 
-/** Checks the sizes under `price` when there are too many operations to enumerate every subset. */
+/**
+ * Checks the set sizes in the result's `price` field, the cost of the guarantees, when there are too many operations
+ * to enumerate every subset.
+ */
 test.for([
   ["an any-order size above the proven maximum", oneLargeManySmall, "maximum", "bestAnyOrder", 18],
   [
@@ -254,7 +257,7 @@ test.for([
   ["an upper bound below the admitted count", multiKeyConflicts, "maximum", "bestAnyOrder", 9],
   ["a size above the number of operations", multiKeyConflicts, "maximum", "bestFixedOrder", 19],
 ] as const)(
-  "certificate verification refutes a price with %s",
+  "certificate verification refutes a `price` field with %s",
   async ([, transfers, mode, best, size]) => {
     const result = await getTransfersResult(transfers, { mode });
     expect(verifyCertificate(result)).toMatchObject({ ok: true });

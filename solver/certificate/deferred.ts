@@ -18,13 +18,16 @@ type Reservations = AdmissionKey["debits"];
 /** The most holders that an explanation lists individually. */
 const namedHoldersMax = 32;
 
-/** Recomputes each deferral from its holders, and each range of admissible amounts. */
-export const checkDeferred: CheckGroup = (indexed, check) => {
-  const isDrifted = indexed.admission.replay.drift !== null;
-  for (const [index, operation] of indexed.admission.operations.entries()) {
+/**
+ * Recomputes each deferral from its holders, the admitted operations that reserve the headroom. Also recomputes each
+ * operation's range of admissible amounts.
+ */
+export const checkDeferred: CheckGroup = (indexedResult, check) => {
+  const isDrifted = indexedResult.admission.replay.drift !== null;
+  for (const [index, operation] of indexedResult.admission.operations.entries()) {
     const pointer = `/operations/${index}`;
     if (operation.verdict === "inconclusive") {
-      checkInconclusive(indexed, operation, pointer, check);
+      checkInconclusive(indexedResult, operation, pointer, check);
       continue;
     }
     if (operation.verdict === "refused") {
@@ -33,42 +36,43 @@ export const checkDeferred: CheckGroup = (indexed, check) => {
       check(`${pointer}/effects`, operation.effects, []);
       continue;
     }
-    const touched = getTouchedKeys(indexed, operation.footprint);
+    const touchedKeys = getTouchedKeys(indexedResult, operation.footprint);
     const isBlocked =
-      isDrifted || touched.some((key) => getInitiallyViolatedBounds(indexed, key).length > 0);
+      isDrifted ||
+      touchedKeys.some((key) => getInitiallyViolatedBounds(indexedResult, key).length > 0);
     check(`${pointer}/verdict`, operation.verdict, isBlocked ? "inconclusive" : operation.verdict);
     check(
       `${pointer}/admittedIff`,
       operation.admittedIff,
-      computeAdmittedRange(indexed, operation, index),
+      computeAdmittedRange(indexedResult, operation, index),
     );
-    if (operation.verdict === "deferred") checkDeferral(indexed, operation, index, check);
+    if (operation.verdict === "deferred") checkDeferral(indexedResult, operation, index, check);
   }
 };
 
-type Deferred = Extract<AdmissionOperation, { readonly verdict: "deferred" }>;
+type DeferredOperationEntry = Extract<AdmissionOperation, { readonly verdict: "deferred" }>;
 
 function checkDeferral(
-  indexed: IndexedResult,
-  operation: Deferred,
+  indexedResult: IndexedResult,
+  operation: DeferredOperationEntry,
   index: number,
   check: ClaimCheck,
 ): void {
   const { effects, why, path, fitsAfterWrite } = operation;
-  const fits = effects.every(({ key, delta }) => fitsFinalBalance(indexed, key, delta));
+  const fits = effects.every(({ key, delta }) => fitsFinalBalance(indexedResult, key, delta));
   // An operation that fits its bounds may still violate a property.
   const expectedFits = fits && path === "search" ? (fitsAfterWrite ?? fits) : fits;
   check(`/operations/${index}/fitsAfterWrite`, fitsAfterWrite, expectedFits);
-  const expected = computeBoundViolations(indexed, operation, index);
+  const expected = computeBoundViolations(indexedResult, operation, index);
   const pointer = `/operations/${index}/why`;
   if (expected.length > 0 || path === "escrow") check(pointer, why, expected);
-  else checkByProperty(indexed, operation, pointer, check);
+  else checkByProperty(indexedResult, operation, pointer, check);
 }
 
 /** Checks the fields of a deferral by a property. Evaluating the property itself needs a rerun. */
 function checkByProperty(
   { admission: { components } }: IndexedResult,
-  { id, why }: Deferred,
+  { id, why }: DeferredOperationEntry,
   pointer: string,
   check: ClaimCheck,
 ): void {
@@ -96,31 +100,31 @@ function checkByProperty(
 
 /** Returns the bounds that defer an operation. Later holders count only if the earlier ones leave enough headroom. */
 export function computeBoundViolations(
-  indexed: IndexedResult,
-  operation: Deferred,
+  indexedResult: IndexedResult,
+  operation: DeferredOperationEntry,
   index: number,
 ): readonly unknown[] {
-  const earlier = listViolations(indexed, operation, (reservations) =>
-    countEarlierHolders(indexed, reservations, index),
+  const earlierViolations = listViolations(indexedResult, operation, (reservations) =>
+    countEarlierHolders(indexedResult, reservations, index),
   );
-  const blamesEarlierOnly = earlier.length > 0 || dependsOnlyOnEarlier(indexed);
+  const blamesEarlierOnly = earlierViolations.length > 0 || dependsOnlyOnEarlier(indexedResult);
   return blamesEarlierOnly
-    ? earlier
-    : listViolations(indexed, operation, (reservations) => reservations.length);
+    ? earlierViolations
+    : listViolations(indexedResult, operation, (reservations) => reservations.length);
 }
 
-/** Returns every bound that is violated when only the first `prefix(reservations)` holders of each key count. */
+/** Returns every bound that is violated when only the first `countHolders(reservations)` holders of each key count. */
 function listViolations(
   { keys }: IndexedResult,
   operation: AdmissionOperation,
-  prefix: (reservations: Reservations) => number,
+  countHolders: (reservations: Reservations) => number,
 ): readonly unknown[] {
   return operation.effects.flatMap(({ key, delta }) => {
     const state = keys.get(key);
     const side = getDeltaSide(delta);
     const need = parseMagnitude(delta);
     const reservations = state?.[side] ?? [];
-    const upTo = prefix(reservations);
+    const upTo = countHolders(reservations);
     const holders = reservations.slice(0, upTo);
     const total = sumAmounts(holders);
     return (state?.bounds ?? []).flatMap((bound) => {
@@ -166,18 +170,18 @@ function findFewestHolders(holders: Reservations, threshold: bigint): unknown {
   for (let total = 0n; total < threshold; count += 1) total += remaining[count] ?? 0n;
   if (count > namedHoldersMax) return { count };
   const ids: string[] = [];
-  let missing = threshold;
+  let remainingAmount = threshold;
   for (const { id, amount } of holders) {
     if (ids.length === count) break;
     remaining.splice(remaining.indexOf(BigInt(amount)), 1);
-    if (BigInt(amount) + sumLargest(count - ids.length - 1) < missing) continue;
+    if (BigInt(amount) + sumLargest(count - ids.length - 1) < remainingAmount) continue;
     ids.push(id);
-    missing -= BigInt(amount);
+    remainingAmount -= BigInt(amount);
   }
   return { count, ids };
 }
 
-/** Returns whether the change fits, alone, into the balances that this write leaves. */
+/** Returns whether the change, applied on its own to the balance after the write, keeps the key within its bounds. */
 export function fitsFinalBalance({ keys }: IndexedResult, key: string, delta: string): boolean {
   const state = keys.get(key);
   const side = getDeltaSide(delta);

@@ -2,18 +2,18 @@ import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { type ClaimCheck, Expectation } from "./claim.ts";
 import { getBoundHeadroom, getTouchedKeys, type IndexedResult } from "./indexed-result.ts";
 
-type Inconclusive = Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>;
+type InconclusiveOperation = Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>;
 
 /** Checks the reason for an inconclusive verdict, as far as the result shows it. */
 export function checkInconclusive(
-  indexed: IndexedResult,
-  inconclusive: Inconclusive,
+  indexedResult: IndexedResult,
+  inconclusive: InconclusiveOperation,
   pointer: string,
   check: ClaimCheck,
 ): void {
   const { reason, about, footprint, operation, id } = inconclusive;
-  const { components, replay, searchBound } = indexed.admission;
-  const unknown = footprint.filter((key) => !indexed.keys.has(key));
+  const { components, replay, searchBound } = indexedResult.admission;
+  const unknownKeys = footprint.filter((key) => !indexedResult.keys.has(key));
   if (replay.drift !== null) {
     check(`${pointer}/reason`, reason, "model drift");
     check(
@@ -32,10 +32,10 @@ export function checkInconclusive(
       );
       return;
     case "unknown key":
-      // Suggestions cannot be checked without the state.
+      // The suggested similar keys (`near`) cannot be checked without the state.
       check(`${pointer}/about`, about, {
-        key: unknown[0],
-        keys: unknown,
+        key: unknownKeys[0],
+        keys: unknownKeys,
         ...(about.near === undefined ? {} : { near: about.near }),
       });
       return;
@@ -57,26 +57,30 @@ export function checkInconclusive(
       check(
         `${pointer}/footprint`,
         footprint,
-        footprint.filter((key) => indexed.keys.has(key)),
+        footprint.filter((key) => indexedResult.keys.has(key)),
       );
-      checkInitialViolations(indexed, inconclusive, pointer, check);
+      checkInitialViolations(indexedResult, inconclusive, pointer, check);
   }
 }
 
 /** Checks the bounds that the initial state breaks. Broken properties need a rerun. */
 function checkInitialViolations(
-  indexed: IndexedResult,
-  { reason, about, footprint }: Inconclusive,
+  indexedResult: IndexedResult,
+  { reason, about, footprint }: InconclusiveOperation,
   pointer: string,
   check: ClaimCheck,
 ): void {
-  const touched = getTouchedKeys(indexed, footprint);
-  const broken = touched.filter((key) => getInitiallyViolatedBounds(indexed, key).length > 0);
-  const bounds = [...new Set(broken.flatMap((key) => getInitiallyViolatedBounds(indexed, key)))];
+  const touchedKeys = getTouchedKeys(indexedResult, footprint);
+  const violatedKeys = touchedKeys.filter(
+    (key) => getInitiallyViolatedBounds(indexedResult, key).length > 0,
+  );
+  const bounds = [
+    ...new Set(violatedKeys.flatMap((key) => getInitiallyViolatedBounds(indexedResult, key))),
+  ];
   const { violated = [], key = "" } = about;
-  const properties = new Set(violated.filter((name) => !isBound(indexed, name)));
-  // The result does not show which of these keys a property reads.
-  const [first] = properties.size === 0 ? broken : touched.filter((each) => each === key);
+  const properties = new Set(violated.filter((name) => !isBound(indexedResult, name)));
+  // The result does not show which of the touched keys a property reads, so any of them is accepted.
+  const [first] = properties.size === 0 ? violatedKeys : touchedKeys.filter((each) => each === key);
   const remainingBounds = [...bounds];
   const expectedNames = violated.map((name) =>
     properties.delete(name) ? name : remainingBounds.shift(),

@@ -5,7 +5,7 @@ import type {
 } from "@receipts/formats/solver/admission.ts";
 import { type ClaimCheck, valueIf } from "./claim.ts";
 
-/** An operation with a verdict. */
+/** An operation that is either admitted or deferred. */
 export type DecidedOperation = Extract<
   AdmissionOperation,
   { readonly verdict: "admitted" | "deferred" }
@@ -26,8 +26,8 @@ export type IndexedResult = {
   readonly admitted: readonly string[];
 };
 
-/** One group of checks. */
-export type CheckGroup = (indexed: IndexedResult, check: ClaimCheck) => void;
+/** A function that checks one group of related claims. */
+export type CheckGroup = (indexedResult: IndexedResult, check: ClaimCheck) => void;
 
 export type DeltaSide = "debits" | "credits";
 
@@ -71,8 +71,8 @@ export function getTouchedKeys(
   { sums }: Pick<IndexedResult, "sums">,
   footprint: readonly string[],
 ): readonly string[] {
-  const touched = sums.filter(({ sumOf }) => sumOf?.some((part) => footprint.includes(part)));
-  return [...footprint, ...touched.map(({ key }) => key)];
+  const touchedSums = sums.filter(({ sumOf }) => sumOf?.some((part) => footprint.includes(part)));
+  return [...footprint, ...touchedSums.map(({ key }) => key)];
 }
 
 /** Indexes a result, and checks that names are unique and effects well formed, which all other checks assume. */
@@ -95,33 +95,33 @@ export function indexResult(admission: Admission, check: ClaimCheck): IndexedRes
   const admitted = decided.flatMap(({ id, verdict }) => (verdict === "admitted" ? [id] : []));
   const isDecided =
     admission.replay.drift === null && (hasVerdicts || admission.operations.length === 0);
-  const indexed = { admission, keys, indexById, sums, decided, isDecided, admitted };
-  for (const each of admission.operations) checkEffects(indexed, each, check);
-  return indexed;
+  const indexedResult = { admission, keys, indexById, sums, decided, isDecided, admitted };
+  for (const each of admission.operations) checkEffects(indexedResult, each, check);
+  return indexedResult;
 }
 
 /**
- * Checks that footprint keys are unique and, if the operation is decided, exist; and that effects are
- * non-zero changes of them.
+ * Checks that the footprint's keys are unique and, for a decided operation, exist. Also checks that each effect is a
+ * nonzero change to one of those keys.
  */
 function checkEffects(
-  indexed: IndexedResult,
+  indexedResult: IndexedResult,
   operation: AdmissionOperation,
   check: ClaimCheck,
 ): void {
   const { id, footprint, effects, verdict } = operation;
-  const pointer = `/operations/${indexed.indexById.get(id)}`;
-  const isKey = (key: string): boolean => indexed.keys.has(key);
+  const pointer = `/operations/${indexedResult.indexById.get(id)}`;
+  const isKey = (key: string): boolean => indexedResult.keys.has(key);
   const allowsUnknownKeys = verdict === "inconclusive" || verdict === "refused";
   const allowedKeys = allowsUnknownKeys ? footprint : footprint.filter(isKey);
   check(`${pointer}/footprint`, footprint, [...new Set(allowedKeys)]);
-  const changeable = new Set(getTouchedKeys(indexed, footprint).filter(isKey));
+  const changeableKeys = new Set(getTouchedKeys(indexedResult, footprint).filter(isKey));
   for (const [effectIndex, { key, delta }] of effects.entries()) {
     const effect = `${pointer}/effects/${effectIndex}`;
     check(
       `${effect}/key`,
       key,
-      valueIf(key, changeable.delete(key), "another key of the footprint"),
+      valueIf(key, changeableKeys.delete(key), "another key of the footprint"),
     );
     check(`${effect}/delta`, delta, valueIf(delta, delta !== "0", "a change"));
   }

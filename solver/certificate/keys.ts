@@ -16,16 +16,18 @@ import {
 } from "./indexed-result.ts";
 
 /**
- * Checks each key's holders, final balance, interval and `independentIff`, and that its bounds hold in
- * every order.
+ * Checks each key's reservations, final balance and interval, and that its bounds hold in every order. Also checks
+ * `independentIff`, the range of initial balances for which the whole batch would fit.
  */
 export const checkKeys: CheckGroup = ({ admission, decided, isDecided }, check) => {
   checkSums(admission, check);
-  const admitted = indexReservations(decided.filter(({ verdict }) => verdict === "admitted"));
-  const requested = indexReservations(decided);
+  const getAdmittedReservations = indexReservations(
+    decided.filter(({ verdict }) => verdict === "admitted"),
+  );
+  const getRequestedReservations = indexReservations(decided);
   for (const [index, key] of admission.keys.entries()) {
     const pointer = `/keys/${index}`;
-    const { debits, credits } = admitted(key.key);
+    const { debits, credits } = getAdmittedReservations(key.key);
     check(`${pointer}/debits`, key.debits, debits);
     check(`${pointer}/credits`, key.credits, credits);
     const low = BigInt(key.initial) - sumAmounts(debits);
@@ -44,7 +46,9 @@ export const checkKeys: CheckGroup = ({ admission, decided, isDecided }, check) 
         valueIf(bound.limit, holds, `a limit that ${end} satisfies`),
       );
     }
-    const range = isDecided ? computeIndependentRange(key, requested(key.key)) : undefined;
+    const range = isDecided
+      ? computeIndependentRange(key, getRequestedReservations(key.key))
+      : undefined;
     check(`${pointer}/independentIff`, key.independentIff, range);
   }
 };

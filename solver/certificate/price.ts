@@ -11,8 +11,8 @@ import {
  * Checks the result's `price`, the cost of the guarantees, by recounting and, for few operations, by trying every
  * subset.
  */
-export const checkPrice: CheckGroup = (indexed, check) => {
-  const { admission, admitted, decided, isDecided } = indexed;
+export const checkPrice: CheckGroup = (indexedResult, check) => {
+  const { admission, admitted, decided, isDecided } = indexedResult;
   const { price, mode } = admission;
   if (price === null || !isDecided) {
     check("/price", price, isDecided ? new Expectation("a price") : null);
@@ -20,10 +20,10 @@ export const checkPrice: CheckGroup = (indexed, check) => {
   }
   const { bestAnyOrder, arrivalSerial, bestFixedOrder } = price;
   const size = admitted.length;
-  const all = decided.length;
+  const decidedCount = decided.length;
   check("/price/admitted", price.admitted, size);
   // In maximum mode the admitted set must be a largest one, unless the proof is only a bound.
-  const maxSize = mode === "maximum" && bestAnyOrder.proof !== "bound" ? size : all;
+  const maxSize = mode === "maximum" && bestAnyOrder.proof !== "bound" ? size : decidedCount;
   check(
     "/price/bestAnyOrder/size",
     bestAnyOrder.size,
@@ -34,12 +34,12 @@ export const checkPrice: CheckGroup = (indexed, check) => {
   check(
     "/price/bestFixedOrder/size",
     bestFixedOrder.size,
-    valueInRange(bestFixedOrder.size, minSize, all),
+    valueInRange(bestFixedOrder.size, minSize, decidedCount),
   );
   if (admission.components.length > 0) return;
-  check("/price/arrivalSerial", arrivalSerial, countSerial(indexed));
-  if (!isEnumerated(indexed)) return;
-  const { anyOrder, fixedOrder } = findLargestSets(indexed);
+  check("/price/arrivalSerial", arrivalSerial, countSerial(indexedResult));
+  if (!isEnumerated(indexedResult)) return;
+  const { anyOrder, fixedOrder } = findLargestSets(indexedResult);
   check("/price/bestAnyOrder", bestAnyOrder, { size: anyOrder, proof: "table" });
   check("/price/bestFixedOrder", bestFixedOrder, { size: fixedOrder, proof: "table" });
 };
@@ -107,8 +107,9 @@ function applyChanges(from: Balances, changes: readonly Change[]): Balances {
 }
 
 /**
- * Returns the sizes of the largest sets: one whose bounds hold with all its debits and no credit, and with all
- * its credits and no debit; and one with an order in which every state is within bounds.
+ * Returns the sizes of two largest sets. The bounds of the `anyOrder` set hold with all its debits and no credit, and
+ * with all its credits and no debit. The `fixedOrder` set has at least one order in which every state is within
+ * bounds.
  */
 function findLargestSets({ admission, decided }: IndexedResult): {
   readonly anyOrder: number;
@@ -117,20 +118,21 @@ function findLargestSets({ admission, decided }: IndexedResult): {
   const isWithin = createBoundsCheck(admission);
   const initial = getInitialBalances(admission);
   const changes = decided.map(getChanges);
-  const reached = [true];
+  const isReachable = [true];
   let anyOrder = 0;
   let fixedOrder = 0;
   for (let subset = 1; subset < 2 ** decided.length; subset += 1) {
     const members = changes.filter((_, index) => (subset & (1 << index)) !== 0);
-    const all = members.flat();
-    const debits = all.filter(({ delta }) => delta < 0n);
-    const credits = all.filter(({ delta }) => delta > 0n);
+    const allChanges = members.flat();
+    const debits = allChanges.filter(({ delta }) => delta < 0n);
+    const credits = allChanges.filter(({ delta }) => delta > 0n);
     const isSafe = [debits, credits].every((side) => isWithin(applyChanges(initial, side)));
     if (isSafe) anyOrder = Math.max(anyOrder, members.length);
-    // Flipping an unset bit gives a superset, which is not marked yet and so does no harm.
-    const isReached = changes.some((_, index) => reached[subset ^ (1 << index)] === true);
-    reached[subset] = isReached && isWithin(applyChanges(initial, all));
-    if (reached[subset]) fixedOrder = Math.max(fixedOrder, members.length);
+    // Checks whether removing one member gives a reachable subset. Flipping an unset bit gives a superset instead,
+    // which is harmless because supersets are not marked yet.
+    const isReached = changes.some((_, index) => isReachable[subset ^ (1 << index)] === true);
+    isReachable[subset] = isReached && isWithin(applyChanges(initial, allChanges));
+    if (isReachable[subset]) fixedOrder = Math.max(fixedOrder, members.length);
   }
   return { anyOrder, fixedOrder };
 }

@@ -21,23 +21,23 @@ export function dependsOnlyOnEarlier({ admission: { components, mode } }: Indexe
  * Returns undefined if the operation affects a property, or if its effects do not have exactly one magnitude.
  */
 export function computeAdmittedRange(
-  indexed: IndexedResult,
+  indexedResult: IndexedResult,
   operation: DecidedOperation,
   index: number,
 ): AdmittedIff | undefined {
   const { effects, id, path } = operation;
   if (path === "search") return undefined;
   if (new Set(effects.map(({ delta }) => parseMagnitude(delta))).size !== 1) return undefined;
-  const byArrival = dependsOnlyOnEarlier(indexed);
+  const byArrival = dependsOnlyOnEarlier(indexedResult);
   const getHeadrooms = (key: string, side: DeltaSide): readonly bigint[] => {
-    const state = indexed.keys.get(key);
+    const state = indexedResult.keys.get(key);
     const holders = state?.[side] ?? [];
-    const others = byArrival
-      ? holders.slice(0, countEarlierHolders(indexed, holders, index))
+    const otherHolders = byArrival
+      ? holders.slice(0, countEarlierHolders(indexedResult, holders, index))
       : holders.filter((holder) => holder.id !== id);
     const bounds = state?.bounds.filter((bound) => getBoundSide(bound) === side) ?? [];
     return bounds.map(
-      (bound) => getBoundHeadroom(state?.initial ?? "0", bound) - sumAmounts(others),
+      (bound) => getBoundHeadroom(state?.initial ?? "0", bound) - sumAmounts(otherHolders),
     );
   };
   const high = findMinimum(
@@ -61,6 +61,6 @@ export function countEarlierHolders(
   holders: AdmissionKey["debits"],
   index: number,
 ): number {
-  const later = holders.findIndex(({ id }) => (indexById.get(id) ?? index) >= index);
-  return later === -1 ? holders.length : later;
+  const firstLaterIndex = holders.findIndex(({ id }) => (indexById.get(id) ?? index) >= index);
+  return firstLaterIndex === -1 ? holders.length : firstLaterIndex;
 }

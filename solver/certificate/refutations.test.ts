@@ -193,7 +193,7 @@ test.for<readonly [string, string, unknown, string]>([
     '/operations/0/verdict: found "refused", expected "inconclusive"',
   ],
 ])(
-  "refutes the result with %s when %s is changed to %s",
+  'refutes the fixture result "%s" when %s is changed to %s',
   async ([name, pointer, value, message]) => {
     const changed = withValue(JSON.parse(await getFixtureResult(name)), pointer, value);
     expect(formatCertificateResult(verifyCertificate(JSON.stringify(changed)))).toBe(
@@ -208,7 +208,7 @@ test.for([
   [33, "heldBy"],
   [33, "smallest"],
 ] as const)(
-  "with %i holders, %s lists their ids only if there are at most 32",
+  "with %i operations reserving a key, the explanation's %s field must list their ids only if there are at most 32",
   async ([count, part]) => {
     const result = await getTransfersResult(unitTransfersThen(count, `A>B:${201 - count}`));
     expect(verifyCertificate(result)).toMatchObject({ ok: true });

@@ -16,7 +16,10 @@ import {
 } from "../admission/cases/demo.testing.ts";
 import { convertRules } from "../declared/convert-rules.ts";
 
-/** Results of all kinds from the real `admit`. The certificate must accept them and reject tampered copies. */
+/**
+ * Fixtures: results of all kinds from the real `admit`. Certificate verification must accept them and reject tampered
+ * copies.
+ */
 
 const escrow = withoutPositiveAmountRule(miniLedger);
 const parity = withoutPositiveAmountRule(parityLedger);
@@ -78,7 +81,7 @@ const forbiddenBalance = withEdits(parity, [
 ]);
 
 /** Credits twice the debited amount, in both the handler and the specification. */
-const doubled = withEdits(
+const doubleCredit = withEdits(
   escrow,
   [handlersFileName, "target).add(amount)", "target).add(amount).add(amount)"],
   [specFileName, "Inc(target_of, amount_of)", "Inc(target_of, twice_of)"],
@@ -89,7 +92,7 @@ const doubled = withEdits(
   ],
 );
 
-/** A second handler, which writes or only reads. */
+/** Adds a second handler, `look`, that reads the state and then runs `action`. */
 const withHandler = (action: string): DemoFiles =>
   withEdits(
     escrow,
@@ -101,36 +104,43 @@ const withHandler = (action: string): DemoFiles =>
     ],
   );
 
-const unclassified = withHandler("_ <- accounts.write(now).bind()\n  pure(True)");
-const notWriting = withEdits(withHandler('pure(now.get_key("A") matches Some(_))'), [
+const withUndeclaredWriter = withHandler("_ <- accounts.write(now).bind()\n  pure(True)");
+const withNonWritingHandler = withEdits(withHandler('pure(now.get_key("A") matches Some(_))'), [
   specFileName,
   `Operation("transfer", ${effectRows}),`,
   `Operation("transfer", ${effectRows}), Operation("look", ${effectRows}),`,
 ]);
 
-const broken = withEdits(escrow, [domainFileName, '"C": 40, "D": 150', '"C": -40, "D": 250']);
+const violatedInitially = withEdits(escrow, [
+  domainFileName,
+  '"C": 40, "D": 150',
+  '"C": -40, "D": 250',
+]);
 
 /** Programs whose handlers match their specifications, each with different bounds and properties. */
 export const ledgerVariants: Readonly<Record<string, DemoFiles>> = {
   escrow,
   parity,
-  doubled,
-  broken,
+  doubled: doubleCredit,
+  broken: violatedInitially,
   "never so": forbiddenBalance,
   "two properties": twoProperties,
   summed: withSumBound(220),
 };
 
-/** Adds a queue of `queued` transfers with these ages, and a batch of `fresh` ones. */
+/** Adds a queue of deferred transfers with these ages, and a batch of new transfers. */
 function withCarried(
   files: DemoFiles,
   ages: readonly number[],
-  queued: string,
-  fresh: string,
+  queuedTransfers: string,
+  newTransfers: string,
 ): DemoFiles {
-  const operations = parseTransfers(queued).map((each, index) => ({ ...each, age: ages[index] }));
+  const operations = parseTransfers(queuedTransfers).map((each, index) => ({
+    ...each,
+    age: ages[index],
+  }));
   return withFile(
-    withFile(files, batchFileName, JSON.stringify(parseTransfers(fresh, ages.length + 1))),
+    withFile(files, batchFileName, JSON.stringify(parseTransfers(newTransfers, ages.length + 1))),
     carriedFileName,
     JSON.stringify({ schema: "yichus.deferred/1", operations }),
   );
@@ -160,7 +170,7 @@ const fixtures: Readonly<Record<string, readonly [DemoFiles, Options?]>> = {
   "deferrals by bounds": [withBatch(escrow, "A>D:30 D>B:5 A>C:180 B>D:25 B>B:7")],
   "maximum mode": [withBatch(escrow, "A>B:150 A>C:60 A>D:50 A>B:40"), { mode: "maximum" }],
   "a sum bound": [withBatch(withSumBound(220), "A>B:30 A>C:30 B>D:20 C>A:10")],
-  "effects of two sizes": [withBatch(doubled, "A>B:30 B>D:30 A>C:10 C>C:5 A>D:20")],
+  "effects of two sizes": [withBatch(doubleCredit, "A>B:30 B>D:30 A>C:10 C>C:5 A>D:20")],
   "many holders": [withBatch(escrow, "A>B:10 A>C:50 A>B:20 A>D:30 A>C:30 A>B:90 A>B:81")],
   carried: [withCarried(escrow, [1, 2], "A>B:250 A>C:300", "A>D:50 A>B:160")],
   "an empty queue": [withCarried(escrow, [], "", "A>D:50")],
@@ -170,13 +180,13 @@ const fixtures: Readonly<Record<string, readonly [DemoFiles, Options?]>> = {
   "none admitted": [withBatch(escrow, "A>B:300 B>C:110")],
   "all inconclusive": [withBatch(escrow, "A>X:1 Y>Z:2")],
   "one inconclusive operation": [withBatch(escrow, "A>X:1")],
-  "unknown key and broken bound": [withBatch(broken, "A>Z:1 C>D:5 A>B:10 C>C:1")],
+  "unknown key and broken bound": [withBatch(violatedInitially, "A>Z:1 C>D:5 A>B:10 C>C:1")],
   "broken sum": [withBatch(withSumBound(300), "A>D:1 C>D:5")],
   "broken property": [
     withBatch(withEdits(parity, [domainFileName, '"D": 150', '"D": -151']), "A>D:1 D>C:5 A>B:10"),
   ],
-  "unclassified write": [withLookBatch(unclassified, "A>B:1", "A>B:1")],
-  "no implementing write": [withLookBatch(notWriting, "A>B:1", "A>B:1")],
+  "unclassified write": [withLookBatch(withUndeclaredWriter, "A>B:1", "A>B:1")],
+  "no implementing write": [withLookBatch(withNonWritingHandler, "A>B:1", "A>B:1")],
   "deferrals by a property": [withBatch(parity, "A>D:3 D>B:5 A>D:7 B>C:10 D>C:151")],
   "a property in maximum mode": [
     withBatch(parity, "A>D:3 A>D:5 A>D:2 B>C:10"),
@@ -212,7 +222,7 @@ const fixtures: Readonly<Record<string, readonly [DemoFiles, Options?]>> = {
   ],
   "drift of a subset": [withBatch(withEdits(escrow, addGuard(atMost75)), "A>B:10 B>C:10 A>B:10")],
   "drift to an unknown key": [withBatch(creditsX, "A>B:1")],
-  // Version 2.
+  // These results need version 2 of the schema.
   "rejections by a rule": [withBatch(miniLedger, "A>B:30 A>C:-5 A>Z:0 A>C:180")],
   "a supplied state": [withBatch(withState(escrow), "A>B:30 A>Z:1 B>C:100")],
   "drift to a key that is not listed": [withBatch(withState(creditsX), "A>B:1")],
@@ -221,9 +231,9 @@ const fixtures: Readonly<Record<string, readonly [DemoFiles, Options?]>> = {
   ],
 };
 
-const declaredName = "no handlers";
+const jsonRulesFixtureName = "no handlers";
 
-export const fixtureNames: readonly string[] = [...Object.keys(fixtures), declaredName];
+export const fixtureNames: readonly string[] = [...Object.keys(fixtures), jsonRulesFixtureName];
 
 const resultCache = new Map<string, Promise<string>>();
 
@@ -232,7 +242,7 @@ export function getFixtureResult(name: string): Promise<string> {
   const [files = new Map(), options] = fixtures[name] ?? [];
   const result =
     resultCache.get(name) ??
-    (name === declaredName ? computeDeclaredResult() : computeResult(files, options));
+    (name === jsonRulesFixtureName ? computeDeclaredResult() : computeResult(files, options));
   resultCache.set(name, result);
   return result;
 }

@@ -26,7 +26,7 @@ const rerunOnlyClaims: readonly (readonly [string, RegExp])[] = [
 ];
 
 test.for(fixtureNames)(
-  "any tampering with the result with %s is refuted or listed as needing a rerun",
+  "any tampering is refuted or listed as needing a rerun, for the fixture: %s",
   async (name) => {
     const result = await getFixtureResult(name);
     const verification = verifyCertificate(result);

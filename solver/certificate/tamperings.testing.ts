@@ -26,16 +26,20 @@ const tagFamilies: readonly (readonly string[])[] = [
 export function* generateTamperings(json: unknown): Generator<Tampering> {
   for (const { path, value } of walkJson(json, [])) {
     const pointer = path.map((name) => `/${name}`).join("");
-    for (const other of getReplacements(value)) {
+    for (const replacement of getReplacements(value)) {
       yield {
         pointer,
-        description: JSON.stringify(other),
-        json: updateAtPath(json, path, () => other),
+        description: JSON.stringify(replacement),
+        json: updateAtPath(json, path, () => replacement),
       };
     }
-    for (const [name, description, other] of generateStructuralEdits(value)) {
+    for (const [name, description, editedValue] of generateStructuralEdits(value)) {
       const childPointer = name === undefined ? pointer : `${pointer}/${name}`;
-      yield { pointer: childPointer, description, json: updateAtPath(json, path, () => other) };
+      yield {
+        pointer: childPointer,
+        description,
+        json: updateAtPath(json, path, () => editedValue),
+      };
     }
   }
 }

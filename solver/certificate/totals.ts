@@ -4,11 +4,11 @@ import { type ClaimCheck, Expectation, valueIf, valueInRange } from "./claim.ts"
 import type { CheckGroup, IndexedResult } from "./indexed-result.ts";
 
 /** Checks the counts of rounds and replay, and the carried operations. */
-export const checkTotals: CheckGroup = (indexed, check) => {
-  const { admission, admitted } = indexed;
+export const checkTotals: CheckGroup = (indexedResult, check) => {
+  const { admission, admitted } = indexedResult;
   const size = admitted.length;
   check("/rounds", admission.rounds, { serial: size, escrow: size === 0 ? 0 : 1 });
-  checkReplay(indexed, check);
+  checkReplay(indexedResult, check);
   checkCarried(admission, check);
 };
 
@@ -23,22 +23,22 @@ const ordersStartedAtDrift: Readonly<Record<ModelDrift["order"], number>> = {
 };
 
 /** A replayed group has at most 8 operations. From each of its 2^8 subsets, every operation outside the subset is run. */
-const maxStepsPerGroup = 8 * 2 ** 7;
+const groupStepsMax = 8 * 2 ** 7;
 
-function checkReplay(indexed: IndexedResult, check: ClaimCheck): void {
-  const { operations, replay } = indexed.admission;
+function checkReplay(indexedResult: IndexedResult, check: ClaimCheck): void {
+  const { operations, replay } = indexedResult.admission;
   const { status, orders, steps, subsets, drift } = replay;
-  const size = indexed.admitted.length;
-  if (indexed.admission.handlers === "none") {
+  const size = indexedResult.admitted.length;
+  if (indexedResult.admission.handlers === "none") {
     const notRun = { status: "not run", orders: 0, steps: 0, drift: null };
-    check("/replay", indexed.admission.replay, {
+    check("/replay", indexedResult.admission.replay, {
       ...notRun,
       subsets: { groups: 0, of: 0, steps: 0 },
     });
     return;
   }
   if (drift === null) {
-    check("/replay/status", status, indexed.isDecided ? "verified" : "not run");
+    check("/replay/status", status, indexedResult.isDecided ? "verified" : "not run");
     // Either only the write order is replayed, or the two adversarial orders too.
     const expectedOrders = orders === 1 ? 1 : 3;
     check("/replay/orders", orders, size === 0 ? 0 : expectedOrders);
@@ -47,7 +47,7 @@ function checkReplay(indexed: IndexedResult, check: ClaimCheck): void {
     check("/replay/status", status, "drift");
     check("/replay/orders", orders, ordersStartedAtDrift[drift.order]);
     check("/replay/steps", steps, orders < 2 ? drift.step : steps);
-    checkDrift(indexed, drift, check);
+    checkDrift(indexedResult, drift, check);
   }
   const hasGroups = drift === null ? orders === 3 : drift.order === "subset";
   const maxGroups = hasGroups ? operations.length : 0;
@@ -57,7 +57,7 @@ function checkReplay(indexed: IndexedResult, check: ClaimCheck): void {
     valueInRange(subsets.of, Math.min(1, maxGroups), maxGroups),
   );
   check("/replay/subsets/groups", subsets.groups, valueInRange(subsets.groups, 0, subsets.of));
-  const maxSteps = subsets.groups * maxStepsPerGroup;
+  const maxSteps = subsets.groups * groupStepsMax;
   check(
     "/replay/subsets/steps",
     subsets.steps,
@@ -72,7 +72,7 @@ function checkDrift(
 ): void {
   const { order, after, step, id, key, expected, got } = drift;
   const preceding = admission.operations.filter((each) => after.includes(each.id));
-  const drifted = admission.operations.find((each) => each.id === id);
+  const driftedOperation = admission.operations.find((each) => each.id === id);
   const precedingIds = new Set(preceding.map((each) => each.id).filter((each) => each !== id));
   const isStart = order === "start";
   check(
@@ -84,10 +84,10 @@ function checkDrift(
   check(
     "/replay/drift/id",
     id,
-    isStart ? null : (drifted?.id ?? new Expectation("an operation of the batch")),
+    isStart ? null : (driftedOperation?.id ?? new Expectation("an operation of the batch")),
   );
-  check("/replay/drift/operation", drift.operation, drifted?.operation ?? null);
-  const executed = drifted === undefined ? preceding : [...preceding, drifted];
+  check("/replay/drift/operation", drift.operation, driftedOperation?.operation ?? null);
+  const executed = driftedOperation === undefined ? preceding : [...preceding, driftedOperation];
   const state = keys.get(key);
   const balance = executed
     .flatMap(({ effects }) => effects.filter((effect) => effect.key === key))
@@ -95,19 +95,22 @@ function checkDrift(
   const isKey = state !== undefined && state.sumOf === undefined;
   // With a given state, the result lists only the keys that the batch touches.
   const isListed = isKey || admission.state === undefined;
-  const declared = isKey ? String(balance) : null;
-  check("/replay/drift/expected", expected, isListed ? declared : expected);
+  const declaredBalance = isKey ? String(balance) : null;
+  check("/replay/drift/expected", expected, isListed ? declaredBalance : expected);
   check("/replay/drift/got", got, valueIf(got, got !== expected, "another balance"));
 }
 
-/** Checks that carried operations come first and that starving ones are listed. */
+/**
+ * Checks that operations carried over from earlier batches come first, and that repeatedly deferred ones are listed
+ * under `starving`.
+ */
 function checkCarried({ operations, carried, starving }: Admission, check: ClaimCheck): void {
   let mayBeCarried = carried !== undefined;
-  const starved: string[] = [];
+  const starvingIds: string[] = [];
   for (const [index, { id, age = 0, verdict }] of operations.entries()) {
     mayBeCarried = mayBeCarried && age > 0;
     check(`/operations/${index}/age`, operations[index]?.age, mayBeCarried ? age : undefined);
-    if (verdict === "deferred" && age + 1 >= starvingAge) starved.push(id);
+    if (verdict === "deferred" && age + 1 >= starvingAge) starvingIds.push(id);
   }
-  check("/starving", starving, carried === undefined ? undefined : starved);
+  check("/starving", starving, carried === undefined ? undefined : starvingIds);
 }

@@ -22,7 +22,8 @@ export async function convertRules(
   if (!declaration.ok) return failure(`${path}:${declaration.error}.`);
   const options = { package: "Declared", description: "Generated from JSON rules." };
   const generated = { path, text: generateProgram(declaration.value, options) };
-  // Whether a name clashes depends on the other rules, so the compiler decides.
+  // Whether a name really clashes depends on the other rules, so a clash is reported only if the program fails to
+  // compile.
   const clash = findNameClash(declaration.value);
   if (clash !== undefined && compile([generated], { lints: "error" }).failed) {
     return failure(`${path}:${clash}.`);

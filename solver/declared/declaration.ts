@@ -56,7 +56,7 @@ const declarationSchema = z.strictObject({
     .record(name, operation)
     .refine((all) => Object.keys(all).length > 0, "at least one operation"),
   limits: z.record(z.string().min(1), bound).default({}),
-  /** The initial balance of keys that the state lacks. Without it they are unknown. */
+  /** The initial balance of keys that the state lacks. Without it, such keys are reported as unknown. */
   newKeys: limit.optional(),
 });
 
@@ -77,9 +77,9 @@ export function readDeclaration(text: string, scale = 0): Result<RulesDeclaratio
   const parsed = readPlainJson(text);
   if (!parsed.ok)
     return failure(`${parsed.error.line}:${parsed.error.column}: ${parsed.error.message}`);
-  const declared = declarationSchema.safeParse(parsed.value);
-  if (declared.success) return scaleDeclaration(declared.data, scale);
-  const [issue] = declared.error.issues;
+  const validation = declarationSchema.safeParse(parsed.value);
+  if (validation.success) return scaleDeclaration(validation.data, scale);
+  const [issue] = validation.error.issues;
   const pointer = issue?.path.map((step) => `/${String(step)}`).join("") ?? "";
   const prefix = ` at ${pointer || "the top level"}: `;
   if (issue?.code === "unrecognized_keys")

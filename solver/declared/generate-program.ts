@@ -6,7 +6,7 @@ export type ProgramOptions = {
   /** The text of the comment at the top of the program. */
   readonly description: string;
   /** The initial balances, used when no state is given. */
-  readonly opening?: readonly (readonly [key: string, balance: string])[];
+  readonly initialBalances?: readonly (readonly [key: string, balance: string])[];
   /** By operation: an expression to add or subtract instead of the amount itself. */
   readonly effects?: Readonly<Record<string, string>>;
   /** Definitions that the `effects` expressions need. */
@@ -37,7 +37,7 @@ export function generateProgram(declaration: RulesDeclaration, options: ProgramO
       : []),
     generateWithChange(newKeys),
     `# The initial balances, used when --state is not given.
-opening: Dict[String, Int] = {${(options.opening ?? []).map(([key, balance]) => `${quoteString(key)}: ${balance}`).join(", ")}}
+opening: Dict[String, Int] = {${(options.initialBalances ?? []).map(([key, balance]) => `${quoteString(key)}: ${balance}`).join(", ")}}
 
 balances = cell("balances", opening)`,
     ...operations.map((each) => generateHandler(each, options)),

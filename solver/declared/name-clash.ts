@@ -15,13 +15,13 @@ const reservedTypes = new Set(
 
 /** Returns an error message for a name that may keep the generated program from compiling, if there is one. */
 export function findNameClash({ operations }: RulesDeclaration): string | undefined {
-  const seen = new Map<string, string>();
+  const nameByTypeName = new Map<string, string>();
   for (const [name, { takes, adds, amount }] of Object.entries(operations)) {
     const prefix = ` at /operations/${name}: `;
-    const similarName = seen.get(toTypeName(name));
+    const similarName = nameByTypeName.get(toTypeName(name));
     if (similarName !== undefined)
       return `${prefix}the name is too similar to ${similarName}; rename one of them`;
-    seen.set(toTypeName(name), name);
+    nameByTypeName.set(toTypeName(name), name);
     if (reservedValues.has(name) || reservedTypes.has(toTypeName(name))) {
       return `${prefix}the name ${name} is reserved; rename the operation`;
     }

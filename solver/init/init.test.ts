@@ -49,14 +49,14 @@ afterAll(() => rmSync(directory, { recursive: true }));
 test("watch reruns the task after a watched file is saved", async () => {
   const path = join(directory, "batch.csv");
   writeFileSync(path, "1");
-  const seen: string[] = [];
+  const contentsRead: string[] = [];
   const stopSignal = new Error("seen twice");
   const context = { files: createMemoryFiles([]), error: () => undefined };
   const watchPromise = watchAndRun([path], context, async () => {
-    seen.push(readFileSync(path, "utf8"));
-    if (seen.length === 2) throw stopSignal;
+    contentsRead.push(readFileSync(path, "utf8"));
+    if (contentsRead.length === 2) throw stopSignal;
     writeFileSync(path, "2");
   });
   await expect(watchPromise).rejects.toBe(stopSignal);
-  expect(seen).toEqual(["1", "2"]);
+  expect(contentsRead).toEqual(["1", "2"]);
 });

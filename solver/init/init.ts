@@ -11,11 +11,11 @@ type InitOptions = {
 
 /** Creates a project directory from a template. If any of the files already exists, it fails before writing anything. */
 export function init(
-  { template, folder = template }: InitOptions,
+  { template, folder: directory = template }: InitOptions,
   { write, out }: CommandContext,
 ): number {
   const files = Array.from(getTemplateFiles(template), ([name, text]) => ({
-    path: join(folder, name),
+    path: join(directory, name),
     text,
   }));
   const existing = files.find(({ path }) => existsSync(path));
@@ -25,13 +25,13 @@ export function init(
     );
   }
   try {
-    mkdirSync(folder, { recursive: true });
+    mkdirSync(directory, { recursive: true });
   } catch (error) {
-    throw new CannotRunError(`${folder}: cannot be created: ${describeFsError(error)}.`);
+    throw new CannotRunError(`${directory}: cannot be created: ${describeFsError(error)}.`);
   }
   write(files);
   out(
-    `${files.map(({ path }) => `${path}\n`).join("")}\nNext steps:\n  cd ${folder}\n  yichus admit . --batch batch.csv --state balances.csv --explain\n`,
+    `${files.map(({ path }) => `${path}\n`).join("")}\nNext steps:\n  cd ${directory}\n  yichus admit . --batch batch.csv --state balances.csv --explain\n`,
   );
   return 0;
 }

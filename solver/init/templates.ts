@@ -134,12 +134,12 @@ export function getTemplateFiles(name: TemplateName): ReadonlyMap<string, string
   const { declaration, programOptions, balances, batch, suggestedEdits }: Template =
     templates[name];
   const rows = balances.trimEnd().split("\n").slice(1);
-  const opening = rows.map((row): [string, string] => {
+  const initialBalances = rows.map((row): [string, string] => {
     const [key = "", balance = ""] = row.split(",");
     return [key, balance];
   });
   return new Map([
-    [`${name}.bosatsu`, generateProgram(declaration, { ...programOptions, opening })],
+    [`${name}.bosatsu`, generateProgram(declaration, { ...programOptions, initialBalances })],
     [`${name}_test.bosatsu`, generateTests(programOptions.package)],
     ["balances.csv", balances],
     ["batch.csv", batch],

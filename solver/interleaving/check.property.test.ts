@@ -53,7 +53,7 @@ const programArbitrary = fc
     fc.record({
       handlers: fc.constant(handlers),
       runs: fc.array(fc.nat({ max: handlers.length - 1 }), { minLength: 1, maxLength: 3 }),
-      // Operations with different inputs can reach one position.
+      // Operations with different inputs can reach the same position (continuation).
       inputs: fc.tuple(value, value, value),
       properties: fc.array(property, { minLength: 1, maxLength: 2 }),
     }),
@@ -88,7 +88,7 @@ function renderProgram({ handlers, properties }: RandomProgram): string {
 }
 
 function renderDefinitions(name: string, statements: readonly Statement[]): readonly string[] {
-  const before: string[] = [];
+  const nestedDefinitions: string[] = [];
   const renderStatement = (each: Statement, index: number): readonly string[] => {
     const cellName = each.tag === "transaction" ? "" : (names[each.cell] ?? "");
     const sum = `  s${index + 1} = s${index}.add(v${index}).mod_Int(3)`;
@@ -103,12 +103,17 @@ function renderDefinitions(name: string, statements: readonly Statement[]): read
           `  s${index + 1} = s${index}`,
         ];
       case "transaction":
-        before.push(...renderDefinitions(`${name}_${index}`, each.inner));
+        nestedDefinitions.push(...renderDefinitions(`${name}_${index}`, each.inner));
         return [`  s${index + 1} <- transaction(${name}_${index}(s${index})).bind()`];
     }
   };
   const lines = statements.flatMap(renderStatement);
-  return [...before, `def ${name}(s0: Int) -> IO[Int]:`, ...lines, `  pure(s${statements.length})`];
+  return [
+    ...nestedDefinitions,
+    `def ${name}(s0: Int) -> IO[Int]:`,
+    ...lines,
+    `  pure(s${statements.length})`,
+  ];
 }
 
 type SearchNode = {
@@ -141,24 +146,24 @@ function enumerateInterleavings({
     matched: properties.map(() => 0n),
     simplest: properties.map(() => undefined),
   };
-  const visit = (before: SearchNode): void => {
-    const hasEnded = before.remaining.every((statements) => statements.length === 0);
+  const visit = (current: SearchNode): void => {
+    const hasEnded = current.remaining.every((statements) => statements.length === 0);
     const matchesNow = properties.map(({ kind, unless }) => {
-      const holds = unless.some(([cellIndex, excluded]) => before.cells[cellIndex] !== excluded);
+      const holds = unless.some(([cellIndex, excluded]) => current.cells[cellIndex] !== excluded);
       const applies = !kind.endsWith("AtEnd") || hasEnded;
       return applies && holds === kind.startsWith("Sometimes");
     });
-    recordSimplest(reference, before, matchesNow);
-    const matched = before.matched.map((was, index) => was || matchesNow[index] === true);
-    const next = before.remaining.flatMap((_, operation) => {
-      const node = takeStep(before, operation);
+    recordSimplest(reference, current, matchesNow);
+    const matched = current.matched.map((was, index) => was || matchesNow[index] === true);
+    const next = current.remaining.flatMap((_, operation) => {
+      const node = takeStep(current, operation);
       return node === undefined ? [] : [node];
     });
     if (next.length === 0) countInterleaving(reference, matched, hasEnded);
-    const couldContinue = next.some(({ last }) => last === before.last);
+    const couldContinue = next.some(({ last }) => last === current.last);
     for (const node of next) {
-      const preempts = couldContinue && node.last !== before.last ? 1 : 0;
-      visit({ ...node, matched, preemptions: before.preemptions + preempts });
+      const preempts = couldContinue && node.last !== current.last ? 1 : 0;
+      visit({ ...node, matched, preemptions: current.preemptions + preempts });
     }
   };
   visit({
@@ -201,16 +206,16 @@ function recordSimplest(
 function takeStep(node: SearchNode, operation: number): SearchNode | undefined {
   const [first, ...rest] = node.remaining[operation] ?? [];
   if (first === undefined) return undefined;
-  const done = run(first.tag === "transaction" ? first.inner : [first], {
+  const result = run(first.tag === "transaction" ? first.inner : [first], {
     sum: node.sums[operation] ?? 0,
     cells: node.cells,
   });
-  if (done === undefined) return undefined;
+  if (result === undefined) return undefined;
   return {
     ...node,
     remaining: node.remaining.with(operation, rest),
-    sums: node.sums.with(operation, done.sum),
-    cells: done.cells,
+    sums: node.sums.with(operation, result.sum),
+    cells: result.cells,
     last: operation,
     steps: node.steps + 1,
   };

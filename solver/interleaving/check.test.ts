@@ -28,9 +28,9 @@ export (increment, at_once, properties)
 `;
 
 describe("exact interleaving counts", () => {
-  // a and b are symmetric, so there are 8 states. Neither has written, and 0, 1 or 2 have read (3). One has written,
-  // and the other has not read, read 0 or read 1 (3). Both have written, and the counter is 1 or 2 (2). There are 7
-  // steps between these states, plus 4 that first explore each operation alone.
+  // a and b are symmetric, so there are 8 states: 3 where neither has written (0, 1 or 2 have read), 3 where one has
+  // written (the other has not read, has read 0 or has read 1), and 2 where both have written (the counter is 1 or 2).
+  // There are 7 steps between these states, plus 4 that first explore each operation alone.
   //
   // Of aAbB abAB abBA baAB baBA bBaA (a and b read, A and B write), only the first and last keep both updates.
   test("two increments have 6 interleavings, of which 4 lose an update", async () => {
@@ -71,7 +71,7 @@ export (forgetful, at_once, properties)
 
   // After its read, an operation has only `n.write(1)` left, whatever its input. There are 4 states where neither has
   // written, 3 where one has (a or b before its read, or either before its write), and 1 where both have.
-  test("different operations with the same steps left share states", async () => {
+  test("different operations with the same remaining steps share states", async () => {
     const body = `${counter}
 def raise(by: Int) -> IO[Unit]:
   _ <- n.read().bind()
@@ -130,7 +130,7 @@ export (late, at_once, properties)
     ]);
   });
 
-  // 8!/2!^4 = 2520; the 4! serial ones lose nothing.
+  // There are 8!/2!^4 = 2520 interleavings, and only the 4! serial ones lose no update.
   test("four increments have 2520 interleavings, of which 2496 lose an update", async () => {
     const body = lostUpdate.replaceAll("n_is(2)", "n_is(4)");
     const result = await checkOrThrow(
@@ -194,7 +194,8 @@ export (increment, other, properties)
       body,
       createScenario("a: increment 1, b: increment 1, c: other 1"),
     );
-    // Two groups, of 4 steps in 6 ways and of 3 steps in one: 6 * 7!/(4! 3!) = 210.
+    // One group has 4 steps in 6 interleavings, and the other has 3 steps in one. Together that gives 6 * 7!/(4! 3!) =
+    // 210.
     expect(result.explored).toMatchObject({ interleavings: "210", reduction: { components: 2 } });
     expect(result.operations.map(({ component }) => component)).toEqual([0, 0, 1]);
     expect(summarizeVerdicts(result)).toEqual([
@@ -280,7 +281,7 @@ export (guarded, twice, properties)
     expect(summarizeVerdicts(result)).toEqual([
       "none is lost: holds, 0",
       "both count: violated, no interleaving reaches it, 0",
-      // Before b, after b, or with b's four steps done in between: the lock keeps them together.
+      // a runs before b or after b. The lock keeps b's four steps together.
       "every operation comes to its end: violated, 2, a 0",
     ]);
   });
@@ -318,7 +319,7 @@ export (increment, other, properties)
       '[Always("x", n_is(0)), Sometimes("y", m_is(1))]',
       "inconclusive: not paired: add a Sometimes property on the same cells to show that it is not vacuous",
     ],
-  ])("%s", async (properties, reason) => {
+  ])("reports a defect for the properties %s", async (properties, reason) => {
     const [first] = (await getReasons(properties)) as string[];
     expect(first).toBe(reason);
   });

@@ -41,7 +41,7 @@ export type InterleavingOutcome = {
   readonly texts: ReadonlyMap<string, string>;
 } & (
   | { readonly ok: true; readonly interleaving: InterleavingResult }
-  /** `fault` is `undefined` when the compiler's problems stopped the check. */
+  /** `error` is `undefined` when compile errors stopped the check. */
   | { readonly ok: false; readonly error: InputErrorInfo | undefined }
 );
 

@@ -15,19 +15,19 @@ import { endPosition } from "./program/unfold.ts";
 export type OperationGroup = {
   /** Operation indexes in the scenario, ascending. Thread n of the graph is member n. */
   readonly members: readonly number[];
-  /** By member: its class of equal operations, which breaks ties between schedules. */
+  /** For each member, its symmetry class (shared by equal operations), which breaks ties between schedules. */
   readonly ranks: readonly number[];
   readonly graph: StateGraph;
-  /** By cell: whether a member was seen to read or write it. */
+  /** For each cell, whether any member read or wrote it. */
   readonly touched: readonly boolean[];
   readonly properties: readonly PropertyValues[];
 };
 
 /** The value of one property in every state of a group. */
 type PropertyValues = {
-  /** By node: 1 for true. */
+  /** For each graph node, 1 if the property is true there. */
   readonly values: Uint8Array;
-  /** By cell: whether the property read it in some state. */
+  /** For each cell, whether the property read it in some state. */
   readonly reads: readonly boolean[];
 };
 
@@ -39,9 +39,9 @@ export type Exploration = {
 };
 
 /**
- * Explores operations in separate groups as far as that is sound. It starts with each operation alone, and
- * merges groups that touched one cell or that one property reads, until none are left to merge. No group then
- * touches a cell of another, so it behaves in any interleaving as it did alone (by induction on the steps).
+ * Explores operations in separate groups as far as that is sound. It starts with each operation alone, and merges
+ * groups that touch the same cell or affect the same property, until none are left to merge. No group then touches
+ * another group's cells, so each behaves in any interleaving as it did alone (by induction on the steps).
  */
 export function exploreGroups(model: InterleavingModel, stepsMax: number): Exploration {
   let steps = 0;
@@ -54,10 +54,11 @@ export function exploreGroups(model: InterleavingModel, stepsMax: number): Explo
   for (;;) {
     const merged = findConnectedGroups(model.operations.length, findDependencies(model, groups));
     if (merged.length === groups.length) break;
-    const known = groups;
+    const previousGroups = groups;
     groups = merged.map(
       (members) =>
-        known.find((group) => String(group.members) === String(members)) ?? exploreGroup(members),
+        previousGroups.find((group) => String(group.members) === String(members)) ??
+        exploreGroup(members),
     );
   }
   return { groups, complete: groups.every(({ graph }) => graph.complete), steps };

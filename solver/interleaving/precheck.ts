@@ -9,8 +9,9 @@ export type PropertyDefect = {
 };
 
 /**
- * Finds properties that are vacuous, unpaired or false at the start. The caller then explores nothing, since
- * readers would take a verdict on the rest for a verdict on the whole.
+ * Finds properties that are vacuous, false at the start, or unpaired (an Always without a Sometimes on the same
+ * cells). If there are any, the caller explores nothing, because verdicts on the other properties could be mistaken
+ * for a verdict on the whole model.
  */
 export function precheck(model: InterleavingModel): readonly PropertyDefect[] {
   const initialResults = model.properties.map((property) => evaluateInitially(model, property));

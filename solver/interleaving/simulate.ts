@@ -7,11 +7,11 @@ import { endPosition } from "./program/unfold.ts";
 export type Simulation = {
   readonly steps: readonly InterleavingStep[];
   readonly preemptions: number;
-  /** By property: whether its condition is true before each step and at the end. */
+  /** For each property, whether its condition is true before each step and at the end. */
   readonly holds: readonly (readonly boolean[])[];
   /** Whether all operations have finished. */
   readonly ended: boolean;
-  /** The index in the order at which an operation could not step, and why. */
+  /** The index in the schedule at which an operation could not take a step, and the reason. */
   readonly stopped: { readonly index: number; readonly reason: "ended" | "waits" } | undefined;
 };
 
@@ -32,8 +32,8 @@ export function simulate(model: InterleavingModel, order: readonly number[]): Si
       stopped = { index, reason: next };
       break;
     }
-    const interrupted = findPreempted(operation, order[index - 1]);
-    if (interrupted !== null) preemptions += 1;
+    const preemptedId = findPreempted(operation, order[index - 1]);
+    if (preemptedId !== null) preemptions += 1;
     const waiting = operations.flatMap(({ id }, other) => (tryStep(other) === "waits" ? [id] : []));
     positions[operation] = next.position;
     cells = next.cells;
@@ -43,7 +43,7 @@ export function simulate(model: InterleavingModel, order: readonly number[]): Si
       step: stepCounts[operation] ?? 0,
       reads: next.reads,
       writes: next.writes,
-      preempts: interrupted,
+      preempts: preemptedId,
       waiting,
       state: formatCellValues(model.cells, cells),
       holds: evaluateProperties(),
@@ -74,17 +74,21 @@ export function simulate(model: InterleavingModel, order: readonly number[]): Si
     const position = positions[operation] ?? endPosition;
     if (position === endPosition) return "ended";
     const after = Int32Array.from(cells);
-    const touches = { read: [], write: [] } as Record<"read" | "write", InterleavingStep["reads"]>;
+    const accesses = { read: [], write: [] } as Record<"read" | "write", InterleavingStep["reads"]>;
     const next = unfolding.step(position, after, (cell, access, value) => {
       const { name = "", toJson } = model.cells[cell] ?? {};
-      const touch = { cell: name, value: toJson?.(value) ?? null };
+      const cellAccess = { cell: name, value: toJson?.(value) ?? null };
       // List a repeated access with the same value once.
-      if (!touches[access].some((known) => known.cell === name && hasSameValue(known, touch))) {
-        touches[access].push(touch);
+      if (
+        !accesses[access].some(
+          (recorded) => recorded.cell === name && hasSameValue(recorded, cellAccess),
+        )
+      ) {
+        accesses[access].push(cellAccess);
       }
     });
     if (next === blocked) return "waits";
-    return { position: next, cells: after, reads: touches.read, writes: touches.write };
+    return { position: next, cells: after, reads: accesses.read, writes: accesses.write };
   }
 }
 

@@ -29,7 +29,7 @@ export type PropertyVerdict = {
 type ExampleSchedule = {
   readonly order: readonly number[];
   readonly preemptions: number;
-  /** Whether everything was explored, so that nothing shorter was missed. */
+  /** Whether the search was complete, so that this schedule is known to be minimal. */
   readonly fewest: boolean;
 };
 
@@ -109,7 +109,9 @@ function decideProperty(
     property,
     ...toVerdict(property.expect, example !== undefined, exploration.complete),
     cells,
-    interleavings: isAtEnd ? counter?.ending(group, isTarget) : counter?.passing(group, isTarget),
+    interleavings: isAtEnd
+      ? counter?.countEndingAt(group, isTarget)
+      : counter?.countThrough(group, isTarget),
     example,
   };
 }
@@ -141,24 +143,25 @@ function checkDeadlocks(
     property: deadlockFreedom,
     ...toVerdict("always", first !== undefined, complete),
     cells: [],
-    interleavings: counter && counter.all - counter.where((group, node) => !isStuck(group, node)),
+    interleavings:
+      counter && counter.all - counter.countWithin((group, node) => !isStuck(group, node)),
     example: first && toExampleSchedule(first.path, first.group, undefined),
   };
 }
 
 /**
- * Translates a path into an order of operations. With `toTheEnd`, appends a complete run of every other group,
- * and returns `undefined` if one cannot finish.
+ * Translates a path into an order of operations. If `explorationToFinish` is given, appends a complete run of each of
+ * its other groups, and returns `undefined` if one of them cannot finish.
  */
 function toExampleSchedule(
   path: SchedulePath,
   group: OperationGroup,
-  toTheEnd: Exploration | undefined,
+  explorationToFinish: Exploration | undefined,
 ): ExampleSchedule | undefined {
-  const order = (members: readonly number[], { threads }: SchedulePath): number[] =>
+  const toOperationIndexes = (members: readonly number[], { threads }: SchedulePath): number[] =>
     threads.flatMap((thread) => members[thread] ?? []);
   const others: number[] = [];
-  for (const other of toTheEnd?.groups ?? []) {
+  for (const other of explorationToFinish?.groups ?? []) {
     if (other === group) continue;
     const rest = findFewestPreemptions(
       other.graph,
@@ -166,10 +169,10 @@ function toExampleSchedule(
       other.ranks,
     );
     if (rest === undefined) return undefined;
-    others.push(...order(other.members, rest));
+    others.push(...toOperationIndexes(other.members, rest));
   }
   return {
-    order: [...order(group.members, path), ...others],
+    order: [...toOperationIndexes(group.members, path), ...others],
     preemptions: path.preemptions,
     fewest: group.graph.complete,
   };
@@ -178,11 +181,11 @@ function toExampleSchedule(
 type InterleavingCounter = {
   readonly all: bigint;
   /** Counts the interleavings that pass through a target node of the group. */
-  readonly passing: (group: OperationGroup, isTarget: (node: number) => boolean) => bigint;
+  readonly countThrough: (group: OperationGroup, isTarget: (node: number) => boolean) => bigint;
   /** Counts the interleavings in which all operations finish and the group ends in a target node. */
-  readonly ending: (group: OperationGroup, isTarget: (node: number) => boolean) => bigint;
+  readonly countEndingAt: (group: OperationGroup, isTarget: (node: number) => boolean) => bigint;
   /** Counts the interleavings that visit only allowed nodes in every group. */
-  readonly where: (isAllowed: (group: OperationGroup, node: number) => boolean) => bigint;
+  readonly countWithin: (isAllowed: (group: OperationGroup, node: number) => boolean) => bigint;
 };
 
 /** All interleavings of a group. */
@@ -202,23 +205,30 @@ function createCounter(groups: readonly OperationGroup[]): InterleavingCounter {
   const pathsByGroup = new Map(groups.map((group) => [group, countGroupPaths(group)]));
   const getPaths = (group: OperationGroup): GroupPaths =>
     pathsByGroup.get(group) ?? countGroupPaths(group);
-  const counts = (group: OperationGroup, isAllowed: (node: number) => boolean): PathCounts =>
-    countPaths(group.graph, getPaths(group).order, isAllowed);
+  const countAllowedPaths = (
+    group: OperationGroup,
+    isAllowed: (node: number) => boolean,
+  ): PathCounts => countPaths(group.graph, getPaths(group).order, isAllowed);
   const countCombined = (getCounts: (group: OperationGroup) => PathCounts): bigint =>
     countTotal(groups.map(getCounts).reduce(interleaveCounts, [1n]));
   const getCachedCounts = (group: OperationGroup): PathCounts => getPaths(group).counts;
   const all = countCombined(getCachedCounts);
   return {
     all,
-    passing: (group, isTarget) => {
-      const avoiding = counts(group, (node) => !isTarget(node));
-      return all - countCombined((other) => (other === group ? avoiding : getCachedCounts(other)));
+    countThrough: (group, isTarget) => {
+      const countsAvoidingTarget = countAllowedPaths(group, (node) => !isTarget(node));
+      return (
+        all -
+        countCombined((other) => (other === group ? countsAvoidingTarget : getCachedCounts(other)))
+      );
     },
-    ending: (group, isTarget) =>
+    countEndingAt: (group, isTarget) =>
       countCombined((other) => {
-        const isWanted = other === group ? isTarget : (node: number) => allEnded(other.graph, node);
-        return sumPathCounts(getPaths(other).endings.filter(({ node }) => isWanted(node)));
+        const isMatchingEnd =
+          other === group ? isTarget : (node: number) => allEnded(other.graph, node);
+        return sumPathCounts(getPaths(other).endings.filter(({ node }) => isMatchingEnd(node)));
       }),
-    where: (isAllowed) => countCombined((group) => counts(group, (node) => isAllowed(group, node))),
+    countWithin: (isAllowed) =>
+      countCombined((group) => countAllowedPaths(group, (node) => isAllowed(group, node))),
   };
 }

@@ -4,89 +4,90 @@ import type { Location, WorkspaceEdit } from "vscode-languageserver/node";
 import { fallbackDirectoriesMax } from "./closed-files.ts";
 import { type Cursor, type Editor, startEditor } from "./editor.testing.ts";
 
-const lib = "package Lib\nexport price\n\nprice = 3\n";
-const use = "package Use\nfrom Lib import price\nexport total\n\ntotal = add(price, 1)\n";
-const price: Cursor = ["lib.bosatsu", 3, 1];
+const libSource = "package Lib\nexport price\n\nprice = 3\n";
+const importerSource =
+  "package Use\nfrom Lib import price\nexport total\n\ntotal = add(price, 1)\n";
+const priceCursor: Cursor = ["lib.bosatsu", 3, 1];
 const withNewName = (text: string) => text.replaceAll("price", "cost");
 
 /** Starts an editor that has `lib.bosatsu` open and checked. */
 async function startWithLibOpen(
   ...[sources, options]: Parameters<typeof startEditor>
 ): Promise<Editor> {
-  const editor = await startEditor({ "lib.bosatsu": lib, ...sources }, options);
-  await editor.open("lib.bosatsu", lib);
+  const editor = await startEditor({ "lib.bosatsu": libSource, ...sources }, options);
+  await editor.open("lib.bosatsu", libSource);
   await expect.poll(() => editor.problems.get("lib.bosatsu")).toEqual([]);
   return editor;
 }
 
 /** Renames `price` to `cost`, and returns the files' contents with the edits applied as an editor would. */
 async function renamePrice(editor: Editor): Promise<Record<string, string>> {
-  const { changes = {} } = await editor.request<WorkspaceEdit>("rename", price, {
+  const { changes = {} } = await editor.request<WorkspaceEdit>("rename", priceCursor, {
     newName: "cost",
   });
   const texts = Object.entries(changes).map(([uri, edits]) => {
     const text = readFileSync(new URL(uri), "utf8");
-    const mark = text.startsWith("\uFEFF") ? "\uFEFF" : "";
-    const lines = text.slice(mark.length).split("\n");
+    const bom = text.startsWith("\uFEFF") ? "\uFEFF" : "";
+    const lines = text.slice(bom.length).split("\n");
     for (const { range, newText } of edits.toReversed()) {
       const line = lines[range.start.line] ?? "";
       lines[range.start.line] =
         line.slice(0, range.start.character) + newText + line.slice(range.end.character);
     }
-    return [editor.toName(uri), mark + lines.join("\n")];
+    return [editor.toName(uri), bom + lines.join("\n")];
   });
   return Object.fromEntries(texts);
 }
 
-test("references and rename see closed files that were changed, created or deleted without notice", async () => {
+test("references and rename see closed files that were changed, created or deleted without a notification", async () => {
   const editor = await startWithLibOpen({
-    "use.bosatsu": use,
-    "old.bosatsu": use.replace("Use", "Old"),
+    "use.bosatsu": importerSource,
+    "old.bosatsu": importerSource.replace("Use", "Old"),
   });
-  const created = use.replace("Use", "New");
+  const created = importerSource.replace("Use", "New");
   editor.write("sub/new.bosatsu", created);
   rmSync(editor.toPath("old.bosatsu"));
   const context = { includeDeclaration: false };
-  const references = await editor.request<Location[]>("references", price, { context });
+  const references = await editor.request<Location[]>("references", priceCursor, { context });
   expect(new Set(references.map(({ uri }) => editor.toName(uri)))).toEqual(
     new Set(["lib.bosatsu", "sub/new.bosatsu", "use.bosatsu"]),
   );
-  const changed = use.replace("total\n\n", "total, other\n\nother = 1234567890\n");
+  const changed = importerSource.replace("total\n\n", "total, other\n\nother = 1234567890\n");
   editor.write("use.bosatsu", changed);
   expect(await renamePrice(editor)).toEqual({
-    "lib.bosatsu": withNewName(lib),
+    "lib.bosatsu": withNewName(libSource),
     "sub/new.bosatsu": withNewName(created),
     "use.bosatsu": withNewName(changed),
   });
   expect(editor.registered).toEqual([]);
 });
 
-test("diagnostics follow an import that is changed, deleted and created without notice", async () => {
-  const editor = await startEditor({ "lib.bosatsu": lib });
+test("diagnostics follow an imported file that is changed, deleted and created without a notification", async () => {
+  const editor = await startEditor({ "lib.bosatsu": libSource });
   const problems = () => editor.problems.get("use.bosatsu");
-  await editor.open("use.bosatsu", use);
+  await editor.open("use.bosatsu", importerSource);
   await expect.poll(problems).toEqual([]);
-  editor.write("lib.bosatsu", withNewName(lib));
-  await editor.change("use.bosatsu", use, 2);
+  editor.write("lib.bosatsu", withNewName(libSource));
+  await editor.change("use.bosatsu", importerSource, 2);
   await expect.poll(problems).toEqual(["UnknownImportName"]);
   rmSync(editor.toPath("lib.bosatsu"));
-  await editor.change("use.bosatsu", use, 3);
+  await editor.change("use.bosatsu", importerSource, 3);
   await expect.poll(problems).toEqual(["UnknownImportPackage"]);
-  editor.write("sub/moved.bosatsu", lib);
-  await editor.change("use.bosatsu", use, 4);
+  editor.write("sub/moved.bosatsu", libSource);
+  await editor.change("use.bosatsu", importerSource, 4);
   await expect.poll(problems).toEqual([]);
 });
 
-test("rename edits each file once, with CR LF, a byte order mark, a link or a shared package name", async () => {
+test("rename edits each file exactly once, despite CR LF, a byte order mark, a symbolic link or a duplicate package name", async () => {
   const sources = {
-    "a/use.bosatsu": `\uFEFF${use.replaceAll("\n", "\r\n")}`,
-    "b/use.bosatsu": use.replace("add(price, 1)", '("😀", price)'),
+    "a/use.bosatsu": `\uFEFF${importerSource.replaceAll("\n", "\r\n")}`,
+    "b/use.bosatsu": importerSource.replace("add(price, 1)", '("😀", price)'),
   };
   const editor = await startWithLibOpen(sources);
   symlinkSync(editor.toPath("a/use.bosatsu"), editor.toPath("b/link.bosatsu"));
   symlinkSync(editor.toPath("lib.bosatsu"), editor.toPath("b/lib.bosatsu"));
   expect(await renamePrice(editor)).toEqual({
-    "lib.bosatsu": withNewName(lib),
+    "lib.bosatsu": withNewName(libSource),
     "a/use.bosatsu": withNewName(sources["a/use.bosatsu"]),
     "b/use.bosatsu": withNewName(sources["b/use.bosatsu"]),
   });
@@ -96,17 +97,17 @@ test("rename is rejected when a file that uses the name cannot be edited reliabl
   const unrelated = Buffer.from("package Other\n# café price\n", "latin1");
   const editor = await startWithLibOpen({ "unrelated.bosatsu": unrelated });
   const cases = [
-    [Buffer.from(`${use}# café\n`, "latin1"), /use\.bosatsu: .* not UTF-8/],
-    [Buffer.from(`\uFEFF${use}`, "utf16le"), /use\.bosatsu: .* not UTF-8/],
-    [use.replace("1)", "1"), /use\.bosatsu: .* does not compile/],
-    [use.replace("\n\n", "\n\r"), /use\.bosatsu: .* carriage return/],
+    [Buffer.from(`${importerSource}# café\n`, "latin1"), /use\.bosatsu: .* not UTF-8/],
+    [Buffer.from(`\uFEFF${importerSource}`, "utf16le"), /use\.bosatsu: .* not UTF-8/],
+    [importerSource.replace("1)", "1"), /use\.bosatsu: .* does not compile/],
+    [importerSource.replace("\n\n", "\n\r"), /use\.bosatsu: .* carriage return/],
   ] as const;
   for (const [content, message] of cases) {
     editor.write("use.bosatsu", content);
     await expect(renamePrice(editor)).rejects.toThrow(message);
   }
-  editor.write("use.bosatsu", use);
-  expect(await renamePrice(editor)).toHaveProperty(["use.bosatsu"], withNewName(use));
+  editor.write("use.bosatsu", importerSource);
+  expect(await renamePrice(editor)).toHaveProperty(["use.bosatsu"], withNewName(importerSource));
 });
 
 test("the server registers a file watcher and versions its rename edits if the client supports both", async () => {
@@ -114,10 +115,13 @@ test("the server registers a file watcher and versions its rename edits if the c
     didChangeWatchedFiles: { dynamicRegistration: true },
     workspaceEdit: { documentChanges: true },
   };
-  const editor = await startWithLibOpen({ "use.bosatsu": use }, { capabilities: { workspace } });
+  const editor = await startWithLibOpen(
+    { "use.bosatsu": importerSource },
+    { capabilities: { workspace } },
+  );
   expect(editor.registered).toEqual(["workspace/didChangeWatchedFiles"]);
-  await editor.change("lib.bosatsu", lib.replace("price = 3", "price = 4"), 7);
-  const edit = await editor.request<WorkspaceEdit>("rename", price, { newName: "cost" });
+  await editor.change("lib.bosatsu", libSource.replace("price = 3", "price = 4"), 7);
+  const edit = await editor.request<WorkspaceEdit>("rename", priceCursor, { newName: "cost" });
   expect(edit.documentChanges).toMatchObject([
     { textDocument: { uri: editor.toUri("lib.bosatsu"), version: 7 } },
     { textDocument: { uri: editor.toUri("use.bosatsu"), version: null } },
@@ -125,11 +129,11 @@ test("the server registers a file watcher and versions its rename edits if the c
 });
 
 test("without a workspace folder, the open file's directory is searched up to a limit", async () => {
-  const editor = await startWithLibOpen({ "use.bosatsu": use }, { hasWorkspace: false });
-  expect(await renamePrice(editor)).toHaveProperty(["use.bosatsu"], withNewName(use));
+  const editor = await startWithLibOpen({ "use.bosatsu": importerSource }, { hasWorkspace: false });
+  expect(await renamePrice(editor)).toHaveProperty(["use.bosatsu"], withNewName(importerSource));
   expect(editor.warnings).toEqual([]);
   for (let index = 0; index < fallbackDirectoriesMax; index += 1)
     mkdirSync(editor.toPath(String(index)));
-  expect(await renamePrice(editor)).toHaveProperty(["use.bosatsu"], withNewName(use));
+  expect(await renamePrice(editor)).toHaveProperty(["use.bosatsu"], withNewName(importerSource));
   await expect.poll(() => editor.warnings).toEqual([expect.stringMatching(/Only 1000 direct/)]);
 });

@@ -27,19 +27,24 @@ export function readClosedFiles(
 ): string | undefined {
   project.closed.clear();
   project.unreadable.clear();
-  const { found: sourcePaths, isComplete } = findSources(project, folders, files);
+  const { sourcePaths, isComplete } = findSources(project, folders, files);
   // An editor keeps one buffer for a file and its symbolic links, and would apply each edit twice.
-  const seen = new Set([...project.open.keys()].map(realPath));
+  const visitedPaths = new Set([...project.open.keys()].map(resolveRealPath));
   for (const file of sourcePaths) {
-    const real = realPath(file);
-    if (seen.has(real) || project.isLibraryCopy(file) || files.kind(file) !== "file") continue;
-    seen.add(real);
+    const resolvedPath = resolveRealPath(file);
+    if (
+      visitedPaths.has(resolvedPath) ||
+      project.isLibraryCopy(file) ||
+      files.kind(file) !== "file"
+    )
+      continue;
+    visitedPaths.add(resolvedPath);
     if (project.closed.size >= projectFilesMax) {
       return `The workspace has more than ${projectFilesMax} Bosatsu files, and the rest are ignored. Open a smaller workspace folder.`;
     }
-    const read = files.read(file);
-    if (read.ok) project.closed.set(file, createDocument(read.value, null));
-    else project.unreadable.set(file, read.error);
+    const readResult = files.read(file);
+    if (readResult.ok) project.closed.set(file, createDocument(readResult.value, null));
+    else project.unreadable.set(file, readResult.error);
   }
   return isComplete
     ? undefined
@@ -55,13 +60,13 @@ export function isOutdated(
   program: readonly Source[],
   files: FileReader,
 ): boolean {
-  const declared = new Set(program.map(scanPackageName));
-  const isMissing = (name: string) => !declared.has(name) && !libraryPackages.has(name);
+  const declaredPackages = new Set(program.map(scanPackageName));
+  const isMissing = (name: string) => !declaredPackages.has(name) && !libraryPackages.has(name);
   return program.some(({ path: file, text }) => {
     if (scanImports(text).some(isMissing)) return true;
     if (project.open.has(file)) return false;
-    const read = files.read(file);
-    return !read.ok || read.value !== project.closed.get(file)?.raw;
+    const readResult = files.read(file);
+    return !readResult.ok || readResult.value !== project.closed.get(file)?.raw;
   });
 }
 
@@ -84,7 +89,7 @@ function findSources(project: EditorProject, folders: readonly string[], files: 
   };
   search(folders, Number.POSITIVE_INFINITY);
   const directories = getOpenFiles(project).map((file) => path.posix.dirname(file));
-  return { found: sourcePaths, isComplete: search(directories, fallbackDirectoriesMax) };
+  return { sourcePaths, isComplete: search(directories, fallbackDirectoriesMax) };
 }
 
 /** Lists subdirectories and Bosatsu files in name order, without hidden entries and `node_modules`. */
@@ -112,7 +117,7 @@ function tryList(directory: string, files: FileReader): readonly DirectoryEntry[
   }
 }
 
-function realPath(file: string): string {
+function resolveRealPath(file: string): string {
   try {
     return realpathSync.native(file);
   } catch {

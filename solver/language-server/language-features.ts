@@ -32,9 +32,9 @@ export function getHover(
     definition && definitionText ? getCommentAbove(definitionText, definition.region) : "";
   const inspection = inspect(compilation, path, offset);
   if (inspection !== undefined && inspection.name !== "") {
-    const here = inspection.here === null ? "" : `\n# here: ${inspection.here}`;
+    const instantiatedType = inspection.here === null ? "" : `\n# here: ${inspection.here}`;
     return {
-      code: `${inspection.name}: ${inspection.type}${here}`,
+      code: `${inspection.name}: ${inspection.type}${instantiatedType}`,
       text,
       region: inspection.region,
     };
@@ -68,7 +68,7 @@ export function findLibraryName({
 
 type CompletionWithImport = Completion & {
   /** The edit that imports the name, if the file needs one. */
-  readonly importing: ReturnType<typeof createImportEdit> | undefined;
+  readonly importEdit: ReturnType<typeof createImportEdit> | undefined;
 };
 
 /** Returns the completions for the text before an offset, nearest first. */
@@ -85,7 +85,7 @@ export function getCompletions(
       const { name, from } = item;
       return {
         ...item,
-        importing: from === null ? undefined : createImportEdit(text, { name, from }),
+        importEdit: from === null ? undefined : createImportEdit(text, { name, from }),
       };
     }),
   };
@@ -104,13 +104,13 @@ export function renameSymbol(
   const compilation = compileCached(sources);
   const definition = findDefinitionAt(compilation, path, offset);
   const uses = definition === undefined ? [] : findUses(compilation, definition);
-  const defined = uses.find(
+  const declaration = uses.find(
     (use) => use.path === definition?.path && use.region.start === definition.region.start,
   );
-  if (definition === undefined || defined === undefined) {
+  if (definition === undefined || declaration === undefined) {
     return { ok: false, error: "Only names defined in this project can be renamed." };
   }
-  const oldName = defined.text;
+  const oldName = declaration.text;
   if (!/^[A-Za-z]\w*$/.test(oldName) || !/^[A-Za-z]\w*$/.test(name)) {
     return {
       ok: false,
@@ -147,9 +147,9 @@ function findNewError(
   );
   const before = diagnose(sources).map(({ code }) => code);
   for (const { code, file, line, message } of after) {
-    const known = before.indexOf(code);
-    if (known === -1) return `Cannot rename: ${file.split("/").at(-1)}:${line}: ${message}`;
-    before.splice(known, 1);
+    const matchIndex = before.indexOf(code);
+    if (matchIndex === -1) return `Cannot rename: ${file.split("/").at(-1)}:${line}: ${message}`;
+    before.splice(matchIndex, 1);
   }
   return undefined;
 }
@@ -158,9 +158,11 @@ function applyEdits(
   { path, text }: Source,
   edits: readonly (SourceLocation & { readonly text: string })[],
 ): Source {
-  const own = edits.filter((edit) => edit.path === path);
+  const fileEdits = edits.filter((edit) => edit.path === path);
   let result = text;
-  for (const { region, text: name } of own.toSorted((a, b) => b.region.start - a.region.start)) {
+  for (const { region, text: name } of fileEdits.toSorted(
+    (a, b) => b.region.start - a.region.start,
+  )) {
     result = result.slice(0, region.start) + name + result.slice(region.end);
   }
   return { path, text: result };

@@ -15,7 +15,7 @@ export function getLibraryText(file: string): string {
   return librarySources.find((it) => it.path === file)?.text ?? "";
 }
 
-/** Returns a library that creates its private temporary directory on first use. */
+/** Creates the manager of library copies. Its private temporary directory is created on first use. */
 export function createLibraryCopies(): LibraryCopies {
   const copies = new Set<string>();
   let directory: string | undefined;
@@ -33,7 +33,7 @@ export function createLibraryCopies(): LibraryCopies {
   };
 }
 
-/** VS Code sends Windows drive letters in lower case. */
+/** Lowercases a Windows drive letter, as VS Code does in the URIs that it sends. */
 function normalizeDriveLetter(file: string): string {
   return file.replace(/^[A-Z]:/, (drive) => drive.toLowerCase());
 }

@@ -38,7 +38,7 @@ export function createDocument(raw: string, version: number | null): SourceDocum
 export function resolveProgram(
   project: EditorProject,
   file: string,
-  declared = groupFilesByPackage(project),
+  filesByPackage = groupFilesByPackage(project),
 ): readonly Source[] {
   const pathsByPackage = new Map<string, string>();
   const add = (name: string, from: string): void => {
@@ -46,7 +46,7 @@ export function resolveProgram(
     if (text === undefined || pathsByPackage.has(name)) return;
     pathsByPackage.set(name, from);
     for (const imported of scanImports(text)) {
-      const nearest = findNearest(from, declared.get(imported) ?? []);
+      const nearest = findNearest(from, filesByPackage.get(imported) ?? []);
       if (nearest !== undefined) add(imported, nearest);
     }
   };
@@ -62,15 +62,15 @@ export function findRelatedPrograms(
   project: EditorProject,
   file: string,
 ): readonly (readonly Source[])[] {
-  const declared = groupFilesByPackage(project);
+  const filesByPackage = groupFilesByPackage(project);
   const getPackageName = (source: Source) => scanPackageName(source) ?? source.path;
   const programs: Map<string, Source>[] = [];
   for (const other of new Set([file, ...listProjectFiles(project)])) {
-    const sources = resolveProgram(project, other, declared);
+    const sources = resolveProgram(project, other, filesByPackage);
     if (!sources.some((it) => it.path === file)) continue;
-    const fits = (program: ReadonlyMap<string, Source>) =>
+    const isCompatible = (program: ReadonlyMap<string, Source>) =>
       sources.every((it) => (program.get(getPackageName(it)) ?? it).path === it.path);
-    const program = programs.find(fits) ?? new Map<string, Source>();
+    const program = programs.find(isCompatible) ?? new Map<string, Source>();
     if (program.size === 0) programs.push(program);
     for (const it of sources) program.set(getPackageName(it), it);
   }
@@ -79,8 +79,8 @@ export function findRelatedPrograms(
 
 /** Returns the programs of the files that the user has open. */
 export function getOpenPrograms(project: EditorProject): readonly (readonly Source[])[] {
-  const declared = groupFilesByPackage(project);
-  return getOpenFiles(project).map((file) => resolveProgram(project, file, declared));
+  const filesByPackage = groupFilesByPackage(project);
+  return getOpenFiles(project).map((file) => resolveProgram(project, file, filesByPackage));
 }
 
 /** Returns the open files, except copies of library sources. */
@@ -119,9 +119,9 @@ function groupFilesByPackage(project: EditorProject): ReadonlyMap<string, readon
 /** Returns the candidate that shares the most directories with `from`; the shorter path breaks ties. */
 function findNearest(from: string, candidates: readonly string[]): string | undefined {
   const countSharedSegments = (file: string): number => {
-    const [own, other] = [from.split("/"), file.split("/")];
-    const firstDifference = own.findIndex((part, index) => part !== other[index]);
-    return firstDifference === -1 ? own.length : firstDifference;
+    const [fromSegments, other] = [from.split("/"), file.split("/")];
+    const firstDifference = fromSegments.findIndex((part, index) => part !== other[index]);
+    return firstDifference === -1 ? fromSegments.length : firstDifference;
   };
   return candidates.toSorted(
     (one, other) =>

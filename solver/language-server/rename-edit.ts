@@ -28,19 +28,19 @@ export function renameInProject(
   }
   const { start, end } = definition.region;
   const edits: Edit[] = [];
-  const unchecked: RenameBlocker[] = findUnreadableFiles(project, files);
+  const possibleBlockers: RenameBlocker[] = findUnreadableFiles(project, files);
   for (const sources of findProgramsUsing(project, definition, request.path)) {
-    const renamed = renameSymbol(sources, {
+    const renameResult = renameSymbol(sources, {
       path: definition.path,
       offset: start,
       name: request.name,
     });
-    if (!renamed.ok) return renamed;
-    edits.push(...renamed.value);
-    unchecked.push(...findUncompiledFiles(sources));
+    if (!renameResult.ok) return renameResult;
+    edits.push(...renameResult.value);
+    possibleBlockers.push(...findUncompiledFiles(sources));
   }
-  const edited = [...new Set(edits.map((it) => it.path))];
-  const packages = edited.map((it) =>
+  const editedPaths = [...new Set(edits.map((it) => it.path))];
+  const packages = editedPaths.map((it) =>
     scanPackageName({ path: it, text: getText(project, it) ?? "" }),
   );
   const allEdits = dedupeLocations(edits);
@@ -52,7 +52,7 @@ export function renameInProject(
     const mentions = other.split(/\W+/).filter((word) => word === text.slice(start, end));
     return canSeeName && mentions.length > fileEdits.length;
   };
-  const blocker = unchecked.find(mayMissUse) ?? findAmbiguousFiles(project, edited)[0];
+  const blocker = possibleBlockers.find(mayMissUse) ?? findAmbiguousFiles(project, editedPaths)[0];
   if (blocker === undefined) return { ok: true, value: allEdits };
   return { ok: false, error: `Cannot rename: ${path.basename(blocker.path)}: ${blocker.reason}.` };
 }
@@ -65,7 +65,8 @@ export function toWorkspaceEdit(
 ): WorkspaceEdit {
   const documentChanges = [...new Set(edits.map((it) => it.path))].map((file) => {
     const { text = "", raw = "", version = null } = getDocument(project, file) ?? {};
-    // Editors strip a byte order mark when they load a file. One that sends the mark also counts it.
+    // Editors strip a byte order mark when they load a file. An editor that does send the mark also counts it in
+    // positions.
     const bomLength = project.open.has(file) && raw.startsWith("\uFEFF") ? 1 : 0;
     const shiftForBom = (it: Position) =>
       it.line > 0 ? it : { ...it, character: it.character + bomLength };
@@ -81,7 +82,7 @@ export function toWorkspaceEdit(
   return { changes: Object.fromEntries(changes) };
 }
 
-/** A file that prevents a rename if it uses the name. `text` is as much of it as is known. */
+/** A file that prevents a rename if it uses the name. `text` is its contents, as far as they could be read. */
 type RenameBlocker = { readonly path: string; readonly reason: string; readonly text?: string };
 
 function findUnreadableFiles({ unreadable }: EditorProject, files: FileReader): RenameBlocker[] {

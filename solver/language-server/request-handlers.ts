@@ -63,7 +63,7 @@ export function registerRequestHandlers(
     const definition = cursor && findDefinition(cursor.program, cursor.path, cursor.offset);
     return definition === undefined ? null : toLspLocation(definition);
   });
-  // Any file may have gained a use, so references and rename reread them all, even with a watcher.
+  // Any file may have gained a use, so references and rename reread all files, even with a file watcher.
   connection.onReferences((params) => {
     reread();
     const cursor = resolveCursor(params);
@@ -107,14 +107,14 @@ const itemKinds = {
 function buildCompletionItems(cursor: CursorContext) {
   const { replaces, items } = getCompletions(cursor.program, cursor.path, cursor.offset);
   const range = regionToRange(cursor.text, replaces);
-  return items.map(({ name, kind, type, from, importing: edit }, order) => {
+  return items.map(({ name, kind, type, from, importEdit: edit }, rank) => {
     const importRange = edit && regionToRange(cursor.text, { start: edit.at, end: edit.at });
     return {
       label: name,
       kind: itemKinds[kind],
       detail: type,
       labelDetails: from === null ? {} : { description: from },
-      sortText: String(order).padStart(5, "0"),
+      sortText: String(rank).padStart(5, "0"),
       textEdit: { range, newText: name },
       additionalTextEdits: edit && importRange ? [{ range: importRange, newText: edit.text }] : [],
     };

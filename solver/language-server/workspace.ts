@@ -28,7 +28,7 @@ export function createWorkspace(
   warn: (message: string) => void,
 ): EditorWorkspace {
   const uris = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
-  // `join` with "." drops a trailing slash.
+  // Joining with "." drops a trailing slash.
   const folders = uris.flatMap((uri) => uriToPath(uri) ?? []).map((it) => path.posix.join(it, "."));
   const library = createLibraryCopies();
   const project = createProject(library.contains);

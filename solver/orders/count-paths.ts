@@ -1,13 +1,13 @@
 import { getInt } from "./int-array.ts";
 import { getMultiplicity, isTerminal, type StateGraph } from "./interleavings.ts";
 
-/** The exact number of interleavings of each length in steps. */
+/** The exact number of interleavings, indexed by their length in steps. */
 export type PathCounts = readonly bigint[];
 
 /** A topological order of a fully explored graph. */
 export type TopologicalOrder = {
   readonly nodes: Int32Array;
-  /** By node: its depth; `undefined` when paths of different lengths lead to one node. */
+  /** The depth of each node. `undefined` when paths of different lengths lead to one node. */
   readonly depths: Int32Array | undefined;
 };
 
@@ -83,21 +83,22 @@ function countWithDoubles(
 ): readonly TerminalPaths[] | undefined {
   if (depths === undefined) return undefined;
   const { first, target, edgeSteps } = graph;
-  const ways = new Float64Array(graph.nodes);
-  ways[0] = 1;
+  const pathCounts = new Float64Array(graph.nodes);
+  pathCounts[0] = 1;
   const terminals: TerminalPaths[] = [];
   for (let index = 0; index < nodes.length; index += 1) {
     const node = getInt(nodes, index);
-    const current = ways[node] ?? 0;
+    const current = pathCounts[node] ?? 0;
     if (current === 0 || !isAllowed(node)) continue;
-    // A sum that was rounded earlier is above the limit too.
+    // Any count that lost precision in an earlier sum also exceeds this limit, so one check is enough.
     if (current > Number.MAX_SAFE_INTEGER) return undefined;
     const end = getInt(first, node + 1);
     if (first[node] === end)
       terminals.push(createTerminalPaths(node, getInt(depths, node), BigInt(current)));
     for (let edge = getInt(first, node); edge < end; edge += 1) {
       const next = getInt(target, edge);
-      ways[next] = (ways[next] ?? 0) + current * getMultiplicity(getInt(edgeSteps, edge));
+      pathCounts[next] =
+        (pathCounts[next] ?? 0) + current * getMultiplicity(getInt(edgeSteps, edge));
     }
   }
   return terminals;
@@ -110,24 +111,25 @@ function countWithBigInts(
 ): readonly TerminalPaths[] | undefined {
   if (depths === undefined) return undefined;
   const { first, target, edgeSteps } = graph;
-  const ways: bigint[] = [1n];
+  const pathCounts: bigint[] = [1n];
   const terminals: TerminalPaths[] = [];
   for (const node of nodes) {
-    const current = ways[node];
+    const current = pathCounts[node];
     if (current === undefined || !isAllowed(node)) continue;
     if (isTerminal(graph, node))
       terminals.push(createTerminalPaths(node, getInt(depths, node), current));
     for (let edge = getInt(first, node); edge < getInt(first, node + 1); edge += 1) {
       const next = getInt(target, edge);
-      ways[next] = (ways[next] ?? 0n) + current * BigInt(getMultiplicity(getInt(edgeSteps, edge)));
+      pathCounts[next] =
+        (pathCounts[next] ?? 0n) + current * BigInt(getMultiplicity(getInt(edgeSteps, edge)));
     }
   }
   return terminals;
 }
 
-function createTerminalPaths(node: number, length: number, ways: bigint): TerminalPaths {
+function createTerminalPaths(node: number, length: number, pathCount: bigint): TerminalPaths {
   const counts: bigint[] = [];
-  counts[length] = ways;
+  counts[length] = pathCount;
   return { node, counts };
 }
 
@@ -137,24 +139,27 @@ function countByLength(
   { nodes }: TopologicalOrder,
   isAllowed: (node: number) => boolean,
 ): readonly TerminalPaths[] {
-  const ways: (bigint[] | undefined)[] = [[1n]];
+  const pathCounts: (bigint[] | undefined)[] = [[1n]];
   const terminals: TerminalPaths[] = [];
   for (const node of nodes) {
-    const current = ways[node];
-    ways[node] = undefined;
+    const current = pathCounts[node];
+    pathCounts[node] = undefined;
     if (current === undefined || !isAllowed(node)) continue;
     if (isTerminal(graph, node)) terminals.push({ node, counts: current });
     for (let edge = getInt(graph.first, node); edge < getInt(graph.first, node + 1); edge += 1) {
       const next = getInt(graph.target, edge);
-      const nextCounts = ways[next] ?? [];
-      ways[next] = nextCounts;
+      const nextCounts = pathCounts[next] ?? [];
+      pathCounts[next] = nextCounts;
       addTo(nextCounts, current, 1, BigInt(getMultiplicity(getInt(graph.edgeSteps, edge))));
     }
   }
   return terminals;
 }
 
-/** Adds `counts`, shifted by `shift` and multiplied by `factor`. Lengths that no path has stay holes. */
+/**
+ * Adds `counts` to `sum`, shifted by `shift` and multiplied by `factor`. A length that no path has remains a hole in
+ * the sparse array.
+ */
 function addTo(sum: bigint[], counts: readonly bigint[], shift: number, factor: bigint): void {
   counts.forEach((count, length) => {
     const index = length + shift;
@@ -164,13 +169,13 @@ function addTo(sum: bigint[], counts: readonly bigint[], shift: number, factor: 
 
 /** Counts the interleavings of two independent sets of threads. */
 export function interleaveCounts(left: PathCounts, right: PathCounts): PathCounts {
-  const both: bigint[] = [];
+  const combined: bigint[] = [];
   left.forEach((a, i) => {
     right.forEach((b, j) => {
-      both[i + j] = (both[i + j] ?? 0n) + a * b * binomial(i + j, i);
+      combined[i + j] = (combined[i + j] ?? 0n) + a * b * binomial(i + j, i);
     });
   });
-  return both;
+  return combined;
 }
 
 export function countTotal(counts: PathCounts): bigint {
@@ -179,9 +184,9 @@ export function countTotal(counts: PathCounts): bigint {
 
 /** Returns the binomial coefficient. */
 export function binomial(n: number, k: number): bigint {
-  let ways = 1n;
+  let coefficient = 1n;
   for (let index = 1; index <= Math.min(k, n - k); index += 1) {
-    ways = (ways * BigInt(n + 1 - index)) / BigInt(index);
+    coefficient = (coefficient * BigInt(n + 1 - index)) / BigInt(index);
   }
-  return ways;
+  return coefficient;
 }

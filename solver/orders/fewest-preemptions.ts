@@ -23,12 +23,13 @@ export function findFewestPreemptions(
   if (!hasGoal(graph, isGoal)) return undefined;
   if (isGoal(0)) return { threads: [], preemptions: 0 };
   const { first, target, edgeSteps, vectors } = graph;
-  const width = ranks.length;
-  const byRank = [...ranks.keys()].sort(compareRanks);
-  // The search visits a node once for each slot that can have stepped last.
-  const visited = new Uint8Array(graph.nodes * width);
-  // Nodes do not record which thread is at which position, so each visit does. A visit is the offset of a record that
-  // holds the previous visit, the thread that stepped, and every thread's position.
+  const threadCount = ranks.length;
+  const threadsByRank = [...ranks.keys()].sort(compareRanks);
+  // The search visits a node once for each slot (an index into the node's sorted thread positions) that may have taken
+  // the last step.
+  const visited = new Uint8Array(graph.nodes * threadCount);
+  // Nodes do not record which thread is at which position, so each visit records it. A visit is identified by the
+  // offset of its record, which holds the previous visit, the thread that stepped, and every thread's position.
   const visits = createIntList();
   for (const value of [0, -1, ...graph.threads.positions]) appendInt(visits, value);
   let level: Buckets = [];
@@ -71,7 +72,7 @@ export function findFewestPreemptions(
     const position = getComponent(vectors, node, getTargetSlot(getInt(edgeSteps, edge)));
     appendInt(visits, from);
     appendInt(visits, thread);
-    for (let other = 0; other < width; other += 1) {
+    for (let other = 0; other < threadCount; other += 1) {
       appendInt(visits, other === thread ? position : getPosition(from, other));
     }
     return visit;
@@ -84,24 +85,24 @@ export function findFewestPreemptions(
     nonPreempting: Move[],
     preempting: Move[],
   ): void {
-    const last = getInt(visits.values, from + 1);
+    const lastThread = getInt(visits.values, from + 1);
     const moves: Move[] = [];
     let canContinue = false;
     for (let edge = getInt(first, node); edge < getInt(first, node + 1); edge += 1) {
       const position = getComponent(vectors, node, getSourceSlot(getInt(edgeSteps, edge)));
-      const thread = pickThread(from, position, last);
-      canContinue ||= thread === last;
+      const thread = pickThread(from, position, lastThread);
+      canContinue ||= thread === lastThread;
       if (visited[getVisitKey(edge)] === 0) moves.push({ from, edge, thread });
     }
     for (const move of moves.sort((a, b) => compareRanks(a.thread, b.thread))) {
-      (canContinue && move.thread !== last ? preempting : nonPreempting).push(move);
+      (canContinue && move.thread !== lastThread ? preempting : nonPreempting).push(move);
     }
   }
 
   /** Chooses among the threads at a position: the one that stepped last, else the first by rank. */
-  function pickThread(visit: number, position: number, last: number): number {
-    if (last >= 0 && getPosition(visit, last) === position) return last;
-    for (const thread of byRank) if (getPosition(visit, thread) === position) return thread;
+  function pickThread(visit: number, position: number, lastThread: number): number {
+    if (lastThread >= 0 && getPosition(visit, lastThread) === position) return lastThread;
+    for (const thread of threadsByRank) if (getPosition(visit, thread) === position) return thread;
     throw new Error(`no thread stands at position ${position}`);
   }
 
@@ -110,7 +111,7 @@ export function findFewestPreemptions(
   }
 
   function getVisitKey(edge: number): number {
-    return getInt(target, edge) * width + getTargetSlot(getInt(edgeSteps, edge));
+    return getInt(target, edge) * threadCount + getTargetSlot(getInt(edgeSteps, edge));
   }
 
   function compareRanks(one: number, other: number): number {
@@ -118,7 +119,7 @@ export function findFewestPreemptions(
   }
 }
 
-/** Scans the nodes, which costs far less than a search that finds nothing. */
+/** Returns whether any node is a goal. This scan costs far less than a search that finds nothing. */
 function hasGoal({ nodes }: StateGraph, isGoal: (node: number) => boolean): boolean {
   for (let node = 0; node < nodes; node += 1) if (isGoal(node)) return true;
   return false;

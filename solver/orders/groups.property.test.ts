@@ -10,11 +10,11 @@ test("property: two elements share a group exactly when a chain of links connect
     fc.property(links, (linkSets) => {
       const groups = findConnectedGroups(count, linkSets);
       expect(groups.flat().toSorted()).toEqual([0, 1, 2, 3, 4, 5, 6]);
-      const linked = findReachable(count, linkSets);
+      const reachableSets = findReachable(count, linkSets);
       for (const group of groups) {
         expect(group).toEqual(group.toSorted());
         for (const element of group) {
-          expect([...(linked[element] ?? [])].toSorted()).toEqual(group);
+          expect([...(reachableSets[element] ?? [])].toSorted()).toEqual(group);
         }
       }
     }),
@@ -27,14 +27,14 @@ function findReachable(
   links: readonly (readonly number[])[],
 ): readonly Set<number>[] {
   return Array.from({ length: count }, (_, start) => {
-    const seen = new Set([start]);
-    for (let size = 0; size !== seen.size; ) {
-      size = seen.size;
+    const reachable = new Set([start]);
+    for (let size = 0; size !== reachable.size; ) {
+      size = reachable.size;
       for (const link of links) {
-        if (link.some((element) => seen.has(element)))
-          for (const element of link) seen.add(element);
+        if (link.some((element) => reachable.has(element)))
+          for (const element of link) reachable.add(element);
       }
     }
-    return seen;
+    return reachable;
   });
 }

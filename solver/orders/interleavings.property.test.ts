@@ -31,7 +31,10 @@ const instruction: fc.Arbitrary<Instruction> = fc.record({
   writes: fc.option(fc.nat({ max: 1 }), { nil: undefined }),
 });
 
-/** Up to four threads; each runs one of up to three programs of up to three instructions, or its tail. */
+/**
+ * Up to four threads. Each runs one of up to three programs of up to three instructions, starting at the first or
+ * second instruction.
+ */
 const model = fc
   .array(fc.array(instruction, { maxLength: 3 }), { minLength: 1, maxLength: 3 })
   .chain((programs) =>
@@ -84,7 +87,7 @@ type WalkResult = {
   safe: bigint;
   states: Set<string>;
   /** Whether threads that started at different positions ever shared a position with a step to take. */
-  hasMet: boolean;
+  hasSharedPosition: boolean;
   fewest: readonly [preemptions: number, steps: number] | undefined;
 };
 
@@ -104,7 +107,7 @@ function walkAll(threads: ThreadModel, isBad: (cells: Int32Array) => boolean): W
     total: 0n,
     safe: 0n,
     states: new Set(),
-    hasMet: false,
+    hasSharedPosition: false,
     fewest: undefined,
   };
   const stateCache = new Map<string, State>();
@@ -118,8 +121,9 @@ function walkAll(threads: ThreadModel, isBad: (cells: Int32Array) => boolean): W
     for (const [thread, position] of positions.entries()) {
       const step = stepFrom(threads, position, cells);
       if (step === undefined) continue;
-      walk.hasMet ||= threads.positions[positions.indexOf(position)] !== threads.positions[thread];
-      state.next.set(thread, getState(positions.with(thread, step.moved), step.after));
+      walk.hasSharedPosition ||=
+        threads.positions[positions.indexOf(position)] !== threads.positions[thread];
+      state.next.set(thread, getState(positions.with(thread, step.nextPosition), step.after));
     }
     return state;
   };
@@ -142,11 +146,11 @@ function stepFrom(
   threads: ThreadModel,
   position: number,
   cells: Int32Array<ArrayBuffer>,
-): { readonly moved: number; readonly after: Int32Array<ArrayBuffer> } | undefined {
+): { readonly nextPosition: number; readonly after: Int32Array<ArrayBuffer> } | undefined {
   if (threads.hasEnded(position)) return undefined;
   const after = Int32Array.from(cells);
-  const moved = threads.step(position, after);
-  return moved === blocked ? undefined : { moved, after };
+  const nextPosition = threads.step(position, after);
+  return nextPosition === blocked ? undefined : { nextPosition, after };
 }
 
 function countInterleaving(walk: WalkResult, safe: boolean): void {
@@ -170,15 +174,17 @@ test("property: the state graph matches brute force in states, interleaving coun
       const walk = walkAll(threads, isBad);
       const graph = exploreStates(threads, Number.MAX_SAFE_INTEGER);
       const order = getTopologicalOrder(graph);
-      const bad = (node: number): boolean => isBad(getCells(graph, node));
+      const isBadNode = (node: number): boolean => isBad(getCells(graph, node));
       expect(graph.complete).toBe(true);
       expect(graph.nodes).toBe(walk.states.size);
       expect(countTotal(countPaths(graph, order, () => true))).toBe(walk.total);
-      expect(countTotal(countPaths(graph, order, (node) => !bad(node)))).toBe(walk.safe);
-      const general = { ...order, depths: undefined };
-      expect(countTotal(countPaths(graph, general, (node) => !bad(node)))).toBe(walk.safe);
-      if (walk.hasMet) runsWithSharedPosition += 1;
-      const path = findFewestPreemptions(graph, bad, threads.positions);
+      expect(countTotal(countPaths(graph, order, (node) => !isBadNode(node)))).toBe(walk.safe);
+      const orderWithoutDepths = { ...order, depths: undefined };
+      expect(countTotal(countPaths(graph, orderWithoutDepths, (node) => !isBadNode(node)))).toBe(
+        walk.safe,
+      );
+      if (walk.hasSharedPosition) runsWithSharedPosition += 1;
+      const path = findFewestPreemptions(graph, isBadNode, threads.positions);
       expect(path && [path.preemptions, path.threads.length]).toEqual(walk.fewest);
       const end = runSchedule(threads, path?.threads ?? []);
       if (path !== undefined)
@@ -188,8 +194,9 @@ test("property: the state graph matches brute force in states, interleaving coun
   );
 });
 
-// Paths to the first bad state are mostly too short for threads to meet on them.
-test("property: the schedule to each last node reaches its cells with the reported preemptions", () => {
+// The previous test's paths to the first bad state are mostly too short for two threads to share a position, so this
+// test checks the paths to terminal nodes.
+test("property: the schedule found for each terminal node reaches that node's cell values with the reported preemptions", () => {
   assertProperty(
     fc.property(model, (generated) => {
       const threads = createThreads(generated);
@@ -214,9 +221,9 @@ function runSchedule(threads: ThreadModel, schedule: readonly number[]) {
   for (const [index, thread] of schedule.entries()) {
     const last = schedule[index - 1] ?? thread;
     if (last !== thread && stepFrom(threads, positions[last] ?? 0, cells)) preemptions += 1;
-    const moved = threads.step(positions[thread] ?? 0, cells);
-    if (moved === blocked) throw new Error(`thread ${thread} is blocked`);
-    positions[thread] = moved;
+    const nextPosition = threads.step(positions[thread] ?? 0, cells);
+    if (nextPosition === blocked) throw new Error(`thread ${thread} is blocked`);
+    positions[thread] = nextPosition;
   }
   return { cells, preemptions };
 }

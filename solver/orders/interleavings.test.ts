@@ -26,8 +26,8 @@ function createIncrementThreads(threads: number): ThreadModel {
   };
 }
 
-// `a` reads and `A` writes for one thread, `b` and `B` for the other.
-// Six interleavings: aAbB abAB abBA baAB baBA bBaA. Only the first and the last count to two.
+// `a` is one thread's read and `A` its write; `b` and `B` are the other thread's. The six interleavings are aAbB abAB
+// abBA baAB baBA bBaA. Only the first and the last leave the counter at 2.
 test("two concurrent increments have six interleavings, four of which lose an update", () => {
   const graph = exploreStates(createIncrementThreads(2), 100);
   const order = getTopologicalOrder(graph);
@@ -41,10 +41,11 @@ test("two concurrent increments have six interleavings, four of which lose an up
   });
 });
 
-// 6! / 2!^3 = 90 interleavings of three increments; the six serial ones lose nothing.
+// Three increments have 6! / 2!^3 = 90 interleavings, and only the six serial ones lose no update.
 //
-// Nodes, by how many threads have written. None: 0 to 3 have read (4). One: the other two each wait, hold 0
-// or hold 1 (6). Two: the counter is 1 or 2, and the third waits or holds anything up to it (7). Three (3).
+// The 20 nodes, by the number of threads that have written. With none, 0 to 3 threads have read (4 nodes). With one,
+// each of the other two has not read yet, read 0 or read 1 (6 nodes). With two, the counter is 1 or 2, and the third
+// thread has not read yet or read any value up to the counter (7 nodes). With all three, there are 3 nodes.
 test("three concurrent increments have 90 interleavings in 20 nodes, 84 of which lose an update", () => {
   const graph = exploreStates(createIncrementThreads(3), 1000);
   const order = getTopologicalOrder(graph);

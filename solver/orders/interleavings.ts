@@ -38,17 +38,20 @@ export const threadsMax = 255;
  */
 export type StateGraph = {
   readonly threads: ThreadModel;
-  /** By node: the positions in ascending order, then the cells. */
+  /** One vector per node: the thread positions in ascending order, then the cell values. */
   readonly vectors: VectorTable;
   readonly nodes: number;
   /** The edges of node n are those from `first[n]` to before `first[n + 1]`. */
   readonly first: Int32Array;
   readonly target: Int32Array;
-  /** By edge, packed: the slot that steps, its slot in the target, and how many threads could take the step. */
+  /**
+   * One packed integer per edge: the slot that steps, its slot in the target node, and how many threads could take the
+   * step.
+   */
   readonly edgeSteps: Int32Array;
   /** The first node of each depth; `undefined` when paths of different lengths lead to one node. */
   readonly levels: readonly number[] | undefined;
-  /** False when the bound on steps stopped the search; nodes from `expanded` on have no edges then. */
+  /** False if the step limit stopped the search. In that case, the nodes from index `expanded` on have no edges. */
   readonly complete: boolean;
   readonly expanded: number;
 };
@@ -57,7 +60,7 @@ export const getSourceSlot = (packedStep: number): number => packedStep & 0xff;
 export const getTargetSlot = (packedStep: number): number => (packedStep >> 8) & 0xff;
 export const getMultiplicity = (packedStep: number): number => packedStep >> 16;
 
-/** Explores the states breadth first, and expands no further node once it has taken `maxSteps` steps. */
+/** Explores the states breadth first, and expands no further node once it has taken `stepsMax` steps. */
 export function exploreStates(threads: ThreadModel, stepsMax: number): StateGraph {
   const search = startSearch(threads);
   const { vectors, target, edgeSteps } = search;
@@ -121,18 +124,19 @@ function startSearch(threads: ThreadModel): Search {
 function expand(search: Search, node: number): void {
   const { threads, vectors, state } = search;
   const slotCount = threads.positions.length;
-  for (let slot = 0, after = 0; slot < slotCount; slot = after) {
+  for (let slot = 0, nextSlot = 0; slot < slotCount; slot = nextSlot) {
     const position = getComponent(vectors, node, slot);
-    while (after < slotCount && getComponent(vectors, node, after) === position) after += 1;
+    while (nextSlot < slotCount && getComponent(vectors, node, nextSlot) === position)
+      nextSlot += 1;
     if (threads.hasEnded(position)) continue;
     copyComponents(vectors, node, 0, state);
     const next = threads.step(position, search.cells);
     if (next === blocked) continue;
     const targetSlot = replaceSorted(state, slotCount, slot, next);
-    const reached = internVector(vectors, state);
-    if (reached < search.levelEnd) search.isLayered = false;
-    appendInt(search.target, reached);
-    appendInt(search.edgeSteps, slot | (targetSlot << 8) | ((after - slot) << 16));
+    const targetNode = internVector(vectors, state);
+    if (targetNode < search.levelEnd) search.isLayered = false;
+    appendInt(search.target, targetNode);
+    appendInt(search.edgeSteps, slot | (targetSlot << 8) | ((nextSlot - slot) << 16));
   }
 }
 

@@ -21,7 +21,7 @@ function permutations(elements: readonly number[]): readonly (readonly number[])
   );
 }
 
-/** Whether every state on the way is allowed, the first and the last included. */
+/** Returns whether every state along the order is allowed, including the first and the last. */
 function isSafe(order: readonly number[], allowed: SubsetTable): boolean {
   let subset = 0;
   if (allowed[0] !== 1) return false;
@@ -34,7 +34,7 @@ function isSafe(order: readonly number[], allowed: SubsetTable): boolean {
 
 const table = fc.nat({ max: 5 }).chain((elementCount) =>
   fc.record({
-    things: fc.constant(elementCount),
+    elementCount: fc.constant(elementCount),
     allowed: fc
       .array(fc.boolean(), { minLength: 2 ** elementCount, maxLength: 2 ** elementCount })
       .map((bits) => Uint8Array.from(bits, Number)),
@@ -43,11 +43,13 @@ const table = fc.nat({ max: 5 }).chain((elementCount) =>
 
 test("property: a subset is reachable exactly when one of its orders is safe", () => {
   assertProperty(
-    fc.property(table, ({ things: elementCount, allowed }) => {
+    fc.property(table, ({ elementCount, allowed }) => {
       const reached = tabulateReachable(elementCount, allowed);
       for (let subset = 0; subset < 2 ** elementCount; subset += 1) {
-        const some = permutations(listElements(subset)).some((order) => isSafe(order, allowed));
-        expect(reached[subset]).toBe(some ? 1 : 0);
+        const hasSafeOrder = permutations(listElements(subset)).some((order) =>
+          isSafe(order, allowed),
+        );
+        expect(reached[subset]).toBe(hasSafeOrder ? 1 : 0);
       }
     }),
   );
@@ -55,7 +57,7 @@ test("property: a subset is reachable exactly when one of its orders is safe", (
 
 test("property: the first safe order and the number of safe orders match brute force", () => {
   assertProperty(
-    fc.property(table, ({ things: elementCount, allowed }) => {
+    fc.property(table, ({ elementCount, allowed }) => {
       for (let subset = 0; subset < 2 ** elementCount; subset += 1) {
         const safe = permutations(listElements(subset)).filter((order) => isSafe(order, allowed));
         expect(findFirstOrder(subset, allowed)).toEqual(safe[0]);
@@ -67,7 +69,7 @@ test("property: the first safe order and the number of safe orders match brute f
 
 test("property: findLargestSubset returns the lexicographically first of the largest marked subsets", () => {
   assertProperty(
-    fc.property(table, fc.nat(), ({ things: elementCount, allowed }, seed) => {
+    fc.property(table, fc.nat(), ({ elementCount, allowed }, seed) => {
       const within = seed & (2 ** elementCount - 1);
       const subsets = Array.from({ length: 2 ** elementCount }, (_, subset) => subset).filter(
         (subset) => (subset & ~within) === 0 && allowed[subset] === 1,
@@ -82,7 +84,7 @@ test("property: findLargestSubset returns the lexicographically first of the lar
 
 test("property: findSmallestSubset returns the lexicographically first of the smallest matching subsets", () => {
   assertProperty(
-    fc.property(table, fc.nat(), ({ things: elementCount, allowed }, seed) => {
+    fc.property(table, fc.nat(), ({ elementCount, allowed }, seed) => {
       const within = seed & (2 ** elementCount - 1);
       const marked = [...allowed.keys()].filter(
         (subset) => (subset & ~within) === 0 && allowed[subset] === 1,
@@ -100,7 +102,7 @@ test("property: tabulate queries the tracker exactly once for each subset", () =
     fc.property(fc.nat({ max: 6 }), (elementCount) => {
       const members = new Set<number>();
       const visited: string[] = [];
-      const counted = tabulate(elementCount, {
+      const evenSizeTable = tabulate(elementCount, {
         add: (element) => void members.add(element),
         remove: (element) => void members.delete(element),
         allowed: () => {
@@ -110,7 +112,7 @@ test("property: tabulate queries the tracker exactly once for each subset", () =
       });
       expect(new Set(visited).size).toBe(2 ** elementCount);
       expect(visited).toHaveLength(2 ** elementCount);
-      for (const [subset, even] of counted.entries()) {
+      for (const [subset, even] of evenSizeTable.entries()) {
         expect(even).toBe(countElements(subset) % 2 === 0 ? 1 : 0);
       }
     }),

@@ -5,7 +5,7 @@
  */
 export type SubsetTable = Uint8Array;
 
-/** The largest n of a table, which then takes a megabyte. */
+/** The most elements that a table may have. A table of this size takes a megabyte. */
 export const searchedOperationsMax = 20;
 
 /** Maintains the state of the current subset while `tabulate` adds and removes elements. */
@@ -55,8 +55,8 @@ export function tabulateReachable(elementCount: number, allowed: SubsetTable): S
 }
 
 /**
- * Returns the largest subset of `within` that has a 1, if any. Ties go to the lexicographically first: {0, 3}
- * before {1, 2}.
+ * Returns the largest subset of `within` that is marked in the table, if any. Ties go to the lexicographically first:
+ * {0, 3} before {1, 2}.
  */
 export function findLargestSubset(within: number, table: SubsetTable): number | undefined {
   let best: number | undefined;
@@ -73,17 +73,17 @@ export function findLargestSubset(within: number, table: SubsetTable): number | 
   }
 }
 
-/** Returns the smallest wanted subset of `within`, if any. Ties go to the lexicographically first. */
+/** Returns the smallest subset of `within` that satisfies `predicate`, if any. Ties go to the lexicographically first. */
 export function findSmallestSubset(
   within: number,
-  isWanted: (subset: number) => boolean,
+  predicate: (subset: number) => boolean,
 ): number | undefined {
   let best: number | undefined;
   let size = Number.POSITIVE_INFINITY;
   for (let subset = within; ; subset = (subset - 1) & within) {
     const count = countElements(subset);
     if (count < size || (count === size && comesFirst(subset, best ?? 0))) {
-      if (isWanted(subset)) {
+      if (predicate(subset)) {
         best = subset;
         size = count;
       }
@@ -94,8 +94,8 @@ export function findSmallestSubset(
 
 /** Returns whether `subset` contains the lowest element in which the two differ. */
 function comesFirst(subset: number, other: number): boolean {
-  const differing = subset ^ other;
-  return (subset & differing & -differing) !== 0;
+  const differingBits = subset ^ other;
+  return (subset & differingBits & -differingBits) !== 0;
 }
 
 /** Returns the lexicographically first order of `goal` in which every prefix is allowed, if any. */
@@ -129,20 +129,20 @@ export function countOrders(goal: number, allowed: SubsetTable): bigint {
   const high = new Float64Array(size);
   low[0] = allowed[0] === 1 ? 1 : 0;
   let subset = 0;
-  for (let compact = 1; compact < size; compact += 1) {
+  for (let denseIndex = 1; denseIndex < size; denseIndex += 1) {
     // Step to the next subset of the goal: the carry passes through the bits outside it.
     subset = (subset - goal) & goal;
     if (allowed[subset] !== 1) continue;
-    let lows = 0;
-    let highs = 0;
-    for (let rest = compact; rest !== 0; rest &= rest - 1) {
-      const before = compact ^ (rest & -rest);
-      lows += low[before] ?? 0;
-      highs += high[before] ?? 0;
+    let lowSum = 0;
+    let highSum = 0;
+    for (let rest = denseIndex; rest !== 0; rest &= rest - 1) {
+      const before = denseIndex ^ (rest & -rest);
+      lowSum += low[before] ?? 0;
+      highSum += high[before] ?? 0;
     }
-    const carried = Math.floor(lows / lowPartModulus);
-    low[compact] = lows - carried * lowPartModulus;
-    high[compact] = highs + carried;
+    const carry = Math.floor(lowSum / lowPartModulus);
+    low[denseIndex] = lowSum - carry * lowPartModulus;
+    high[denseIndex] = highSum + carry;
   }
   return BigInt(high[size - 1] ?? 0) * BigInt(lowPartModulus) + BigInt(low[size - 1] ?? 0);
 }

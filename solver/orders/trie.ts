@@ -7,7 +7,10 @@ import { appendInt, createIntList, type IntList } from "./int-list.ts";
 export type Trie = {
   /** A node is the offset of three integers: its entry, its first child or 0, and that child's label. */
   readonly nodes: IntList;
-  /** A slot of four holds a parent, a label and their child, or 0 if free. At most half are in use. */
+  /**
+   * The hash table. Each slot has four integers and holds a parent, a label and their child; the child is 0 in a free
+   * slot. At most half of the slots are in use.
+   */
   slots: Int32Array;
   used: number;
 };

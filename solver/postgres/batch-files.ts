@@ -10,7 +10,7 @@ import { createInputError, createPointerError, InputError } from "../program/inp
 import { type BatchEntry, createBatchEntry, getStoredInput, type TableModel } from "./model.ts";
 
 export type BatchFiles = {
-  /** The queued operations, then those of the batch, each as it is written to the next queue. */
+  /** The queued operations followed by those of the batch, each in the form in which it is written to the next queue. */
   readonly operations: ReadonlyMap<BatchEntry, BatchOperation | DeferredOperation>;
   /** The number of this batch in the queue. */
   readonly batchNumber: number;
@@ -55,7 +55,10 @@ export function readBatchFiles(
   throw new InputError({ at: { tag: "question text", ...position }, message, hint: undefined });
 }
 
-/** Rejects a queue that was used with state files, because the database does not know the ids that it admitted. */
+/**
+ * Rejects a queue that was used with state files, because the database has no record of the ids that were admitted
+ * then.
+ */
 function requireDatabaseQueue(queue: Source): Source {
   const decoded = decodeDeferred(queue.text);
   if (

@@ -64,7 +64,7 @@ export function createBatcher(
 
 /**
  * Returns a function that takes the next batch from the queue. A repeated id waits for the verdict of its first
- * submission, and a batch has no more operations on the keys of properties than can be searched together.
+ * submission. A batch has at most `searchBound` operations that touch the keys of a property.
  */
 function createBatchSplitter({ model, searchBound }: CommitTarget, batchMax: number) {
   const searchedKeys = new Set(model.program.specification.properties.flatMap(({ keys }) => keys));
@@ -72,17 +72,18 @@ function createBatchSplitter({ model, searchBound }: CommitTarget, batchMax: num
     const batch: PendingSubmission[] = [];
     const rest: PendingSubmission[] = [];
     const ids = new Set<string>();
-    let searched = 0;
+    let searchedCount = 0;
     for (const submission of queue) {
       const { request, footprint } = submission.entry;
-      const isFull = batch.length === batchMax || (searched > 0 && searched >= searchBound);
+      const isFull =
+        batch.length === batchMax || (searchedCount > 0 && searchedCount >= searchBound);
       if (isFull || ids.has(request.id)) {
         rest.push(submission);
         continue;
       }
       batch.push(submission);
       ids.add(request.id);
-      if (footprint.some((key) => searchedKeys.has(key))) searched += 1;
+      if (footprint.some((key) => searchedKeys.has(key))) searchedCount += 1;
     }
     return { batch, rest };
   };
@@ -93,7 +94,10 @@ type BatchResponses = {
   readonly retried: readonly PendingSubmission[];
 };
 
-/** Commits a batch. If an operation makes it fail, commits each half separately, so that only that one fails. */
+/**
+ * Commits a batch. If one operation makes it fail, commits each half separately, so that only the faulty operation
+ * fails.
+ */
 async function commitOrBisect(
   target: CommitTarget,
   batch: readonly PendingSubmission[],
@@ -103,8 +107,8 @@ async function commitOrBisect(
     return buildResponses(batch, await commitBatch(target, entries), target.table.scale);
   } catch (thrown) {
     const error = asAdmissionError(thrown, target.model, "operation");
-    const isIsolable = error instanceof AdmissionError && error.code === "operation";
-    if (!isIsolable || batch.length === 1) {
+    const isOperationError = error instanceof AdmissionError && error.code === "operation";
+    if (!isOperationError || batch.length === 1) {
       return { responses: batch.map((submission) => () => submission.reject(error)), retried: [] };
     }
     const first = await commitOrBisect(target, batch.slice(0, batch.length >> 1));

@@ -10,7 +10,7 @@ export type CatalogRelation = {
 
 export type CatalogColumn = {
   readonly name: string;
-  /** The name of the type in `pg_type`. For a domain, this and the next two describe its base type. */
+  /** The name of the type in `pg_type`. For a domain, `type`, `cast` and `modifier` describe its base type. */
   readonly type: string;
   /** The type as SQL, without a length or precision. */
   readonly cast: string;

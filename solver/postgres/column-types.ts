@@ -8,9 +8,9 @@ const integerBits: Readonly<Record<string, number>> = { int2: 16, int4: 32, int8
 const headerSize = 4;
 
 /**
- * Returns a test of whether the column can store a key and return the same bytes, or undefined if its type is
- * not supported. PostgreSQL would take `007` for the integer 7 and `a ` for the `char(2)` value `a`, which would
- * give one row two keys with separate headroom.
+ * Returns a predicate for whether the column can store a key and return the same bytes, or undefined if the column's
+ * type is not supported. PostgreSQL would treat `007` as the integer 7 and `a ` as the `char(2)` value `a`, which
+ * would give one row two keys with separate headroom.
  */
 export function createKeyValidator({
   type,
@@ -28,7 +28,7 @@ export function createKeyValidator({
 }
 
 /** Returns whether different keys can compare as equal in the column. */
-export function foldsKeys({ type, isDeterministic }: CatalogColumn): boolean {
+export function canConflateKeys({ type, isDeterministic }: CatalogColumn): boolean {
   return type === "citext" || !isDeterministic;
 }
 
@@ -40,7 +40,10 @@ export function getDecimalPlaces({ type, modifier }: CatalogColumn): number | "a
   return modifier < 0 ? "any" : (((modifier - headerSize) & 0x7ff) ^ 1024) - 1024;
 }
 
-/** Converts PostgreSQL's text of a number to units of the scale. Returns undefined unless that is exact. */
+/**
+ * Converts PostgreSQL's text for a number to minor units at the given scale. Returns undefined unless the conversion
+ * is exact.
+ */
 export function parseUnits(text: string, scale: number): Int | undefined {
   if (scale === 0 && text.length < 16) {
     const integerPart = Number(text);
@@ -51,7 +54,7 @@ export function parseUnits(text: string, scale: number): Int | undefined {
   return fromBigInt(BigInt(integerPart + fraction.slice(0, scale).padEnd(scale, "0")));
 }
 
-/** Converts units of the scale to a PostgreSQL number. */
+/** Converts minor units at the given scale to PostgreSQL's text for the number. */
 export function formatUnits(units: Int, scale: number): string {
   return scale === 0 ? String(units) : formatScaledNumber(BigInt(units), { scale });
 }

@@ -30,7 +30,7 @@ function getWrittenFile(
 }
 
 describe("yichus admit --database", () => {
-  test("commits the admitted operations, announces its table, and writes a verifiable result", async () => {
+  test("commits the admitted operations, reports creating the ids table, and writes a verifiable result", async () => {
     const db = await database();
     const versionOfCy = "select xmin::text from accounts where account = 'cy'";
     const before = await db.sql(versionOfCy);
@@ -82,7 +82,7 @@ describe("yichus admit --database", () => {
     expect(await db.sql("select to_regclass('yichus_applied_accounts_balance')")).toEqual([[null]]);
   });
 
-  test("decides on the balance that a concurrent writer commits, and keeps its deposit", async () => {
+  test("waits for a concurrent writer, decides on the balance that it commits, and keeps its deposit", async () => {
     const db = await database();
     const other = await db.connect();
     await other.query("begin; update accounts set balance = balance + 1000");
@@ -93,7 +93,7 @@ describe("yichus admit --database", () => {
     expect(await db.balances()).toEqual({ ann: "970", bo: "1210", cy: "1120" });
   });
 
-  test("carries deferred operations through a retry, a lost queue update and a deposit", async () => {
+  test("keeps a deferred operation queued across a retry and a lost queue update, and admits it after a deposit", async () => {
     const db = await database();
     const carry = { carry: "queue.json" };
     await db.admit(batch, carry);

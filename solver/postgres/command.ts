@@ -85,12 +85,12 @@ type CompletedRun = {
 async function writeOutputs(run: CompletedRun, context: CommandContext): Promise<void> {
   const { flags, files, target, outcome } = run;
   const operations = outcome.fresh.flatMap((entry) => files.operations.get(entry) ?? []);
-  const decided = { ...outcome.batchDecision, operations };
-  const admission = await buildResult(run, decided);
+  const batchDecision = { ...outcome.batchDecision, operations };
+  const admission = await buildResult(run, batchDecision);
   const history = { batches: files.batchNumber, scale: target.table.scale, admitted: [] };
   const carry = flags.dryRun ? undefined : flags.carry;
   const deferred =
-    carry === undefined ? undefined : encodeDeferred(getDeferredOperations(decided), history);
+    carry === undefined ? undefined : encodeDeferred(getDeferredOperations(batchDecision), history);
   try {
     await reportAdmission(
       { admission, deferred, nextState: undefined },
@@ -106,17 +106,17 @@ async function writeOutputs(run: CompletedRun, context: CommandContext): Promise
 
 async function buildResult(
   { inputs, target, outcome }: CompletedRun,
-  decided: CommitOutcome["batchDecision"],
+  batchDecision: CommitOutcome["batchDecision"],
 ): Promise<LazyAdmission> {
   const { scale, schema, name } = target.table;
-  const balancesRead = decided.problem.keys.map(({ key, initial }) => [key, String(initial)]);
+  const balancesRead = batchDecision.problem.keys.map(({ key, initial }) => [key, String(initial)]);
   const sha256 = await sha256OfText(JSON.stringify(balancesRead));
   const { sources, batch, carried } = await digestInputFiles(inputs);
-  return buildLazyResult(decided, {
+  return buildLazyResult(batchDecision, {
     sources,
     batch,
     ...(carried === undefined ? {} : { carried }),
-    state: { path: `${schema}.${name}`, sha256, keys: decided.startState?.size ?? 0 },
+    state: { path: `${schema}.${name}`, sha256, keys: batchDecision.startState?.size ?? 0 },
     database: {
       committed: outcome.isCommitted,
       alreadyApplied: Array.from(outcome.alreadyApplied, ({ request }) => request.id),
@@ -131,14 +131,14 @@ const listedIdsMax = 40;
 
 function formatSummary({ flags, target, outcome }: CompletedRun, admission: LazyAdmission): string {
   const alreadyApplied = admission.database?.alreadyApplied ?? [];
-  const more =
+  const overflowNote =
     alreadyApplied.length > listedIdsMax ? ` and ${alreadyApplied.length - listedIdsMax} more` : "";
-  const skipped =
+  const alreadyAppliedLine =
     alreadyApplied.length === 0
       ? ""
-      : `Already applied: ${alreadyApplied.slice(0, listedIdsMax).join(" ")}${more}\n`;
-  if (flags.dryRun) return `${skipped}Dry run: nothing was written.`;
-  if (!outcome.isCommitted) return `${skipped}Nothing was written.`;
+      : `Already applied: ${alreadyApplied.slice(0, listedIdsMax).join(" ")}${overflowNote}\n`;
+  if (flags.dryRun) return `${alreadyAppliedLine}Dry run: nothing was written.`;
+  if (!outcome.isCommitted) return `${alreadyAppliedLine}Nothing was written.`;
   const { length } = admission.admitted;
-  return `${skipped}Committed ${formatCount(length, "operation")} to ${target.table.sql}.`;
+  return `${alreadyAppliedLine}Committed ${formatCount(length, "operation")} to ${target.table.sql}.`;
 }

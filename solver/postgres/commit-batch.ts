@@ -20,7 +20,7 @@ export type CommitTarget = DecisionSettings & {
   readonly connection: DatabaseConnection;
   readonly model: TableModel;
   readonly table: BalanceTable;
-  /** Undefined only in a dry run before first use. */
+  /** The table of applied ids. Undefined only in a dry run before the table has been created. */
   readonly ids: IdsTable | undefined;
   readonly isDryRun: boolean;
   /** Whether an id that was applied with other contents fails the whole batch. */
@@ -62,30 +62,36 @@ export function commitBatch(
       rows: parseBalances(fresh.length === 0 ? [] : rows, table),
       canStore: table.canStore,
     };
-    const decided = decideRows(model, fresh, snapshot, target);
-    const writes = isDryRun ? undefined : buildWriteSet(decided, fresh, snapshot, target);
+    const decidedRows = decideRows(model, fresh, snapshot, target);
+    const writes = isDryRun ? undefined : buildWriteSet(decidedRows, fresh, snapshot, target);
     // The server writes while the handlers are replayed. Nothing is committed unless both succeed.
-    const writing = writes && ids && applyWriteSet(session, table, ids, writes);
-    const { batchDecision, missed } = await runAlongside(writing, decided.replay);
-    restartIfKeysMissed(missed, keys);
-    if (writing === undefined || batchDecision.replay.drift !== undefined) {
+    const pendingWrite = writes && ids && applyWriteSet(session, table, ids, writes);
+    const { batchDecision, missed: missedKeys } = await runAlongside(
+      pendingWrite,
+      decidedRows.replay,
+    );
+    restartIfKeysMissed(missedKeys, keys);
+    if (pendingWrite === undefined || batchDecision.replay.drift !== undefined) {
       await session({ text: "rollback" });
       return { ...partitioned, batchDecision, isCommitted: false };
     }
-    await writing;
+    await pendingWrite;
     await commit();
     return { ...partitioned, batchDecision, isCommitted: true };
   });
 }
 
-/** Adds the keys that handlers looked for to those that are read, and restarts the transaction if any is new. */
-function restartIfKeysMissed(missed: ReadonlySet<string>, keys: Set<string>): void {
+/**
+ * Adds the keys that handlers looked up but did not find to the keys to read, and restarts the transaction if any of
+ * them is new.
+ */
+function restartIfKeysMissed(missedKeys: ReadonlySet<string>, keys: Set<string>): void {
   const before = keys.size;
-  for (const key of missed) keys.add(key);
+  for (const key of missedKeys) keys.add(key);
   if (keys.size > before) throw new TransactionConflict("the handlers keep reading further keys");
 }
 
-/** Runs `work` now, and settles as it does once `pending` has settled. */
+/** Runs `work` now, and returns its result or error once `pending` has settled. */
 async function runAlongside<Result>(
   pending: Promise<void> | undefined,
   work: () => Result,
@@ -97,29 +103,32 @@ async function runAlongside<Result>(
   }
 }
 
-/** Begins the transaction and locks the rows. The ids are read afterwards, to see those of earlier lock holders. */
+/**
+ * Begins the transaction and locks the rows. The applied ids are read afterwards, so that they include those committed
+ * by earlier lock holders.
+ */
 async function lockAndRead(
   session: QuerySession,
   { model, table, ids, isDryRun }: CommitTarget,
   entries: readonly BatchEntry[],
   keys: ReadonlySet<string>,
 ): Promise<{ readonly rows: QueryRows; readonly records: QueryRows }> {
-  const storable = [...keys].filter(table.canStore);
+  const storableKeys = [...keys].filter(table.canStore);
   const requestedIds = entries.map(({ request }) => request.id);
-  const reading = session(
+  const pendingRead = session(
     isDryRun ? sql.beginDryRun : sql.begin(entries.length),
-    isDryRun ? sql.readRows(table, storable) : sql.lockRows(table, storable),
+    isDryRun ? sql.readRows(table, storableKeys) : sql.lockRows(table, storableKeys),
     ...(ids === undefined ? [] : [sql.readIds(ids, requestedIds)]),
   );
   // Serialize the inputs while waiting for the server.
   for (const entry of entries) getStoredInput(model, entry);
-  const [, rows = [], records = []] = await reading;
-  if (!isDryRun && rows.length < storable.length) {
+  const [, rows = [], records = []] = await pendingRead;
+  if (!isDryRun && rows.length < storableKeys.length) {
     // The locking statement does not see rows that were inserted while it waited.
-    const seen = new Set(rows.map(([key]) => key));
-    const missing = storable.filter((key) => !seen.has(key));
+    const lockedKeys = new Set(rows.map(([key]) => key));
+    const missing = storableKeys.filter((key) => !lockedKeys.has(key));
     const [insertedRows = []] = await session(sql.readRows(table, missing));
-    if (insertedRows.some(([key = null]) => !seen.has(key))) {
+    if (insertedRows.some(([key = null]) => !lockedKeys.has(key))) {
       throw new TransactionConflict(`${table.sql} has rows that this role can read but not lock`);
     }
   }
@@ -134,11 +143,11 @@ function partitionByRecord(
   const alreadyApplied = new Set<BatchEntry>();
   const reused = new Map<BatchEntry, string>();
   if (records.length === 0) return { alreadyApplied, reused, fresh: entries };
-  const recorded = new Map(records.map((record) => [record[0], record]));
+  const recordsById = new Map(records.map((record) => [record[0], record]));
   const fresh: BatchEntry[] = [];
   for (const entry of entries) {
     const { id, handler } = entry.request;
-    const [, operation, input] = recorded.get(id) ?? [];
+    const [, operation, input] = recordsById.get(id) ?? [];
     if (input === undefined) fresh.push(entry);
     else if (operation === handler && isSameInput(input ?? "null", getStoredInput(model, entry)))
       alreadyApplied.add(entry);

@@ -14,7 +14,7 @@ export type DatabaseConnection = {
 
 export function createLazyConnection(url: string): DatabaseConnection {
   if (!/^postgres(?:ql)?:\/\//.test(url)) {
-    // The text is not repeated, because it may contain a password.
+    // The message omits the URL, because it may contain a password.
     const example = "postgres:///shop or postgres://user@host/shop";
     throw new AdmissionError("setup", `The database must be a URL such as ${example}.`);
   }
@@ -48,7 +48,7 @@ async function openClient(Client: ClientClass): Promise<OpenClient> {
     await client.connect();
     return { client, session: createSession(client, await isDirect(client)) };
   } catch (error) {
-    // A client that failed before it had a socket never reports its end.
+    // Not awaited, because a client that failed before it had a socket never finishes ending.
     client.end().catch(() => undefined);
     throw error;
   }

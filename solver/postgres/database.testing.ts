@@ -79,8 +79,8 @@ export function openTestDatabase(url: string) {
         value === true ? [`--${name}`] : [`--${name}`, value],
       );
       const spec = "spec.bosatsu" in files ? "spec.bosatsu" : "rules.json";
-      const named = Object.entries({ "rules.json": rules().text, ...files });
-      const inputFiles = named.map(([name, text]) => ({ name, text }));
+      const fileEntries = Object.entries({ "rules.json": rules().text, ...files });
+      const inputFiles = fileEntries.map(([name, text]) => ({ name, text }));
       return runInMemory(shellProgram, { args: ["admit", spec, ...args], files: inputFiles }, {});
     },
   };

@@ -9,7 +9,7 @@ import type { ReplayMode } from "../admission/replay/orders.ts";
 import { replayDecision } from "../admission/replay/replay.ts";
 import type { Int } from "../bosatsu/evaluate/int.ts";
 import { watchDict } from "../bosatsu/evaluate/native-dict.ts";
-import { findSimilarNames } from "../bosatsu/resolve/near-names.ts";
+import { findSimilarNames } from "../bosatsu/resolve/similar-names.ts";
 import type { Value } from "../bosatsu/tree/value.ts";
 import { createSourceError } from "../program/input-error.ts";
 import type { BatchEntry, TableModel } from "./model.ts";
@@ -46,7 +46,7 @@ export function decideRows(
   model: TableModel,
   entries: readonly BatchEntry[],
   snapshot: RowSnapshot,
-  { searchBound, mode, replay: orders }: DecisionSettings,
+  { searchBound, mode, replay: replayMode }: DecisionSettings,
 ): DecidedRows {
   const { scope, rows } = snapshot;
   const requests = entries.map(({ request }) => request);
@@ -62,7 +62,11 @@ export function decideRows(
     checkView(program, startState.state, rows);
     const replayInput = { program, problem, requests, keyIndices: indexKeys(problem), startState };
     // For generated handlers, one order still checks the decision against the bounds.
-    const replayed = replayDecision(replayInput, decision, model.isDeclared ? "witness" : orders);
+    const replayed = replayDecision(
+      replayInput,
+      decision,
+      model.isDeclared ? "witness" : replayMode,
+    );
     const read = { requests, inputToJson: model.reader.inputToJson, operations: undefined };
     const batchDecision = {
       ...read,
@@ -93,7 +97,7 @@ function resolveBalances({ scope, rows, canStore }: RowSnapshot): ReadonlyMap<st
 const suggestionRowsMax = 100;
 
 function buildInitialState({ types }: TableModel, { scope, rows }: RowSnapshot): StartState {
-  const { add, gathered } = types.gatherDict();
+  const { add, build: buildDict } = types.createDictBuilder();
   // The batch's own strings go in first, so that the handlers' lookups match by identity.
   let added = 0;
   for (const key of scope.keys) {
@@ -102,7 +106,7 @@ function buildInitialState({ types }: TableModel, { scope, rows }: RowSnapshot):
   }
   if (added < rows.size) for (const [key, balance] of rows) add(key, balance);
   return {
-    state: gathered(),
+    state: buildDict(),
     size: rows.size,
     getBalance: (key) => rows.get(key),
     findSimilarKeys: (key) =>
@@ -110,7 +114,10 @@ function buildInitialState({ types }: TableModel, { scope, rows }: RowSnapshot):
   };
 }
 
-/** Returns a program that records the keys which its handlers miss in the state, and rejects listing it. */
+/**
+ * Returns a program that records the keys that its handlers look up but do not find in the state. It throws if a
+ * handler lists the whole state.
+ */
 function watchMissedKeys(
   program: AdmissionProgram,
   state: Value,
@@ -137,24 +144,29 @@ function watchMissedKeys(
     return result;
   };
   const balances: BalanceView = {
-    all: (now) => runInView(() => program.balances.all(now)),
-    changed: (before, after) => runInView(() => program.balances.changed(before, after)),
+    listAll: (now) => runInView(() => program.balances.listAll(now)),
+    diff: (before, after) => runInView(() => program.balances.diff(before, after)),
   };
-  const isListing = program.specification.view.tag === "balances";
-  return { program: isListing ? { ...program, balances } : program, missed };
+  const viewListsAll = program.specification.view.tag === "balances";
+  return { program: viewListsAll ? { ...program, balances } : program, missed };
 }
 
-/** Checks that the view shows each row as it is stored, since the view's deltas are added to the column. */
+/**
+ * Checks that the specification's balance view shows each row as it is stored, since the view's deltas are added to
+ * the column.
+ */
 function checkView(
   { specification: { view, location }, evaluation, balances }: AdmissionProgram,
   state: Value,
   rows: RowSnapshot["rows"],
 ): void {
   const isDirect = view.tag === "entries" && evaluation.call(view.entries, state) === state;
-  const listed = isDirect ? undefined : balances.all(state).balances;
+  const viewedBalances = isDirect ? undefined : balances.listAll(state).balances;
   for (const [key, balance] of rows) {
-    const viewed = isDirect ? evaluation.call(view.balance, balance) : listed?.get(key);
-    if (viewed === balance) continue;
+    const viewedBalance = isDirect
+      ? evaluation.call(view.balance, balance)
+      : viewedBalances?.get(key);
+    if (viewedBalance === balance) continue;
     throw createSourceError(
       location,
       `The view does not show the stored balance ${balance} for the key ${quoteInput(key)}.`,

@@ -20,7 +20,7 @@ function randomBelow(limit: number): number {
 
 const [initialBalance, cap, existingKeys] = [100, 250, 8];
 
-/** The table has no constraints, so only admission keeps the bounds. A trigger records what breaks them. */
+/** The table has no constraints, so only admission enforces the bounds. A trigger records any row that violates them. */
 const schema = `
 create table accounts (account text primary key, balance bigint not null);
 insert into accounts select 'k' || g, ${initialBalance} from generate_series(0, ${existingKeys - 1}) as g;
@@ -127,12 +127,13 @@ test("each id is applied exactly once despite killed workers, dropped connection
     keyColumn: "account",
     balanceColumn: "balance",
   };
-  const plain = await db.connect();
-  let writing: Promise<void> | undefined;
-  // Paced by the verdicts, so that it overlaps with batches and does not spin while workers start.
+  const sqlWriter = await db.connect();
+  let pendingTransfers: Promise<void> | undefined;
+  // The plain SQL writer is paced by the verdicts, so that it overlaps with batches and does not spin while workers
+  // start.
   const onVerdict = (): void => {
-    writing ??= runPlainTransfers(plain).then(() => {
-      writing = undefined;
+    pendingTransfers ??= runPlainTransfers(sqlWriter).then(() => {
+      pendingTransfers = undefined;
     });
   };
   // Each operation belongs to two of the three workers, and a restarted worker submits everything again.
@@ -146,7 +147,7 @@ test("each id is applied exactly once despite killed workers, dropped connection
     ];
   });
   const verdicts = (await Promise.all(services)).flat().map((line) => line.split(":"));
-  await writing;
+  await pendingTransfers;
 
   const getIdsWithVerdict = (verdict: string) =>
     verdicts.flatMap(([id, it]) => (it === verdict ? [id] : []));
@@ -159,7 +160,7 @@ test("each id is applied exactly once despite killed workers, dropped connection
   expect(new Set(admitted).size).toBe(admitted.length);
   expect(new Set([...admitted, ...alreadyApplied])).toEqual(recorded);
 
-  const plainRows = (await plain.query("table plain_transfers")).rows;
+  const plainRows = (await sqlWriter.query("table plain_transfers")).rows;
   const expected = new Map(
     Array.from({ length: existingKeys }, (_, index) => [`k${index}`, initialBalance]),
   );

@@ -47,7 +47,7 @@ export async function openIdsTable(
   return { name: relation.name, sql };
 }
 
-/** PostgreSQL truncates longer identifiers, which could give two tables the same ids. */
+/** PostgreSQL truncates longer identifiers, which could make two balance tables share one ids table. */
 const identifierBytesMax = 63;
 
 function getDefaultName({ name, balance }: BalanceTable): string {
@@ -72,16 +72,16 @@ function checkIdsTable(
   sql: string,
   isDryRun: boolean,
 ): void {
-  const used = ["id", "operation", "input"].flatMap(
+  const requiredColumns = ["id", "operation", "input"].flatMap(
     (columnName) => columns.find(({ name, type }) => name === columnName && type === "text") ?? [],
   );
-  const [id] = used;
-  if (!isTable || used.length < 3 || id?.isUnique !== true || !id.isDeterministic) {
+  const [id] = requiredColumns;
+  if (!isTable || requiredColumns.length < 3 || id?.isUnique !== true || !id.isDeterministic) {
     throw new AdmissionError(
       "setup",
       `${sql} exists but is not a table of applied ids; choose another name with --ids-table.`,
     );
   }
-  requirePrivilege("select", used, sql);
-  if (!isDryRun) requirePrivilege("insert", used, sql);
+  requirePrivilege("select", requiredColumns, sql);
+  if (!isDryRun) requirePrivilege("insert", requiredColumns, sql);
 }

@@ -82,7 +82,7 @@ describe("submit", () => {
     expect(await db.balances()).toEqual({ ann: "198", bo: "62", cy: "40" });
   });
 
-  test("rejects beyond queueMax and after close, and close commits what is queued", async () => {
+  test("rejects operations beyond queueMax and after close, and close commits the queued ones", async () => {
     const db = await database();
     const { submit, close } = await db.open({ queueMax: 3, batchMax: 2 });
     const pay = (id: string) => submit(transfer(id, "ann", "bo", 1));
@@ -149,7 +149,7 @@ describe("submit", () => {
     expect(await submit(transfer("a", "ann", "bo", 5))).toMatchObject({ verdict: "admitted" });
   });
 
-  test("locks every key of a sum that it changes, and no other sum", async () => {
+  test("locks every key of a sum that the operation changes, and no keys of other sums", async () => {
     const db = await database(`${accounts}; insert into accounts values ('dee', 0)`);
     const limits = { reserve: { atLeast: 50, sumOf: ["bo", "cy"] } };
     const { submit } = await db.open({ sources: [rules({ limits })] });
@@ -178,7 +178,7 @@ describe("submit", () => {
     expect(await db.balances()).toEqual({ ann: "190", bo: "50", cy: "40", dee: "25" });
   });
 
-  test("counts a row of a sum that another writer inserts while it decides", async () => {
+  test("includes in a sum a row that another writer inserts during the decision", async () => {
     const db = await database();
     const limits = { cap: { atMost: 100, sumOf: ["cy", "dee"] } };
     const { submit } = await db.open({ sources: [rules({ limits, newKeys: 0 })] });

@@ -34,9 +34,9 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
     lints = "error",
     onNotice = (message) => void process.stderr.write(`yichus: ${message}\n`),
   } = options;
-  const declared = await convertRuleSources(options.sources, options);
-  if (!declared.ok) throw new AdmissionError("setup", declared.error);
-  const model = compileModel(declared.value, lints, onNotice);
+  const programSources = await convertRuleSources(options.sources, options);
+  if (!programSources.ok) throw new AdmissionError("setup", programSources.error);
+  const model = compileModel(programSources.value, lints, onNotice);
   let readOperation: ReturnType<typeof createOperationReader>;
   try {
     readOperation = createOperationReader(model, options);

@@ -11,7 +11,7 @@ import {
 import { createSourceError } from "../program/input-error.ts";
 import { AdmissionError } from "./error.ts";
 
-/** A program with everything that is the same for all of its batches. */
+/** A compiled program, with the data that all of its batches share. */
 export type TableModel = {
   readonly program: AdmissionProgram;
   readonly texts: CompiledSources["texts"];
@@ -21,16 +21,16 @@ export type TableModel = {
   readonly isDeclared: boolean;
 };
 
-/** An operation, ready for any number of attempts. */
+/** A parsed operation, which can be reused across transaction retries. */
 export type BatchEntry = {
   readonly request: OperationRequest;
-  /** The keys that its declaration names. */
+  /** The keys that the operation's declaration names. */
   readonly footprint: readonly string[];
   /** Caches the result of `getStoredInput`. */
   input: string | undefined;
 };
 
-/** The longest id, in UTF-8 bytes. An index entry must fit in a third of a page. */
+/** The longest id, in UTF-8 bytes. A PostgreSQL index entry must fit in a third of a page. */
 const idBytesMax = 1000;
 
 /** Loads a compiled program. Throws if its state cannot be stored as a table column. */

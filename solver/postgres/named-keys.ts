@@ -16,7 +16,7 @@ export async function checkNamedKeys(
   program: AdmissionProgram,
 ): Promise<readonly string[]> {
   const { bounds, properties } = program.specification;
-  const named = [
+  const namedKeys = [
     ...bounds.flatMap(({ name, key }) => (key === undefined ? [] : { name, key, isRead: false })),
     ...[...bounds.map(({ name, sum = [] }) => ({ name, keys: sum })), ...properties].flatMap(
       ({ name, keys }) => keys.map((key) => ({ name, key, isRead: true })),
@@ -26,11 +26,11 @@ export async function checkNamedKeys(
     const [rows = []] = await session(readRows(table, keys.filter(table.canStore)));
     return rows.map(([key]) => key ?? "");
   };
-  const existing = new Set(
-    named.length === 0 ? [] : await findExistingKeys(named.map(({ key }) => key)),
+  const existingKeys = new Set(
+    namedKeys.length === 0 ? [] : await findExistingKeys(namedKeys.map(({ key }) => key)),
   );
   const warnings: string[] = [];
-  for (const { name, key, isRead } of named.filter((each) => !existing.has(each.key))) {
+  for (const { name, key, isRead } of namedKeys.filter((each) => !existingKeys.has(each.key))) {
     const problem = `${table.sql} has no key ${quoteInput(key)}, which the limit ${quoteInput(name)} names`;
     const [similarKey] = await findExistingKeys([key, key.trim(), key.trim().toLowerCase()]);
     if (similarKey !== undefined) {

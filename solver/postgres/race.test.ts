@@ -19,9 +19,9 @@ async function raceBatches(
   ruleOverrides: object = {},
   edit = (sql: string): string => sql,
 ) {
-  const declared = await convertRuleSources([rules(ruleOverrides)]);
-  if (!declared.ok) throw new Error(declared.error);
-  const model = compileModel(declared.value, "error", () => undefined);
+  const programSources = await convertRuleSources([rules(ruleOverrides)]);
+  if (!programSources.ok) throw new Error(programSources.error);
+  const model = compileModel(programSources.value, "error", () => undefined);
   const read = createOperationReader(model, {});
   let tables: Pick<CommitTarget, "table" | "ids"> | undefined;
   const schema = (pool: pg.Pool) =>
@@ -40,9 +40,9 @@ async function raceBatches(
   const call = (batch: readonly Operation[]) => (pool: pg.Pool) =>
     withSession(pool, async (session) => {
       if (tables === undefined) throw new Error("the schema has not run");
-      const edited: QuerySession = (...statements) =>
+      const editedSession: QuerySession = (...statements) =>
         session(...statements.map((each) => ({ ...each, text: edit(each.text) })));
-      const connection = { session: async () => edited, drop: async () => undefined };
+      const connection = { session: async () => editedSession, drop: async () => undefined };
       const settings = { searchBound: 8, mode: "greedy", replay: "all" } as const;
       const target = { ...tables, ...settings, connection, model };
       const { alreadyApplied, batchDecision } = await commitBatch(
@@ -67,13 +67,13 @@ async function withSession<Result>(
   }
 }
 
-const contending = {
+const contendingBatches = {
   ana: [transfer("a", "ann", "bo", 150), transfer("both", "bo", "cy", 10)],
   ben: [transfer("both", "bo", "cy", 10), transfer("b", "ann", "cy", 150)],
 };
 
 test("two batches that contend for a balance and an id have no race", async () => {
-  expect(Number((await raceBatches(contending)).orders)).toBeGreaterThan(2);
+  expect(Number((await raceBatches(contendingBatches)).orders)).toBeGreaterThan(2);
 });
 
 test("two batches that bound a sum over different keys race once the row locks are removed", async () => {

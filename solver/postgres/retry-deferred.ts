@@ -5,11 +5,11 @@ import { add, type Int, subtract } from "../bosatsu/evaluate/int.ts";
 
 /**
  * Returns the indexes of the deferred operations that the next batch could admit: those that fit within the balances
- * after this write, alone or after earlier operations of this set.
+ * after this write, either alone or after earlier retryable operations.
  */
 export function findRetryable({ problem, decision }: BatchDecision): ReadonlySet<number> {
-  const retried = new Set<number>();
-  if (!decision.admitted.includes(false)) return retried;
+  const retryable = new Set<number>();
+  if (!decision.admitted.includes(false)) return retryable;
   const { reserved } = decision;
   const balancesAfterWrite = problem.keys.map(({ initial }, key) =>
     add(
@@ -23,10 +23,10 @@ export function findRetryable({ problem, decision }: BatchDecision): ReadonlySet
     if (fitsWithin(problem, runningBalances, operation)) {
       for (const { key, delta } of operation.effects)
         runningBalances[key] = add(runningBalances[key] ?? 0, delta);
-      retried.add(index);
-    } else if (fitsWithin(problem, balancesAfterWrite, operation)) retried.add(index);
+      retryable.add(index);
+    } else if (fitsWithin(problem, balancesAfterWrite, operation)) retryable.add(index);
   }
-  return retried;
+  return retryable;
 }
 
 function fitsWithin(

@@ -34,14 +34,14 @@ export async function transact<Result>(
       session = await connection.session();
       return await work(session, createCommit(session));
     } catch (error) {
-      await abandon(connection, isUsableAfter(error) ? session : undefined);
-      if (!(await mayRetry(error, failures)))
+      await rollBackOrDisconnect(connection, isUsableAfter(error) ? session : undefined);
+      if (!(await prepareRetry(error, failures)))
         throw isInDoubt ? createUnknownOutcomeError(error) : toReportedError(error);
     }
   }
 }
 
-async function abandon(
+async function rollBackOrDisconnect(
   connection: DatabaseConnection,
   session: QuerySession | undefined,
 ): Promise<void> {
@@ -49,8 +49,8 @@ async function abandon(
   await session({ text: "rollback" }).catch(connection.drop);
 }
 
-/** Counts the failure and waits if the server needs time. */
-async function mayRetry(
+/** Counts the failure, and returns whether to retry. Waits first if the connection was lost. */
+async function prepareRetry(
   error: unknown,
   failures: { conflicts: number; losses: number },
 ): Promise<boolean> {
@@ -64,26 +64,29 @@ async function mayRetry(
   return true;
 }
 
-function hasState(error: unknown, states: RegExp): boolean {
+function hasSqlState(error: unknown, states: RegExp): boolean {
   return error instanceof QueryFailure && states.test(error.state ?? "");
 }
 
 /** Matches serialization failures and deadlocks. */
 function isConflict(error: unknown): boolean {
-  return error instanceof TransactionConflict || hasState(error, /^(?:40001|40P01)$/);
+  return error instanceof TransactionConflict || hasSqlState(error, /^(?:40001|40P01)$/);
 }
 
 /** Matches no reply at all, connection exceptions, shutdowns, idle timeouts and too many connections. */
 function isConnectionLost(error: unknown): boolean {
-  return hasState(error, /^(?:|08...|57P0[1235]|25P03|53300)$/);
+  return hasSqlState(error, /^(?:|08...|57P0[1235]|25P03|53300)$/);
 }
 
 /** Matches the SQLSTATE classes that concern the server or the schema. Triggers can raise any other class. */
 function isSystemic(error: unknown): boolean {
-  return hasState(error, /^(?:$|0[8A]|2[58]|3[DF]|4[02]|5[3578]|F0|XX)/);
+  return hasSqlState(error, /^(?:$|0[8A]|2[58]|3[DF]|4[02]|5[3578]|F0|XX)/);
 }
 
-/** After a failover, for example, the old connection leads to a read-only server. */
+/**
+ * Returns whether the connection can be reused after an error. After a failover, for example, the old connection leads
+ * to a read-only server.
+ */
 function isUsableAfter(error: unknown): boolean {
   return isConflict(error) || !isSystemic(error);
 }

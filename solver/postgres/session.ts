@@ -9,7 +9,7 @@ export type SqlStatement = {
 
 type Parameter = string | readonly string[];
 
-/** Statements select only text. */
+/** The rows of a result. All statements select only text columns. */
 export type QueryRows = readonly (readonly (string | null)[])[];
 
 /** Runs statements in order and returns the rows of each. Rejects with a `QueryFailure`. */

@@ -5,7 +5,10 @@ import type { BalanceTable } from "./table.ts";
 
 // All the SQL of a batch. Names are quoted identifiers, and keys, ids and amounts are parameters.
 
-/** Milliseconds that a client may hold its locks without sending a statement, plus one per operation. */
+/**
+ * How long a client may hold its locks without sending a statement, in milliseconds. One millisecond per operation is
+ * added.
+ */
 const idleMsMax = 60_000;
 
 /**
@@ -28,7 +31,10 @@ export function readRows(table: BalanceTable, keys: readonly string[]): SqlState
   return { name: "read", text, values: [keys] };
 }
 
-/** Also locks the rows, in key order. This lock mode does not block foreign keys that refer to them. */
+/**
+ * Selects the rows as `readRows` does, and locks them in key order. This lock mode does not block foreign keys that
+ * refer to them.
+ */
 export function lockRows(table: BalanceTable, keys: readonly string[]): SqlStatement {
   const read = readRows(table, keys);
   const text = `${read.text} order by a.${quoteColumns(table).key} for no key update`;

@@ -7,7 +7,7 @@ import {
   quoteIdentifier,
   splitQualifiedName,
 } from "./catalog.ts";
-import { createKeyValidator, foldsKeys, getDecimalPlaces } from "./column-types.ts";
+import { canConflateKeys, createKeyValidator, getDecimalPlaces } from "./column-types.ts";
 import { AdmissionError } from "./error.ts";
 import type { QuerySession } from "./session.ts";
 import type { AdmitterOptions } from "./types.ts";
@@ -105,7 +105,7 @@ function checkKey(
       `${column} may contain duplicates; run: create unique index on ${table} (${quoteIdentifier(key.name)}).`,
     );
   }
-  if (access === "create" && foldsKeys(key)) {
+  if (access === "create" && canConflateKeys(key)) {
     throw createSetupError(
       `${column} treats different spellings as one key, so yichus cannot create rows in it; remove the default for new keys and insert the rows yourself.`,
     );

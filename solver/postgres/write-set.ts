@@ -23,7 +23,7 @@ export function buildWriteSet(
   if (admitted.length === 0) return undefined;
   const changes: RowChanges = { keys: [], deltas: [], balances: [] };
   const created: NewRows = { keys: [], balances: [] };
-  let dependedKeys: ReadonlySet<string> | undefined;
+  let requiredKeys: ReadonlySet<string> | undefined;
   for (const [index, { key, initial, sumOf }] of problem.keys.entries()) {
     if (sumOf !== undefined) continue;
     const delta = subtract(
@@ -32,8 +32,8 @@ export function buildWriteSet(
     );
     const balance = formatUnits(add(initial, delta), scale);
     if (!snapshot.rows.has(key)) {
-      dependedKeys ??= findDependedKeys(admitted, snapshot);
-      if (!dependedKeys.has(key)) continue;
+      requiredKeys ??= findRequiredKeys(admitted, snapshot);
+      if (!requiredKeys.has(key)) continue;
       created.keys.push(key);
       created.balances.push(balance);
     } else if (delta !== 0) {
@@ -52,9 +52,10 @@ export function buildWriteSet(
 
 /**
  * Returns the keys that the admitted operations touch, with all keys of their sums and properties. A missing row
- * cannot be locked, so each of these is created: two batches that rely on its default then conflict on the index.
+ * cannot be locked, so a row is created for each of these keys. Two batches that rely on the same default balance then
+ * conflict on the unique index.
  */
-function findDependedKeys(
+function findRequiredKeys(
   admitted: readonly BatchEntry[],
   { scope }: RowSnapshot,
 ): ReadonlySet<string> {

@@ -6,7 +6,10 @@ import { getLineAndColumn, type Region, type Source } from "../bosatsu/tree/sour
 import { formatInputError } from "./format-input-error.ts";
 import type { InputErrorInfo } from "./input-error.ts";
 
-/** The errors that an engine found in the sources and in its input, which is a batch or a scenario. */
+/**
+ * The errors that admission or the model checker found in the sources and in the input, which is a batch or a
+ * scenario.
+ */
 export type ErrorReport = {
   readonly problems: readonly Problem[];
   readonly texts: ReadonlyMap<string, string>;
@@ -18,7 +21,7 @@ export type Diagnostic = {
   readonly severity: "error" | "lint";
   readonly message: string;
   readonly hint: string | undefined;
-  /** `undefined` when it concerns the sources as a whole. */
+  /** The source location, or `undefined` if the diagnostic concerns the sources as a whole. */
   readonly place: TextLocation | undefined;
 };
 

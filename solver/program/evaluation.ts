@@ -14,7 +14,7 @@ export function createEvaluation(
   packages: readonly CheckedPackage[],
   limits: MeterOptions = {},
 ): Evaluation {
-  // Discard traces: an engine runs the same code many times.
+  // Trace output is discarded, because admission and the model checker run the same code many times.
   const externals = new Map([...libraryExternals(() => {}), ...ioExternals]);
   const missing = findMissingExternals(packages, externals);
   if (missing.length > 0)

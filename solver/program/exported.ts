@@ -15,22 +15,31 @@ export type ExportedValue = {
 
 /** Returns all exported values, by package and in the order of the export lines. */
 export function getExportedValues(packages: readonly CheckedPackage[]): readonly ExportedValue[] {
-  return packages.flatMap((checked) =>
-    checked.resolved.exports.flatMap((item) => {
+  return packages.flatMap((checkedPackage) =>
+    checkedPackage.resolved.exports.flatMap((item) => {
       if (item.tag !== "value") return [];
-      const type = checked.valueTypes.get(item.global);
+      const type = checkedPackage.valueTypes.get(item.global);
       if (type === undefined) throw new Error(`${item.global} is exported without a type`);
       const { name, global } = item;
       return [
-        { package: checked, name, global, type, location: getDefinitionLocation(checked, global) },
+        {
+          package: checkedPackage,
+          name,
+          global,
+          type,
+          location: getDefinitionLocation(checkedPackage, global),
+        },
       ];
     }),
   );
 }
 
 /** Returns where a top-level value is defined. */
-export function getDefinitionLocation(checked: CheckedPackage, global: string): SourceLocation {
-  const { path, headerRegion, values } = checked.resolved;
+export function getDefinitionLocation(
+  checkedPackage: CheckedPackage,
+  global: string,
+): SourceLocation {
+  const { path, headerRegion, values } = checkedPackage.resolved;
   const definition = values.find(({ name }) => name === global);
   return { path, region: definition?.region ?? headerRegion };
 }

@@ -4,11 +4,14 @@ import type { Diagnostic, ErrorReport } from "./diagnostics.ts";
 /** Errors and lints, both as data and as text. */
 export type Findings = {
   readonly diagnostics: readonly Diagnostic[];
-  /** As the command line prints it; empty when nothing is wrong. */
+  /** The diagnostics as the command line prints them, or an empty string if there are none. */
   readonly problems: string;
 };
 
-/** Renders errors and lints. Loads the messages only when needed, since they are a tenth of the program. */
+/**
+ * Renders errors and lints. The message texts are imported only when needed, since they make up a tenth of the
+ * program's size.
+ */
 export async function renderFindings(report: ErrorReport, inputSource: Source): Promise<Findings> {
   if (report.ok && report.problems.length === 0) return { diagnostics: [], problems: "" };
   const { getDiagnostics, formatProblems } = await import("./diagnostics.ts");

@@ -2,7 +2,7 @@ import { formatSnippet } from "../bosatsu/report/snippet.ts";
 import { getLineAndColumn } from "../bosatsu/tree/source.ts";
 import type { InputErrorInfo } from "./input-error.ts";
 
-/** Renders an input error with its location. `getInputPath` is the file of the batch or scenario. */
+/** Renders an input error with its location. `inputPath` is the file of the batch or scenario. */
 export function formatInputError(
   { at, message, hint }: InputErrorInfo,
   inputPath: string,

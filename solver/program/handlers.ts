@@ -22,11 +22,11 @@ export function findHandlers(
   for (const exported of getExportedValues(packages)) {
     const input = getHandlerInput(exported.type);
     if (input === undefined) continue;
-    const other = handlers.get(exported.name);
-    if (other !== undefined) {
+    const existing = handlers.get(exported.name);
+    if (existing !== undefined) {
       throw createSourceError(
         exported.location,
-        `Both ${other.exported.package.resolved.name} and ${exported.package.resolved.name} export a handler \`${exported.name}\`.`,
+        `Both ${existing.exported.package.resolved.name} and ${exported.package.resolved.name} export a handler \`${exported.name}\`.`,
         "Operations refer to handlers without a package name. Rename one of them.",
       );
     }

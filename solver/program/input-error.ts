@@ -14,7 +14,7 @@ export type InputErrorInfo = {
   readonly hint: string | undefined;
 };
 
-/** Carries an error's details to the engine's entry point, which returns them as a result. */
+/** Carries an error's details to the entry point of admission or the model checker, which returns them as a result. */
 export class InputError extends Error {
   readonly info: InputErrorInfo;
   constructor(info: InputErrorInfo) {
@@ -24,11 +24,11 @@ export class InputError extends Error {
 }
 
 export function createSourceError(
-  place: SourceLocation,
+  location: SourceLocation,
   message: string,
   hint?: string,
 ): InputError {
-  return new InputError({ at: { tag: "source", place }, message, hint });
+  return new InputError({ at: { tag: "source", place: location }, message, hint });
 }
 
 export function createInputError(message: string, hint?: string): InputError {

@@ -51,15 +51,15 @@ function encodeDict(
   types: ValueTypes,
 ): ResultJson {
   const entries = types
-    .entriesOf(value)
+    .getEntries(value)
     .map(([name, item]): [ResultJson, ResultJson] => [
       toResultJson(name, key, types),
       toResultJson(item, valueType, types),
     ]);
-  const named = entries.flatMap(([name, item]): [string, ResultJson][] =>
+  const stringKeyedEntries = entries.flatMap(([name, item]): [string, ResultJson][] =>
     typeof name === "string" ? [[name, item]] : [],
   );
-  return getTypeShape(key, types).tag === "String" ? asObject(named) : entries;
+  return getTypeShape(key, types).tag === "String" ? asObject(stringKeyedEntries) : entries;
 }
 
 function encodeData(
@@ -81,7 +81,10 @@ function encodeData(
   return isStruct ? fields : asObject([[variant.name, fields]]);
 }
 
-/** Returns an object, or a list of pairs if an object would reorder or lose a key: digits, or `__proto__`. */
+/**
+ * Returns an object, or a list of pairs if a key is all digits or `__proto__`, because an object would reorder or lose
+ * such a key.
+ */
 function asObject(entries: readonly [string, ResultJson][]): ResultJson {
   if (entries.some(([key]) => key === "__proto__" || /^\d+$/.test(key))) return [...entries];
   return Object.fromEntries(entries);

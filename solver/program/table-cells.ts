@@ -57,10 +57,10 @@ export function readCell(
 /** Returns the reason for rejecting a number that the scale cannot represent. `plain` is its normalized form. */
 export function formatTooManyDecimals(
   text: string,
-  plain: string,
+  normalized: string,
   scale: number | undefined,
 ): string {
-  const [, decimals = ""] = plain.split(".");
+  const [, decimals = ""] = normalized.split(".");
   return scale === undefined
     ? `${quoteTruncated(text)} is not an integer; for decimal amounts, pass --scale ${decimals.length}`
     : `${quoteTruncated(text)} ${scale === 0 ? "is not an integer" : `has more decimal places than --scale ${scale}`}`;
@@ -73,15 +73,15 @@ function readUnits(text: string, style: NumberStyle): CellResult {
     if (digits !== undefined) return success(digits === "0" ? digits : digits + "0".repeat(scale));
   }
   const readings = getAmbiguousReadings(text);
-  const point = readings && (style.mark() ?? guessDecimalMark(text, readings, style));
-  if (readings !== undefined && point === undefined) {
+  const decimalMark = readings && (style.mark() ?? guessDecimalMark(text, readings, style));
+  if (readings !== undefined && decimalMark === undefined) {
     const fix = `pass --decimal-mark . or --decimal-mark , to name the file's decimal mark`;
     return {
       ok: false,
       error: `${quoteTruncated(text)} is ambiguous (${readings.join(" or ")}); ${fix}`,
     };
   }
-  const parsed = parseScaledNumber(text, { scale, point });
+  const parsed = parseScaledNumber(text, { scale, point: decimalMark });
   if (parsed.ok) return success(String(parsed.value));
   if (parsed.error.code === "decimals") {
     return { ok: false, error: formatTooManyDecimals(text, parsed.error.plain, style.scale) };
@@ -93,8 +93,8 @@ function readUnits(text: string, style: NumberStyle): CellResult {
 }
 
 /**
- * Resolves an ambiguous number such as `1,200` if the scale and the file's separator agree on its meaning. No user
- * confirms a batch, so either clue alone is not enough.
+ * Resolves an ambiguous number such as `1,200` if the scale and the file's separator agree on its meaning. Either clue
+ * alone is not enough, because a batch is applied without the user confirming the guess.
  */
 function guessDecimalMark(
   text: string,
@@ -103,8 +103,8 @@ function guessDecimalMark(
 ): DecimalMark | undefined {
   const fitsAsDecimal = scale === undefined ? !decimal.includes(".") : scale >= 3;
   const looksDecimal = text.normalize("NFKC").includes(usualMark);
-  const agree = fitsAsDecimal === looksDecimal && !(scale === undefined && fitsAsDecimal);
-  return agree ? usualMark : undefined;
+  const cluesAgree = fitsAsDecimal === looksDecimal && !(scale === undefined && fitsAsDecimal);
+  return cluesAgree ? usualMark : undefined;
 }
 
 function readNumber(text: string, { mark, usualMark }: NumberStyle): CellResult {
@@ -114,16 +114,16 @@ function readNumber(text: string, { mark, usualMark }: NumberStyle): CellResult 
     : success(Number(number));
 }
 
-const booleanWords: ReadonlyMap<string, boolean> = new Map([
+const booleanSpellings: ReadonlyMap<string, boolean> = new Map([
   ...["true", "t", "yes", "y", "1"].map((word) => [word, true] as const),
   ...["false", "f", "no", "n", "0"].map((word) => [word, false] as const),
 ]);
 
 function readBool(text: string): CellResult {
-  const truth = booleanWords.get(text.toLowerCase());
-  return truth === undefined
+  const value = booleanSpellings.get(text.toLowerCase());
+  return value === undefined
     ? { ok: false, error: `${quoteTruncated(text)} is neither true nor false` }
-    : success(truth);
+    : success(value);
 }
 
 /** Reads a bare constructor name in any letter case, or else JSON. */

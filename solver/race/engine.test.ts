@@ -10,9 +10,9 @@ import { type RaceFileOptions, raceFile } from "./race-transactions.ts";
 import { compareRaces } from "./report/compare.ts";
 import { renderRaceText } from "./report/text.ts";
 import { isPassingRace } from "./result/errors.ts";
-import { type Server, startServer } from "./server/start-server.ts";
+import { type RaceServer, startServer } from "./server/start-server.ts";
 
-let server: Server;
+let server: RaceServer;
 beforeAll(async () => {
   server = await startServer();
 });
@@ -29,7 +29,7 @@ function raceCase(name: string, options: Partial<RaceFileOptions> = {}): Promise
 
 const race = (options: RaceOptions) => raceCalls(server.directory, options);
 
-/** Returns `broken of all` for each pass, or why it is not decided. */
+/** Returns "<broken> of <total>" interleavings for each pass, or the reason why the pass is undecided. */
 const getCounts = ({ levels }: Race) =>
   levels.flatMap(getPasses).map((pass) => pass.undecided ?? `${pass.broken} of ${pass.orders}`);
 
@@ -68,7 +68,7 @@ test.for([
   expect(result.levels[0]?.notes).toBeUndefined();
 });
 
-test("overlapping autocommit writes fail a race in a second pass, and fail --expect of a result without it", async () => {
+test("overlapping autocommit writes fail a race in the second pass, and --expect rejects a stored result that lacks that pass", async () => {
   const result = await raceCase("guard-in-one-statement");
   expect(getCounts(result)).toEqual(["0 of 2", "4 of 6"]);
   expect(isPassingRace(result)).toBe(false);
@@ -86,7 +86,7 @@ test("a lock wait with lock_timeout set leaves the race undecided, and the repor
   );
 });
 
-test("a commit inside a query text is not swapped with a reader, and is named in a note", async () => {
+test("a commit inside a multi-statement query is not reordered with a reader, and the report notes the query", async () => {
   const { race: result } = await race({
     schema: `${counter} create table other (n int); create table seen (n int)`,
     calls: {
@@ -101,7 +101,7 @@ test("a commit inside a query text is not swapped with a reader, and is named in
   );
 });
 
-test("state shared in JavaScript turns the reduction off, and the result says so", async () => {
+test("state shared in JavaScript disables partial-order reduction, and the report notes it", async () => {
   let isSent = false;
   const notify = (table: string) =>
     inTransaction(async (db) => {
@@ -250,7 +250,7 @@ test("two calls of ten statements are decided in few runs, and in fewer with log
   expect(withLogs.race.levels[0]?.notes).toBeUndefined();
 });
 
-test("the first option stops at a lost update after a few runs, and a run limit reports the preemptions covered", async () => {
+test("the `first` option stops at a lost update within a few runs, and the `runs` limit reports the preemption bound covered", async () => {
   const lostUpdate = await race({
     ...createTenStatementRace((read) => `${read + 1}`),
     first: true,

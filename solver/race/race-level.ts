@@ -37,7 +37,7 @@ export type LevelOptions = {
   readonly checkRules: RuleChecker;
   /** Collects the values that vary between runs. */
   readonly varying: VaryingValues;
-  /** Runs every interleaving with the simple explorer that tests compare the reduction with. */
+  /** Whether to run every interleaving with the exhaustive explorer, which tests use as the oracle for the reduction. */
   readonly isEach?: boolean;
   /** Whether the calls are known to depend on each other outside the database, so that no interleaving may be skipped. */
   readonly sharesMemory?: boolean;
@@ -56,7 +56,7 @@ export type LevelOptions = {
   readonly before?: (() => unknown) | undefined;
   /** Called after every interleaving. */
   readonly onRun?: (runs: number) => void;
-  /** Called once with the interleavings so far, when one is broken and the exploration goes on. */
+  /** Called once with the interleavings so far, when one breaks a rule while the exploration is still running. */
   readonly onViolation?: ((partial: ExplorationResult) => void) | undefined;
 };
 
@@ -64,7 +64,7 @@ export type LevelOptions = {
 export type ExploredLevel = ExplorationResult & {
   /** The second pass, in which an autocommit write and its commit are separate steps. */
   readonly overlap?: ExplorationResult | undefined;
-  /** What the reader of the verdict should know. */
+  /** Notes that qualify the verdict. */
   readonly notes?: readonly string[] | undefined;
 };
 
@@ -174,11 +174,11 @@ function createRunner(
 ): InterleavingRunner {
   const { connectionsMax = Number.POSITIVE_INFINITY } = options;
   const hasFootprints = progress.isReduced;
-  return async (choose, known) => {
+  return async (choose, knownSteps) => {
     const interleavingOptions = {
       level,
       choose,
-      known,
+      known: knownSteps,
       connectionsMax,
       hasFootprints,
       splits,

@@ -30,7 +30,7 @@ const runRaceCommand = (...args: readonly string[]) => {
   return { status, stdout, stderr };
 };
 
-test("a broken rule exits with 1 and prints the counts and the simplest interleaving, and --expect with the same counts exits with 0", () => {
+test("a broken rule exits with 1 and prints the simplest failing interleaving, and exits with 0 if --expect has the same counts", () => {
   const broken = runRaceCommand("last-ticket.sql", "--result", "race.json");
   expect(broken).toMatchObject({ status: 1, stderr: "" });
   expect(broken.stdout).toContain("read committed   BROKEN in 22 of 24 interleavings");

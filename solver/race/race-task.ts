@@ -44,7 +44,7 @@ export type RaceCommandContext = InputContext & {
   ) => void;
   readonly out: (text: string) => void;
   readonly progress: (text: string) => void;
-  /** Characters in a line of the text. */
+  /** The line width of the text report, in characters. */
   readonly width: number;
 };
 
@@ -59,14 +59,19 @@ export async function runRaceCommand(
 ): Promise<number> {
   try {
     const input = readInput(path, options, context);
-    const earlier =
+    const expectedRace =
       options.expect === undefined ? undefined : readEarlierRace(options.expect, context);
     if ("settings" in input && !isSandboxed()) {
       if (!canSpawn())
         throw new RaceProblem("This process is not allowed to start an application.");
-      if (!skipsSandbox(options, context)) return await rerunInSandbox(input.directory);
+      if (!shouldSkipSandbox(options, context)) return await rerunInSandbox(input.directory);
     }
-    return await reportResult(await runRace(input, options, context), earlier, options, context);
+    return await reportResult(
+      await runRace(input, options, context),
+      expectedRace,
+      options,
+      context,
+    );
   } catch (error) {
     if (!(error instanceof RaceProblem)) throw error;
     const { line, message } = error;
@@ -79,8 +84,11 @@ export async function runRaceCommand(
   }
 }
 
-/** Returns whether the caller has turned the sandbox off, and warns if the flag did. */
-function skipsSandbox({ noSandbox }: RaceCommandOptions, context: RaceCommandContext): boolean {
+/** Returns whether the sandbox is turned off, and prints a warning if `--no-sandbox` turned it off. */
+function shouldSkipSandbox(
+  { noSandbox }: RaceCommandOptions,
+  context: RaceCommandContext,
+): boolean {
   if (noSandbox) context.error(noSandboxWarning);
   return noSandbox || process.env[noSandboxVariable] === "1";
 }
@@ -91,7 +99,7 @@ function runRace(
   { progress, error, width }: RaceCommandContext,
 ): Promise<Race> {
   const logs = options.logs?.split(",").map((name) => name.trim()) ?? [];
-  const common = {
+  const commonOptions = {
     source: input.source,
     levels: options.levels,
     runsMax: options.runs,
@@ -103,7 +111,7 @@ function runRace(
   if ("file" in input) {
     const onViolation = warn && ((partial: Race) => warn(`${renderRaceText(partial, width)}\n`));
     return useServer((socketDirectory) =>
-      raceFile(socketDirectory, input.file, { ...common, logs, onViolation }),
+      raceFile(socketDirectory, input.file, { ...commonOptions, logs, onViolation }),
     );
   }
   const pendingWarnings = [
@@ -119,7 +127,7 @@ function runRace(
   return useServer(
     (socketDirectory) =>
       raceApplication(socketDirectory, mergedSettings, {
-        ...common,
+        ...commonOptions,
         directory,
         onStage: progress,
         onViolation,
@@ -131,7 +139,7 @@ function runRace(
 /** Writes and prints the result, and returns the exit status. */
 async function reportResult(
   race: Race,
-  earlier: Race | undefined,
+  expectedRace: Race | undefined,
   options: RaceCommandOptions,
   context: RaceCommandContext,
 ): Promise<number> {
@@ -144,8 +152,8 @@ async function reportResult(
     { path: report, text: page },
   ]);
   context.out(options.format === "json" ? json : renderRaceText(race, context.width, strict));
-  if (earlier === undefined) return isPassingRace(race, strict) ? 0 : 1;
-  const differences = compareRaces(earlier, race);
+  if (expectedRace === undefined) return isPassingRace(race, strict) ? 0 : 1;
+  const differences = compareRaces(expectedRace, race);
   for (const difference of differences) context.error(`${expect}: ${difference}.\n`);
   return differences.length === 0 && !(strict && hasErrors(race)) ? 0 : 1;
 }

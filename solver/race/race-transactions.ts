@@ -21,7 +21,7 @@ export type RaceFileOptions = {
   readonly stopsAtFirst?: boolean | undefined;
   /** The tables whose row order does not matter. */
   readonly logs?: readonly string[] | undefined;
-  /** Called once with the result so far, when the first interleaving is broken and the race goes on. */
+  /** Called once with the result so far, when an interleaving first breaks a rule while the race is still running. */
   readonly onViolation?: ((race: Race) => void) | undefined;
   /** Called after every interleaving. */
   readonly onRun?: ((level: RaceLevel["level"], runs: number) => void) | undefined;
@@ -66,7 +66,7 @@ async function raceInDatabase(
       const result = buildRaceResult(dbState, head, exploredLevels, varying);
       return rules.length > 0 ? result : withDefaultRules(result);
     };
-    const explored = [];
+    const levelResults = [];
     let isReported = false;
     for (const level of levels) {
       const checker = createFileRuleChecker(dbState.observer, head.transactions, file.rules);
@@ -89,10 +89,10 @@ async function raceInDatabase(
       });
       const isPass = !levelResult.isBroken && levelResult.undecided === undefined;
       const notes = [...(levelResult.notes ?? []), ...(isPass ? checker.notes() : [])];
-      explored.push({ level, ...levelResult, notes });
+      levelResults.push({ level, ...levelResult, notes });
       if (levelResult.isBroken && stopsAtFirst === true) break;
     }
-    const race = buildResult(explored);
+    const race = buildResult(levelResults);
     assertSomethingCommits(file.transactions, race);
     return race;
   } finally {

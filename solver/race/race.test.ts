@@ -6,14 +6,14 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseRaceFile } from "./file/parse-file.ts";
 import { RaceProblem } from "./problem.ts";
 import { type RaceFileOptions, raceFile } from "./race-transactions.ts";
-import { type Server, startServer } from "./server/start-server.ts";
+import { type RaceServer, startServer } from "./server/start-server.ts";
 
 /** These tests run real transactions on one shared PostgreSQL server. */
 
 const demos = new URL("../../content/demos/race/", import.meta.url);
 const readDemo = (name: string) => readFileSync(new URL(`${name}.sql`, demos), "utf8");
 
-let server: Server;
+let server: RaceServer;
 beforeAll(async () => {
   server = await startServer();
 });
@@ -24,7 +24,7 @@ const allLevels = ["read committed", "repeatable read", "serializable"] as const
 function race(
   text: string,
   options: Partial<Pick<RaceFileOptions, "levels" | "isEach" | "runsMax">> = {},
-  { directory }: Pick<Server, "directory"> = server,
+  { directory }: Pick<RaceServer, "directory"> = server,
 ): Promise<Race> {
   const parsed = parseRaceFile(text);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
@@ -46,7 +46,7 @@ function raceDemo(name: string): Promise<Race> {
   return result;
 }
 
-/** `22 broken: ok, ok; 2: ok, ok` */
+/** Summarizes a level's outcomes, as in `22 broken: ok, ok; 2: ok, ok`. */
 function summarizeLevel({ outcomes, undecided }: RaceLevel): string {
   const ends = outcomes.map((outcome) => {
     return `${outcome.orders}${isBroken(outcome) ? " broken" : ""}: ${outcome.ends.join(", ")}`;
@@ -93,7 +93,7 @@ test.for(Object.entries(cases))(
   },
 );
 
-test("the outbox demo, which reads by id, is broken in about one interleaving in seventy", async () => {
+test("the outbox demo, whose reader polls by id, breaks its rule in about one interleaving in seventy", async () => {
   const { levels } = await race(readDemo("outbox"), {
     levels: ["read committed", "repeatable read"],
   });
@@ -243,7 +243,8 @@ test.for(invalidFiles)(
   },
 );
 
-// The two transactions share no table: the server assigns each its id when it first asks for one.
+// The two transactions share no table, but the server assigns transaction ids in the order in which they are
+// requested.
 test("steps that acquire transaction ids are not treated as independent", async () => {
   const insertTransactionId = (
     table: string,
@@ -265,12 +266,12 @@ select coalesce((select a.id < b.id from a, b), true);`;
 });
 
 test("a nondeterministic statement or the run limit leaves the race undecided, with a reason", async () => {
-  const undecided = async (text: string, runsMax = 2000) =>
+  const getUndecidedReasons = async (text: string, runsMax = 2000) =>
     (await race(text, { ...readCommittedOnly, runsMax })).levels.map(
       ({ orders, undecided: reason }) => [orders, reason],
     );
   expect(
-    await undecided(
+    await getUndecidedReasons(
       `-- transaction a\nselect from generate_series(1, (txid_current() % 1000)::int);${secondTransaction}`,
     ),
   ).toEqual([
@@ -279,7 +280,7 @@ test("a nondeterministic statement or the run limit leaves the race undecided, w
       "a is not deterministic: it got a different answer the next time: select from generate_series(1, (txid_current() % 1000)::int)",
     ],
   ]);
-  expect(await undecided(readDemo("transfer"), 3)).toEqual([
+  expect(await getUndecidedReasons(readDemo("transfer"), 3)).toEqual([
     [null, "the bound of 3 orders is reached"],
   ]);
 });

@@ -30,9 +30,9 @@ export type SerialOptions = {
 
 /**
  * Creates the default rule checker. Rule 0 is serializability: an interleaving's tables and responses must match those
- * of some serial order, of all calls or of those that succeeded. Rule 1 is `errorRule`: the calls that fail must fail
- * alike in some serial order. A call with a serialization failure is left out, since it is to be retried. Numbers from
- * sequences are not compared, since sequences are not transactional.
+ * of some serial order, either of all calls or of those that succeeded. Rule 1 is `errorRule`: the calls that fail
+ * must fail in the same way in some serial order. A call with a serialization failure is ignored, since it should be
+ * retried. Values from sequences are not compared, since sequences are not transactional.
  */
 export function createSerialChecker(
   dbState: RaceDatabaseState,
@@ -44,25 +44,26 @@ export function createSerialChecker(
   return async (executed) => {
     const finished = { executed, tables: await dbState.readTables() };
     const failures = executed.ended.map(toFailureKey);
-    const succeeded = [...calls.keys()].filter((index) => failures[index] === undefined);
-    const counted = [...calls.keys()].filter((index) => failures[index] !== "40001");
-    const matches = (serial: readonly FinishedRun[]) => {
+    const succeededCalls = [...calls.keys()].filter((index) => failures[index] === undefined);
+    const includedCalls = [...calls.keys()].filter((index) => failures[index] !== "40001");
+    const matches = (serialRuns: readonly FinishedRun[]) => {
       const varying = withSerialColumns(options.varying, schema.serialColumns);
       const toKey = options.comparesResults === true ? toResultsKey : toAnswersKey;
-      const text = (one: FinishedRun) => toKey(one, succeeded, { tables: schema.tables, varying });
-      const expectedKey = text(finished);
-      return serial.some((one) => text(one) === expectedKey);
+      const getKey = (one: FinishedRun) =>
+        toKey(one, succeededCalls, { tables: schema.tables, varying });
+      const expectedKey = getKey(finished);
+      return serialRuns.some((one) => getKey(one) === expectedKey);
     };
-    if (counted.length === succeeded.length)
-      return matches(await runSerialOrders(counted)) ? [] : [0];
-    const matchingRuns = (await runSerialOrders(counted)).filter(({ executed: { ended } }) =>
-      counted.every(
+    if (includedCalls.length === succeededCalls.length)
+      return matches(await runSerialOrders(includedCalls)) ? [] : [0];
+    const matchingRuns = (await runSerialOrders(includedCalls)).filter(({ executed: { ended } }) =>
+      includedCalls.every(
         (position) =>
           failures[position] === undefined || failures[position] === toFailureKey(ended[position]),
       ),
     );
     if (matchingRuns.length === 0) return [1];
-    return matches(matchingRuns) || matches(await runSerialOrders(succeeded)) ? [] : [0];
+    return matches(matchingRuns) || matches(await runSerialOrders(succeededCalls)) ? [] : [0];
   };
 }
 
@@ -71,16 +72,18 @@ export function createExceptionCheck(
   dbState: RaceDatabaseState,
   calls: readonly RaceCall[],
   options: SerialOptions,
-): (ran: ExecutedInterleaving) => Promise<boolean> {
+): (executed: ExecutedInterleaving) => Promise<boolean> {
   const runSerialOrders = createSerialRunner(dbState, calls, options);
-  return async (ran) => {
-    const thrown = [...ran.ended.entries()].filter(
+  return async (executed) => {
+    const thrown = [...executed.ended.entries()].filter(
       ([, outcome]) => outcome?.ok === false && getSqlState(outcome.error) === undefined,
     );
     if (thrown.length === 0) return false;
-    const serial = await runSerialOrders([...calls.keys()]);
+    const serialRuns = await runSerialOrders([...calls.keys()]);
     return thrown.some(([position, outcome]) =>
-      serial.every((one) => toFailureKey(one.executed.ended[position]) !== toFailureKey(outcome)),
+      serialRuns.every(
+        (one) => toFailureKey(one.executed.ended[position]) !== toFailureKey(outcome),
+      ),
     );
   };
 }
@@ -138,7 +141,7 @@ function createSerialRunner(
     participantIndexes: readonly number[],
   ): Promise<readonly FinishedRun[]> => {
     const all: FinishedRun[] = [];
-    for (const order of permutations(participantIndexes)) all.push(await runSerially(order));
+    for (const order of listPermutations(participantIndexes)) all.push(await runSerially(order));
     const [first] = all;
     // Repeat the first serial order to see which values vary.
     const rerun = first === undefined ? undefined : await runSerially(participantIndexes);
@@ -149,15 +152,18 @@ function createSerialRunner(
     return all;
   };
   return async (participantIndexes) => {
-    const serial =
+    const serialRuns =
       cache.get(participantIndexes.join()) ?? (await runAllPermutations(participantIndexes));
-    cache.set(participantIndexes.join(), serial);
-    return serial;
+    cache.set(participantIndexes.join(), serialRuns);
+    return serialRuns;
   };
 }
 
-function withSerialColumns(varying: VaryingValues, numbered: ReadonlySet<string>): VaryingValues {
-  return { ...varying, columns: new Set([...varying.columns, ...numbered]) };
+function withSerialColumns(
+  varying: VaryingValues,
+  serialColumns: ReadonlySet<string>,
+): VaryingValues {
+  return { ...varying, columns: new Set([...varying.columns, ...serialColumns]) };
 }
 
 /** Returns the observable outcome of an interleaving: the tables, and the responses of each call's last transaction. */
@@ -198,10 +204,10 @@ function toResultsKey(
   ]);
 }
 
-function permutations(participantIndexes: readonly number[]): readonly (readonly number[])[] {
+function listPermutations(participantIndexes: readonly number[]): readonly (readonly number[])[] {
   if (participantIndexes.length < 2) return [participantIndexes];
   return participantIndexes.flatMap((first) =>
-    permutations(participantIndexes.filter((index) => index !== first)).map((rest) => [
+    listPermutations(participantIndexes.filter((index) => index !== first)).map((rest) => [
       first,
       ...rest,
     ]),

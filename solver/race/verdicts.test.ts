@@ -4,9 +4,9 @@ import { parseRaceFile } from "./file/parse-file.ts";
 import { raceFile } from "./race-transactions.ts";
 import { renderRaceText } from "./report/text.ts";
 import { isPassingRace } from "./result/errors.ts";
-import { type Server, startServer } from "./server/start-server.ts";
+import { type RaceServer, startServer } from "./server/start-server.ts";
 
-let server: Server;
+let server: RaceServer;
 beforeAll(async () => {
   server = await startServer();
 });
@@ -44,7 +44,7 @@ test("without a rule, a deadlock fails the race", async () => {
   expect(text).toContain("4: ana failed: 40P01, deadlock; no serial order has this error");
 });
 
-test("with a rule, a deadlock is in the headline, and fails only a strict race", async () => {
+test("with a rule, a deadlock is reported in the summary line, and fails the race only in strict mode", async () => {
   const result = await race({ ...deadlock, rule: "select min(n) = max(n) from t" });
   expect(renderRaceText(result, 110)).toContain(
     "the rule holds in all 12 interleavings; 8 deadlock\n",
@@ -68,7 +68,7 @@ test("without a rule, an error that also occurs in a serial order does not fail 
 test.for([
   ["a later row", "select id = 1 from t order by id"],
   ["a later column", "select true, false"],
-])("a rule is broken by false in %s", async ([, rule]) => {
+])("a rule is broken when its query returns false in %s", async ([, rule]) => {
   expect(await renderRace({ setup, ana: read, rule: `${rule}` })).toContain("BROKEN in 2 of 2");
 });
 
@@ -112,8 +112,8 @@ test("values substituted for placeholders keep their text and their type", async
     date '2024-01-31' as f, '{1,2}'::int[] as g, 2000000000::bigint as h, true as i`;
   const checks = [..."abcdefghi"].map((name) => {
     // A text stays an untyped constant, which takes the type of its context.
-    const mark = name === "a" ? "/*ANA.A*/0::text" : `/*ana.${name}*/0`;
-    return `concat(${mark}) = concat(${name}) and pg_typeof(${mark}) = pg_typeof(${name})`;
+    const placeholder = name === "a" ? "/*ANA.A*/0::text" : `/*ana.${name}*/0`;
+    return `concat(${placeholder}) = concat(${name}) and pg_typeof(${placeholder}) = pg_typeof(${name})`;
   });
   const rule = `select ${checks.join(" and ")} is true from (select ${values}) v`;
   expect(await renderRace({ setup, ana: `select ${values};`, rule })).toContain("good in all 2");
@@ -170,7 +170,7 @@ test("a long trace shows the conflicting statements and the changed tables, and 
   `);
 });
 
-test("the report has notes for LISTEN, a transaction that always fails, and the default rule's comparison", async () => {
+test("the report has notes for LISTEN, for a transaction that always fails, and for the default rule's comparison of query results", async () => {
   const text = await renderRace({
     setup,
     ana: "listen jobs;",

@@ -6,7 +6,7 @@ import { shellProgram } from "../shell-commands.ts";
 type Files = Readonly<Record<string, string>>;
 
 const transfer = { takes: ["source"], adds: ["target"], amount: "amount" };
-const rulesWith = (limits: object = {}, overrides: object = { newKeys: 0 }): string =>
+const createRules = (limits: object = {}, overrides: object = { newKeys: 0 }): string =>
   JSON.stringify({
     operations: { transfer },
     limits: { floor: { atLeast: 0 }, ...limits },
@@ -15,19 +15,23 @@ const rulesWith = (limits: object = {}, overrides: object = { newKeys: 0 }): str
 const toBatchCsv = (...rows: string[]): string => `id,source,target,amount\n${rows.join("\n")}\n`;
 
 const defaultFiles: Files = {
-  "rules.json": rulesWith(),
+  "rules.json": createRules(),
   batch: toBatchCsv("rent,ann,bo,50"),
   state: "account,balance\nann,200\nbo,60\n",
 };
 
 async function yichus(commandLine: string, files: Files) {
-  const named = Object.entries({ ...defaultFiles, ...files }).map(([name, text]) => ({
+  const inputFiles = Object.entries({ ...defaultFiles, ...files }).map(([name, text]) => ({
     name,
     text,
   }));
   const args = commandLine.trim().split(" ");
-  const { files: saved, ...run } = await runInMemory(shellProgram, { args, files: named }, {});
-  const written: Files = Object.fromEntries(saved.map(({ name, text }) => [name, text]));
+  const { files: outputFiles, ...run } = await runInMemory(
+    shellProgram,
+    { args, files: inputFiles },
+    {},
+  );
+  const written: Files = Object.fromEntries(outputFiles.map(({ name, text }) => [name, text]));
   return { ...run, written };
 }
 
@@ -47,13 +51,13 @@ const filesWithPoints = {
 
 test.each<[string, Files, string, string]>([
   [
-    "a declared decimal mark",
+    "a comma as the declared decimal mark",
     filesWithPoints,
     "--decimal-mark ,",
     "account;balance\nann;10000\nbo;2250\n",
   ],
   [
-    "points as the declared decimal mark",
+    "a point as the declared decimal mark",
     filesWithPoints,
     "--decimal-mark .",
     "account;balance\nann;10\nbo;252\n",
@@ -104,7 +108,7 @@ test.each<[string, Files, string, string]>([
     '[\n  {"k": "ann", "balance": "0.25", "tags": null},\n  {"k": "bo", "balance": "50.00", "tags": null},\n  {"k": "cy", "balance": "1.00", "tags": [ 7 ]}\n]\n',
   ],
   [
-    "keys that differ in a space",
+    "keys that differ only by a trailing space",
     { batch: toBatchCsv("a,ann,cy ,1"), state: "account,balance\nann,200\ncy,7\ncy ,40\n" },
     "",
     'account,balance\nann,199\ncy,7\n"cy ",41\n',
@@ -116,7 +120,7 @@ test.each<[string, Files, string, string]>([
     'balance,account\n150,ann\n50,bo\n1,"cy "\n',
   ],
   [
-    "chosen columns",
+    "explicitly chosen key and balance columns",
     { state: 'no,owner,account,2025,free\n007,"Lee, ""A""",ann,1.5,200\n' },
     "--key-column Account --balance-column free",
     'no,owner,account,2025,free\n007,"Lee, ""A""",ann,1.5,150\n,,bo,,50\n',
@@ -189,36 +193,36 @@ test.each<[Files, string, string]>([
   [{}, "--key-column owner", 'there is no column "owner" among "account", "balance"'],
   [{}, "--scale 2 --amount-field cost", "--amount-field cost: there is no such Int field"],
   [
-    { "rules.json": rulesWith({ cap: { atMost: 100, key: "Bo" } }) },
+    { "rules.json": createRules({ cap: { atMost: 100, key: "Bo" } }) },
     "",
     'state has no key "Bo", which the limit "cap" names.\n\nHint: Keys match exactly. Did you mean "bo"?',
   ],
   [
-    { "rules.json": rulesWith({ cap: { atMost: 9, sumOf: ["ann", "zed"] } }, {}) },
+    { "rules.json": createRules({ cap: { atMost: 9, sumOf: ["ann", "zed"] } }, {}) },
     "",
     'rules.json: The bound "cap" refers to the key "zed"',
   ],
-])("admit rejects %j %s and writes nothing", (files, flags, message) =>
+])('admit rejects the files %j with the flags "%s" and writes nothing', (files, flags, message) =>
   expectFailure(admit(files, flags), message),
 );
 
 test.each<[Files, string]>([
   [
-    { "rules.json": rulesWith({ cap: { atMost: 100, key: "bob" } }) },
+    { "rules.json": createRules({ cap: { atMost: 100, key: "bob" } }) },
     'Warning: state has no key "bob", which the limit "cap" names; similar keys: "bo".\n',
   ],
   [
     { state: "account,balance\nann,200\nbo,60\nTotal,260\n" },
     'Warning: state: row 4: "Total" looks like a row of totals, but is read as a key. Delete the row if it is not one.\n',
   ],
-  [{ "rules.json": rulesWith({ cap: { atMost: 100, key: "bo" } }), state: "k,v\nann,99\n" }, ""],
-])("admit decides %j with the warning %j", async (files, stderr) => {
+  [{ "rules.json": createRules({ cap: { atMost: 100, key: "bo" } }), state: "k,v\nann,99\n" }, ""],
+])("admit succeeds on the files %j with the warning %j", async (files, stderr) => {
   expect(await admit(files)).toMatchObject({ exitCode: 0, stderr });
 });
 
 test("with --scale, limits are decimal amounts, and reports and explain print decimals", async () => {
   const files = {
-    "rules.json": rulesWith({ cap: { atMost: 100, key: "bo" } }, { newKeys: "0.5" }),
+    "rules.json": createRules({ cap: { atMost: 100, key: "bo" } }, { newKeys: "0.5" }),
     batch: toBatchCsv("a,ann,bo,39.99", "b,ann,bo,0.02", "c,ann,cy,1"),
   };
   const { stdout, written } = await admit(files, "--scale 2 --result r.json");

@@ -87,7 +87,7 @@ const usageErrors: readonly (readonly [readonly string[], string])[] = [
 ];
 
 for (const [args, expected] of usageErrors) {
-  test(`yichus ${args.join(" ")}`, async () => {
+  test(`yichus ${args.join(" ")} exits with 2 and prints the usage error`, async () => {
     const { status, stdout, stderr } = await yichus(...args);
     expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
     expect(stderr).toContain(expected);
@@ -105,20 +105,22 @@ const searchBoundCases: readonly (readonly [number, readonly string[], number | 
 ];
 
 for (const [size, args, bound] of searchBoundCases) {
-  test(`${size} operations on a key of a policy, ${args.join(" ") || "no bound given"}`, async () => {
-    const policy = "ledger_parity.spec.bosatsu";
-    writeFileSync(join(directory, policy), readOriginal(policy));
+  test(`${size} operations on a property's key are decided only within the search bound: ${args.join(" ") || "no bound given"}`, async () => {
+    const specFile = "ledger_parity.spec.bosatsu";
+    writeFileSync(join(directory, specFile), readOriginal(specFile));
     const transfer = (id: string, target: string) => ({
       id,
       operation: "transfer",
       input: { source: "A", target, amount: "2" },
     });
-    const together = Array.from({ length: size }, (_, index) => transfer(`t${index + 1}`, "D"));
+    const groupedOperations = Array.from({ length: size }, (_, index) =>
+      transfer(`t${index + 1}`, "D"),
+    );
     writeFileSync(
       join(directory, batchName),
-      JSON.stringify([...together, transfer("apart", "B")]),
+      JSON.stringify([...groupedOperations, transfer("apart", "B")]),
     );
-    const sources = names.with(1, policy);
+    const sources = names.with(1, specFile);
     const { status, stdout } = await yichus(
       ...["admit", ...sources, "--batch", batchName, "--result", "admission.json", "--explain"],
       ...args,
@@ -134,7 +136,7 @@ for (const [size, args, bound] of searchBoundCases) {
     }
     expect(status).toBe(1);
     expect(stdout).toContain(`1 admitted, 0 deferred, ${size} inconclusive.`);
-    for (const { id } of together) {
+    for (const { id } of groupedOperations) {
       expect(stdout).toContain(
         `${id} is inconclusive: ${size} operations must be searched together, but the search bound is ${bound}.`,
       );

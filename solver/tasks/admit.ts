@@ -69,15 +69,15 @@ export async function reportAdmission(
   context: CommandContext,
 ): Promise<void> {
   const tables = options.compact === true ? (await options.tables?.())?.tables : undefined;
-  const encode = tables?.compactText ?? streamAdmissionJson;
+  const encode = tables?.streamCompactJson ?? streamAdmissionJson;
   context.write([
     { path: options.result, text: joinIntoBlocks(encode(admission)) },
     { path: options.carry, text: deferred ?? "" },
     { path: options.nextState, text: nextState ?? "" },
   ]);
-  const printed =
+  const outputChunks =
     options.format === "json" ? encode(admission) : await formatReport(admission, options, context);
-  for (const block of joinIntoBlocks(printed)) context.out(block);
+  for (const block of joinIntoBlocks(outputChunks)) context.out(block);
 }
 
 /** Returns the human-readable report. A terminal gets only a summary of a large batch. */
@@ -121,8 +121,8 @@ export async function readAdmitInputs(
   const loaded = readSources(files, options.paths);
   if (!loaded.ok) return loaded;
   const { tables } = options;
-  const declared = await compileJsonRules(loaded.value, options);
-  if (!declared.ok) return createFailure(declared.error);
+  const programSources = await compileJsonRules(loaded.value, options);
+  if (!programSources.ok) return createFailure(programSources.error);
   const batch = await readWithFallbackEncoding(files, options.batch, tables);
   if (!batch.ok) return createFailure(batch.error);
   const carried = options.carry === undefined ? undefined : await readCarried(files, options.carry);
@@ -133,7 +133,7 @@ export async function readAdmitInputs(
       : await readWithFallbackEncoding(files, options.state, tables);
   if (state?.ok === false) return createFailure(state.error);
   return success({
-    ...declared.value,
+    ...programSources.value,
     batch: batch.value,
     carried: carried?.value,
     state: state?.value,
@@ -144,13 +144,13 @@ export async function readAdmitInputs(
 async function readWithFallbackEncoding(
   files: FileReader,
   path: string,
-  load: AdmissionSubmission["tables"],
+  loadTables: AdmissionSubmission["tables"],
 ): Promise<Result<InputFile, string>> {
   const read = readText(files, path);
-  const raw = read.ok || load === undefined ? undefined : files.readBytes(path);
-  if (raw?.ok !== true || load === undefined) return read;
-  const { savedText, sha256Hex } = (await load()).tables;
-  const decoded = savedText(raw.value);
+  const raw = read.ok || loadTables === undefined ? undefined : files.readBytes(path);
+  if (raw?.ok !== true || loadTables === undefined) return read;
+  const { decodeText, sha256Hex } = (await loadTables()).tables;
+  const decoded = decodeText(raw.value);
   if (!decoded.ok) return { ok: false, error: `${path}: cannot be read: ${decoded.error}.` };
   const sha256 = await sha256Hex(Uint8Array.from(raw.value));
   return {
@@ -164,11 +164,11 @@ type ProgramSources = Pick<AdmissionSubmission, "sources" | "isDeclared">;
 /** Converts JSON rules to Bosatsu sources, or returns an error message. */
 async function compileJsonRules(
   sources: readonly Source[],
-  { tables: load, scale }: AdmitFlags,
+  { tables: loadTables, scale }: AdmitFlags,
 ): Promise<Result<ProgramSources, string>> {
   const isDeclared = sources.some(({ path }) => path.toLowerCase().endsWith(".json"));
-  if (load === undefined || !isDeclared) return success({ sources });
-  return (await load()).tables.programsOf(sources, { scale });
+  if (loadTables === undefined || !isDeclared) return success({ sources });
+  return (await loadTables()).tables.convertRuleSources(sources, { scale });
 }
 
 async function readCarried(files: FileReader, path: string): Promise<ReadTextResult> {

@@ -4,8 +4,12 @@ import { readSources } from "./sources.ts";
 import { runYichus } from "./yichus.testing.ts";
 
 async function run(files: Readonly<Record<string, string>>, ...args: readonly string[]) {
-  const named = Object.entries(files).map(([name, text]) => [`@/${name}`, text]);
-  const { written: _, ...output } = await runYichus(Object.fromEntries(named), "check", ...args);
+  const fileEntries = Object.entries(files).map(([name, text]) => [`@/${name}`, text]);
+  const { written: _, ...output } = await runYichus(
+    Object.fromEntries(fileEntries),
+    "check",
+    ...args,
+  );
   return output;
 }
 

@@ -9,7 +9,7 @@ import {
 } from "../bosatsu/reference/reference.ts";
 import { renderProblem } from "../bosatsu/report/render.ts";
 import { didYouMean } from "../bosatsu/report/suggest.ts";
-import { findSimilarNames } from "../bosatsu/resolve/near-names.ts";
+import { findSimilarNames } from "../bosatsu/resolve/similar-names.ts";
 import { loadLibraryPackage } from "../bosatsu/shipped-library.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
 import { reportErrors, type TaskResult } from "./failure.ts";

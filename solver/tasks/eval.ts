@@ -73,9 +73,9 @@ export function createValuePrinters(
   trace: (line: string) => void,
 ): ValuePrinters {
   const { package: owner, packages, type } = target;
-  const needed = collectTransitiveImports(packages, owner.resolved.name);
+  const requiredPackages = collectTransitiveImports(packages, owner.resolved.name);
   const externals = new Map([...libraryExternals(trace), ...ioExternals]);
-  const missing = findMissingExternals(needed, externals);
+  const missing = findMissingExternals(requiredPackages, externals);
   const createFailingPrinters = (failure: TaskResult<never>): ValuePrinters => ({
     text: () => failure,
     json: () => failure,
@@ -95,7 +95,11 @@ export function createValuePrinters(
     }
   };
   const evaluated = catchLimit(() => {
-    const evaluation = evaluate(needed, externals, steps === undefined ? {} : { stepsMax: steps });
+    const evaluation = evaluate(
+      requiredPackages,
+      externals,
+      steps === undefined ? {} : { stepsMax: steps },
+    );
     const value = evaluation.value(owner.resolved.name, target.name);
     return success({ value, types: createValueTypes(packages, evaluation) });
   });

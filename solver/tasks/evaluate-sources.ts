@@ -39,14 +39,14 @@ export function evaluateSources(
     ? findCompiledValue(value, packages)
     : compileExpression(sources, value);
   if (!target.ok) return toFailure("NoSuchValue", target.error);
-  const traced: string[] = [];
+  const traceLines: string[] = [];
   const printers = createValuePrinters(target.value, { name: value, steps: stepsMax }, (line) =>
-    traced.push(line),
+    traceLines.push(line),
   );
   const text = printers.text();
   if (!text.ok) return toFailure("NoValue", text.error);
   const json = printers.json("text");
-  return { ok: true, text: text.value, json: json.ok ? json.value : undefined, traced };
+  return { ok: true, text: text.value, json: json.ok ? json.value : undefined, traced: traceLines };
 }
 
 function toFailure(code: string, messages: readonly string[]): SourcesEvaluation {

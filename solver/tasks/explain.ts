@@ -8,7 +8,7 @@ import {
 } from "@receipts/formats/solver/admission.ts";
 import { explainOperation } from "@receipts/formats/solver/admission-messages.ts";
 import { compactSchema, expandCompact } from "@receipts/formats/solver/compact.ts";
-import { findSimilarNames } from "../bosatsu/resolve/near-names.ts";
+import { findSimilarNames } from "../bosatsu/resolve/similar-names.ts";
 import { findExplainedOperation } from "../certificate/explain-operation.ts";
 import { readText } from "./sources.ts";
 
@@ -34,11 +34,11 @@ export function runExplainCommand(
 }
 
 function throwUnknownId({ operations }: Admission, id: string, result: string): never {
-  const near = findSimilarNames(
+  const similarIds = findSimilarNames(
     id,
     operations.map((each) => each.id),
   );
-  const hint = near.length === 0 ? "" : `; similar ids: ${near.join(", ")}`;
+  const hint = similarIds.length === 0 ? "" : `; similar ids: ${similarIds.join(", ")}`;
   throw new CannotRunError(`${result}: there is no operation "${id}"${hint}.`);
 }
 

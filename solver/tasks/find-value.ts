@@ -5,7 +5,7 @@ import { type Compilation, compile } from "../bosatsu/compile.ts";
 import { findMismatchedExternals } from "../bosatsu/host-types.ts";
 import { renderProblem } from "../bosatsu/report/render.ts";
 import { didYouMean, formatNameList } from "../bosatsu/report/suggest.ts";
-import { findSimilarNames } from "../bosatsu/resolve/near-names.ts";
+import { findSimilarNames } from "../bosatsu/resolve/similar-names.ts";
 import type { CheckedPackage } from "../bosatsu/tree/checked.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
 import type { Type } from "../bosatsu/tree/type.ts";
@@ -76,8 +76,8 @@ function lookUp(name: string, packages: readonly CheckedPackage[]): TaskResult<R
   const [packageName = "", requestedName] = name.split("::");
   const owner = packages.find(({ resolved }) => resolved.name === packageName);
   if (owner === undefined) {
-    const known = packages.map(({ resolved }) => resolved.name);
-    const hint = suggestNames("The packages", packageName, known);
+    const knownNames = packages.map(({ resolved }) => resolved.name);
+    const hint = suggestNames("The packages", packageName, knownNames);
     return createFailure(`Package ${packageName} was not found. ${hint}`.trimEnd());
   }
   const values = owner.resolved.values.flatMap((value) =>
@@ -90,8 +90,8 @@ function lookUp(name: string, packages: readonly CheckedPackage[]): TaskResult<R
   );
   if (value === undefined) {
     if (requestedName === undefined) return createFailure(`${packageName} has no values.`);
-    const known = [...new Set(values.map(({ written }) => written))];
-    const hint = suggestNames("Its values", requestedName, known);
+    const knownNames = [...new Set(values.map(({ written }) => written))];
+    const hint = suggestNames("Its values", requestedName, knownNames);
     return createFailure(`${packageName} has no value ${requestedName}. ${hint}`.trimEnd());
   }
   const type = owner.valueTypes.get(value.unique);
@@ -100,14 +100,14 @@ function lookUp(name: string, packages: readonly CheckedPackage[]): TaskResult<R
 }
 
 /** The maximum number of names in a hint. */
-const listedMax = 12;
+const listedNamesMax = 12;
 
 /** Suggests names with the same last segment, or similar names. Otherwise lists all names if there are few. */
-function suggestNames(label: string, requestedName: string, known: readonly string[]): string {
-  const suffixMatches = known.filter((name) => name.endsWith(`/${requestedName}`));
+function suggestNames(label: string, requestedName: string, knownNames: readonly string[]): string {
+  const suffixMatches = knownNames.filter((name) => name.endsWith(`/${requestedName}`));
   const suggestion = didYouMean(
-    suffixMatches.length > 0 ? suffixMatches : findSimilarNames(requestedName, known),
+    suffixMatches.length > 0 ? suffixMatches : findSimilarNames(requestedName, knownNames),
   );
   if (suggestion !== undefined) return suggestion;
-  return known.length > listedMax ? "" : `${label} are ${formatNameList(known)}.`;
+  return knownNames.length > listedNamesMax ? "" : `${label} are ${formatNameList(knownNames)}.`;
 }

@@ -16,7 +16,7 @@ test("formats files in place and lists those that changed", async () => {
   });
 });
 
-test("--check writes nothing", async () => {
+test("fmt --check exits with 1 for an unformatted file and writes nothing", async () => {
   const checked = await runYichus(files, "fmt", "--check", "a.bosatsu", "b.bosatsu");
   expect(checked).toMatchObject({ status: 1, written: {} });
   expect(checked.out).toContain("a.bosatsu\n1 of 2 files");

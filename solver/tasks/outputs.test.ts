@@ -59,7 +59,7 @@ describe("a conflicting or unwritable output is rejected, and no file changes", 
     [`${admit} --carry x.json --result x.json`, "it is used for two outputs"],
     [`${admit} --carry none/q.json --result r.json`, "no such file or directory"],
     [`interleave ${account} --scenario apart.json --result ./apart.json`, "the input apart.json"],
-  ])("%s", (commandLine, message) => {
+  ])("rejects: yichus %s", (commandLine, message) => {
     const before = snapshotFiles();
     const { status, stdout, stderr } = yichus(commandLine);
     expect({ status, stdout, stderr }).toEqual({

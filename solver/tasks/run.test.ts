@@ -99,7 +99,7 @@ test.each([
   ["a last line with a line ending", "a\n", "0 a\n", 1],
   ["a carriage return inside a line", "a\rb\n", "0 a\rb\n", 1],
   ["empty input", "", "", 0],
-])("read_line: %s", async (_, input, stdout, status) => {
+])("read_line handles %s", async (_, input, stdout, status) => {
   expect(await run("numbered", input)).toMatchObject({ stdout, status });
 });
 
@@ -117,7 +117,7 @@ test("input that is not UTF-8 is an error", async () => {
   });
 });
 
-test("bytes are copied up to a limit", async () => {
+test("copy_bytes copies at most its limit", async () => {
   expect(await run("copied", "0123456789")).toMatchObject({ stdout: "0123456", status: 7 });
   expect(await run("copied", "012")).toMatchObject({ stdout: "012", status: 3 });
 });

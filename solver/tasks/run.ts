@@ -54,12 +54,12 @@ function runMain(
   if (type.tag !== "constant" || type.package !== "Bosatsu/Prog" || type.name !== "Main") {
     return createFailure(`${label} is not a program: its type must be Main from Bosatsu/Prog.`);
   }
-  const needed = collectTransitiveImports(packages, resolved.name);
+  const requiredPackages = collectTransitiveImports(packages, resolved.name);
   const externals = libraryExternals((line) => error(`${line}\n`));
-  const missing = findMissingExternals(needed, externals);
+  const missing = findMissingExternals(requiredPackages, externals);
   if (missing.length > 0)
     return createFailure(`No host implementation is available for ${missing.join(", ")}.`);
-  const evaluation = evaluate(needed, externals);
+  const evaluation = evaluate(requiredPackages, externals);
   const main = asData(evaluation.value(resolved.name, name));
   const program = evaluation.call(asFn(getField(main, 1)), toList(argv));
   const outcome = runProg(program, streams, evaluation.call);

@@ -15,16 +15,16 @@ const extension = ".bosatsu";
  * and a file that is named twice is read once. Files must be UTF-8.
  */
 export function readSources(files: FileReader, paths: readonly string[]): ReadSourcesResult {
-  const expansions = paths.map((typed) => expandPath(files, typed.replaceAll("\\", "/")));
+  const expansions = paths.map((rawPath) => expandPath(files, rawPath.replaceAll("\\", "/")));
   const byNormalizedPath = new Map<string, string>();
   for (const path of expansions.flatMap((it) => (it.ok ? it.value : []))) {
     const normalizedPath = normalizePath(path);
     if (!byNormalizedPath.has(normalizedPath)) byNormalizedPath.set(normalizedPath, path);
   }
-  const read = [...byNormalizedPath.values()].map((path) => readText(files, path));
-  const errors = [...expansions, ...read].flatMap((it) => (it.ok ? [] : [it.error]));
+  const readResults = [...byNormalizedPath.values()].map((path) => readText(files, path));
+  const errors = [...expansions, ...readResults].flatMap((it) => (it.ok ? [] : [it.error]));
   if (errors.length > 0) return { ok: false, error: errors };
-  return { ok: true, value: read.flatMap((it) => (it.ok ? [it.value] : [])) };
+  return { ok: true, value: readResults.flatMap((it) => (it.ok ? [it.value] : [])) };
 }
 
 type PathExpansion = Result<readonly string[], string>;

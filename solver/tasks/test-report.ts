@@ -47,24 +47,27 @@ function formatTotals(outcomes: readonly TestedPackage[]): string {
   return `${total}${untestedNote}`;
 }
 
-/** Formats a suite or a failed assertion. With `texts`, the sources by path, a failure shows its line. */
+/**
+ * Formats a suite or a failed assertion. If `texts` (the sources by path) is given, a failure also shows its source
+ * line number.
+ */
 function formatTreeLine(line: TestLine, texts?: ReadonlyMap<string, string>): readonly string[] {
   const indent = "  ".repeat(line.depth + 1);
   if (line.tag === "suite")
     return [`${indent}${line.name}: ${formatCounts(line.passed, line.failed)}`];
   if (line.passed) return [];
-  const location = texts && line.place && formatAssertionLocation(line.place, texts);
+  const location = texts && line.location && formatAssertionLocation(line.location, texts);
   return [`${indent}failed: ${line.message}${location === undefined ? "" : ` (${location})`}`];
 }
 
 /** Returns an assertion's location, preceded by the call site if a helper function built it. */
 function formatAssertionLocation(
-  { createdAt: made, hasLiteralMessage, listItem }: AssertionLocation,
+  { createdAt: creationLocation, hasLiteralMessage, listItem }: AssertionLocation,
   texts: ReadonlyMap<string, string>,
 ): string {
   const formatLocation = ({ path, region }: SourceLocation) =>
     `${path}:${getLineAndColumn(texts.get(path) ?? "", region.start).line}`;
-  const createdAt = formatLocation(made);
+  const createdAt = formatLocation(creationLocation);
   if (hasLiteralMessage || listItem === undefined || formatLocation(listItem) === createdAt)
     return createdAt;
   return `${formatLocation(listItem)}, created at ${createdAt}`;
@@ -84,19 +87,19 @@ export function runWithProgress(
   pending: readonly PendingTestRun[],
   { texts, out, progress, now }: Terminal,
 ): readonly TestedPackage[] {
-  const began = now();
+  const runStartTime = now();
   const outcomes = pending.map(({ name, run }) => {
     progress(`test ${name}`);
-    const started = now();
+    const packageStartTime = now();
     const outcome = run();
     for (const { lines, passed, failed } of countTestResults([outcome])) {
       const tree = collapseRepeats(lines.flatMap((line) => formatTreeLine(line, texts)));
-      const head = `${name}: ${formatCounts(passed, failed)}, ${formatDuration(now() - started)}`;
+      const head = `${name}: ${formatCounts(passed, failed)}, ${formatDuration(now() - packageStartTime)}`;
       out(`${[head, ...tree].join("\n")}\n`);
     }
     return outcome;
   });
-  out(`${formatTotals(outcomes)}, ${formatDuration(now() - began)}\n`);
+  out(`${formatTotals(outcomes)}, ${formatDuration(now() - runStartTime)}\n`);
   return outcomes;
 }
 
@@ -110,8 +113,10 @@ function formatDuration(milliseconds: number): string {
 function collapseRepeats(lines: readonly string[]): readonly string[] {
   return lines.flatMap((line, index) => {
     if (lines[index - 1] === line) return [];
-    const other = lines.findIndex((it, later) => later > index && it !== line);
-    const times = (other < 0 ? lines.length : other) - index;
-    return [times === 1 ? line : `${line} (${times} times)`];
+    const nextDifferentIndex = lines.findIndex(
+      (it, otherIndex) => otherIndex > index && it !== line,
+    );
+    const repeatCount = (nextDifferentIndex < 0 ? lines.length : nextDifferentIndex) - index;
+    return [repeatCount === 1 ? line : `${line} (${repeatCount} times)`];
   });
 }

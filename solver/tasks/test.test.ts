@@ -4,8 +4,8 @@ import { yichus } from "../command-line.ts";
 import { runYichus } from "./yichus.testing.ts";
 
 async function run(files: Readonly<Record<string, string>>, ...args: readonly string[]) {
-  const named = Object.entries(files).map(([name, text]) => [`@/${name}`, text]);
-  return runYichus(Object.fromEntries(named), "test", "@", ...args);
+  const fileEntries = Object.entries(files).map(([name, text]) => [`@/${name}`, text]);
+  return runYichus(Object.fromEntries(fileEntries), "test", "@", ...args);
 }
 
 /** Runs the tests, and returns the output and exit status. */
@@ -14,14 +14,14 @@ async function runForOutput(files: Readonly<Record<string, string>>, ...args: re
   return output;
 }
 
-const good = `package Good
+const passingPackage = `package Good
 test = TestSuite("outer", [
   Assertion(True, "one"),
   TestSuite("inner", [Assertion(eq_Int(1.add(1), 2), "two"), Assertion(True, "three")]),
 ])
 `;
 
-const bad = `package Bad
+const failingPackage = `package Bad
 tests = TestSuite("sums", [
   Assertion(eq_Int(1.add(1), 3), "one and one"),
   TestSuite("more", [Assertion(True, "fine"), Assertion(False, "not \\"fine\\"")]),
@@ -31,7 +31,9 @@ tests = TestSuite("sums", [
 const withoutTests = "package Plain\nexport x\nx = 1\n";
 
 test("exits with 0 and prints a tree with counts when all assertions pass", async () => {
-  expect(await runForOutput({ "good.bosatsu": good, "plain.bosatsu": withoutTests })).toEqual({
+  expect(
+    await runForOutput({ "good.bosatsu": passingPackage, "plain.bosatsu": withoutTests }),
+  ).toEqual({
     out: `Good: 3 passed
   outer: 3 passed
     inner: 2 passed
@@ -43,7 +45,9 @@ test("exits with 0 and prints a tree with counts when all assertions pass", asyn
 });
 
 test("exits with 1, lists each failed assertion under its suite, and runs the remaining tests", async () => {
-  expect(await runForOutput({ "good.bosatsu": good, "bad.bosatsu": bad })).toEqual({
+  expect(
+    await runForOutput({ "good.bosatsu": passingPackage, "bad.bosatsu": failingPackage }),
+  ).toEqual({
     out: `Bad: 1 passed, 2 failed
   sums: 1 passed, 2 failed
     failed: one and one
@@ -61,7 +65,7 @@ Good: 3 passed
 
 test("--format json reports the counts and failures of each package", async () => {
   const { out, status } = await run(
-    { "bad.bosatsu": bad, "plain.bosatsu": withoutTests },
+    { "bad.bosatsu": failingPackage, "plain.bosatsu": withoutTests },
     "--format",
     "json",
   );
@@ -82,7 +86,11 @@ test("--format json reports the counts and failures of each package", async () =
 });
 
 test("--result writes every suite with its counts, and the packages without tests", async () => {
-  const files = { "good.bosatsu": good, "bad.bosatsu": bad, "plain.bosatsu": withoutTests };
+  const files = {
+    "good.bosatsu": passingPackage,
+    "bad.bosatsu": failingPackage,
+    "plain.bosatsu": withoutTests,
+  };
   const { status, written } = await run(files, "--result", "r.json");
   expect(status).toBe(1);
   expect(JSON.parse(written["r.json"] ?? "")).toEqual({
@@ -125,13 +133,16 @@ test("writes no result when there are no tests", async () => {
 
 test("runs no tests, prints the problems and exits with 2 when compilation fails", async () => {
   const broken = "package Broken\nx = nope\n";
-  const { out, error, status } = await run({ "good.bosatsu": good, "broken.bosatsu": broken });
+  const { out, error, status } = await run({
+    "good.bosatsu": passingPackage,
+    "broken.bosatsu": broken,
+  });
   expect({ out, status }).toEqual({ out: "", status: 2 });
   expect(error).toContain("@/broken.bosatsu:2:5: VarNotInScope");
 });
 
 test("lints fail the run unless --warn is given", async () => {
-  const unused = `${good}def f(x): 1\n_ = f\n`;
+  const unused = `${passingPackage}def f(x): 1\n_ = f\n`;
   expect((await run({ "a.bosatsu": unused })).status).toBe(2);
   const { error, status } = await run({ "a.bosatsu": unused }, "--warn");
   expect(status).toBe(0);
@@ -174,7 +185,9 @@ test("exits with 2 when a package's tests cannot finish, but still runs the othe
 external def ask(n: Int) -> Bool
 test = Assertion(ask(1), "asked")
 `;
-  expect(await runForOutput({ "good.bosatsu": good, "hostless.bosatsu": hostless })).toEqual({
+  expect(
+    await runForOutput({ "good.bosatsu": passingPackage, "hostless.bosatsu": hostless }),
+  ).toEqual({
     out: `Good: 3 passed
   outer: 3 passed
     inner: 2 passed
@@ -233,7 +246,7 @@ test("--format json also reports compile errors as JSON", async () => {
 });
 
 test("a terminal shows each package as it finishes, with durations and the line of each failure", async () => {
-  const often = `package Often
+  const manyFailuresPackage = `package Often
 # Says "once" too.
 def same(a: Int, b: Int) -> Test:
   Assertion(eq_Int(a, b), "\${int_to_String(a)} is \${int_to_String(b)}")
@@ -252,8 +265,8 @@ test = TestSuite("all", [
 ])
 `;
   const files = [
-    { name: "good.bosatsu", text: good },
-    { name: "often.bosatsu", text: often },
+    { name: "good.bosatsu", text: passingPackage },
+    { name: "often.bosatsu", text: manyFailuresPackage },
   ];
   let clock = 0;
   const watched = () => {

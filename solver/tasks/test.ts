@@ -92,7 +92,7 @@ function prepareTestRuns(
   const sourcePaths = new Set(sources.map(({ path }) => path));
   const decoders = { stdout: new TextDecoder(), stderr: new TextDecoder() };
   const host: TestHost = {
-    places: locations,
+    assertionTracker: locations,
     // A tested package may contain handlers, although tests cannot run their IO.
     externals: new Map([...libraryExternals((line) => error(`${line}\n`)), ...ioExternals]),
     prog: {

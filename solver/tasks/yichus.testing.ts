@@ -13,13 +13,13 @@ export async function runYichus(
   status: number;
   written: Readonly<Record<string, string>>;
 }> {
-  const named = Object.entries(files).map(([name, text]) => ({ name, text }));
-  const finished = await runInMemory(yichus, { args, files: named }, {});
+  const inputFiles = Object.entries(files).map(([name, text]) => ({ name, text }));
+  const result = await runInMemory(yichus, { args, files: inputFiles }, {});
   return {
-    out: finished.stdout,
-    error: finished.stderr,
-    status: finished.exitCode,
-    written: Object.fromEntries(finished.files.map(({ name, text }) => [name, text])),
+    out: result.stdout,
+    error: result.stderr,
+    status: result.exitCode,
+    written: Object.fromEntries(result.files.map(({ name, text }) => [name, text])),
   };
 }
 

@@ -1,7 +1,7 @@
 import { django, psql } from "../../scripts/test-programs.ts";
 import { serveModule, testLastTicket } from "./last-ticket.ts";
 
-const manage = "/usr/bin/python3 -B -m django";
+const djangoCommand = "/usr/bin/python3 -B -m django";
 
 testLastTicket([
   {
@@ -15,7 +15,7 @@ testLastTicket([
     client: "Django",
     directory: "django",
     needs: django,
-    setup: `export DJANGO_SETTINGS_MODULE=shop.settings; ${manage} migrate --run-syncdb && ${manage} loaddata one-ticket.json`,
+    setup: `export DJANGO_SETTINGS_MODULE=shop.settings; ${djangoCommand} migrate --run-syncdb && ${djangoCommand} loaddata one-ticket.json`,
     serve: "/usr/bin/python3 -B -m gunicorn shop.wsgi -b 127.0.0.1:$PORT",
   },
 ]);

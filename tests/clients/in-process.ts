@@ -14,18 +14,18 @@ type RaceDatabase = Awaited<ReturnType<typeof raceDatabase>>;
 
 const applications = path.join(import.meta.dirname, "applications");
 
-let instances = 0;
+let instanceCount = 0;
 
 /** Defines the tests that race a module's function `buy` with `expectNoRace`. */
 export function testExpectNoRace(client: string, file: string): void {
   describe(`expectNoRace with ${client}`, () => {
-    test("with a shared client, the race runs every interleaving and fails without a row lock, then passes with one", async () => {
+    test("with a shared client, the race runs every interleaving, and passes only with a row lock", async () => {
       const database = await raceDatabase();
       const shop = await loadShop(file, database.url);
       expect(await raceBothVersions(database, shop, shop)).toBeGreaterThanOrEqual(24);
     });
 
-    test("a client for each call gives the same counts from fewer runs", async () => {
+    test("with a separate client for each call, the race gives the same counts from fewer runs", async () => {
       const database = await raceDatabase();
       const ana = await loadShop(file, await database.urlFor("ana"));
       const ben = await loadShop(file, await database.urlFor("ben"));
@@ -36,10 +36,12 @@ export function testExpectNoRace(client: string, file: string): void {
 
 /** Imports a new instance of the module, and closes its client after the test. */
 async function loadShop(file: string, url: string): Promise<Shop> {
-  instances += 1;
+  instanceCount += 1;
   vi.stubEnv("DATABASE_URL", url);
   try {
-    const shop: Shop = await import(`${pathToFileURL(path.join(applications, file))}?${instances}`);
+    const shop: Shop = await import(
+      `${pathToFileURL(path.join(applications, file))}?${instanceCount}`
+    );
     onTestFinished(shop.close);
     return shop;
   } finally {

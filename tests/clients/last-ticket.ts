@@ -31,7 +31,7 @@ export function testLastTicket(applications: readonly Application[]): void {
   for (const application of applications) {
     const isMissing = application.needs?.isInstalled() === false;
     describe.skipIf(isMissing).concurrent(`the last ticket with ${application.client}`, () => {
-      test("yichus race finds 22 of 24 interleavings broken, the same as without the reduction", async ({
+      test("without a row lock, 22 of 24 interleavings are broken, with and without partial-order reduction", async ({
         expect,
       }) => {
         const { status, stdout, stderr } = await raceByCommand(application);
@@ -43,7 +43,7 @@ export function testLastTicket(applications: readonly Application[]): void {
         expect(exhaustive.counts).toEqual(reduced);
       });
 
-      test("with a row lock, 0 of 8 interleavings are broken, with and without the reduction", async ({
+      test("with a row lock, 0 of 8 interleavings are broken, with and without partial-order reduction", async ({
         expect,
       }) => {
         const { counts } = await raceInProcess(application, true, false);
@@ -68,8 +68,11 @@ function raceByCommand(application: Application) {
   });
 }
 
-/** `isEach` turns the reduction off. Each race has its own server, since races on one server do not overlap. */
-async function raceInProcess(application: Application, lock: boolean, isEach: boolean) {
+/**
+ * Runs the race in this process. `isExhaustive` turns partial-order reduction off. Each race has its own server,
+ * because races on one server cannot run concurrently.
+ */
+async function raceInProcess(application: Application, lock: boolean, isExhaustive: boolean) {
   let runs = 0;
   const race = await useServer((socketDirectory) =>
     raceApplication(socketDirectory, parseSettingsFlags(createFlags(application, lock)), {
@@ -77,7 +80,7 @@ async function raceInProcess(application: Application, lock: boolean, isEach: bo
       directory: getApplicationDirectory(application),
       levels: ["read committed"],
       runsMax: 100,
-      isEach,
+      isEach: isExhaustive,
       onRun: (_, count) => {
         runs = count;
       },

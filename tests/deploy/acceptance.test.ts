@@ -54,7 +54,9 @@ const checks: readonly (readonly [string, Readonly<Record<string, readonly strin
     "D6: every page loads under a base path and a strict content security policy",
     {
       "tests/site/pages.test.ts": ["loads without an error, a policy violation"],
-      "site/build/content-security-policy.test.ts": ["contains no unsafe keyword, scheme source or wildcard"],
+      "site/build/content-security-policy.test.ts": [
+        "contains no unsafe keyword, scheme source or wildcard",
+      ],
     },
   ],
   [

@@ -31,17 +31,17 @@ const github = spawn(
     stdio: ["ignore", "pipe", "inherit"],
   },
 );
-let api = "";
+let apiUrl = "";
 
 beforeAll(async () => {
-  api = await new Promise((resolve) => {
+  apiUrl = await new Promise((resolve) => {
     github.stdout.once("data", (line) => resolve(String(line).trim()));
   });
   createProject();
 });
 beforeEach(async () => {
   const state: State = { comments: [], failures: [], asked: [] };
-  await fetch(`${api}/mock/state`, { method: "PUT", body: JSON.stringify(state) });
+  await fetch(`${apiUrl}/mock/state`, { method: "PUT", body: JSON.stringify(state) });
 });
 afterAll(() => {
   github.kill();
@@ -49,7 +49,7 @@ afterAll(() => {
 });
 
 async function fetchMockState(): Promise<State> {
-  return (await fetch(`${api}/mock/state`)).json();
+  return (await fetch(`${apiUrl}/mock/state`)).json();
 }
 
 const git = (...args: readonly string[]) =>
@@ -183,7 +183,7 @@ function runOnPullRequest(
         HOME: files,
         CI: "true",
         GITHUB_ACTIONS: "true",
-        GITHUB_API_URL: api,
+        GITHUB_API_URL: apiUrl,
         GITHUB_EVENT_NAME: event,
         GITHUB_EVENT_PATH: eventFile,
         GITHUB_REPOSITORY: "nobody/site",
@@ -206,8 +206,8 @@ test("a changed result is shown with its old and new values in one comment, whic
   const { ok, outputs, summary } = runOnPullRequest("more-tea");
   expect(ok).toBe(true);
   expect(outputs).toMatchObject({ tally: "1 run, 1 good", needed: "true" });
-  const [comment, ...more] = (await fetchMockState()).comments;
-  expect(more).toEqual([]);
+  const [comment, ...otherComments] = (await fetchMockState()).comments;
+  expect(otherComments).toEqual([]);
   for (const text of [comment?.body, summary]) {
     expect(text).toContain(changedRow);
     expect(text).toMatch(/^Sandbox: .+ \(1 run\)\.$/m);

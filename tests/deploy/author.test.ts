@@ -49,7 +49,9 @@ async function waitForPage(...patterns: readonly (string | RegExp)[]): Promise<s
     if (patterns.every((pattern) => page.match(pattern) !== null)) return page;
     await new Promise((resolve) => setTimeout(resolve, 500));
   }
-  throw new Error(`the page never said ${patterns.join(", ")}; told:\n${serverOutput.join("")}`);
+  throw new Error(
+    `the page never matched ${patterns.join(", ")}; server output:\n${serverOutput.join("")}`,
+  );
 }
 
 function writeInCopy(name: string, text: string): void {
@@ -131,8 +133,8 @@ function hashBundles(directory: string): readonly string[] {
 
 describe("a newly accepted demo in another checkout", () => {
   test("is rerun by programs identical to this checkout's", async () => {
-    // Rerun only one run of each program. For the others, the build of the site under test has shown that directory,
-    // time zone and locale change nothing, so their results are passed in as a shard from another machine.
+    // Rerun only one run of each program. The other runs were already executed in a varied directory, time zone and
+    // locale when the site under test was built, so their results are passed in as a shard from another machine.
     const rerunIds = ["fruit-shelf/sample", "ledger/verify-clean"];
     for (const [index, id] of rerunIds.entries()) {
       const { status, output } = copy.run(
@@ -205,18 +207,18 @@ describe("a newly accepted demo in another checkout", () => {
 
   test("changes only the manifest's line and its own lines in SHA256SUMS", () => {
     const ownLines = readSiteFile("SHA256SUMS").toString().trimEnd().split("\n");
-    const inCopyLines = readFileSync(inCopy("dist/SHA256SUMS"), "utf8").trimEnd().split("\n");
+    const copyLines = readFileSync(inCopy("dist/SHA256SUMS"), "utf8").trimEnd().split("\n");
     const findMissing = (lines: readonly string[], others: readonly string[]) => {
-      const known = new Set(others);
-      const names = lines.filter((line) => !known.has(line)).map((line) => line.slice(66));
+      const otherLines = new Set(others);
+      const names = lines.filter((line) => !otherLines.has(line)).map((line) => line.slice(66));
       // These bundles name their dependencies by relative path, and the copy's node_modules has only links.
       return names.filter((name) => !name.startsWith("programs/receipts-"));
     };
-    expect(findMissing(ownLines, inCopyLines)).toEqual(["deploy-manifest.json"]);
-    const added = findMissing(inCopyLines, ownLines);
-    expect(added.filter((name) => !name.includes("/fruit-shelf/"))).toEqual([
+    expect(findMissing(ownLines, copyLines)).toEqual(["deploy-manifest.json"]);
+    const addedFiles = findMissing(copyLines, ownLines);
+    expect(addedFiles.filter((name) => !name.includes("/fruit-shelf/"))).toEqual([
       "deploy-manifest.json",
     ]);
-    expect(added).toContain("artifacts/fruit-shelf/sample/admission.json");
+    expect(addedFiles).toContain("artifacts/fruit-shelf/sample/admission.json");
   });
 });

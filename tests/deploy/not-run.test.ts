@@ -8,11 +8,11 @@ import { copyRepository, getInheritedEnv, root } from "../support/repository-cop
 
 // The pages of a build in which the runs behind the home page and a post's opening figure were not executed.
 
-const notRun = ["race/last-ticket", "race/relay-by-number", "race/shop/last-ticket"];
+const notRunIds = ["race/last-ticket", "race/relay-by-number", "race/shop/last-ticket"];
 const copy = copyRepository("not-run");
 let server: ChildProcess | undefined;
 let origin = "";
-let reproduced = 0;
+let reproducedCount = 0;
 
 beforeAll(async () => {
   const artifacts = path.join(copy.directory, "artifacts");
@@ -21,10 +21,10 @@ beforeAll(async () => {
   const report = rerunReportSchema.parse(JSON.parse(readFileSync(file, "utf8")));
   const runs = report.runs.map((run) => ({
     ...run,
-    verdict: notRun.includes(run.id) ? ("unavailable" as const) : ("good" as const),
+    verdict: notRunIds.includes(run.id) ? ("unavailable" as const) : ("good" as const),
   }));
   writeFileSync(file, encodeRerunReport({ ...report, runs }));
-  reproduced = runs.length - notRun.length;
+  reproducedCount = runs.length - notRunIds.length;
 
   const port = await findFreePort();
   origin = `http://127.0.0.1:${port}`;
@@ -44,7 +44,7 @@ afterAll(() => {
 });
 
 const pages = ["", "audit/", "runs/race/shop/last-ticket/", "blog/why-the-watermark/"];
-const claims =
+const executionClaimPattern =
   /when this site was built|was computed at build time|did not reproduce|program (ran|wrote)|Each run started|ビルド時に(PostgreSQL|、|プログラムが)|違う実行があります|置いたフォルダーで実行しました/;
 
 test.for(["en", "ja"].flatMap((language) => pages.map((page) => `${language}/${page}`)))(
@@ -55,9 +55,9 @@ test.for(["en", "ja"].flatMap((language) => pages.map((page) => `${language}/${p
     expect([mark, summary]).toEqual([
       "unavailable",
       page.startsWith("en")
-        ? `${reproduced} reproduced, ${notRun.length} not run`
-        : `一致${reproduced}件、未実行${notRun.length}件`,
+        ? `${reproducedCount} reproduced, ${notRunIds.length} not run`
+        : `一致${reproducedCount}件、未実行${notRunIds.length}件`,
     ]);
-    expect(claims.exec(html)?.[0]).toBeUndefined();
+    expect(executionClaimPattern.exec(html)?.[0]).toBeUndefined();
   },
 );

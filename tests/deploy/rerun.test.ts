@@ -87,13 +87,16 @@ describe("rerun with an invalid manifest", () => {
       text.replace(/"name": "content\//, '"name": "a\\n/../../'),
       /^rerun: deploy-manifest\.json: \/runs\/0\/materials\/0\/name: a relative path/,
     ],
-  ])("%s: prints the location, exits with code 2 and runs nothing", (_, broken, expectedError) => {
-    writeFileSync(path.join(copy.directory, "deploy-manifest.json"), broken);
-    const { status, output } = copy.run("rerun.ts", "--only", "admission/escrow");
-    expect(output).toMatch(expectedError);
-    expect(status).toBe(2);
-    expect(existsSync(path.join(copy.directory, "artifacts"))).toBe(false);
-  });
+  ])(
+    "%s: prints the location, exits with code 2 and runs nothing",
+    (_, invalidManifest, expectedError) => {
+      writeFileSync(path.join(copy.directory, "deploy-manifest.json"), invalidManifest);
+      const { status, output } = copy.run("rerun.ts", "--only", "admission/escrow");
+      expect(output).toMatch(expectedError);
+      expect(status).toBe(2);
+      expect(existsSync(path.join(copy.directory, "artifacts"))).toBe(false);
+    },
+  );
 });
 
 describe("a changed amount in the sample batch", () => {
@@ -121,15 +124,15 @@ describe("a changed amount in the sample batch", () => {
   });
 
   test("cannot be accepted in CI", () => {
-    const untouched = readFileSync(path.join(root, "deploy-manifest.json"), "utf8");
-    const inWorkflow = copyRepository("workflow", { CI: "true" });
-    const { status, output } = inWorkflow.run("accept.ts");
+    const originalManifest = readFileSync(path.join(root, "deploy-manifest.json"), "utf8");
+    const ciCopy = copyRepository("workflow", { CI: "true" });
+    const { status, output } = ciCopy.run("accept.ts");
     expect(status).toBe(2);
     expect(output).toContain("cannot be accepted in CI");
-    expect(readFileSync(path.join(inWorkflow.directory, "deploy-manifest.json"), "utf8")).toBe(
-      untouched,
+    expect(readFileSync(path.join(ciCopy.directory, "deploy-manifest.json"), "utf8")).toBe(
+      originalManifest,
     );
-    inWorkflow.remove();
+    ciCopy.remove();
   });
 
   test("is accepted with a report of the differences in HTML and Markdown", () => {
@@ -150,7 +153,7 @@ describe("a changed amount in the sample batch", () => {
     const [, oldLine, newLine] =
       /\/operations\/0\/input\/amount<\/code><br><code>[^<]*<\/code>:(\d+) → (\d+)/.exec(html) ??
       [];
-    // The first amount after the list of operations begins.
+    // Returns the line number of the first such amount in the list of operations.
     const findAmountLine = (text = "", amount = "") =>
       String(
         text
@@ -170,14 +173,14 @@ describe("a changed amount in the sample batch", () => {
   });
 
   test("is good on the next rerun, which ignores a stale program and stale artifacts", () => {
-    // Leftovers from an earlier build or a poisoned cache: a program and results. The file of an unknown run is not in
-    // the record, so it stays.
-    const planted = {
+    // Leftovers from an earlier build or a poisoned cache: a program and results. The file of the unknown run is not
+    // removed, because the engine has no record of writing it.
+    const staleFiles = {
       "build/programs/yichus.mjs": "process.exit(7);",
       "artifacts/admission/escrow/admission.json": "{}",
       "artifacts/admission/yesterday/admission.json": "{}",
     };
-    for (const [name, text] of Object.entries(planted)) {
+    for (const [name, text] of Object.entries(staleFiles)) {
       mkdirSync(path.join(copy.directory, path.dirname(name)), { recursive: true });
       writeFileSync(path.join(copy.directory, name), text);
     }

@@ -15,11 +15,11 @@ import { namespaceError, pathWithBlockedBubblewrap } from "../support/blocked-bu
 afterEach(() => vi.unstubAllEnvs());
 
 const { manifest, text } = await readManifest();
-const shop =
+const shopRun =
   manifest.runs.find(({ id }) => id === "race/shop/last-ticket") ?? expect.fail("no such run");
-const programs = await programsOf([shop], provided);
+const programs = await programsOf([shopRun], provided);
 
-async function rerunWithoutBubblewrap(run: typeof shop) {
+async function rerunWithoutBubblewrap(run: typeof shopRun) {
   vi.stubEnv("PATH", pathWithBlockedBubblewrap());
   vi.stubEnv("RECEIPTS_DEPLOY", "1");
   const requirements = provided.requirements();
@@ -28,14 +28,21 @@ async function rerunWithoutBubblewrap(run: typeof shop) {
 }
 
 test("where bubblewrap cannot create namespaces, the sample application's race gives the accepted bytes", async () => {
-  const { judged, execution } = await rerunWithoutBubblewrap(shop);
-  expect([judged.verdict, judged.findings, execution?.sandbox]).toEqual(["good", [], "none"]);
+  const { judged: comparison, execution } = await rerunWithoutBubblewrap(shopRun);
+  expect([comparison.verdict, comparison.findings, execution?.sandbox]).toEqual([
+    "good",
+    [],
+    "none",
+  ]);
 });
 
 test("where bubblewrap cannot create namespaces, the same race under another ID is not executed", async () => {
-  const { judged, execution } = await rerunWithoutBubblewrap({ ...shop, id: "race/other" });
+  const { judged: comparison, execution } = await rerunWithoutBubblewrap({
+    ...shopRun,
+    id: "race/other",
+  });
   expect(execution).toBeUndefined();
-  expect(judged.findings[0]?.message).toContain(namespaceError);
+  expect(comparison.findings[0]?.message).toContain(namespaceError);
 });
 
 test("an audit does not drop the sandbox for a published run that has a trusted ID", async () => {
@@ -45,7 +52,7 @@ test("an audit does not drop the sandbox for a published run that has a trusted 
   const command = ["node", "-e", `fs.writeFileSync(${JSON.stringify(marker)}, "")`] as const;
   const site = path.join(directory, "site");
   await publishCopy(site, [
-    [{ ...shop, command: [...command] }, await loadAcceptedExecution(shop)],
+    [{ ...shopRun, command: [...command] }, await loadAcceptedExecution(shopRun)],
   ]);
   vi.stubEnv("PATH", pathWithBlockedBubblewrap());
   const report = await auditFurther(await folderPlace(site), {

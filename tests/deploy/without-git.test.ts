@@ -4,7 +4,7 @@ import os from "node:os";
 import path from "node:path";
 import { readManifest } from "receipts/runs/index.ts";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
-import { cloneProblem, withheldInputsProblem } from "../../scripts/require-git.ts";
+import { findCloneProblem, findWithheldInputsProblem } from "../../scripts/require-git.ts";
 import { copyRepository, root } from "../support/repository-copy.ts";
 
 // A copy of the repository has no .git, like a ZIP download.
@@ -26,26 +26,29 @@ afterAll(() => {
   rmSync(scratch, { recursive: true });
 });
 
-function expectRefusal(script: string, message: RegExp): void {
+function expectScriptFailure(script: string, message: RegExp): void {
   expect(copy.run(script)).toEqual({ status: 2, output: expect.stringMatching(message) });
   expect(existsSync(path.join(copy.directory, "artifacts"))).toBe(false);
 }
 
 test("without git, the build stops before its first run and asks for git", () => {
   environment["PATH"] = scratch;
-  expectRefusal("build.ts", /^build: git was not found on PATH\..*Install git\.\n$/);
+  expectScriptFailure("build.ts", /^build: git was not found on PATH\..*Install git\.\n$/);
 });
 
 test("outside a clone, npm test stops before the build and asks for a clone", () => {
-  expectRefusal("test.ts", /^test: .*Run the tests in a clone/);
-  expect(cloneProblem(root)).toBeUndefined();
+  expectScriptFailure("test.ts", /^test: .*Run the tests in a clone/);
+  expect(findCloneProblem(root)).toBeUndefined();
 });
 
 test("if a global rule ignores inputs, the build stops before its first run and prints a fix that works", async () => {
   const fix = "git init && git config core.excludesFile /dev/null";
-  expectRefusal("build.ts", new RegExp(`^build: .*\\.sql and \\d+ more: withheld.*${fix}\n$`));
+  expectScriptFailure(
+    "build.ts",
+    new RegExp(`^build: .*\\.sql and \\d+ more: withheld.*${fix}\n$`),
+  );
   vi.stubEnv("GIT_CONFIG_GLOBAL", globalConfig);
   execFileSync("sh", ["-c", fix], { cwd: copy.directory, stdio: "ignore" });
   const { manifest } = await readManifest();
-  expect(withheldInputsProblem(manifest.runs, copy.directory)).toBeUndefined();
+  expect(findWithheldInputsProblem(manifest.runs, copy.directory)).toBeUndefined();
 });

@@ -125,8 +125,8 @@ describe.for(files)("the workflow %s", (file) => {
 
   test("runs no repository code in a job with write permissions", () => {
     for (const [name, job] of jobs.filter(([, each]) => needsGitHub(each))) {
-      const all = job.steps.map((step) => `${step.uses ?? ""} ${step.run ?? ""}`).join("\n");
-      expect(all, name).not.toMatch(/actions\/checkout|\bnpm\b|\bnode\b|\bnpx\b/);
+      const stepTexts = job.steps.map((step) => `${step.uses ?? ""} ${step.run ?? ""}`).join("\n");
+      expect(stepTexts, name).not.toMatch(/actions\/checkout|\bnpm\b|\bnode\b|\bnpx\b/);
     }
   });
 
@@ -185,10 +185,10 @@ describe("the deploy workflow", () => {
     ["deploy", { attest: "skipped" }, false],
     ["verify", { attest: "success", deploy: "failure" }, true],
     ["verify", { attest: "skipped", deploy: "skipped" }, false],
-  ] as const)("the job %s, after %o, runs: %s", ([name, results, expected]) => {
+  ] as const)("the job %s with earlier results %o should run: %s", ([name, results, expected]) => {
     const jobResults: Readonly<Record<string, string>> = results;
     const context = {
-      lookUp: (needed: string) => jobResults[needed.split(".")[1] ?? ""] ?? "",
+      lookUp: (name: string) => jobResults[name.split(".")[1] ?? ""] ?? "",
       call: () => false,
     };
     const isOk = Object.values(jobResults).every((result) => result === "success");
@@ -205,7 +205,7 @@ describe("the deploy workflow", () => {
   test("uploads a single Pages artifact, even when its jobs are rerun", () => {
     const { steps } = getJob("deploy.yml", "attest");
     const uses = steps.map((step) => step.uses ?? "");
-    // That action cannot overwrite the artifact of an earlier attempt.
+    // actions/upload-pages-artifact cannot overwrite the artifact of an earlier attempt.
     expect(uses.filter((use) => use.startsWith("actions/upload-pages-artifact"))).toEqual([]);
     const uploads = steps.filter((step) => step.with?.["name"] === "github-pages");
     expect(uploads).toMatchObject([{ with: { path: "artifact.tar", overwrite: true } }]);
@@ -302,7 +302,7 @@ describe("the committed scripts of workflow steps", () => {
     }
   });
 
-  test("the bubblewrap step changes a hosted runner, and no other machine", () => {
+  test("the bubblewrap install step acts only on a GitHub-hosted runner", () => {
     const step = findStep("deploy.yml", "build", "bubblewrap");
     expect(runAndRecord(step, root)).toEqual({ ok: true, calls: [""] });
     expect(runAndRecord(step, root, { RUNNER_ENVIRONMENT: "github-hosted" })).toEqual({
@@ -332,12 +332,14 @@ describe("the committed scripts of workflow steps", () => {
     ["nightly.yml", "oldest-node"],
   ] as const)("%s: %s verifies signatures with GitHub's trusted roots", ([file, job]) => {
     const { steps } = getJob(file, job);
-    const at = steps.findIndex(({ run }) => run?.includes("npm run audit"));
-    expect(steps[at - 1]?.env).toHaveProperty("GH_TOKEN");
-    const { calls } = runAndRecord(steps[at - 1], root, { ANSWER: job });
+    const auditIndex = steps.findIndex(({ run }) => run?.includes("npm run audit"));
+    expect(steps[auditIndex - 1]?.env).toHaveProperty("GH_TOKEN");
+    const { calls } = runAndRecord(steps[auditIndex - 1], root, { ANSWER: job });
     expect(calls).toEqual(["gh attestation trusted-root"]);
     expect(readFileSync(trustedRoot, "utf8")).toBe(job);
-    expect(runAndRecord(steps[at], root, live).calls).toEqual([expect.stringContaining(signedBy)]);
+    expect(runAndRecord(steps[auditIndex], root, live).calls).toEqual([
+      expect.stringContaining(signedBy),
+    ]);
   });
 
   test("the build job executes every run, or joins the shards if there are any", () => {
@@ -378,11 +380,13 @@ describe("the committed scripts of workflow steps", () => {
     writeFileSync(path.join(directory, "site/SHA256SUMS"), "other\n");
     expect(runAndRecord(check, directory).ok).toBe(false);
 
-    const [one, two] = ["one.json", "two.json"].map((name) => path.join(directory, name));
-    writeFileSync(one ?? "", "1");
-    writeFileSync(two ?? "", "2");
+    const [provenanceFile, testResultFile] = ["one.json", "two.json"].map((name) =>
+      path.join(directory, name),
+    );
+    writeFileSync(provenanceFile ?? "", "1");
+    writeFileSync(testResultFile ?? "", "2");
     const copyBundles = findStep("deploy.yml", "attest", "attestations");
-    const env = { PROVENANCE: one ?? "", TEST_RESULT: two ?? "" };
+    const env = { PROVENANCE: provenanceFile ?? "", TEST_RESULT: testResultFile ?? "" };
     expect(runAndRecord(copyBundles, directory, env).ok).toBe(true);
     const read = (name: string) =>
       readFileSync(path.join(directory, `site/attestations/${name}.sigstore.json`), "utf8");
@@ -395,10 +399,10 @@ describe("the committed scripts of workflow steps", () => {
     for (const name of ["en/index.html", ".hidden"])
       writeFileSync(path.join(directory, "site", name), name);
     expect(runAndRecord(findStep("deploy.yml", "attest", "tar "), directory).ok).toBe(true);
-    const listed = spawnSync("tar", ["-tf", path.join(directory, "artifact.tar")], {
+    const tarListing = spawnSync("tar", ["-tf", path.join(directory, "artifact.tar")], {
       encoding: "utf8",
     });
-    expect(listed.stdout.trim().split("\n").sort()).toEqual([
+    expect(tarListing.stdout.trim().split("\n").sort()).toEqual([
       "./",
       "./.hidden",
       "./en/",
@@ -495,10 +499,13 @@ describe("the committed scripts of workflow steps", () => {
   ] as const)(
     "with nightly job results %s and %s, and manual cancellation %s, a report is filed: %s",
     (testCase) => {
-      const [audited, verified, isCancelledManually, expected] = testCase;
-      const jobResults: Readonly<Record<string, string>> = { live: audited, ledger: verified };
+      const [liveResult, ledgerResult, isCancelledManually, expected] = testCase;
+      const jobResults: Readonly<Record<string, string>> = {
+        live: liveResult,
+        ledger: ledgerResult,
+      };
       const context = {
-        lookUp: (needed: string) => jobResults[needed.split(".")[1] ?? ""] ?? "success",
+        lookUp: (name: string) => jobResults[name.split(".")[1] ?? ""] ?? "success",
         call: (name: string) => (name === "cancelled" ? isCancelledManually : false),
       };
       expect(shouldRun(getJob("nightly.yml", "report").if, false, context)).toBe(expected);
@@ -539,8 +546,8 @@ test("the dry run checks out a single commit, as GitHub's action does", () => {
   if (checkout === undefined) throw new Error("the job has no steps");
   const directory = path.join(scratch, "checkout");
   const context = { lookUp: () => "", call: () => false };
-  const places = { directory, scratch, artifacts: scratch, live: scratch };
-  runStep(checkout, { ...places, environment: {}, context, log: () => undefined });
+  const directories = { directory, scratch, artifacts: scratch, live: scratch };
+  runStep(checkout, { ...directories, environment: {}, context, log: () => undefined });
   const count = spawnSync("git", ["rev-list", "--count", "HEAD"], {
     cwd: directory,
     encoding: "utf8",

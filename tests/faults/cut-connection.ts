@@ -30,7 +30,7 @@ export async function openConnectionFault(installation: Installation): Promise<F
     };
     let dropsResponse = false;
     client.on("data", (request) => {
-      // On average, one message in 32 is dropped, and so is the response to another.
+      // On average, one request in 32 is dropped, and another one in 32 loses its response.
       const roll = random === undefined ? -1 : Number(random(5));
       if (roll <= 1 && roll >= 0) injected += 1;
       if (roll === 0) return cut();

@@ -52,7 +52,7 @@ function createClockFault(): Fault {
 /** Makes many relays deliver the same events, in any order. */
 const createRedeliveryFault = (): Fault => ({
   inject: (ledger) => ledger,
-  messengers: 8,
+  deliveryWorkers: 8,
   lift: async () => undefined,
 });
 

@@ -15,14 +15,14 @@ test.for<[FaultName, number]>([
   ["clock", 3],
   ["post", 3],
 ])(
-  "%s: nothing is lost or counts twice, in %i made-up groups",
+  "%s: no event is lost or counted twice in %i generated groups",
   async ([name, groups], { skip }) => {
     if (installation === undefined) return skip("no PostgreSQL here");
     const seeds = Array.from({ length: groups }, (_, index) => `seed ${index + 1}`);
     try {
-      const { struck, wrong } = await runFault(installation, name, seeds);
-      expect(wrong, `npm run simulate -- --faults ${name}`).toEqual([]);
-      expect(struck).toBeGreaterThan(0);
+      const { struck: injectedCount, violations } = await runFault(installation, name, seeds);
+      expect(violations, `npm run simulate -- --faults ${name}`).toEqual([]);
+      expect(injectedCount).toBeGreaterThan(0);
     } catch (error) {
       if (!(error instanceof UnsupportedFaultError)) throw error;
       skip(error.message);

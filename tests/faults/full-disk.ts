@@ -38,7 +38,7 @@ export async function openFullDiskFault(installation: Installation): Promise<Fau
     settings: { fsync: "on", full_page_writes: "on", min_wal_size: "2MB", max_wal_size: "8MB" },
   });
   const engine = withRetries(await openPostgres(server.url()));
-  const ballast = join(disk, "ballast");
+  const fillerFile = join(disk, "ballast");
   return {
     engine,
     createFault: () => {
@@ -49,11 +49,11 @@ export async function openFullDiskFault(installation: Installation): Promise<Fau
         if (remaining > 0) return;
         injected += 1;
         remaining = FULL_DISK_TRANSACTIONS;
-        fill(ballast);
+        fill(fillerFile);
       };
       const freeSpace = async () => {
         remaining = 0;
-        rmSync(ballast, { force: true });
+        rmSync(fillerFile, { force: true });
         await waitForServer(server);
       };
       return {
@@ -93,7 +93,7 @@ export async function openFullDiskFault(installation: Installation): Promise<Fau
   };
 }
 
-/** Runs a program as root, through a passwordless `sudo` if needed, and tells whether it succeeded. */
+/** Runs a program as root, through a passwordless `sudo` if needed, and returns whether it succeeded. */
 function runAsRoot(...command: readonly string[]): boolean {
   const sudo = process.getuid?.() === 0 ? [] : ["sudo", "--non-interactive"];
   const [program = "", ...args] = [...sudo, ...command];

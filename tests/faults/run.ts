@@ -7,7 +7,11 @@ import { simulate } from "../../ledger/testing/simulate.ts";
 import type { FaultName } from "./fault-catalog.ts";
 import { FAULTS } from "./fault-catalog.ts";
 
-/** The totals for the groups that were simulated with one fault. */
+/**
+ * The totals for the groups that were simulated with one fault. `struck` counts the injected faults, `failed` the
+ * calls that failed without a response, `unheard` the retries whose first attempt had committed, and `untimely` the
+ * events that were delivered too early or more than once.
+ */
 export type FaultOutcome = {
   readonly fault: FaultName;
   readonly seeds: number;
@@ -16,7 +20,7 @@ export type FaultOutcome = {
   readonly failed: number;
   readonly unheard: number;
   readonly untimely: number;
-  readonly wrong: readonly (SimulationViolation & { readonly seed: string })[];
+  readonly violations: readonly (SimulationViolation & { readonly seed: string })[];
 };
 
 /** Groups share a ledger, because creating fresh tables for each would take most of the time. */
@@ -34,7 +38,7 @@ export async function runFault(
   const environment = await FAULTS[name].open(installation);
   const ledgers = createTestLedgers(() => environment.engine, "simulated");
   const totals = { events: 0, struck: 0, failed: 0, unheard: 0, untimely: 0 };
-  const violations: FaultOutcome["wrong"][number][] = [];
+  const violations: FaultOutcome["violations"][number][] = [];
   let seedsRun = 0;
   try {
     let ledger = await ledgers.fresh();
@@ -58,7 +62,7 @@ export async function runFault(
   } finally {
     await environment.close();
   }
-  return { fault: name, seeds: seedsRun, ...totals, wrong: violations };
+  return { fault: name, seeds: seedsRun, ...totals, violations };
 }
 
 /** Reports a group whose clients could not finish, which counts as a failure. */

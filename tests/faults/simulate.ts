@@ -75,8 +75,8 @@ function reportOutcomes(
   outcomes: readonly FaultOutcome[],
   out: string | undefined,
 ): number {
-  for (const { fault, wrong } of outcomes) {
-    for (const { seed, kind, detail } of wrong) {
+  for (const { fault, violations } of outcomes) {
+    for (const { seed, kind, detail } of violations) {
       printLine(
         `${kind}: ${detail} (again: --faults ${fault} --seed ${seed.slice("seed ".length)})`,
       );
@@ -88,7 +88,7 @@ function reportOutcomes(
     const writeError = writeFileAtomic(out, [encodeFaults(counts)]);
     if (writeError !== undefined) return fail(`${out} cannot be written: ${writeError}`);
   }
-  return outcomes.every(({ wrong }) => wrong.length === 0) ? 0 : 1;
+  return outcomes.every(({ violations }) => violations.length === 0) ? 0 : 1;
 }
 
 function isFault(name: string): name is keyof typeof FAULTS {

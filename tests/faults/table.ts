@@ -23,12 +23,12 @@ const HEADER = [
 export function countFailures({
   fault,
   seeds,
-  wrong,
-  ...sum
+  violations,
+  ...totals
 }: FaultOutcome): FaultCounts["faults"][number] {
   const count = (...kinds: readonly SimulationViolation["kind"][]) =>
-    wrong.filter(({ kind }) => kinds.includes(kind)).length;
-  const { events, struck, failed, unheard, untimely } = sum;
+    violations.filter(({ kind }) => kinds.includes(kind)).length;
+  const { events, struck, failed, unheard, untimely } = totals;
   return {
     fault,
     groups: seeds,
@@ -37,7 +37,7 @@ export function countFailures({
     doubled: count("doubled", "balance"),
     verify: count("verify"),
     rebuild: count("rebuild"),
-    failing: new Set(wrong.map(({ seed }) => seed)).size,
+    failing: new Set(violations.map(({ seed }) => seed)).size,
   };
 }
 

@@ -24,7 +24,7 @@ const validFiles: Files = {
 async function checkAdmission(files: Files): Promise<FuzzVerdict> {
   const first = await admit(files);
   if (first.exitCode === 2) {
-    assertThat(first.files.length === 0 && first.stdout === "", "a refusal with output");
+    assertThat(first.files.length === 0 && first.stdout === "", "a rejected input produced output");
     assertThat(
       /^(?:rules\.json|batch\.csv|state\.csv|The operation )/.test(first.stderr),
       first.stderr,
@@ -41,7 +41,7 @@ async function checkAdmission(files: Files): Promise<FuzzVerdict> {
   );
   const next = first.files[0]?.text ?? "";
   const second = await admit({ ...files, "batch.csv": "[]", "state.csv": next });
-  // A limit may name a key that only the batch had.
+  // A limit may name a key that appeared only in the first batch, in which case the second run is rejected.
   if (second.stderr.includes("which the limit")) return "taken";
   assertThat(second.files[0]?.text === next, `not read back: ${next}${second.stderr}`);
   return "taken";

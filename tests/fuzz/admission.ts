@@ -27,8 +27,11 @@ const batch: FuzzSubject = {
     const decoded = decodeBatch(text);
     if (decoded.ok) return "taken";
     const { code, pointer, position, message } = decoded.error;
-    assertThat(message !== "", "a problem without words");
-    assertThat(code === "json" ? position !== undefined : /^(\/|$)/.test(pointer), "no place");
+    assertThat(message !== "", "a problem without a message");
+    assertThat(
+      code === "json" ? position !== undefined : /^(\/|$)/.test(pointer),
+      "a problem without a location",
+    );
     return "refused";
   },
 };
@@ -48,7 +51,7 @@ const admission: FuzzSubject = {
       return "refused";
     }
     const certified = verifyCertificate(result.document);
-    assertThat(certified.ok, `does not add up: ${JSON.stringify(certified)}`);
+    assertThat(certified.ok, `invalid certificate: ${JSON.stringify(certified)}`);
     return "taken";
   },
 };

@@ -9,10 +9,14 @@ test.each(subjects)(
   "$name: every fuzzed input gives a complete result or one clear error",
   async (subject) => {
     for (const seed of seeds) {
-      const { taken, refused, failure } = await fuzz(subject, { runs: subject.quickRuns, seed });
+      const {
+        taken: acceptedCount,
+        refused: rejectedCount,
+        failure,
+      } = await fuzz(subject, { runs: subject.quickRuns, seed });
       expect(failure, `seed ${seed}`).toBeNull();
-      expect(taken, "no input was near enough to be taken").toBeGreaterThan(0);
-      expect(refused).toBeGreaterThan(0);
+      expect(acceptedCount, "no generated input was accepted").toBeGreaterThan(0);
+      expect(rejectedCount).toBeGreaterThan(0);
     }
   },
 );

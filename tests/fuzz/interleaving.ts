@@ -20,7 +20,7 @@ async function checkInterleave(request: Parameters<typeof interleave>[0]): Promi
     assertThat(response.document !== "", "no result");
     return "taken";
   }
-  assertThat(/\S/.test(response.printed), "no words");
+  assertThat(/\S/.test(response.printed), "no error message");
   return "refused";
 }
 

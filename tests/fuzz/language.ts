@@ -21,7 +21,7 @@ function assertClearDiagnostic(problem: Problem, text: string): void {
   );
   assertThat(
     /^\S+:\d+:\d+: \w+/.test(renderProblem(problem, text)),
-    `${problem.code} has no place in words`,
+    `${problem.code} is rendered without a location`,
   );
 }
 
@@ -32,7 +32,7 @@ const parser: FuzzSubject = {
   check: (text) => {
     const { ok, problems } = parse({ path: "a.bosatsu", text });
     for (const problem of problems) assertClearDiagnostic(problem, text);
-    assertThat(ok || problems.length > 0, "refused without a problem");
+    assertThat(ok || problems.length > 0, "rejected without a diagnostic");
     return ok ? "taken" : "refused";
   },
 };

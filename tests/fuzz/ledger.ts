@@ -17,13 +17,13 @@ const events: FuzzSubject = {
   check: (text) => {
     const decoded = decodeEvents(text);
     if (decoded.ok) {
-      assertThat(decodeEvents(encodeEvents(decoded.value)).ok, "what was taken cannot be written");
+      assertThat(decodeEvents(encodeEvents(decoded.value)).ok, "accepted events do not round-trip");
       return "taken";
     }
     const problem = decoded.error;
     assertThat(
       problem.code === "json" ? problem.line > 0 : problem.path.startsWith("$"),
-      "no place",
+      "a problem without a location",
     );
     return "refused";
   },
@@ -46,13 +46,13 @@ const splitwise: FuzzSubject = {
     if (imported.ok) {
       assertThat(
         decodeEvents(encodeEvents(imported.value)).ok,
-        "it makes events that nobody takes",
+        "the imported events cannot be decoded",
       );
       return "taken";
     }
     assertThat(
       /a\.csv(:\d+)?( is |: )/.test(formatImportProblem("a.csv", imported.error)),
-      "no place",
+      "a problem without a location",
     );
     return "refused";
   },

@@ -24,25 +24,25 @@ const fragments: readonly string[] = [
 
 type Edit =
   | { readonly tag: "swap"; readonly from: number; readonly to: number }
-  | { readonly tag: "drop" | "double"; readonly at: number; readonly count: number }
-  | { readonly tag: "flip"; readonly at: number; readonly bit: number }
-  | { readonly tag: "insert" | "replace"; readonly at: number; readonly piece: string }
-  | { readonly tag: "cut"; readonly at: number };
+  | { readonly tag: "drop" | "double"; readonly position: number; readonly count: number }
+  | { readonly tag: "flip"; readonly position: number; readonly bit: number }
+  | { readonly tag: "insert" | "replace"; readonly position: number; readonly fragment: string }
+  | { readonly tag: "cut"; readonly position: number };
 
 const edit: fc.Arbitrary<Edit> = fc.oneof(
   fc.record({ tag: fc.constant("swap" as const), from: fc.nat(), to: fc.nat() }),
   fc.record({
     tag: fc.constantFrom("drop" as const, "double" as const),
-    at: fc.nat(),
+    position: fc.nat(),
     count: fc.integer({ min: 1, max: 6 }),
   }),
-  fc.record({ tag: fc.constant("flip" as const), at: fc.nat(), bit: fc.nat({ max: 7 }) }),
+  fc.record({ tag: fc.constant("flip" as const), position: fc.nat(), bit: fc.nat({ max: 7 }) }),
   fc.record({
     tag: fc.constantFrom("insert" as const, "replace" as const),
-    at: fc.nat(),
-    piece: fc.constantFrom(...fragments),
+    position: fc.nat(),
+    fragment: fc.constantFrom(...fragments),
   }),
-  fc.record({ tag: fc.constant("cut" as const), at: fc.nat() }),
+  fc.record({ tag: fc.constant("cut" as const), position: fc.nat() }),
 );
 
 /** Generates variations of the given texts: with a few edits, unchanged, or random noise. */
@@ -63,9 +63,10 @@ function tokenize(text: string): readonly string[] {
 }
 
 function applyEdit(text: string, change: Edit): string {
-  if (change.tag === "flip") return flipBit(text, change.at, change.bit);
+  if (change.tag === "flip") return flipBit(text, change.position, change.bit);
   const tokens = [...tokenize(text)];
-  const toIndex = (at: number): number => (tokens.length === 0 ? 0 : at % tokens.length);
+  const toIndex = (position: number): number =>
+    tokens.length === 0 ? 0 : position % tokens.length;
   switch (change.tag) {
     case "swap": {
       const [from, to] = [toIndex(change.from), toIndex(change.to)];
@@ -73,27 +74,27 @@ function applyEdit(text: string, change: Edit): string {
       break;
     }
     case "drop":
-      tokens.splice(toIndex(change.at), change.count);
+      tokens.splice(toIndex(change.position), change.count);
       break;
     case "double": {
-      const at = toIndex(change.at);
-      tokens.splice(at, 0, ...tokens.slice(at, at + change.count));
+      const position = toIndex(change.position);
+      tokens.splice(position, 0, ...tokens.slice(position, position + change.count));
       break;
     }
     case "cut":
-      tokens.length = toIndex(change.at);
+      tokens.length = toIndex(change.position);
       break;
     default:
-      tokens.splice(toIndex(change.at), change.tag === "insert" ? 0 : 1, change.piece);
+      tokens.splice(toIndex(change.position), change.tag === "insert" ? 0 : 1, change.fragment);
   }
   return tokens.join("");
 }
 
 /** Flips one bit of a text's UTF-8 and decodes it leniently. */
-function flipBit(text: string, at: number, bit: number): string {
+function flipBit(text: string, position: number, bit: number): string {
   const bytes = new TextEncoder().encode(text);
   if (bytes.length === 0) return text;
-  const index = at % bytes.length;
+  const index = position % bytes.length;
   bytes[index] = (bytes[index] ?? 0) ^ (1 << bit);
   return new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
 }

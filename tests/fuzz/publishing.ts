@@ -10,12 +10,12 @@ import { assertThat, type FuzzSubject } from "./subject.ts";
 
 /** The manifest with only its first runs, so that mutations hit the parts that are decoded. */
 const manifestText = JSON.stringify(
-  { ...JSON.parse(readRepositoryFile("deploy-manifest.json")), runs: firstRuns() },
+  { ...JSON.parse(readRepositoryFile("deploy-manifest.json")), runs: readFirstRuns() },
   null,
   2,
 );
 
-function firstRuns(): readonly unknown[] {
+function readFirstRuns(): readonly unknown[] {
   return JSON.parse(readRepositoryFile("deploy-manifest.json")).runs.slice(0, 3);
 }
 
@@ -34,7 +34,7 @@ const manifest: FuzzSubject = {
       for (const name of names) {
         assertThat(
           path.posix.join("/folder", name).startsWith("/folder/"),
-          `${name} leaves its folder`,
+          `${name} escapes its directory`,
         );
       }
       return "taken";
@@ -63,19 +63,19 @@ const damagedCopy: FuzzSubject = {
     const { status, problems } = await audit({
       address: "memory",
       read: async (name) => {
-        assertThat(!name.includes(".."), `${name} is asked for`);
+        assertThat(!name.includes(".."), `${name} was requested`);
         const content = files.get(name);
         return content === undefined ? undefined : toBytes(content);
       },
     });
     assertThat(
       status !== 0 && problems.every(({ sentence: message }) => message !== ""),
-      "nothing is said",
+      "no problem was reported",
     );
     const isReported = problems.some(
       ({ name, kind }) => name === "deploy-manifest.json" && kind === "changed",
     );
-    assertThat(isReported === (text !== manifestText), `changed, and told: ${isReported}`);
+    assertThat(isReported === (text !== manifestText), `the change was reported: ${isReported}`);
     return isReported ? "refused" : "taken";
   },
 };
@@ -107,7 +107,7 @@ const scheduleFragment: FuzzSubject = {
     if (position === undefined) return "refused";
     assertThat(
       /^[a-z0-9-]+$/.test(position.schedule) && Number.isSafeInteger(position.step),
-      "no place",
+      "invalid schedule or step",
     );
     return "taken";
   },

@@ -47,7 +47,7 @@ function checkRaceFile(text: string): FuzzVerdict {
     );
     assertThat(
       fillPlaceholders(statement.text, () => undefined) === statement.text,
-      "a mark changed the text",
+      "filling no placeholders changed the text",
     );
   }
   return "taken";

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 
 /**
- * Whether an input was accepted or rejected. Anything else, such as an unexpected exception, is a failure of the
- * subject.
+ * Whether an input was accepted (`taken`) or rejected (`refused`). Anything else, such as an unexpected exception, is
+ * a failure of the subject.
  */
 export type FuzzVerdict = "taken" | "refused";
 

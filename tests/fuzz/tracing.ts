@@ -13,7 +13,7 @@ const log = String.raw`7 execve("/usr/bin/sh", [...], 0x7ffc /* 4 vars */) = 0
 8 renameat2(AT_FDCWD</w/d>, "a", AT_FDCWD</w/d>, "b", RENAME_NOREPLACE) = 0
 8 connect(3<socket:[9]>, {sa_family=AF_INET, sin_port=htons(80)}, 16) = 0`;
 
-/** File names in a trace are the traced program's choice. A path with `..` in it could lead out of the project. */
+/** The traced program controls the file names in a trace, so a path that contains `..` could escape the project. */
 export const traceSubject: FuzzSubject = {
   name: "strace output",
   inputs: mutatedTexts([log]),

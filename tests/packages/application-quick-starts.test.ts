@@ -8,8 +8,8 @@ test.for([
   ["docs/race/rails.md", rails],
 ] as const)(
   "%s works from the packed package and shows the real output",
-  async ([page, needs], { skip }) => {
-    skip(!needs.isInstalled(), `${needs.name} is not installed`);
+  async ([page, program], { skip }) => {
+    skip(!program.isInstalled(), `${program.name} is not installed`);
     checkQuickStart(await getProgramPackage("yichus"), page);
   },
 );

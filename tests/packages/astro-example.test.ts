@@ -101,7 +101,7 @@ import { Picture, Table } from "@receipts/astro/components";
 <Table run="pendulum/gravity"><em>All values</em></Table>
 `;
 
-describe("a site built with --root, a copying adapter, base and the format preserve", () => {
+describe('a site built with --root, an adapter that copies it, a base path and build.format "preserve"', () => {
   const deployedPath = (name: string) => path.join(directory, "deployed", name);
   beforeAll(() => {
     writeFileSync(path.join(directory, "varied.config.mjs"), variedConfig);
@@ -134,7 +134,7 @@ describe("a site built with --root, a copying adapter, base and the format prese
     expect(spawnSync(process.execPath, audit).status).toBe(0);
   });
 
-  test("says that a run with a tolerance was not compared byte for byte, and links a run to the one that produced its input", () => {
+  test("marks a run with a tolerance as not compared byte for byte, and names the run that produced an input", () => {
     const readRunPage = (id: string) =>
       readFileSync(deployedPath(`receipts/runs/steps/${id}.html`), "utf8");
     expect(readRunPage("first")).toMatch(

@@ -16,25 +16,25 @@ const refreshHint = "To refresh it: UPDATE_CASES=1 npx vitest run quick-starts.t
 
 /** Runs a page's code blocks against a package, and checks that the page and its translations show the real output. */
 export function checkQuickStart(
-  packed: NpmPackage,
-  original: string,
+  npmPackage: NpmPackage,
+  pagePath: string,
   translations: readonly string[] = [],
 ): void {
   const reader = createReaderEnvironment();
-  const archive = path.join(reader.home, getPackageFileName(packed.name, packed.version));
-  writeFileSync(archive, packed.bytes);
-  const sourceBlocks = parseCodeBlocks(readFileSync(original, "utf8"));
+  const archive = path.join(reader.home, getPackageFileName(npmPackage.name, npmPackage.version));
+  writeFileSync(archive, npmPackage.bytes);
+  const sourceBlocks = parseCodeBlocks(readFileSync(pagePath, "utf8"));
   // The install line runs as the site shows it, with the download.
-  const published = sourceBlocks.map((block) => ({
+  const publishedBlocks = sourceBlocks.map((block) => ({
     ...block,
     text: adaptToMachine(addDownloadCommands(block.text, [pathToFileURL(archive).href])),
   }));
-  const executedBlocks = followGuide(published, reader);
+  const executedBlocks = followGuide(publishedBlocks, reader);
   expect(executedBlocks.some(({ attributes }) => attributes.has("output"))).toBe(true);
   const blocks = sourceBlocks.map((block, index) =>
     block.attributes.has("output") ? (executedBlocks[index] ?? block) : block,
   );
-  for (const file of [original, ...translations]) {
+  for (const file of [pagePath, ...translations]) {
     const page = readFileSync(file, "utf8");
     if (shouldUpdate) writeFileSync(file, replaceCodeBlocks(page, blocks));
     else

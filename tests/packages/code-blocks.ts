@@ -8,10 +8,10 @@ export type CodeBlock = {
   readonly text: string;
 };
 
-const fenced = /^(```.*)\n((?:.*\n)*?)```$/gm;
+const codeBlockPattern = /^(```.*)\n((?:.*\n)*?)```$/gm;
 
 export function parseCodeBlocks(markdown: string): readonly CodeBlock[] {
-  return [...markdown.matchAll(fenced)].map(([, fence = "", text = ""]) => {
+  return [...markdown.matchAll(codeBlockPattern)].map(([, fence = "", text = ""]) => {
     const [first, ...rest] = fence.slice(3).matchAll(/(\w+)(?:="([^"]*)"|=(\S+))?/g);
     const attributes = rest.map(
       ([, name = "", quoted, bare]) => [name, quoted ?? bare ?? ""] as const,
@@ -26,6 +26,6 @@ export function replaceCodeBlocks(markdown: string, blocks: readonly CodeBlock[]
   if (count !== blocks.length) {
     throw new Error(`The page has ${count} code blocks, but its original has ${blocks.length}.`);
   }
-  const rest = blocks.map(({ fence, text }) => `${fence}\n${text}\`\`\``);
-  return markdown.replaceAll(fenced, () => rest.shift() ?? "");
+  const remainingBlocks = blocks.map(({ fence, text }) => `${fence}\n${text}\`\`\``);
+  return markdown.replaceAll(codeBlockPattern, () => remainingBlocks.shift() ?? "");
 }

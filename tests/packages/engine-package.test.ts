@@ -26,8 +26,8 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 function runShell(script: string) {
   const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
   const bin = path.join(directory, "node_modules", ".bin");
-  const search = [bin, path.dirname(process.execPath), env["PATH"]].join(path.delimiter);
-  const options = { cwd: directory, encoding: "utf8", env: { ...env, PATH: search } } as const;
+  const searchPath = [bin, path.dirname(process.execPath), env["PATH"]].join(path.delimiter);
+  const options = { cwd: directory, encoding: "utf8", env: { ...env, PATH: searchPath } } as const;
   const { status, stdout, stderr } = spawnSync("sh", ["-e", "-c", script], options);
   return { status, output: `${stdout}${stderr}` };
 }
@@ -63,16 +63,18 @@ test("a program that imports every export of receipts compiles without other pac
   expect(runShell(`node '${compiler}' ${options} program.mts`)).toEqual({ status: 0, output: "" });
 
   // `npm run check` fails here when the shipped declarations and engine/index.ts differ.
-  type Ours = typeof Engine;
-  type Shipped = typeof Declared;
-  expectTypeOf<keyof Shipped>().toEqualTypeOf<keyof Ours>();
+  type SourceApi = typeof Engine;
+  type ShippedApi = typeof Declared;
+  expectTypeOf<keyof ShippedApi>().toEqualTypeOf<keyof SourceApi>();
   expectTypeOf<Engine.Rerun>().toExtend<Declared.Rerun>();
   expectTypeOf<Declared.Published>().toEqualTypeOf<Engine.Published>();
-  expectTypeOf<Parameters<Shipped["refresh"]>>().toEqualTypeOf<Parameters<Ours["refresh"]>>();
-  expectTypeOf<Parameters<Shipped["publishInto"]>[2]>().toEqualTypeOf<
-    Parameters<Ours["publishInto"]>[2]
+  expectTypeOf<Parameters<ShippedApi["refresh"]>>().toEqualTypeOf<
+    Parameters<SourceApi["refresh"]>
   >();
-  expectTypeOf<Ours["mayReuse"]>().toExtend<Shipped["mayReuse"]>();
+  expectTypeOf<Parameters<ShippedApi["publishInto"]>[2]>().toEqualTypeOf<
+    Parameters<SourceApi["publishInto"]>[2]
+  >();
+  expectTypeOf<SourceApi["mayReuse"]>().toExtend<ShippedApi["mayReuse"]>();
 });
 
 test("receipts exits with a one-sentence error on a Node older than its engines field", () => {

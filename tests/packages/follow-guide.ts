@@ -6,24 +6,24 @@ import type { CodeBlock } from "./code-blocks.ts";
 type Shell = { readonly directory: string; readonly environment: NodeJS.ProcessEnv };
 
 /**
- * Follows the code blocks of a guide as a reader would, and returns them with each output block holding what was
- * really printed. CONTRIBUTING.md describes the kinds of block. Throws on any other kind, so that none goes untested.
+ * Follows the code blocks of a guide as a reader would, and returns them with the actual output in each output block.
+ * CONTRIBUTING.md describes the kinds of block. Throws on any other kind, so that no block goes untested.
  */
 export function followGuide(blocks: readonly CodeBlock[], shell: Shell): readonly CodeBlock[] {
   let { directory } = shell;
-  let printed = "";
+  let output = "";
   return blocks.map((block) => {
     const file = block.attributes.get("file");
-    if (block.attributes.has("output")) return { ...block, text: excerpt(printed, block) };
-    if (file !== undefined) save(path.join(directory, file), block);
+    if (block.attributes.has("output")) return { ...block, text: extractExcerpt(output, block) };
+    if (file !== undefined) writeFileBlock(path.join(directory, file), block);
     else if (block.language === "sh")
-      ({ directory, printed } = run(block, { ...shell, directory }));
+      ({ directory, output } = runShellBlock(block, { ...shell, directory }));
     else throw new Error(`${block.fence}: a block must be sh, or have "file=NAME" or "output".`);
     return block;
   });
 }
 
-function run({ text, attributes }: CodeBlock, { directory, environment }: Shell) {
+function runShellBlock({ text, attributes }: CodeBlock, { directory, environment }: Shell) {
   // The shell reports its last directory on stderr, which the commands themselves do not use.
   const script = `exec 3>&2 2>&1; trap 'pwd >&3' EXIT\n${text}`;
   const options = { cwd: directory, env: environment, encoding: "utf8" } as const;
@@ -32,10 +32,10 @@ function run({ text, attributes }: CodeBlock, { directory, environment }: Shell)
   if (status !== expected) {
     throw new Error(`${text}exited with code ${status} instead of ${expected}:\n${stdout}`);
   }
-  return { directory: stderr.trimEnd(), printed: stdout };
+  return { directory: stderr.trimEnd(), output: stdout };
 }
 
-function save(file: string, { language, text }: CodeBlock): void {
+function writeFileBlock(file: string, { language, text }: CodeBlock): void {
   writeFileSync(file, language === "diff" ? applyDiff(readFileSync(file, "utf8"), text) : text);
 }
 
@@ -48,18 +48,18 @@ function applyDiff(original: string, diff: string): string {
 }
 
 /** Returns the lines that a block selects with `from` and `through`, without their common indentation. */
-function excerpt(printed: string, { attributes, fence }: CodeBlock): string {
-  const lines = printed.split("\n").map((line) => line.trimEnd());
-  const find = (name: string, start: number) => {
+function extractExcerpt(output: string, { attributes, fence }: CodeBlock): string {
+  const lines = output.split("\n").map((line) => line.trimEnd());
+  const findLine = (name: string, start: number) => {
     const text = attributes.get(name);
     if (text === undefined) return undefined;
     const lineIndex = lines.findIndex((line, index) => index >= start && line.includes(text));
     if (lineIndex < 0)
-      throw new Error(`${fence}: no line of the output contains "${text}":\n${printed}`);
+      throw new Error(`${fence}: no line of the output contains "${text}":\n${output}`);
     return lineIndex;
   };
-  const first = find("from", 0) ?? 0;
-  const end = (find("through", first) ?? lines.length) + 1;
+  const first = findLine("from", 0) ?? 0;
+  const end = (findLine("through", first) ?? lines.length) + 1;
   const selected = lines.slice(first, end);
   const margin = Math.min(...selected.filter(Boolean).map((line) => line.search(/\S/)));
   const text = selected.map((line) => line.slice(margin)).join("\n");

@@ -18,7 +18,7 @@ const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-from-g
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 /** Directories that the programs are not bundled from. Installing their tools would take npm another minute. */
-const unneeded = ["accepted", "bench", "content", "site", "tests"];
+const unneededDirectories = ["accepted", "bench", "content", "site", "tests"];
 const unneededWorkspaces = ["integrations/astro", "scripts/dependencies/machine"];
 
 function createRepository(): string {
@@ -28,7 +28,7 @@ function createRepository(): string {
       cwd: directory,
       stdio: ["ignore", "ignore", "inherit"],
     });
-  const listed = execFileSync(
+  const fileList = execFileSync(
     "git",
     [
       "ls-files",
@@ -37,14 +37,14 @@ function createRepository(): string {
       "--others",
       "--exclude-standard",
       ".",
-      ...unneeded.map((name) => `:!${name}`),
+      ...unneededDirectories.map((name) => `:!${name}`),
     ],
     {
       cwd: root,
       encoding: "utf8",
     },
   );
-  for (const file of listed.split("\0").filter((each) => existsSync(path.join(root, each)))) {
+  for (const file of fileList.split("\0").filter((each) => existsSync(path.join(root, each)))) {
     if (file !== "") cpSync(path.join(root, file), path.join(directory, file));
   }
   const manifest = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8"));
@@ -80,8 +80,8 @@ test("npm installs three working programs from the repository's git URL", () => 
     `git+file://${createRepository()}`,
   );
   const { version } = JSON.parse(readFileSync(path.join(root, "solver", "package.json"), "utf8"));
-  const installed = path.join(directory, "node_modules", ".bin");
-  expect(run(path.join(installed, "yichus"), "--version")).toBe(`${version}\n`);
+  const binDirectory = path.join(directory, "node_modules", ".bin");
+  expect(run(path.join(binDirectory, "yichus"), "--version")).toBe(`${version}\n`);
   const admission = [
     "ledger.bosatsu",
     "ledger.spec.bosatsu",
@@ -90,10 +90,11 @@ test("npm installs three working programs from the repository's git URL", () => 
     "batch-sample.json",
   ];
   cpSync(path.join(root, "content", "demos", "admission"), directory, { recursive: true });
-  expect(run(path.join(installed, "yichus"), "admit", ...admission)).toContain("admitted");
+  expect(run(path.join(binDirectory, "yichus"), "admit", ...admission)).toContain("admitted");
 
   // A Node run and `publish` both need files that are installed beside the bundle.
-  const receipts = (...args: readonly string[]) => run(path.join(installed, "receipts"), ...args);
+  const receipts = (...args: readonly string[]) =>
+    run(path.join(binDirectory, "receipts"), ...args);
   writeFileSync(path.join(directory, "answer.mjs"), "console.log(6 * 7);\n");
   receipts("init");
   receipts("add", "demo/answer", "--", "node", "answer.mjs");
@@ -102,7 +103,7 @@ test("npm installs three working programs from the repository's git URL", () => 
   expect(receipts("audit", "published")).toContain("clean");
 
   const events = path.join(root, "content", "demos", "ledger", "kyoto", "events.json");
-  expect(run(path.join(installed, "evenly"), "verify-ledger", "--events", events)).toMatch(
+  expect(run(path.join(binDirectory, "evenly"), "verify-ledger", "--events", events)).toMatch(
     /clean\n$/,
   );
   expect(existsSync(path.join(directory, "node_modules", "@receipts"))).toBe(false);

@@ -45,7 +45,7 @@ test.each(programs)(
         ),
       });
     }
-    // A bundle has no TypeScript in it.
+    // A bundle contains no TypeScript, so it runs on an older Node than the sources do.
     expect(runAsNodeVersion("20.0.0", bundle)).toMatchObject({ status: 0, stderr: "" });
   },
 );

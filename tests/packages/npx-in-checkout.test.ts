@@ -26,7 +26,7 @@ test.for([
   );
   expect(output).toBe("123.4.5\n");
 
-  // npx remembers where the program was when it first ran it.
+  // npx remembers the path that a program had on first use, which may be the bundle of an earlier install.
   const staleBundle = path.join(copy.directory, "build", "from-git", `${program}.mjs`);
   mkdirSync(path.dirname(staleBundle), { recursive: true });
   writeFileSync(staleBundle, "console.log('of an earlier install')");

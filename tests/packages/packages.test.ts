@@ -78,7 +78,7 @@ describe.each(programs)("%s, installed from its package into an empty directory"
     for (const other of results) expect(other).toEqual(results[0]);
   });
 
-  // The example that imports the package itself.
+  // Find the manual's code example that imports the package.
   const manual = readFileSync(
     program === "yichus" ? "docs/admit/library.md" : "docs/evenly/library.md",
     "utf8",
@@ -142,8 +142,8 @@ describe.each(programs)("%s, installed from its package into an empty directory"
 
   test("contains no TypeScript except declaration files", () => {
     const names = readdirSync(packageDirectory(), { recursive: true }).map(String);
-    const ours = names.filter((name) => !name.startsWith("node_modules"));
-    expect(ours.filter((name) => /(?<!\.d)\.[cm]?ts$/.test(name))).toEqual([]);
+    const ownFiles = names.filter((name) => !name.startsWith("node_modules"));
+    expect(ownFiles.filter((name) => /(?<!\.d)\.[cm]?ts$/.test(name))).toEqual([]);
   });
 });
 
@@ -199,7 +199,7 @@ test("the types of each entry of yichus and evenly resolve with moduleResolution
 });
 
 describe("the repository fields of a package", () => {
-  const fieldsWith = (url: string) => {
+  const getFieldsForUrl = (url: string) => {
     vi.stubEnv("RECEIPTS_REPOSITORY", url);
     vi.stubEnv("GITHUB_REPOSITORY", "");
     try {
@@ -210,7 +210,7 @@ describe("the repository fields of a package", () => {
   };
 
   test.each(["", "/", ".git"])("are the same for a repository URL that ends in %j", (suffix) => {
-    expect(fieldsWith(`https://git.example/r${suffix}`)).toEqual({
+    expect(getFieldsForUrl(`https://git.example/r${suffix}`)).toEqual({
       repository: { type: "git", url: "git+https://git.example/r.git", directory: "solver" },
       homepage: "https://git.example/r#readme",
       bugs: { url: "https://git.example/r/issues" },
@@ -218,7 +218,7 @@ describe("the repository fields of a package", () => {
   });
 
   test("are omitted when the repository URL is unknown", () => {
-    expect(fieldsWith("")).toEqual({});
+    expect(getFieldsForUrl("")).toEqual({});
   });
 });
 

@@ -47,10 +47,10 @@ test.each([
 
 test("no tracked file has a command that downloads a package under one of our names", () => {
   // Files of earlier releases are kept as they were published.
-  const listed = execFileSync("git", ["ls-files", "-z", ".", ":!tests/release/fixtures"], {
+  const fileList = execFileSync("git", ["ls-files", "-z", ".", ":!tests/release/fixtures"], {
     encoding: "utf8",
   });
-  const files = listed.split("\0").filter((file) => existsSync(file));
+  const files = fileList.split("\0").filter((file) => existsSync(file));
   expect(files).toContain("README.md");
   const offendingCommands = files.flatMap((file) =>
     findDownloadsByName(readFileSync(file, "latin1")).map((command) => `${file}: ${command}`),

@@ -84,7 +84,7 @@ type BadInputCase = readonly [
   title: string,
   command: (file: string) => CommandLine,
   content: string | Uint8Array,
-  sentence: string,
+  message: string,
 ];
 
 const badInputs: readonly BadInputCase[] = [
@@ -282,8 +282,8 @@ describe("an invalid path gives exit code 2 and an error, and writes nothing", (
   const hasDevZero = existsSync("/dev/zero");
   const badPaths: readonly (readonly [
     title: string,
-    words: () => CommandLine,
-    sentence: string,
+    commandLine: () => CommandLine,
+    message: string,
   ])[] = [
     [
       "a source path that treats a file as a directory",
@@ -421,7 +421,7 @@ describe("when the result cannot be written", () => {
   );
 
   /** Preloaded into a program: sends it SIGKILL halfway through its first write to a file. */
-  const killer = `
+  const killScript = `
     import fs from "node:fs";
     import { syncBuiltinESMExports } from "node:module";
     const { writeFileSync } = fs;
@@ -437,7 +437,7 @@ describe("when the result cannot be written", () => {
     (_, commandLine) => {
       write("result.json", "old");
       const [program = "", ...args] = commandLine();
-      const preload = `--import=./${write("killer.mjs", killer)}`;
+      const preload = `--import=./${write("killer.mjs", killScript)}`;
       const before = new Set(readdirSync(directory));
       const { signal, stderr } = spawnSync(
         process.execPath,

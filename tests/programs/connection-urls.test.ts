@@ -11,7 +11,7 @@ import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
 import { createLazyConnection } from "../../solver/postgres/connection.ts";
 
-// Each URL must lead every client of ours to the session that it leads psql to, or fail as psql does.
+// For each URL, every client of ours must open the same session as psql, or fail if psql does.
 
 const programs = (await findClientPrograms()) ?? expect.fail("psql was not found");
 const psqlVersion = Number(/\d+/.exec(programs.installation.name)?.[0]);

@@ -32,7 +32,7 @@ type ExplanationCase = {
 };
 
 const cases = readFileSync("solver/admission/cases/cases.jsonl", "utf8");
-const known = readKnownAnswers(cases)
+const knownAnswerCases = readKnownAnswers(cases)
   .filter(({ expected }) => !("error" in expected))
   .map((each): ExplanationCase => {
     const batch = { path: "batch.json", text: generateCaseBatch(each) };
@@ -41,7 +41,7 @@ const known = readKnownAnswers(cases)
   });
 
 const read = (name: string) => readFileSync(`content/demos/admission/${name}`, "utf8");
-const handlers = "ledger_handlers.bosatsu";
+const handlersFile = "ledger_handlers.bosatsu";
 
 function demo(
   name: string,
@@ -49,30 +49,32 @@ function demo(
   spec: string,
   edit = (files: DemoFiles) => files,
 ): ExplanationCase {
-  const files = edit(new Map(["ledger.bosatsu", spec, handlers].map((file) => [file, read(file)])));
+  const files = edit(
+    new Map(["ledger.bosatsu", spec, handlersFile].map((file) => [file, read(file)])),
+  );
   const sources = Array.from(files, ([path, text]) => ({ path, text }));
   return { name, sources, batch: { path: batch, text: read(batch) }, searchBound: 8 };
 }
 
-const limits = "ledger.spec.bosatsu";
-const parity = "ledger_parity.spec.bosatsu";
-const sample = "batch-sample.json";
+const limitsSpec = "ledger.spec.bosatsu";
+const paritySpec = "ledger_parity.spec.bosatsu";
+const sampleBatch = "batch-sample.json";
 const demos = [
-  demo("bounds only", sample, limits),
-  demo("bounds and a parity invariant", sample, parity),
-  demo("a batch larger than the search bound", "batch-24.json", parity),
-  demo("a handler that credits twice", sample, limits, (files) =>
-    replaceInFile(files, handlers, ".add(amount))", ".add(amount).add(amount))"),
+  demo("bounds only", sampleBatch, limitsSpec),
+  demo("bounds and a parity invariant", sampleBatch, paritySpec),
+  demo("a batch larger than the search bound", "batch-24.json", paritySpec),
+  demo("a handler that credits twice", sampleBatch, limitsSpec, (files) =>
+    replaceInFile(files, handlersFile, ".add(amount))", ".add(amount).add(amount))"),
   ),
-  demo("a declared effect without a write", sample, limits, (files) =>
-    replaceInFile(files, handlers, "_ <- accounts.write(credited).bind()", "_ = credited"),
+  demo("a declared effect without a write", sampleBatch, limitsSpec, (files) =>
+    replaceInFile(files, handlersFile, "_ <- accounts.write(credited).bind()", "_ = credited"),
   ),
-  demo("a write without a declared effect", sample, limits, (files) => {
+  demo("a write without a declared effect", sampleBatch, limitsSpec, (files) => {
     const reset = "def reset(_: Int) -> IO[Unit]: accounts.write(opening)";
-    const withReset = replaceInFile(files, handlers, "# Moves", `${reset}\n\n# Moves`);
+    const withReset = replaceInFile(files, handlersFile, "# Moves", `${reset}\n\n# Moves`);
     return replaceInFile(
       withReset,
-      handlers,
+      handlersFile,
       "(accounts, transfer)",
       "(accounts, transfer, reset)",
     );
@@ -93,7 +95,7 @@ async function explainCase({
   searchBound,
 }: ExplanationCase): Promise<Explanation> {
   const admitted = await admit({ sources, batch, options: { lints: "warn", searchBound } });
-  if (admitted.admission === undefined) throw new Error(`${name} is refused`);
+  if (admitted.admission === undefined) throw new Error(`${name} was rejected`);
   const text = (explain: boolean) =>
     [...formatAdmissionLines(admitted.admission, explain)].join("");
   const lines = text(true).slice(text(false).length).split("\n");
@@ -101,7 +103,7 @@ async function explainCase({
   return { name, admission, lines: lines.filter((line) => line !== "") };
 }
 
-const explanations = await Promise.all([...known, ...demos].map(explainCase));
+const explanations = await Promise.all([...knownAnswerCases, ...demos].map(explainCase));
 const [en, ja] = [admissionMessages.en, admissionMessages.ja];
 
 test.each(explanations)(
@@ -145,8 +147,8 @@ test.each(explanations)(
         const facts = listFacts(operation).map(translate);
         for (const fact of facts) expect(text).toContain(fact);
         // A rule's name may contain a number.
-        const known = [...numbers, ...facts.flatMap((fact) => fact.match(/\d+/g) ?? [])];
-        for (const number of text.match(/\d+/g) ?? []) expect(known).toContain(number);
+        const allowedNumbers = [...numbers, ...facts.flatMap((fact) => fact.match(/\d+/g) ?? [])];
+        for (const number of text.match(/\d+/g) ?? []) expect(allowedNumbers).toContain(number);
       }
     }
   },

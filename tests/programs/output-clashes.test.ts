@@ -39,28 +39,31 @@ describe("no output of a command may be one of its inputs or another output", ()
 });
 
 /** Returns command lines that name one file twice, one for each pair of an output and another file. */
-function listClashingCommandLines<More extends object>({
+function listClashingCommandLines<Context extends object>({
   name,
   operands,
   flags,
-}: Command<More>): readonly (readonly string[])[] {
+}: Command<Context>): readonly (readonly string[])[] {
   const files = Object.entries(flags).filter(([, { reads, writes }]) => reads || writes);
-  const base = Object.entries(flags).flatMap(([key, { isRequired, choices = ["file"] }]) =>
-    isRequired ? [`${toFlagName(key)}=${choices[0]}`] : [],
+  const requiredFlags = Object.entries(flags).flatMap(
+    ([key, { isRequired, choices = ["file"] }]) =>
+      isRequired ? [`${toFlagName(key)}=${choices[0]}`] : [],
   );
-  const described = Object.values(operands);
-  const sources = described.map(({ ending }) => (ending === undefined ? "in/a.bosatsu" : "in"));
-  const isReading = described.some(({ reads }) => reads);
+  const operandSpecs = Object.values(operands);
+  const sources = operandSpecs.map(({ ending }) => (ending === undefined ? "in/a.bosatsu" : "in"));
+  const readsOperand = operandSpecs.some(({ reads }) => reads);
   return files
     .filter(([, { writes }]) => writes)
     .flatMap(([output]) => [
-      ...(isReading ? [[name, ...sources, ...base, `${toFlagName(output)}=./in/a.bosatsu`]] : []),
+      ...(readsOperand
+        ? [[name, ...sources, ...requiredFlags, `${toFlagName(output)}=./in/a.bosatsu`]]
+        : []),
       ...files
         .filter(([other]) => other !== output)
         .map(([other]) => [
           name,
           ...sources,
-          ...base,
+          ...requiredFlags,
           `${toFlagName(output)}=x`,
           `${toFlagName(other)}=./x`,
         ]),

@@ -28,11 +28,11 @@ invalid --runs.`,
       runs: { valueName: "n", description: "number of runs per race", default: "100" },
       all: { description: "use all three isolation levels instead of only READ COMMITTED" },
     },
-    run: ({ names, runs, all }) => repeat(names, Number(runs), all),
+    run: ({ names, runs, all }) => repeatRaces(names, Number(runs), all),
   }),
 );
 
-async function repeat(
+async function repeatRaces(
   requested: readonly string[],
   runs: number,
   allLevels: boolean,
@@ -48,7 +48,7 @@ async function repeat(
     );
     return 2;
   }
-  const others = (["repeatable read", "serializable"] as const).slice(0, allLevels ? 2 : 0);
+  const extraLevels = (["repeatable read", "serializable"] as const).slice(0, allLevels ? 2 : 0);
   const server = await startServer();
   let status: 0 | 1 = 0;
   try {
@@ -58,7 +58,7 @@ async function repeat(
       const results = new Set<string>();
       for (let run = 0; run < runs; run += 1) {
         const source = { path: name, sha256: "0".repeat(64) };
-        const levels = ["read committed", ...others] as const;
+        const levels = ["read committed", ...extraLevels] as const;
         const race = await raceFile(server.directory, parsed.value.file, {
           source,
           levels,

@@ -32,9 +32,9 @@ const [installation] = await listInstallations();
 if (installation === undefined) throw new Error("this machine has no PostgreSQL");
 const server = await startServer(installation);
 const database = await openPostgres(server.url());
-const idle: ScheduleConnection[] = [];
+const idleConnections: ScheduleConnection[] = [];
 afterAll(async () => {
-  await Promise.all(idle.map(({ close }) => close()));
+  await Promise.all(idleConnections.map(({ close }) => close()));
   await database.close();
   await server.stop();
 });
@@ -67,7 +67,7 @@ function readDemo(name: string, scenario: string): Demo {
   const statements = parseScenarioDatabase(text);
   if (statements === undefined) throw new Error(`${scenario} has no database`);
   const model = buildModel(compile(sources), sources, text);
-  const schedules = [...interleavings(model)].map((interleaving) => {
+  const schedules = [...generateInterleavings(model)].map((interleaving) => {
     const { steps, ended } = simulate(model, interleaving);
     expect(ended).toBe(true);
     return steps;
@@ -76,27 +76,27 @@ function readDemo(name: string, scenario: string): Demo {
 }
 
 /** Generates every complete interleaving of a small model, by trying each operation that can step next. */
-function* interleavings(
+function* generateInterleavings(
   model: InterleavingModel,
   interleaving: readonly number[] = [],
 ): Generator<readonly number[]> {
   let canContinue = false;
   for (const operation of model.operations.keys()) {
-    const longer = [...interleaving, operation];
-    if (simulate(model, longer).stopped !== undefined) continue;
+    const extendedInterleaving = [...interleaving, operation];
+    if (simulate(model, extendedInterleaving).stopped !== undefined) continue;
     canContinue = true;
-    yield* interleavings(model, longer);
+    yield* generateInterleavings(model, extendedInterleaving);
   }
   if (!canContinue) yield interleaving;
 }
 
 /** Lends a pooled connection, and resets it on return. Opening a connection takes longer than most schedules. */
-async function borrow(): Promise<ScheduleConnection> {
-  const connection = idle.pop() ?? (await createConnector(server.url())());
+async function borrowConnection(): Promise<ScheduleConnection> {
+  const connection = idleConnections.pop() ?? (await createConnector(server.url())());
   const close = async () => {
     await connection.run("rollback");
     await connection.run("discard all");
-    idle.push(connection);
+    idleConnections.push(connection);
   };
   return { ...connection, close };
 }
@@ -108,7 +108,7 @@ function execute(
   steps: readonly InterleavingStep[],
 ): Promise<ScheduleExecution> {
   scheduleCount += 1;
-  return executeSchedule(borrow, statements, steps, `schedule_${scheduleCount}`);
+  return executeSchedule(borrowConnection, statements, steps, `schedule_${scheduleCount}`);
 }
 
 const scenarios = [
@@ -155,7 +155,7 @@ describe("a single connection, as in a browser, matches the model when no transa
     ["outbox", "by-id", 12],
     ["outbox", "below-watermark", 12],
     ["outbox", "id-before-lock", 6],
-    // A blocked transaction is made to attempt its step, which needs a second connection.
+    // A blocked transaction still has to attempt its step, which needs a second connection.
     ["outbox", "lock-before-id", 0],
     ["idempotency", "check-then-act", 6],
     ["idempotency", "unique-key", 6],
@@ -193,12 +193,12 @@ describe("a single connection, as in a browser, matches the model when no transa
     const demo = getDemo("idempotency", "unique-key");
     const { execute } = await singleConnection;
     const { steps } = simulate(demo.model, [0, 1, 0, 1]);
-    const twice = editStatements(
+    const withoutUniqueKey = editStatements(
       editStatements(demo, " unique)", ")"),
       " on conflict (key) do nothing",
       "",
     );
-    expect(await execute(twice.database, steps)).toMatchObject({
+    expect(await execute(withoutUniqueKey.database, steps)).toMatchObject({
       difference: 'step 4, two: payments should be ["k1"], but is ["k1","k1"]',
     });
     const outbox = getDemo("outbox", "by-id");
@@ -212,7 +212,7 @@ describe("a single connection, as in a browser, matches the model when no transa
 });
 
 describe("a difference between the server and the model is reported", () => {
-  const differences = async (demo: Demo): Promise<readonly string[]> => {
+  const listDifferences = async (demo: Demo): Promise<readonly string[]> => {
     const messages = new Set<string>();
     for (const steps of demo.schedules) {
       const { difference } = await execute(demo, steps);
@@ -227,7 +227,7 @@ describe("a difference between the server and the model is reported", () => {
       "select lock_group('00000000-0000-4000-8000-000000000001')",
       "select 1",
     );
-    expect(await differences(unlocked)).toEqual([
+    expect(await listDifferences(unlocked)).toEqual([
       "correction: expense should have blocked, but continued",
       "expense: correction should have blocked, but continued",
       "relay: correction should have blocked, but continued",
@@ -238,7 +238,7 @@ describe("a difference between the server and the model is reported", () => {
   test("without the unique key, the payment is made twice", async () => {
     const demo = editStatements(getDemo("idempotency", "unique-key"), " unique)", ")");
     const unguarded = editStatements(demo, " on conflict (key) do nothing", "");
-    expect(await differences(unguarded)).toEqual([
+    expect(await listDifferences(unguarded)).toEqual([
       'one: payments should be ["k1"], but is ["k1","k1"]',
       'two: payments should be ["k1"], but is ["k1","k1"]',
     ]);
@@ -246,10 +246,14 @@ describe("a difference between the server and the model is reported", () => {
 
   test("without the watermark, an event is skipped", async () => {
     const demo = getDemo("outbox", "below-watermark");
-    const eager = editStatements(demo, "xid < pg_snapshot_xmin(pg_current_snapshot())", "true");
+    const withoutWatermark = editStatements(
+      demo,
+      "xid < pg_snapshot_xmin(pg_current_snapshot())",
+      "true",
+    );
     // `first` takes its id and stays open, `second` commits, and then the relay reads.
     const { steps } = simulate(demo.model, [0, 1, 1, 2]);
-    expect(await execute(eager, steps)).toMatchObject({
+    expect(await execute(withoutWatermark, steps)).toMatchObject({
       difference: 'step 4, relay: delivered should be [], but is ["second"]',
     });
   });
@@ -257,7 +261,7 @@ describe("a difference between the server and the model is reported", () => {
   test("with a correction split over two transactions, the amount owed is briefly zero", async () => {
     const demo = getDemo("correction", "in-one");
     const withoutBegin = editStatements(demo, '"begin",', "");
-    expect(await differences(editStatements(withoutBegin, ',"commit"', ""))).toEqual([
+    expect(await listDifferences(editStatements(withoutBegin, ',"commit"', ""))).toEqual([
       'amendment: owed should be "3000", but is "0"',
     ]);
   });
@@ -276,7 +280,7 @@ describe("evenly execute-schedules", () => {
   const model = join(directory, "model.json");
   const [, host = ""] = /host=(.*)$/.exec(server.url()) ?? [];
 
-  test("executes the schedules that yichus found on the server that the PG variables name", () => {
+  test("executes the schedules found by yichus, on the server given by the PG* environment variables", () => {
     const sources = ["outbox.bosatsu", "outbox.properties.bosatsu"];
     const scenario = ["--scenario", "by-id.json"];
     expect(

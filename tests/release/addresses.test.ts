@@ -3,21 +3,21 @@ import { expect, test } from "vitest";
 import { fixtureLines } from "./fixture-files.ts";
 import { base, listSiteFiles, readSiteFile } from "./support.ts";
 
-// Each list has the files that a build of its commit published, except those named after their digest. An English
-// page or card implies the Japanese one. A page that moves leaves a redirect, which is a file too.
+// Each fixture lists the files that a build of its commit published, except those named after their digest. A listed
+// English page or card stands for the Japanese one too. A page that moves leaves a redirect file at its old URL.
 
 test.each(["daabe73", "ebc0129", "e06da01"])(
   "every page and file of release %s keeps its URL",
   (commit) => {
     const released = fixtureLines(`routes-${commit}.txt`).flatMap((name) => [
       name,
-      // A Markdown twin exists in Japanese only if its page is translated.
+      // The Markdown version of a page exists in Japanese only if the page is translated.
       name.endsWith(".md") ? name : name.replace(/^(cards\/)?en\//, "$1ja/"),
     ]);
-    const built = new Set(listSiteFiles());
+    const builtFiles = new Set(listSiteFiles());
     // Crawlers read robots.txt only at a host's root.
-    const expected = base === "/" ? [] : ["robots.txt"];
-    expect([...new Set(released)].filter((name) => !built.has(name))).toEqual(expected);
+    const expectedMissing = base === "/" ? [] : ["robots.txt"];
+    expect([...new Set(released)].filter((name) => !builtFiles.has(name))).toEqual(expectedMissing);
   },
 );
 

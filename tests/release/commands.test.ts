@@ -42,49 +42,51 @@ const yichusLines = [
   "lsp --stdio --clientProcessId 1",
 ];
 
-const [kept, output] = ["--database d --data f", "--format json --result r"];
-const entry = `--group Flat --yes ${kept}`;
+const [storageFlags, outputFlags] = ["--database d --data f", "--format json --result r"];
+const entryFlags = `--group Flat --yes ${storageFlags}`;
 
 const evenlyLines = [
   "migrate --database d --data f --schema s",
-  `apply e.json ${kept} ${output} --book b`,
-  `attempt s.json ${output} --book b`,
-  `verify-ledger ${kept} --events e --tamper a --tamper b ${output} --book b --anchor h`,
-  `heads ${kept} --events e ${output}`,
-  `execute-schedules --scenario s --model m --database d ${output}`,
-  `rebuild-balances ${kept} --events e --tamper a ${output} --book b`,
+  `apply e.json ${storageFlags} ${outputFlags} --book b`,
+  `attempt s.json ${outputFlags} --book b`,
+  `verify-ledger ${storageFlags} --events e --tamper a --tamper b ${outputFlags} --book b --anchor h`,
+  `heads ${storageFlags} --events e ${outputFlags}`,
+  `execute-schedules --scenario s --model m --database d ${outputFlags}`,
+  `rebuild-balances ${storageFlags} --events e --tamper a ${outputFlags} --book b`,
   "rebuild-balances 01990000-0000-7000-8000-000000000090 --data=f --format=text",
-  `balances ${kept} --events e --as-of 2026-10-03 --recorded-until 2026-10-03T09:12:00.000Z ${output}`,
-  `paid ${kept} --events e --as-of 2026-10-03 ${output}`,
-  `settle-up ${kept} --events e ${output}`,
-  `feed ${kept} --events e --language ja ${output}`,
-  ...["csv", "jsonl", "hledger", "beancount"].map((to) => `export ${kept} --events e --to ${to}`),
+  `balances ${storageFlags} --events e --as-of 2026-10-03 --recorded-until 2026-10-03T09:12:00.000Z ${outputFlags}`,
+  `paid ${storageFlags} --events e --as-of 2026-10-03 ${outputFlags}`,
+  `settle-up ${storageFlags} --events e ${outputFlags}`,
+  `feed ${storageFlags} --events e --language ja ${outputFlags}`,
+  ...["csv", "jsonl", "hledger", "beancount"].map(
+    (to) => `export ${storageFlags} --events e --to ${to}`,
+  ),
   "export --events e --to csv --result r",
   "import table.csv --group Flat --result r",
-  `relay ${kept} --follow --every 1 --batch 999999999 ${output}`,
-  `relay rebase ${kept}`,
+  `relay ${storageFlags} --follow --every 1 --batch 999999999 ${outputFlags}`,
+  `relay rebase ${storageFlags}`,
   "relay --data f rebase",
-  `status ${kept} --alert-after 1 ${output}`,
-  `parked list ${kept} ${output}`,
-  ...["show", "retry"].map((name) => `parked ${name} EVENT ${kept} ${output}`),
-  `parked drop EVENT --because why ${kept} ${output}`,
+  `status ${storageFlags} --alert-after 1 ${outputFlags}`,
+  `parked list ${storageFlags} ${outputFlags}`,
+  ...["show", "retry"].map((name) => `parked ${name} EVENT ${storageFlags} ${outputFlags}`),
+  `parked drop EVENT --because why ${storageFlags} ${outputFlags}`,
   // Since ebc0129.
-  `group add Flat Ann Bea --yes ${kept}`,
-  `group leave Ann --date 2026-10-03 ${entry}`,
-  `group list ${kept}`,
-  `group rename Jose José ${entry}`,
-  `add Rent 1000 EUR --paid Ann --for Ann=2x,Bea --date 2026-10-03 ${entry}`,
-  `add Refund -45 EUR --paid Ann ${entry}`,
-  ...["pay", "forgive"].map((name) => `${name} Ann Bea 10 EUR --date 2026-10-03 ${entry}`),
-  `edit Rent --title Flat --amount 9 --paid Ann --for Bea --date 2026-10-03 ${entry}`,
-  `delete Rent ${entry}`,
-  `undo ${entry}`,
+  `group add Flat Ann Bea --yes ${storageFlags}`,
+  `group leave Ann --date 2026-10-03 ${entryFlags}`,
+  `group list ${storageFlags}`,
+  `group rename Jose José ${entryFlags}`,
+  `add Rent 1000 EUR --paid Ann --for Ann=2x,Bea --date 2026-10-03 ${entryFlags}`,
+  `add Refund -45 EUR --paid Ann ${entryFlags}`,
+  ...["pay", "forgive"].map((name) => `${name} Ann Bea 10 EUR --date 2026-10-03 ${entryFlags}`),
+  `edit Rent --title Flat --amount 9 --paid Ann --for Bea --date 2026-10-03 ${entryFlags}`,
+  `delete Rent ${entryFlags}`,
+  `undo ${entryFlags}`,
   ...["balances", "paid", "feed"].map((name) => `${name} --group Flat`),
-  `settle-up --in EUR --rate JPY=0.0061 --rate INR=0.011 --record --by Ann --date 2026-10-03 ${entry}`,
-  `log --group Flat ${kept} --events e ${output}`,
-  `why Ann --group Flat ${kept} --events e ${output}`,
+  `settle-up --in EUR --rate JPY=0.0061 --rate INR=0.011 --record --by Ann --date 2026-10-03 ${entryFlags}`,
+  `log --group Flat ${storageFlags} --events e ${outputFlags}`,
+  `why Ann --group Flat ${storageFlags} --events e ${outputFlags}`,
   "export --group Flat --to table --names",
-  `import table.csv --group Flat ${kept} --own --as A=Ann --drop-missing --payments Zahlung`,
+  `import table.csv --group Flat ${storageFlags} --own --as A=Ann --drop-missing --payments Zahlung`,
   "import table.csv --group Flat --encoding windows-1250",
 ];
 
@@ -127,38 +129,49 @@ function readFlags(fixture: string) {
   });
 }
 
-const listed = readFlags("flags.txt");
-const listedLater = readFlags("e06da01/flags.txt");
-const programCommands = [...listed, ...listedLater].filter(
+const releasedCommands = readFlags("flags.txt");
+const laterReleasedCommands = readFlags("e06da01/flags.txt");
+const programCommands = [...releasedCommands, ...laterReleasedCommands].filter(
   ({ command }) => !command.startsWith("npm "),
 );
-const commands = [...new Map(programCommands.map((entry) => [entry.command, entry])).values()];
-const withFlags = programCommands.filter(
+const commands = [
+  ...new Map(
+    programCommands.map((releasedCommand) => [releasedCommand.command, releasedCommand]),
+  ).values(),
+];
+const commandsWithFlags = programCommands.filter(
   ({ command, flags }) => command.includes(" ") && flags.length > 0,
 );
 
-test.each(withFlags)("$command accepts every released flag and choice", ({ command, flags }) => {
-  const lines = commandLines.filter((line) => `${line} `.startsWith(`${command} `));
-  const used = lines.flatMap((line) => line.split(/[ =]/));
-  for (const flag of flags) {
-    const [name = "", choices] = flag.split("=");
-    if (choices === undefined) expect(used).toContain(name);
-    for (const choice of choices?.split(",") ?? []) {
-      expect(usageError(`${lines[0]} ${name} ${choice}`.split(" "))).toBeUndefined();
+test.each(commandsWithFlags)(
+  "$command accepts every released flag and choice",
+  ({ command, flags }) => {
+    const lines = commandLines.filter((line) => `${line} `.startsWith(`${command} `));
+    const usedArgs = lines.flatMap((line) => line.split(/[ =]/));
+    for (const flag of flags) {
+      const [name = "", choices] = flag.split("=");
+      if (choices === undefined) expect(usedArgs).toContain(name);
+      for (const choice of choices?.split(",") ?? []) {
+        expect(usageError(`${lines[0]} ${name} ${choice}`.split(" "))).toBeUndefined();
+      }
     }
-  }
-});
+  },
+);
 
 test("every released npm script exists", () => {
   const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
-  const released = listed.flatMap(({ command }) => /^npm run (.+)/.exec(command)?.[1] ?? []);
+  const released = releasedCommands.flatMap(
+    ({ command }) => /^npm run (.+)/.exec(command)?.[1] ?? [],
+  );
   expect(released).toHaveLength(20);
   expect(Object.keys(scripts)).toEqual(expect.arrayContaining(released));
 });
 
 test("every npm script of release e06da01 exists", () => {
   const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
-  const released = listedLater.flatMap(({ command }) => /^npm run (.+)/.exec(command)?.[1] ?? []);
+  const released = laterReleasedCommands.flatMap(
+    ({ command }) => /^npm run (.+)/.exec(command)?.[1] ?? [],
+  );
   expect(released).toHaveLength(20);
   expect(Object.keys(scripts)).toEqual(expect.arrayContaining(released));
 });
@@ -167,21 +180,21 @@ describe.each<ProgramName>(["yichus", "evenly", "receipts"])("the packed %s", (p
   const { run } = installedPackages(program);
 
   test.each(["--help", "--version", "--manual"])("prints %s", (flag) => {
-    const printed = { status: 0, stdout: expect.stringMatching(/\S/) };
-    expect(run(program, [flag])).toMatchObject(printed);
+    const expectedResult = { status: 0, stdout: expect.stringMatching(/\S/) };
+    expect(run(program, [flag])).toMatchObject(expectedResult);
   });
 
-  test("has a help text of its own for every released command", () => {
+  test("has its own help text for every released command", () => {
     // An unknown command with --help prints the help of its parent, and exits with 0.
-    const helps = commands
+    const helpResults = commands
       .map(({ command }) => command.split(" "))
       .filter(([name]) => name === program)
-      .map(([, ...words]) => ({ words, ...run(program, [...words, "--help"]) }));
-    const failed = helps.filter(
-      ({ status, stdout }, at) =>
-        status !== 0 || helps.findIndex((it) => it.stdout === stdout) < at,
+      .map(([, ...args]) => ({ words: args, ...run(program, [...args, "--help"]) }));
+    const failed = helpResults.filter(
+      ({ status, stdout }, index) =>
+        status !== 0 || helpResults.findIndex((it) => it.stdout === stdout) < index,
     );
-    expect(helps.length).toBeGreaterThan(1);
-    expect(failed.map(({ words }) => words.join(" "))).toEqual([]);
+    expect(helpResults.length).toBeGreaterThan(1);
+    expect(failed.map(({ words: args }) => args.join(" "))).toEqual([]);
   });
 });

@@ -34,7 +34,7 @@ function listLogFacts(log: string): readonly (readonly string[])[] {
   return entries.map((line) => [...(line.match(/\d(?:[\d,.-]*\d)?|\b[A-Z]{3}\b|“[^”]*”/g) ?? [])]);
 }
 
-test("a ledger of e06da01 keeps its balances and log, and its 30 journals verify", async () => {
+test("a ledger written by release e06da01 keeps its balances and log, and its 30 journals verify", async () => {
   const evenly = await restoreLedger();
   const balances = JSON.parse(fixtureText("e06da01/ledger/expected/balances.json"));
   expect(JSON.parse(evenly("balances --format json"))).toMatchObject(balances);
@@ -44,7 +44,7 @@ test("a ledger of e06da01 keeps its balances and log, and its 30 journals verify
   expect(JSON.parse(evenly("verify-ledger --format json")).scanned).toMatchObject({ journals: 30 });
 });
 
-test("a ledger of e06da01 recognises its imports and exports, and undoes its commands in order", async () => {
+test("a ledger written by release e06da01 recognises its imports and exports, and undoes its commands in order", async () => {
   const evenly = await restoreLedger();
   evenly("migrate");
   const steps = fixtureText("e06da01/ledger/expected/later.txt").split("\n").filter(Boolean);

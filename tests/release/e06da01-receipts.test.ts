@@ -7,7 +7,10 @@ import { installedPackages } from "./installed-packages.ts";
 
 const { run } = installedPackages("receipts");
 
-/** Copies the project and its published copy. Git's files are stored under other names, so that they do not apply here. */
+/**
+ * Copies the project and its published copy. The fixture stores .gitignore and .gitattributes without the dot, so that
+ * they do not apply to this repository.
+ */
 function openProject() {
   const directory = copyOfFixture("e06da01/receipts");
   const project = path.join(directory, "project");
@@ -32,7 +35,7 @@ function readTree(directory: string): Readonly<Record<string, string>> {
   );
 }
 
-describe("a project of e06da01", () => {
+describe("a project created by release e06da01", () => {
   test("reruns as good, and accept changes neither its results nor its figures", () => {
     const { project, receipts } = openProject();
     receipts("rerun --twice");
@@ -48,17 +51,20 @@ describe("a project of e06da01", () => {
   test.each([
     ["a file that matches its glob", "data/2027.csv", "city,amount\nWest,10\n", "2519.75"],
     ["a file that was absent", "skip.txt", "South\n", "1709.75"],
-  ])("notices %s, and accept carries it through the pipeline", (_, name, text, total) => {
-    const { project, receipts } = openProject();
-    writeFileSync(path.join(project, name), text);
-    receipts("rerun", 1);
-    receipts("accept");
-    const files = readTree(project);
-    expect(files["accepted/sales/total/total.json"]).toContain(total);
-    expect(files["README.md"]).toContain(`-->${total}<`);
-  });
+  ])(
+    "detects the creation of %s, and accept updates the dependent results",
+    (_, name, text, total) => {
+      const { project, receipts } = openProject();
+      writeFileSync(path.join(project, name), text);
+      receipts("rerun", 1);
+      receipts("accept");
+      const files = readTree(project);
+      expect(files["accepted/sales/total/total.json"]).toContain(total);
+      expect(files["README.md"]).toContain(`-->${total}<`);
+    },
+  );
 
-  test("replaces its published copy, without the withheld input or its digest", () => {
+  test("republishes over its published copy without leaking the withheld input or its digest", () => {
     const { project, published, receipts } = openProject();
     receipts("publish ../published");
     receipts("audit ../published");
@@ -75,7 +81,7 @@ describe("a project of e06da01", () => {
   });
 });
 
-describe("a published copy of e06da01", () => {
+describe("a copy published by release e06da01", () => {
   test("passes the audit until one byte changes", () => {
     const { published, receipts } = openProject();
     receipts("audit ../published");

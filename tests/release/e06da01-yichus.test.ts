@@ -10,15 +10,15 @@ const { run } = installedPackages("yichus");
 /** Copies a fixture. Returns functions that run yichus in the copy and read its files. */
 function openFixture(name: string) {
   const directory = copyOfFixture(`e06da01/yichus/${name}`);
-  const pathOf = (file: string) => path.join(directory, file);
+  const resolvePath = (file: string) => path.join(directory, file);
   return {
-    pathOf,
-    readText: (file: string) => readFileSync(pathOf(file), "utf8"),
+    pathOf: resolvePath,
+    readText: (file: string) => readFileSync(resolvePath(file), "utf8"),
     yichus: (line: string) => run("yichus", line.split(" "), directory),
   };
 }
 
-describe("a batch that e06da01 committed", () => {
+describe("a batch committed by release e06da01", () => {
   test("is not applied again, keeps its ids reserved, and lets a new operation commit", async () => {
     const { url, psql, stop } = await startPostgres();
     onTestFinished(stop);
@@ -29,18 +29,18 @@ describe("a batch that e06da01 committed", () => {
       yichus(`admit rules.json --batch ${batch} --database ${url} ${table} --format json`);
     const readBalances = () =>
       psql("select account, balance from accounts").trim().split("\n").sort();
-    const stored = ["ann|49.75", "bo|210.25", "cy|12.00", "花子|0.50"];
+    const storedBalances = ["ann|49.75", "bo|210.25", "cy|12.00", "花子|0.50"];
 
     const repeated = admit("batch-1.csv");
     expect(repeated.status, repeated.stderr).toBe(0);
     expect(JSON.parse(repeated.stdout).database.alreadyApplied).toEqual(["rent", "お礼", "top-up"]);
-    expect(readBalances()).toEqual(stored);
+    expect(readBalances()).toEqual(storedBalances);
 
     expect(admit("conflict.csv")).toMatchObject({
       status: 2,
       stderr: expect.stringContaining("rent"),
     });
-    expect(readBalances()).toEqual(stored);
+    expect(readBalances()).toEqual(storedBalances);
 
     const next = admit("batch-2.json");
     expect(next.status, next.stderr).toBe(0);
@@ -56,11 +56,11 @@ describe("a batch that e06da01 committed", () => {
   });
 });
 
-describe("a queue of e06da01", () => {
+describe("a queue of deferred operations written by release e06da01", () => {
   const admit =
     "admit rules.json --next-state state-3.csv --carry queue.json --key-column account --balance-column available --scale 2";
 
-  test("is carried into the next batch with the same state and queue", () => {
+  test("is carried into the next batch, and gives the expected state and queue", () => {
     const { yichus, readText } = openFixture("carry");
     const { status, stderr } = yichus(`${admit} --batch batch-3.csv --state state-2.csv`);
     expect(status, stderr).toBe(0);
@@ -73,12 +73,12 @@ describe("a queue of e06da01", () => {
   test.each([
     ["an id that was admitted before", "--batch repeated.csv --state state-2.csv", "rent"],
     ["a stale state", "--batch batch-3.csv --state state-1.csv", "state-1.csv"],
-  ])("refuses %s with exit code 2, and writes nothing", (_, flags, named) => {
-    const { yichus, readText, pathOf } = openFixture("carry");
-    const refusal = { status: 2, stderr: expect.stringContaining(named) };
-    expect(yichus(`${admit} ${flags}`)).toMatchObject(refusal);
+  ])("rejects %s with exit code 2, and writes nothing", (_, flags, expectedText) => {
+    const { yichus, readText, pathOf: resolvePath } = openFixture("carry");
+    const expectedFailure = { status: 2, stderr: expect.stringContaining(expectedText) };
+    expect(yichus(`${admit} ${flags}`)).toMatchObject(expectedFailure);
     expect(readText("queue.json")).toBe(fixtureText("e06da01/yichus/carry/queue.json"));
-    expect(existsSync(pathOf("state-3.csv"))).toBe(false);
+    expect(existsSync(resolvePath("state-3.csv"))).toBe(false);
   });
 });
 
@@ -96,13 +96,19 @@ test.each([
     level: { orders: "104", broken: "96" },
     count: "96",
   },
-])("the $name race result of e06da01 passes --expect until a count is changed", (stored) => {
-  const { yichus, readText, pathOf } = openFixture(stored.name);
-  const race = `race ${stored.race} --expect result.json --format json`;
-  const { status, stdout, stderr } = yichus(race);
-  expect(status, stderr).toBe(0);
-  expect(JSON.parse(stdout).levels).toMatchObject([stored.level]);
-  const changed = readText("result.json").replace(`"broken": "${stored.count}"`, '"broken": "3"');
-  writeFileSync(pathOf("result.json"), changed);
-  expect(yichus(race).status).toBe(1);
-});
+])(
+  "the $name race result of release e06da01 passes --expect, and fails it when a count is changed",
+  (testCase) => {
+    const { yichus, readText, pathOf: resolvePath } = openFixture(testCase.name);
+    const race = `race ${testCase.race} --expect result.json --format json`;
+    const { status, stdout, stderr } = yichus(race);
+    expect(status, stderr).toBe(0);
+    expect(JSON.parse(stdout).levels).toMatchObject([testCase.level]);
+    const changed = readText("result.json").replace(
+      `"broken": "${testCase.count}"`,
+      '"broken": "3"',
+    );
+    writeFileSync(resolvePath("result.json"), changed);
+    expect(yichus(race).status).toBe(1);
+  },
+);

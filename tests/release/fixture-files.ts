@@ -15,7 +15,7 @@ export function fixtureLines(name: string): readonly string[] {
   return fixtureText(name).trimEnd().split("\n");
 }
 
-/** Reads a pg_dump without its \restrict lines, which a psql from before August 2025 does not know. */
+/** Reads a pg_dump without its \restrict lines, which psql versions from before August 2025 do not support. */
 export function fixtureDump(name: string): string {
   return fixtureText(name).replace(/^\\(un)?restrict .*$/gm, "");
 }

@@ -18,7 +18,10 @@ export type Installed = {
   readonly run: (name: ProgramName, args: readonly string[], cwd?: string) => Ended;
 };
 
-/** Packs the current sources and unpacks them into an empty project, for the calling file or block. */
+/**
+ * Registers hooks that pack the current sources and unpack them into an empty project, for the calling test file or
+ * `describe` block.
+ */
 export function installedPackages(...names: readonly PackageName[]): Installed {
   let project = "";
   const directoryOf = (name: PackageName) => path.join(project, "node_modules", name);
@@ -41,10 +44,14 @@ export function unpackPackage(archive: Uint8Array, directory: string): void {
   execFileSync("tar", ["-xzf", "-", "--strip-components=1", "-C", directory], { input: archive });
 }
 
-/** Runs Node as on a user's machine, where the programs do not behave as they do in CI. */
-export function runNode(args: readonly string[], cwd: string, more: NodeJS.ProcessEnv = {}): Ended {
+/** Runs Node without the CI variables, as on a user's machine, because the programs behave differently in CI. */
+export function runNode(
+  args: readonly string[],
+  cwd: string,
+  extraEnv: NodeJS.ProcessEnv = {},
+): Ended {
   const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
-  const options = { cwd, env: { ...env, ...more }, encoding: "utf8" } as const;
+  const options = { cwd, env: { ...env, ...extraEnv }, encoding: "utf8" } as const;
   const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
   return { status, stdout, stderr };
 }

@@ -7,8 +7,8 @@ import { createNodeServices } from "../../ledger/commands/node-services.ts";
 import { createTestShell } from "../../ledger/testing/shell.ts";
 import { fixturePath, scratchDirectory } from "./fixture-files.ts";
 
-/** The file that evenly of ebc0129 imported into the group Club. */
-const club = `Date,Description,Category,Cost,Currency,Ida Berg,Omar Nasr,Pia Roth
+/** The CSV file that evenly release ebc0129 imported into the group Club. */
+const clubCsv = `Date,Description,Category,Cost,Currency,Ida Berg,Omar Nasr,Pia Roth
 2026-09-01,Court rent,Sports,100.00,CHF,66.66,-33.33,-33.33
 2026-09-08,Balls,Sports,9.00,CHF,-3.00,6.00,-3.00
 2026-09-08,Balls,Sports,9.00,CHF,-3.00,6.00,-3.00
@@ -18,7 +18,7 @@ const club = `Date,Description,Category,Cost,Currency,Ida Berg,Omar Nasr,Pia Rot
 2026-09-30,Total balance, , ,EUR,20.00,10.00,-30.00
 `;
 
-test("the commands and the import that ebc0129 stored are recognised and can all be undone", async () => {
+test("the commands and the import stored by release ebc0129 are recognised and can all be undone", async () => {
   const directory = scratchDirectory();
   const input = brotliDecompressSync(readFileSync(fixturePath("ledger/folder.tar.br")));
   execFileSync("tar", ["-xf", "-", "-C", directory], { input });
@@ -29,11 +29,11 @@ test("the commands and the import that ebc0129 stored are recognised and can all
   onTestFinished(() => ledger.close());
   const { run, write, balances } = createTestShell(ledger);
 
-  const importing = "import a.csv --own --group Club";
-  expect((await run(importing, { csv: club })).out).toBe(
+  const importCommand = "import a.csv --own --group Club";
+  expect((await run(importCommand, { csv: clubCsv })).out).toBe(
     "Club: 0 new entries, 5 already imported\n",
   );
-  expect((await run(importing, { csv: club.replace(/.*Dinner.*\n/, "") })).out).toContain(
+  expect((await run(importCommand, { csv: clubCsv.replace(/.*Dinner.*\n/, "") })).out).toContain(
     "no longer in the file: 2026-09-12 Dinner, two paid",
   );
   await write("undo --group Club");

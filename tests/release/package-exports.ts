@@ -3,12 +3,12 @@ import path from "node:path";
 import ts from "typescript";
 import { runNode } from "./installed-packages.ts";
 
-type Target = string | { readonly [condition: string]: Target };
+type ExportTarget = string | { readonly [condition: string]: ExportTarget };
 
 type Manifest = {
   readonly name: string;
   readonly bin?: Readonly<Record<string, string>>;
-  readonly exports: Readonly<Record<string, Target>>;
+  readonly exports: Readonly<Record<string, ExportTarget>>;
 };
 
 /**
@@ -20,13 +20,13 @@ export function exportsOf(directory: string): readonly string[] {
   const commands = Object.keys(manifest.bin ?? {}).map((name) => `${manifest.name} bin ${name}`);
   const entries = Object.keys(manifest.exports).flatMap((subpath) => {
     const specifier = path.posix.join(manifest.name, subpath);
-    const names = subpath.endsWith(".json") ? [] : namesOf(specifier, directory);
+    const names = subpath.endsWith(".json") ? [] : listExportNames(specifier, directory);
     return ["entry", ...names].map((name) => `${specifier} ${name}`);
   });
   return [...commands, ...entries].sort();
 }
 
-function namesOf(specifier: string, directory: string): readonly string[] {
+function listExportNames(specifier: string, directory: string): readonly string[] {
   const options = { module: ts.ModuleKind.NodeNext, noLib: true, types: [] };
   const importer = path.join(directory, "importer.mts");
   const file = ts.resolveModuleName(
@@ -42,12 +42,12 @@ function namesOf(specifier: string, directory: string): readonly string[] {
   // Only Astro can load an entry point that is TypeScript source.
   const isSource = isTyped && !/\.d\.[cm]?ts$/.test(file);
   return [
-    ...(isTyped ? declaredNames(file, options) : []),
-    ...(isSource ? [] : runtimeNames(specifier, directory)),
+    ...(isTyped ? listDeclaredNames(file, options) : []),
+    ...(isSource ? [] : listRuntimeNames(specifier, directory)),
   ];
 }
 
-function declaredNames(file: string, options: ts.CompilerOptions): readonly string[] {
+function listDeclaredNames(file: string, options: ts.CompilerOptions): readonly string[] {
   const program = ts.createProgram([file], options);
   const checker = program.getTypeChecker();
   const source = program.getSourceFile(file);
@@ -63,7 +63,7 @@ function declaredNames(file: string, options: ts.CompilerOptions): readonly stri
   });
 }
 
-function runtimeNames(specifier: string, directory: string): readonly string[] {
+function listRuntimeNames(specifier: string, directory: string): readonly string[] {
   const script = `console.log(JSON.stringify(Object.keys(await import("${specifier}"))))`;
   const { status, stdout, stderr } = runNode(["--input-type=module", "--eval", script], directory);
   if (status !== 0) throw new Error(`importing ${specifier} failed: ${stderr}`);

@@ -7,13 +7,13 @@ import { installedPackages, runNode } from "./installed-packages.ts";
 const { run } = installedPackages("receipts");
 
 /** Copies the project. Its .gitignore is stored under another name, so that git does not apply it here. */
-function copyOfProject(): string {
+function copyProject(): string {
   const project = copyOfFixture("receipts-project");
   renameSync(path.join(project, "gitignore"), path.join(project, ".gitignore"));
   return project;
 }
 
-function replaceIn(file: string, from: string, to: string): void {
+function replaceInFile(file: string, from: string, to: string): void {
   const text = readFileSync(file, "utf8");
   expect(text).toContain(from);
   writeFileSync(file, text.replace(from, to));
@@ -21,7 +21,7 @@ function replaceIn(file: string, from: string, to: string): void {
 
 describe("a released project", () => {
   test("reruns as good, and its README and manifest stay unchanged", () => {
-    const project = copyOfProject();
+    const project = copyProject();
     const { status, stdout, stderr } = run("receipts", ["rerun", "--format", "json"], project);
     expect(status, stderr).toBe(0);
     expect(JSON.parse(stdout).runs).toMatchObject([
@@ -38,8 +38,8 @@ describe("a released project", () => {
     ["cities.csv", "1200", "1201"],
     ["README.md", "-->2000<", "-->2001<"],
   ])("fails its rerun when a number in %s changes", (name, from, to) => {
-    const project = copyOfProject();
-    replaceIn(path.join(project, name), from, to);
+    const project = copyProject();
+    replaceInFile(path.join(project, name), from, to);
     expect(run("receipts", ["rerun"], project).status).toBe(1);
   });
 });
@@ -52,7 +52,7 @@ describe.each([
   {
     name: "the audit.mjs that is published today",
     audit: (copy: string) => {
-      const project = copyOfProject();
+      const project = copyProject();
       expect(run("receipts", ["publish", "public"], project).status).toBe(0);
       return runNode([path.join("public", "audit.mjs"), copy, "--json"], project);
     },
@@ -67,7 +67,7 @@ describe.each([
   test("names the file in which one byte changed", () => {
     const copy = copyOfFixture("published");
     const file = "artifacts/cities/total/total.json";
-    replaceIn(path.join(copy, file), "2000", "2001");
+    replaceInFile(path.join(copy, file), "2000", "2001");
     const { status, stdout } = audit(copy);
     expect(JSON.stringify(JSON.parse(stdout).problems)).toContain(file);
     expect(status).toBe(1);

@@ -4,31 +4,34 @@ import { fixtureText } from "./fixture-files.ts";
 import { createSharedTab, setUpSite } from "./support.ts";
 
 const site = setUpSite();
-const freshTab = createSharedTab(site);
+const openFreshTab = createSharedTab(site);
 
-/** For each kind of link, a function that reads the facts on the opened page. None reads a sentence. */
-const readers = {
+/**
+ * For each kind of link, a function that reads the state of the opened page. None of them depends on the page's
+ * wording.
+ */
+const stateReaders = {
   workbench: async (page: Page) => {
-    const bench = page.locator("admission-workbench");
-    const input = (name: string) => bench.locator(`input[name=${name}]`);
-    await bench.locator("[role=status] .mark.edited").waitFor();
+    const workbench = page.locator("admission-workbench");
+    const input = (name: string) => workbench.locator(`input[name=${name}]`);
+    await workbench.locator("[role=status] .mark.edited").waitFor();
     const numbers = ["count", "hotShare", "seed", "searchBound"];
     return {
       numbers: await Promise.all(numbers.map((name) => input(name).inputValue())),
       parity: await input("parity").isChecked(),
-      ids: await bench.locator(".results .verdicts tbody th code").allTextContents(),
-      verdicts: await verdictsIn(bench.locator(".results .verdicts .mark")),
-      edited: await editedFiles(bench, page.url()),
+      ids: await workbench.locator(".results .verdicts tbody th code").allTextContents(),
+      verdicts: await readVerdicts(workbench.locator(".results .verdicts .mark")),
+      edited: await listEditedFiles(workbench, page.url()),
     };
   },
   lab: async (page: Page) => {
     const lab = page.locator("//interleave-here");
-    const schedule = await stepOf(lab.locator("#schedule-here"));
+    const schedule = await readStep(lab.locator("#schedule-here"));
     return { demo: await lab.locator("select").inputValue(), ...schedule };
   },
   schedule: (page: Page) => {
     const [id] = new URL(page.url()).hash.split(":");
-    return stepOf(page.locator(`figure${id}`));
+    return readStep(page.locator(`figure${id}`));
   },
   race: async (page: Page) => {
     const race = page.locator('race-here[data-run="race/doctors"]');
@@ -52,42 +55,46 @@ const readers = {
 
 /** Links of release ebc0129, each with the facts that the released pages showed for it. */
 const links: readonly {
-  readonly kind: keyof typeof readers;
+  readonly kind: keyof typeof stateReaders;
   readonly name: string;
   readonly link: string;
   readonly shows: object;
 }[] = JSON.parse(fixtureText("share-links.json"));
 
-test.each(links)("a released $kind link opens with $name", async ({ kind, link, shows }) => {
-  const page = await freshTab({ reducedMotion: "reduce" });
-  await page.goto(site.url(link));
-  await expect.poll(() => readers[kind](page)).toEqual(shows);
-});
+test.each(links)(
+  "a $kind link shared from an earlier release restores the page state: $name",
+  async ({ kind, link, shows: expectedState }) => {
+    const page = await openFreshTab({ reducedMotion: "reduce" });
+    await page.goto(site.url(link));
+    await expect.poll(() => stateReaders[kind](page)).toEqual(expectedState);
+  },
+);
 
-async function verdictsIn(marks: Locator): Promise<readonly string[]> {
-  return marks.evaluateAll((all) =>
-    all.flatMap((mark) =>
+async function readVerdicts(marks: Locator): Promise<readonly string[]> {
+  return marks.evaluateAll((elements) =>
+    elements.flatMap((mark) =>
       ["admitted", "deferred", "inconclusive"].filter((name) => mark.classList.contains(name)),
     ),
   );
 }
 
 /** Returns the files that the link carries and the editor shows. Each has the marker `shared-NAME`. */
-async function editedFiles(bench: Locator, url: string): Promise<readonly string[]> {
+async function listEditedFiles(workbench: Locator, url: string): Promise<readonly string[]> {
   const names = url.match(/(?<=[:&])(?:batch|spec|policy|handlers|ledger)(?==)/g) ?? [];
-  const editor = bench.locator(".cm-content");
-  const opener = bench.locator('button[data-does="editor"][aria-expanded="false"]');
-  if (names.length > 0 && (await opener.count()) > 0) await opener.press("Enter");
+  const editor = workbench.locator(".cm-content");
+  const editorButton = workbench.locator('button[data-does="editor"][aria-expanded="false"]');
+  if (names.length > 0 && (await editorButton.count()) > 0) await editorButton.press("Enter");
   for (const name of names) {
-    // `press` does not wait for a hidden tab. Its key would go to the opener, and close the editor again.
+    // Wait for the editor, because `press` does not wait for a hidden tab. The key would otherwise go to the editor
+    // button, and close the editor again.
     await editor.waitFor();
-    await bench.locator(`[role=tab][data-tab=${name}]`).press("Enter");
+    await workbench.locator(`[role=tab][data-tab=${name}]`).press("Enter");
     await editor.getByText(`shared-${name}`).waitFor();
   }
   return names;
 }
 
-async function stepOf(figure: Locator) {
+async function readStep(figure: Locator) {
   return {
     step: await figure.locator("tr[aria-current=step]").getAttribute("data-step"),
     steps: await figure.getAttribute("data-steps"),

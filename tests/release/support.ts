@@ -30,10 +30,10 @@ export type PackageName = keyof typeof packers;
 export type ProgramName = Exclude<PackageName, "@receipts/astro">;
 
 /** Parses a command line without running it. Returns undefined if the program would run it. */
-export function usageError([name, ...words]: readonly string[]): string | undefined {
-  const parse = <Needs extends object>(program: Program<Needs>) => {
-    const asked = parseArguments(program, words);
-    return asked.asks === "run" ? undefined : JSON.stringify(asked);
+export function usageError([name, ...args]: readonly string[]): string | undefined {
+  const parse = <Context extends object>(program: Program<Context>) => {
+    const parsed = parseArguments(program, args);
+    return parsed.asks === "run" ? undefined : JSON.stringify(parsed);
   };
   if (name === "yichus") return parse(shellProgram);
   if (name === "evenly") return parse(evenlyInShell);

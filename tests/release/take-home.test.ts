@@ -9,20 +9,31 @@ import { readSiteFile } from "./support.ts";
 function install(archive: Uint8Array) {
   const scratch = scratchDirectory();
   const modules = path.join(scratch, "node_modules");
-  const [home, program] = [path.join(modules, "rerun"), path.join(modules, "yichus")];
-  unpackPackage(archive, home);
-  unpackPackage(readSiteFile("programs/yichus-0.1.0.tgz"), program);
+  const [archiveDirectory, programDirectory] = [
+    path.join(modules, "rerun"),
+    path.join(modules, "yichus"),
+  ];
+  unpackPackage(archive, archiveDirectory);
+  unpackPackage(readSiteFile("programs/yichus-0.1.0.tgz"), programDirectory);
   // A rerun that differs leaves its output in the temporary directory.
-  return { home, program, rerun: () => runNode(["rerun.mjs"], home, { TMPDIR: scratch }) };
+  return {
+    home: archiveDirectory,
+    program: programDirectory,
+    rerun: () => runNode(["rerun.mjs"], archiveDirectory, { TMPDIR: scratch }),
+  };
 }
 
 test("an archive prints its program's digest only when another build runs it", () => {
-  const { home, program, rerun } = install(readSiteFile("archives/admission/escrow.tgz"));
-  const { sha256 } = JSON.parse(readFileSync(path.join(home, "program.json"), "utf8"));
+  const {
+    home: archiveDirectory,
+    program: programDirectory,
+    rerun,
+  } = install(readSiteFile("archives/admission/escrow.tgz"));
+  const { sha256 } = JSON.parse(readFileSync(path.join(archiveDirectory, "program.json"), "utf8"));
   expect(sha256).toMatch(/^[0-9a-f]{64}$/);
   expect(rerun()).toMatchObject({ status: 0, stdout: expect.not.stringContaining(sha256) });
 
-  const main = path.join(program, "bin", "yichus.mjs");
+  const main = path.join(programDirectory, "bin", "yichus.mjs");
   appendFileSync(main, "\n// A newer build with the same output.\n");
   expect(rerun()).toMatchObject({ status: 0, stdout: expect.stringContaining(sha256) });
 
@@ -30,10 +41,12 @@ test("an archive prints its program's digest only when another build runs it", (
   expect(rerun()).toMatchObject({ status: 1, stdout: expect.stringContaining(sha256) });
 });
 
-// An archive of ebc0129 has its own rerun script and no program.json, so it cannot detect another build. It reports
-// reworded output as a difference. The wording matched below is that script's, which never changes.
+// An archive from release ebc0129 has its own rerun script and no program.json, so it cannot detect another build. It
+// reports reworded output as a difference. The patterns below match that script's messages, which never change.
 test("an archive of release ebc0129 runs today's program and gets the same verdicts", () => {
-  const { home, rerun } = install(readFileSync(fixturePath("take-home-escrow.tgz")));
+  const { home: archiveDirectory, rerun } = install(
+    readFileSync(fixturePath("take-home-escrow.tgz")),
+  );
   const { status, stdout, stderr } = rerun();
   expect(stderr).toBe("");
   expect(stdout).not.toMatch(/^differs +exit status/m);
@@ -41,10 +54,10 @@ test("an archive of release ebc0129 runs today's program and gets the same verdi
 
   expect(status).toBe(1);
   const [, output = ""] = /^What came out is in (.+); what was/m.exec(stdout) ?? [];
-  expect(verdictsIn(output)).toEqual(verdictsIn(path.join(home, "expected")));
+  expect(readVerdicts(output)).toEqual(readVerdicts(path.join(archiveDirectory, "expected")));
 });
 
-function verdictsIn(directory: string): readonly string[] {
+function readVerdicts(directory: string): readonly string[] {
   const { operations } = JSON.parse(readFileSync(path.join(directory, "admission.json"), "utf8"));
   return operations.map(({ id, verdict }: Record<string, string>) => `${id} ${verdict}`);
 }

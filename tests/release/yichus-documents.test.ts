@@ -7,12 +7,12 @@ import { installedPackages } from "./installed-packages.ts";
 const { run } = installedPackages("yichus");
 
 /** Copies a fixture. Returns functions that run yichus in the copy and read its files. */
-function workIn(name: string) {
+function openFixture(name: string) {
   const directory = copyOfFixture(`yichus/${name}`);
-  const at = (file: string) => path.join(directory, file);
+  const resolvePath = (file: string) => path.join(directory, file);
   return {
-    at,
-    text: (file: string) => readFileSync(at(file), "utf8"),
+    resolvePath,
+    readText: (file: string) => readFileSync(resolvePath(file), "utf8"),
     yichus: (line: string) => run("yichus", line.split(" "), directory),
   };
 }
@@ -20,7 +20,7 @@ function workIn(name: string) {
 const admit = "admit rules.json --batch batch-3.csv --next-state state-3.csv --carry queue.json";
 
 test("a released queue is carried into the next batch with the same verdicts and state", () => {
-  const { yichus, text } = workIn("carry");
+  const { yichus, readText } = openFixture("carry");
   const { status, stdout } = yichus(`${admit} --state state-2.csv --format json`);
   expect(status).toBe(0);
   expect(JSON.parse(stdout).operations).toMatchObject([
@@ -30,33 +30,35 @@ test("a released queue is carried into the next batch with the same verdicts and
     { id: "r6", verdict: "deferred" },
     { id: "r7", verdict: "admitted" },
   ]);
-  expect(text("state-3.csv")).toBe(text("expected-state-3.csv"));
+  expect(readText("state-3.csv")).toBe(readText("expected-state-3.csv"));
   // A rewritten queue may have a newer schema.
-  const { schema: _schema, ...queue } = JSON.parse(text("expected-queue-3.json"));
-  expect(JSON.parse(text("queue.json"))).toMatchObject(queue);
+  const { schema: _schema, ...queue } = JSON.parse(readText("expected-queue-3.json"));
+  expect(JSON.parse(readText("queue.json"))).toMatchObject(queue);
 });
 
 test("a released queue with a stale state exits with 2 and writes nothing", () => {
-  const { yichus, text, at } = workIn("carry");
+  const { yichus, readText, resolvePath } = openFixture("carry");
   expect(yichus(`${admit} --state state-1.csv`).status).toBe(2);
-  expect(text("queue.json")).toBe(fixtureText("yichus/carry/queue.json"));
-  expect(existsSync(at("state-3.csv"))).toBe(false);
+  expect(readText("queue.json")).toBe(fixtureText("yichus/carry/queue.json"));
+  expect(existsSync(resolvePath("state-3.csv"))).toBe(false);
 });
 
 test("a released compact result is explained with the same amounts and operations", () => {
-  const { yichus, text } = workIn("compact");
-  const facts = (said: string) => [...new Set(said.match(/\b(?:\d+|gift|rent|ann)\b/g))];
+  const { yichus, readText } = openFixture("compact");
+  const extractFacts = (output: string) => [...new Set(output.match(/\b(?:\d+|gift|rent|ann)\b/g))];
   const { status, stdout } = yichus("explain result.json gift");
   expect(status).toBe(0);
-  expect(facts(stdout)).toEqual(expect.arrayContaining(facts(text("expected-explain.txt"))));
+  expect(extractFacts(stdout)).toEqual(
+    expect.arrayContaining(extractFacts(readText("expected-explain.txt"))),
+  );
 });
 
 test("a released race result passes --expect, and fails it when a count is changed", () => {
-  const { yichus, text, at } = workIn("race");
+  const { yichus, readText, resolvePath } = openFixture("race");
   const race = "race withdraw.sql --expect result.json --format json";
   const { status, stdout, stderr } = yichus(race);
   expect(status, stderr).toBe(0);
   expect(JSON.parse(stdout).levels).toMatchObject([{ orders: "14", broken: "12" }]);
-  writeFileSync(at("result.json"), text("result.json").replaceAll('"12"', '"11"'));
+  writeFileSync(resolvePath("result.json"), readText("result.json").replaceAll('"12"', '"11"'));
   expect(yichus(race).status).toBe(1);
 });

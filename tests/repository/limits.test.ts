@@ -6,7 +6,7 @@ const rows = readFileSync("docs/limits.md", "utf8")
   .map((line) => /^\| (.+) \| (\d+) \| `(\w+)` \| `(\S+)` \| (.+) \|$/.exec(line))
   .flatMap((match) => {
     const [, what = "", value = "", name = "", file = "", behavior = ""] = match ?? [];
-    return match === null ? [] : [{ what, value: Number(value), name, file, said: behavior }];
+    return match === null ? [] : [{ what, value: Number(value), name, file, behavior }];
   });
 
 /** Parses a number as the sources write it: `50_000`, `2 ** 20`, `512 * 1024`. */

@@ -86,9 +86,9 @@ function listModules(): readonly string[] {
 
 test.for(machineDependencies)("only the listed files use %s", ([, pattern, example, allowed]) => {
   expect(example).toMatch(pattern);
-  const users = listModules().filter((name) =>
+  const matchingFiles = listModules().filter((name) =>
     // Ignore examples in comments.
     pattern.test(readFileSync(path.join(root, name), "utf8").replaceAll(/^ *(?:\/\*)?\*.*$/gm, "")),
   );
-  expect(users).toEqual(allowed);
+  expect(matchingFiles).toEqual(allowed);
 });

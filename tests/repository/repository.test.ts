@@ -36,11 +36,11 @@ test("no source file evaluates strings as code, except the bytecode loader", () 
     .trimEnd()
     .split("\n")
     .filter((file) => file !== thisFile && code.test(readFileSync(path.join(root, file), "utf8")));
-  // This one loads the program's own bundle, as Node's loader would, to keep its bytecode.
+  // run-script.ts loads the program's own bundle, as Node's loader would, so that it can cache the bytecode.
   expect(offenders).toEqual(["scripts/programs/run-script.ts"]);
 });
 
-// A property test uses new seeds to find what the old ones missed, so assertions about the cases that it covered must
+// A property test uses new seeds to find what earlier seeds missed, so assertions about the cases that it covered must
 // not depend on the seed.
 test("no test asserts on which cases a random seed generated", () => {
   const files = execFileSync("git", ["ls-files", "*.test.ts", "*.conformance.ts"], {
@@ -82,8 +82,8 @@ function findSeedDependentAssertions(file: string, text: string): readonly strin
   return offenders;
 }
 
-// The test runner and the browsers have timeouts of minutes, since a busy machine is ten times slower than an idle
-// one.
+// The test runner and the browsers already have timeouts of minutes, because a busy machine is ten times slower than
+// an idle one.
 test("no test sets its own timeout", () => {
   const limit = /\btimeout: *\d|^ *\}, [\d_]{4,}\);$|\bsetConfig\(/;
   const offenders = execFileSync(

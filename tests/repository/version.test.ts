@@ -20,8 +20,13 @@ const ownNames = new Set(workspaces.map((directory) => readManifest(directory).n
 
 /** Lists a package's own version and the versions of the workspaces that it depends on. */
 function listVersions({ version, dependencies, devDependencies }: Manifest): readonly string[] {
-  const required = Object.entries({ ...dependencies, ...devDependencies });
-  return [version, ...required.flatMap(([name, wanted]) => (ownNames.has(name) ? [wanted] : []))];
+  const allDependencies = Object.entries({ ...dependencies, ...devDependencies });
+  return [
+    version,
+    ...allDependencies.flatMap(([name, requiredVersion]) =>
+      ownNames.has(name) ? [requiredVersion] : [],
+    ),
+  ];
 }
 
 test.each(["", ...workspaces, "integrations/vscode"])(

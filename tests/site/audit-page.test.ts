@@ -17,7 +17,7 @@ import { setUpSite } from "./support/site-fixture.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
 
 const manifest = decodeManifest(readSiteFile("deploy-manifest.json").toString());
-/** Runs of every kind. One test reruns every run, and these few are enough for the others. */
+/** Sample runs of every kind. One test reruns all of the site's runs, and these few are enough for the other tests. */
 const sampleRunIds = [
   "admission/escrow",
   "admission/parity",
@@ -26,22 +26,20 @@ const sampleRunIds = [
   "interleaving/lost-update",
 ];
 const listRerunnable = ({ runs }: Manifest) =>
-  runs.filter(
-    ({ browser: island, requires }) => island?.worker === "solver" && requires.length === 0,
-  );
-const groups = ["lists", "sources", "schemas", "pages"];
+  runs.filter(({ browser, requires }) => browser?.worker === "solver" && requires.length === 0);
+const fileGroups = ["lists", "sources", "schemas", "pages"];
 
 const fullSite = setUpSite({ draws: false });
-const freshTab = createSharedTab(fullSite);
+const openFreshTab = createSharedTab(fullSite);
 /** The site that most tests use, which has only a few runs. */
 let reducedSite: ReducedSite;
 let server: SiteServer;
-let rerunnable: Manifest["runs"];
+let rerunnableRuns: Manifest["runs"];
 let page: Page;
 
 beforeAll(async () => {
   reducedSite = await createReducedSite(sampleRunIds);
-  rerunnable = listRerunnable(reducedSite.manifest);
+  rerunnableRuns = listRerunnable(reducedSite.manifest);
   server = await serveSite(reducedSite.directory, base);
 });
 
@@ -51,7 +49,7 @@ afterAll(async () => {
 });
 
 beforeEach(async () => {
-  page = await freshTab();
+  page = await openFreshTab();
 });
 
 /** Opens the audit page, starts an audit by keyboard, and returns the status that is announced at its end. */
@@ -105,7 +103,7 @@ async function getRowText(row: string): Promise<string> {
 
 /** Changes files of the reduced site for the current test. The change must apply to at least one of them. */
 function editSiteFiles(names: readonly string[], change: (text: string) => string): void {
-  const altered = names.filter((name) => {
+  const changedFiles = names.filter((name) => {
     const file = path.join(reducedSite.directory, name);
     const text = readFileSync(file, "utf8");
     if (change(text) === text) return false;
@@ -113,12 +111,12 @@ function editSiteFiles(names: readonly string[], change: (text: string) => strin
     onTestFinished(() => writeFileSync(file, text));
     return true;
   });
-  expect(altered.length).toBeGreaterThan(0);
+  expect(changedFiles.length).toBeGreaterThan(0);
 }
 
 test("the audit module has the exports that the audit page uses", async () => {
-  const served: AuditModule = await import("receipts/audit/standalone/index.ts");
-  expect(Object.keys(served)).toEqual(expect.arrayContaining(["audit", "manifestRows"]));
+  const auditModule: AuditModule = await import("receipts/audit/standalone/index.ts");
+  expect(Object.keys(auditModule)).toEqual(expect.arrayContaining(["audit", "manifestRows"]));
 });
 
 test("an audit of the built site, run by keyboard, is good, and its report can be copied as JSON or text", async () => {
@@ -130,9 +128,9 @@ test("an audit of the built site, run by keyboard, is good, and its report can b
   expect(await openAndAudit({ origin: fullSite.origin })).toContain("Result: good.");
   expect(await findRowsWithMark("bad")).toEqual([]);
   expect(await findRowsWithMark("unknown")).toEqual([]);
-  const good = await findRowsWithMark("good");
-  expect(good.length).toBe(groups.length + manifest.runs.length);
-  expect(good.filter((row) => row.endsWith("good/good"))).toEqual(
+  const goodRows = await findRowsWithMark("good");
+  expect(goodRows.length).toBe(fileGroups.length + manifest.runs.length);
+  expect(goodRows.filter((row) => row.endsWith("good/good"))).toEqual(
     listRerunnable(manifest).map(({ id }) => `${id} good/good`),
   );
   const unavailable = manifest.runs.find(({ requires }) => requires.includes("postgres"));
@@ -193,14 +191,14 @@ test("without JavaScript, the page shows a static example of a changed result wi
 });
 
 test("the ledger runs are skipped by default, and one button reruns them", async () => {
-  const ledger = manifest.runs.filter(({ browser: island }) => island?.worker === "ledger");
+  const ledger = manifest.runs.filter(({ browser }) => browser?.worker === "ledger");
   const [run] = ledger.filter(({ requires }) => requires.length === 0);
   if (run === undefined) throw new Error("no run of the ledger can be repeated in a browser");
   // Each ledger run starts a database, so keep only one. The manifest then differs from its listed digest.
   editSiteFiles(["deploy-manifest.json"], () => encodeManifest({ ...manifest, runs: [run] }));
-  const loaded: string[] = [];
+  const databaseRequests: string[] = [];
   page.on("request", (request) => {
-    if (request.url().includes("/database/engine")) loaded.push(request.url());
+    if (request.url().includes("/database/engine")) databaseRequests.push(request.url());
   });
   await page.goto(`${server.origin}${base}en/audit/`);
   await toggleOption("Include pages");
@@ -209,7 +207,7 @@ test("the ledger runs are skipped by default, and one button reruns them", async
   expect(first).not.toContain("cannot run");
   expect(await findRowsWithMark("unavailable")).toEqual([`${run.id} good/unavailable`]);
   expect(await getRowText(run.id)).toContain("skipped");
-  expect(loaded).toEqual([]);
+  expect(databaseRequests).toEqual([]);
 
   const choice = page.locator("audit-here label.choice", { hasText: "ledger" });
   expect(await choice.textContent()).toMatch(/loads PostgreSQL, \d\.\d MB/);
@@ -218,7 +216,7 @@ test("the ledger runs are skipped by default, and one button reruns them", async
   expect(await choice.locator("input").isChecked()).toBe(true);
   expect(await page.locator("audit-here button.skipped").isVisible()).toBe(false);
   expect(await findRowsWithMark("good")).toContain(`${run.id} good/good`);
-  expect(loaded.length).toBeGreaterThan(0);
+  expect(databaseRequests.length).toBeGreaterThan(0);
 });
 
 test("an altered program marks its own file and the runs whose outputs change as bad", async () => {
@@ -231,7 +229,7 @@ test("an altered program marks its own file and the runs whose outputs change as
     (text) => text.replaceAll("yichus.admission/1", "yichus.admission/9"),
   );
   expect(await openAndAudit()).toContain("Result: bad.");
-  const admissions = rerunnable.filter(({ id }) => id.startsWith("admission/"));
+  const admissions = rerunnableRuns.filter(({ id }) => id.startsWith("admission/"));
   expect(await findRowsWithMark("bad")).toEqual([
     "pages bad/none",
     ...admissions.map(({ id }) => `${id} good/bad`),
@@ -268,18 +266,18 @@ test("each mismatch is reported as bad on its own row, and anything that cannot 
   expect(await findRowsWithMark("bad")).toEqual(["lists bad/none", "sources bad/none"]);
   expect(await getRowText("lists")).toContain("the digest you gave");
   // A missing file, a failed download, and the runs whose input differs from the manifest.
-  const unknown = new Map(
+  const unknownRows = new Map(
     (await findRowsWithMark("unknown")).map((row) => [row.replace(/ .*/, ""), row]),
   );
-  const dependentRuns = rerunnable.filter(({ materials }) =>
+  const dependentRuns = rerunnableRuns.filter(({ materials }) =>
     materials.some(({ name }) => name.endsWith("/batch-sample.json")),
   );
-  expect([...unknown.keys()].sort()).toEqual(
+  expect([...unknownRows.keys()].sort()).toEqual(
     ["schemas", "ledger/rebuild", ...dependentRuns.map(({ id }) => id)].sort(),
   );
-  expect(unknown.get("schemas")).toBe("schemas unknown/none");
-  expect(unknown.get("ledger/rebuild")).toMatch(/^ledger\/rebuild unknown\//);
-  for (const { id } of dependentRuns) expect(unknown.get(id)).toBe(`${id} good/unknown`);
+  expect(unknownRows.get("schemas")).toBe("schemas unknown/none");
+  expect(unknownRows.get("ledger/rebuild")).toMatch(/^ledger\/rebuild unknown\//);
+  for (const { id } of dependentRuns) expect(unknownRows.get(id)).toBe(`${id} good/unknown`);
   expect(await getRowText("schemas")).toContain("missing: schemas/evenly.book-1.json");
   expect(await getRowText("ledger/rebuild")).toContain("artifacts/ledger/rebuild/rebuild.json");
   expect(await getRowText("admission/escrow")).toContain(
@@ -297,13 +295,13 @@ test("editing an input marks the runs that read it as edited, not bad", async ()
   await expect.poll(() => field.inputValue()).toMatch(/^\[/);
   const edited = (await field.inputValue()).replace(/"amount": "\d+"/, '"amount": "1"');
   await field.fill(edited);
-  // The file arrives once more, after the edit.
+  // Selecting the file again fetches it a second time, which must not overwrite the edit.
   await page.locator("audit-here .edit select").selectOption(input);
   await toggleOption("Include pages");
   expect(await runAudit()).toContain("Result: edited.");
   expect(await field.inputValue()).toBe(edited);
   expect(await findRowsWithMark("bad")).toEqual([]);
-  const dependentRuns = rerunnable.filter(({ materials }) =>
+  const dependentRuns = rerunnableRuns.filter(({ materials }) =>
     materials.some(({ name }) => name === input),
   );
   expect(await findRowsWithMark("edited")).toEqual(
@@ -323,22 +321,22 @@ test("the result is unknown when the audit script cannot be loaded", async () =>
 });
 
 test("the runs share one worker, and a run that crashes it does not affect the others", async () => {
-  let started = 0;
+  let workerStartCount = 0;
   await page.route("**/_astro/solver.worker-*.js", async (route) => {
-    started += 1;
-    if (started > 1) return route.continue();
+    workerStartCount += 1;
+    if (workerStartCount > 1) return route.continue();
     const body = `onmessage = ({ data: { id } }) => postMessage({ id, tag: "broken", message: "no memory" })`;
     return route.fulfill({ response: await route.fetch(), body });
   });
   await page.goto(`${server.origin}${base}en/audit/`);
   await toggleOption("Include pages");
   await runAudit();
-  const [first, ...others] = rerunnable.map(({ id }) => id);
+  const [first, ...others] = rerunnableRuns.map(({ id }) => id);
   expect(await findRowsWithMark("unknown")).toEqual([`${first} good/unknown`]);
   expect(await findRowsWithMark("good")).toEqual(
     expect.arrayContaining(others.map((id) => `${id} good/good`)),
   );
-  expect([others.length, started]).toEqual([2, 2]);
+  expect([others.length, workerStartCount]).toEqual([2, 2]);
   await expect.poll(() => page.workers()).toEqual([]);
 });
 
@@ -354,7 +352,7 @@ test("stopping the audit marks the unchecked runs as unknown", async () => {
   await page.locator("audit-here button.stop").press("Enter");
   await page.locator("audit-here .not-checked").waitFor();
   expect(await status().textContent()).toContain("You stopped the audit");
-  expect((await findRowsWithMark("unknown")).length).toBe(rerunnable.length);
+  expect((await findRowsWithMark("unknown")).length).toBe(rerunnableRuns.length);
   expect(await isFocused("button.go")).toBe(true);
 });
 

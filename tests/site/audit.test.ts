@@ -25,8 +25,8 @@ afterAll(() => {
 
 test("the built site passes the audit, both as a directory and over HTTP", async () => {
   expect(await audit(await folderPlace(dist))).toMatchObject({ status: 0, problems: [] });
-  const served = await audit(addressPlace(`${server.origin}${base}`));
-  expect(served).toMatchObject({ status: 0, problems: [] });
+  const httpReport = await audit(addressPlace(`${server.origin}${base}`));
+  expect(httpReport).toMatchObject({ status: 0, problems: [] });
 });
 
 /** Audits the built site in memory, with a byte flipped in each of these files. */
@@ -46,7 +46,7 @@ function auditWithFlipped(
 }
 
 /** The files that an audit reads first. `execution.json` is omitted, because it has timestamps and no published digest. */
-const readFirst = [
+const indexFiles = [
   "deploy-manifest.json",
   "SHA256SUMS",
   "builders.json",
@@ -54,21 +54,21 @@ const readFirst = [
   "history.json",
 ];
 
-test.each(readFirst)("the audit detects a flipped byte in %s and names the file", async (name) => {
+test.each(indexFiles)("the audit detects a flipped byte in %s and names the file", async (name) => {
   const { status, problems } = await auditWithFlipped(
     [name],
-    (other) => !readFirst.includes(other),
+    (other) => !indexFiles.includes(other),
   );
   expect(problems.filter(({ sentence: message }) => message.includes(name))).not.toEqual([]);
   expect(status).toBe(1);
 });
 
 test("the audit detects a flipped byte in any other file, and names only the changed files", async () => {
-  const others = listSiteFiles().filter(
-    (name) => ![...readFirst, "execution.json"].includes(name) && files.get(name)?.length !== 0,
+  const otherFiles = listSiteFiles().filter(
+    (name) => ![...indexFiles, "execution.json"].includes(name) && files.get(name)?.length !== 0,
   );
   for (const half of [0, 1]) {
-    const names = others.filter((_, index) => index % 2 === half);
+    const names = otherFiles.filter((_, index) => index % 2 === half);
     const { status, problems } = await auditWithFlipped(names);
     const reported = problems.map(({ kind, name, sentence: message }) => [
       kind,

@@ -11,7 +11,7 @@ const slug = "the-append-only-ledger";
 const post = `content/posts/en/${slug}.mdx`;
 /** Keep only one post and the page that renders posts, so that the build is quick. */
 const keptFiles = [post, `content/posts/ja/${slug}.mdx`, "site/pages/[language]/blog/[slug].astro"];
-const removed = ["content/posts", "content/notes", "site/pages"];
+const removedDirectories = ["content/posts", "content/notes", "site/pages"];
 
 const copy = copyRepository("faults");
 const inCopy = (name: string) => path.join(copy.directory, name);
@@ -23,11 +23,12 @@ const readFirstSection = (name: string) =>
 const text = readFirstSection(post);
 
 beforeAll(() => {
-  for (const name of removed) rmSync(inCopy(name), { recursive: true });
+  for (const name of removedDirectories) rmSync(inCopy(name), { recursive: true });
   for (const name of keptFiles) cpSync(path.join(root, name), inCopy(name));
   for (const name of keptFiles.filter((it) => it.endsWith(".mdx")))
     writeFileSync(inCopy(name), readFirstSection(name));
-  // No browser is involved, and the workers with both programs and a database are half of what a build bundles.
+  // Empty the workers to speed up the build. These tests use no browser, and the workers, with both programs and a
+  // database, are half of what a build bundles.
   for (const name of globSync("site/workers/*.worker.ts", { cwd: root }))
     writeFileSync(inCopy(name), "");
   cpSync(path.join(root, "artifacts"), inCopy("artifacts"), { recursive: true });

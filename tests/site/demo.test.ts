@@ -7,13 +7,13 @@ import { createSharedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
 const site = setUpSite();
-const freshTab = createSharedTab(site);
+const openFreshTab = createSharedTab(site);
 let page: Page;
 /** Content security policy violations and script errors. */
 let pageErrors: string[] = [];
 
 beforeEach(async () => {
-  page = await freshTab();
+  page = await openFreshTab();
   pageErrors = [];
   page.on("console", (message) => {
     if (message.type() === "error") pageErrors.push(message.text());
@@ -46,10 +46,11 @@ async function waitForStatus(mark: string): Promise<string> {
 const waitForLanguageFeatures = () =>
   workbench().locator(".cm-content[aria-autocomplete]").waitFor();
 
-const generate = () => workbench().locator("input[name=batch][value=generated]").check();
+const selectGeneratedBatch = () =>
+  workbench().locator("input[name=batch][value=generated]").check();
 
 async function decide(settings: Readonly<Record<string, string>> = {}): Promise<void> {
-  if ("count" in settings) await generate();
+  if ("count" in settings) await selectGeneratedBatch();
   for (const [name, value] of Object.entries(settings)) await control(name).fill(value);
   await button("run").press("Enter");
 }
@@ -80,7 +81,7 @@ describe("the admission demo's suggested experiments", () => {
     await editorContent().waitFor();
     await button("editor").click();
     expect(await control("count").isDisabled()).toBe(true);
-    await generate();
+    await selectGeneratedBatch();
     await control("count").fill("2");
     await button("editor").click();
     await editorContent().waitFor();
@@ -89,15 +90,15 @@ describe("the admission demo's suggested experiments", () => {
       .toBe(2);
   });
 
-  test("a hotter account has less headroom and more deferrals, and the reserving operations are named", async () => {
+  test("concentrating operations on one account reduces its headroom, defers more operations, and names those that reserve it", async () => {
     await open();
     await decide({ count: "24", hotShare: "10" });
     const deferred = async () => Number(/(\d+) deferred/.exec(await waitForStatus("edited"))?.[1]);
-    const baseline = { deferred: await deferred(), band: await readInterval("D") };
+    const baseline = { deferred: await deferred(), interval: await readInterval("D") };
     await decide({ hotShare: "100" });
     await expect.poll(deferred).toBeGreaterThan(baseline.deferred);
     const headroom = ([, low = 0, high = 0]: readonly number[]) => low + 200 - high;
-    expect(headroom(await readInterval("D"))).toBeLessThan(headroom(baseline.band));
+    expect(headroom(await readInterval("D"))).toBeLessThan(headroom(baseline.interval));
     const reason = results().locator(".why p", { hasText: "credit-cap (D at most 200)" }).first();
     expect(await reason.textContent()).toMatch(/is reserved by t\d+/);
   });
@@ -121,27 +122,32 @@ describe("the admission demo's suggested experiments", () => {
   test.each([
     ["credit-twice", "t1 (transfer): D should be 180 and is 210"],
     ["drop-the-debit", "t1 (transfer): A should be 170 and is 200"],
-  ])("the edit %s reports model drift and marks its line in the editor", async (edit, drift) => {
-    await open();
-    await button(edit).press("Enter");
-    expect(await waitForStatus("inconclusive")).toContain(drift);
-    expect(await waitForStatus("edited")).toContain("the handlers");
-    expect(await workbench().locator(".mark.bad").count()).toBe(0);
-    expect(await workbench().locator(".marked-line").textContent()).toContain(
-      "accounts.write(credited)",
-    );
-    await button("show-line").press("Enter");
-    expect(await editorContent().evaluate(hasFocusInShadow)).toBe(true);
-    // The cursor is at the write, so typed text appears there.
-    await page.keyboard.type("§");
-    expect(await workbench().locator(".marked-line").textContent()).toContain("<- §accounts.write");
-    await button("reset").press("Enter");
-    expect(await waitForStatus("good")).toContain("same bytes as published");
-    expect(await editorContent().textContent()).not.toContain("§");
-  });
+  ])(
+    "the edit %s reports model drift and marks its line in the editor",
+    async (edit, driftMessage) => {
+      await open();
+      await button(edit).press("Enter");
+      expect(await waitForStatus("inconclusive")).toContain(driftMessage);
+      expect(await waitForStatus("edited")).toContain("the handlers");
+      expect(await workbench().locator(".mark.bad").count()).toBe(0);
+      expect(await workbench().locator(".marked-line").textContent()).toContain(
+        "accounts.write(credited)",
+      );
+      await button("show-line").press("Enter");
+      expect(await editorContent().evaluate(hasFocusInShadow)).toBe(true);
+      // The cursor is at the write, so typed text appears there.
+      await page.keyboard.type("§");
+      expect(await workbench().locator(".marked-line").textContent()).toContain(
+        "<- §accounts.write",
+      );
+      await button("reset").press("Enter");
+      expect(await waitForStatus("good")).toContain("same bytes as published");
+      expect(await editorContent().textContent()).not.toContain("§");
+    },
+  );
 
   test("the Decide button, the verdict and the whole editor fit a 1280 by 800 window", async () => {
-    page = await freshTab({ viewport: { width: 1280, height: 800 } });
+    page = await openFreshTab({ viewport: { width: 1280, height: 800 } });
     await open();
     await button("credit-twice").press("Enter");
     await waitForStatus("inconclusive");
@@ -165,7 +171,8 @@ describe("the admission demo's suggested experiments", () => {
 
   test("a batch of 8190 operations can be cancelled, and its result is summarized by account", async () => {
     await open();
-    // The page presses the button itself as soon as it appears, because a slow test could be later than the result.
+    // Press the cancel button from inside the page as soon as it appears. On a slow machine, the result could arrive
+    // before the test presses it.
     await workbench().evaluate((host) => {
       new MutationObserver((_, observer) => {
         const cancel = host.querySelector<HTMLElement>('button[data-does="cancel"]');
@@ -334,12 +341,12 @@ describe("the admission demo's editor", () => {
 
 describe("the admission demo's solver", () => {
   test("loads only when the controls scroll into view", async () => {
-    const loaded = recordRequests(page, /\/editor\.worker/);
+    const workerRequests = recordRequests(page, /\/editor\.worker/);
     await open();
     await page.waitForLoadState("networkidle");
-    expect(loaded).toEqual([]);
+    expect(workerRequests).toEqual([]);
     await workbench().scrollIntoViewIfNeeded();
-    await expect.poll(() => loaded).not.toEqual([]);
+    await expect.poll(() => workerRequests).not.toEqual([]);
     await decide();
     expect(await waitForStatus("good")).toContain("same bytes as published");
   });

@@ -20,7 +20,7 @@ const translations = sources.filter((file) => file !== getOriginalFile(file));
 const { origin } = new URL(process.env["RECEIPTS_SITE"] ?? "https://receipts.example");
 
 /** Returns the files of this site that a Markdown text links to. */
-function linkedFiles(text: string): string[] {
+function listLinkedFiles(text: string): string[] {
   return [...text.matchAll(/\]\((https?:[^)#]*)/g)]
     .map(([, url = ""]) => url)
     .filter((url) => url.startsWith(`${origin}${base}`))
@@ -32,7 +32,7 @@ describe("the built documentation", () => {
     (it) => /^en\/(docs\/.+|notes\/.+)\/index\.html$/.exec(it)?.[1] ?? [],
   );
 
-  test("has a page of its own for each file in docs/", () => {
+  test("has a separate page for each file in docs/", () => {
     const ownPaths = sources.filter((file) => file === getOriginalFile(file)).map(getPagePath);
     expect(["docs", ...paths]).toEqual(expect.arrayContaining(ownPaths));
     expect(new Set(ownPaths).size).toBe(ownPaths.length);
@@ -42,17 +42,19 @@ describe("the built documentation", () => {
     const [sidebar = ""] =
       /<nav class="docs-sidebar".*?<\/nav>/s.exec(readBuiltText(`${language}/docs/index.html`)) ??
       [];
-    const listed = [...sidebar.matchAll(/href="([^"]*)"/g)].map(([, href]) => href);
-    expect(listed.sort()).toEqual(paths.map((path) => `${base}${language}/${path}/`).sort());
+    const sidebarLinks = [...sidebar.matchAll(/href="([^"]*)"/g)].map(([, href]) => href);
+    expect(sidebarLinks.sort()).toEqual(paths.map((path) => `${base}${language}/${path}/`).sort());
   });
 
   test("lists a Markdown version of every page in llms.txt, and their links resolve", () => {
-    const markdownVersions = linkedFiles(readBuiltText("llms.txt"));
+    const markdownVersions = listLinkedFiles(readBuiltText("llms.txt"));
     expect(markdownVersions.toSorted()).toEqual(paths.map((path) => `en/${path}.md`).sort());
-    const all = [...files].filter((name) => /^(en|ja)\/(docs|notes)\b.*\.md$/.test(name));
-    const linked = new Set(all.flatMap((markdownFile) => linkedFiles(readBuiltText(markdownFile))));
-    expect(linked).toContain("ja/docs/install.md");
-    expect([...linked].filter((name) => !files.has(name))).toEqual([]);
+    const markdownFiles = [...files].filter((name) => /^(en|ja)\/(docs|notes)\b.*\.md$/.test(name));
+    const linkedNames = new Set(
+      markdownFiles.flatMap((markdownFile) => listLinkedFiles(readBuiltText(markdownFile))),
+    );
+    expect(linkedNames).toContain("ja/docs/install.md");
+    expect([...linkedNames].filter((name) => !files.has(name))).toEqual([]);
   });
 
   test("marks exactly the untranslated Japanese pages as English", () => {
@@ -69,7 +71,7 @@ describe("the built documentation", () => {
   });
 
   test.each(["race", "admit", "evenly", "receipts", "receipts/astro"])(
-    "downloads published packages in the first command of %s",
+    "the first command on the page %s downloads only packages that the site publishes",
     (page) => {
       const [install] = parseCodeBlocks(readBuiltText(`en/docs/${page}.md`));
       expect(install?.text).toMatch(/^curl .* && npm install .*\n$/);
@@ -97,30 +99,30 @@ describe("the built documentation", () => {
   );
 
   test("links every published JSON Schema from a format reference", () => {
-    const linked = ["yichus", "evenly", "receipts"].flatMap((program) =>
-      linkedFiles(readBuiltText(`en/docs/reference/${program}-formats.md`)),
+    const linkedNames = ["yichus", "evenly", "receipts"].flatMap((program) =>
+      listLinkedFiles(readBuiltText(`en/docs/reference/${program}-formats.md`)),
     );
-    expect(linked.sort()).toEqual([...files].filter((name) => name.startsWith("schemas/")));
+    expect(linkedNames.sort()).toEqual([...files].filter((name) => name.startsWith("schemas/")));
   });
 });
 
 test.each(translations.filter((file) => !file.endsWith("README.md")))(
   "%s has the heading levels and code blocks of its original",
   (file) => {
-    const shape = (name: string) => {
+    const readStructure = (name: string) => {
       const text = readFileSync(name, "utf8");
       return [parseOutline(text).headings.map(({ depth }) => depth), parseCodeBlocks(text)];
     };
-    expect(shape(file)).toEqual(shape(getOriginalFile(file)));
+    expect(readStructure(file)).toEqual(readStructure(getOriginalFile(file)));
   },
 );
 
 describe("the documentation in a browser", () => {
   const site = setUpSite();
-  const freshTab = createSharedTab(site);
+  const openFreshTab = createSharedTab(site);
 
   test("the copied install line downloads the package from the site that is open", async () => {
-    const page = await freshTab();
+    const page = await openFreshTab();
     await page.goto(site.url("en/docs/race/"));
     await page.getByRole("button", { name: "Copy" }).first().press("Enter");
     await page.getByRole("status").getByText("Copied").waitFor();
@@ -130,7 +132,7 @@ describe("the documentation in a browser", () => {
   });
 
   test("the copy button of a transcript copies the command without its output", async () => {
-    const page = await freshTab();
+    const page = await openFreshTab();
     await page.goto(site.url("en/demos/admission/"));
     const transcript = page.locator(".transcript:visible").first();
     await transcript.getByRole("button", { name: "Copy" }).press("Enter");

@@ -58,7 +58,7 @@ const feeds = ["en", "ja"].flatMap((language) =>
 
 describe.each(feeds)("the feed %s/%s", (language, name) => {
   const xml = readSiteFile(`${language}/${name}`).toString();
-  const other = language === "en" ? "ja" : "en";
+  const otherLanguage = language === "en" ? "ja" : "en";
 
   test("is well-formed XML and lists each post of its language, with its URL as the id", async () => {
     const { parseError, items } = await parseFeed(xml);
@@ -70,7 +70,7 @@ describe.each(feeds)("the feed %s/%s", (language, name) => {
     const expected = slugs.map((slug) => `${home}${language}/blog/${slug}/`).sort();
     expect(items.map(({ id }) => id).sort()).toEqual(expected);
     expect(items.map(({ link }) => link).sort()).toEqual(expected);
-    expect(xml).not.toContain(`/${other}/blog/`);
+    expect(xml).not.toContain(`/${otherLanguage}/blog/`);
   });
 
   test("contains each post's full rendered text, with absolute links that resolve", async () => {

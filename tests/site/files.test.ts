@@ -95,15 +95,15 @@ describe("the built pages", () => {
   });
 
   test("estimate a similar reading time in both languages", () => {
-    const minutes = ({ html }: BuiltPage) =>
+    const getReadingMinutes = ({ html }: BuiltPage) =>
       Number(/(?:約 )?(\d+) (?:min read|分)<\/span>/.exec(html)?.[1]);
     const posts = pages.filter(({ url }) => /\/en\/blog\/[^/]+\//.test(url));
     expect(posts.length).toBeGreaterThan(0);
     for (const post of posts) {
       const url = post.url.replace("/en/", "/ja/");
       const translated = pages.find((page) => page.url === url);
-      if (translated === undefined) throw new Error(`${url} is not there`);
-      const ratio = minutes(translated) / minutes(post);
+      if (translated === undefined) throw new Error(`${url} does not exist`);
+      const ratio = getReadingMinutes(translated) / getReadingMinutes(post);
       expect(Math.abs(Math.log(ratio)), `${url}: ${ratio}`).toBeLessThan(Math.log(1.3));
     }
   });
@@ -126,9 +126,9 @@ describe("the built pages", () => {
 
   test("have the size of each page kind published in evidence/weights.json", () => {
     const published = JSON.parse(readSiteFile("evidence/weights.json").toString());
-    const kinds = pages.filter(({ url }) => pageKinds.includes(url.slice(base.length)));
-    expect(kinds).toHaveLength(pageKinds.length);
-    expect(published).toEqual(measurePageSizes(dist, base, kinds));
+    const samplePages = pages.filter(({ url }) => pageKinds.includes(url.slice(base.length)));
+    expect(samplePages).toHaveLength(pageKinds.length);
+    expect(published).toEqual(measurePageSizes(dist, base, samplePages));
   });
 
   test.each(["en", "ja"] as const)(

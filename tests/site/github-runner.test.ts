@@ -32,7 +32,8 @@ test("a Chromium that is started through a symbolic link receives clicks", async
   expect(await page.isChecked("input")).toBe(true);
 });
 
-// This rule splits text into words. Without a Japanese font, axe is the first to use the browser's dictionary.
+// The axe rule under test splits text into words. Without a Japanese font, axe is the first code to load the browser's
+// Japanese dictionary.
 test("without a Japanese font, each accessible name on a Japanese page contains its label", async () => {
   const config = path.join(scratch, "fonts.conf");
   const japanese = '<pattern><patelt name="lang"><string>ja</string></patelt></pattern>';

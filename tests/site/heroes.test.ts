@@ -6,7 +6,7 @@ import { createSharedTab, openIsolatedTab, type TabSettings } from "./support/sh
 import { setUpSite } from "./support/site-fixture.ts";
 
 const site = setUpSite({ draws: false });
-const freshTab = createSharedTab(site);
+const openFreshTab = createSharedTab(site);
 const pageErrors: string[] = [];
 
 /** Opens a page with reduced motion, unless the options say otherwise. */
@@ -16,7 +16,7 @@ async function open(
 ): Promise<Page> {
   const settings: TabSettings = { reducedMotion: "reduce", ...options };
   const page = javaScriptEnabled
-    ? await freshTab(settings)
+    ? await openFreshTab(settings)
     : await openIsolatedTab(site, { ...settings, javaScriptEnabled });
   page.on("pageerror", (error) => pageErrors.push(error.message));
   page.on("console", (message) => {
@@ -26,7 +26,10 @@ async function open(
   return page;
 }
 
-/** Pages that open with an interactive widget: the path, the control, and the element that states the main finding. */
+/**
+ * Pages that open with an interactive widget, or hero: the path, the control, and the element that states the main
+ * finding.
+ */
 const heroes = [
   ["blog/why-the-watermark/", "orders-here input[type=range]", ".lede"],
   ["blog/the-append-only-ledger/", "forgery-steps button.go", ".lede"],
@@ -35,12 +38,12 @@ const heroes = [
   ["audit/", "forge-file textarea", ".lede"],
 ] as const;
 
-describe.each(heroes)("the hero of %s", (path, control, fact) => {
+describe.each(heroes)("the hero of %s", (path, controlSelector, findingSelector) => {
   test.each(["en", "ja"])(
     "shows its title, finding and control on a phone's first screen in %s",
-    async (it) => {
-      const page = await open(`${it}/${path}`, { viewport: { width: 390, height: 844 } });
-      for (const selector of ["h1", fact, control]) {
+    async (language) => {
+      const page = await open(`${language}/${path}`, { viewport: { width: 390, height: 844 } });
+      for (const selector of ["h1", findingSelector, controlSelector]) {
         const { y, height } = (await page.locator(selector).first().boundingBox()) ?? {
           y: 844,
           height: 1,
@@ -56,12 +59,12 @@ describe("the relay interleavings widget", () => {
   const model = readSiteFile("artifacts/interleaving/overtaking/interleaving.json").toString();
   const { explored, properties } = decodeInterleaving(model);
   const interleavingCount = Number(explored?.interleavings);
-  const failing = Number(properties[0]?.interleavings);
+  const failingCount = Number(properties[0]?.interleavings);
 
   test("steps through all of the model's interleavings by keyboard", async () => {
     const page = await open("en/blog/why-the-watermark/");
     expect(await page.locator("h1").textContent()).toContain(
-      `${failing} of ${interleavingCount} interleavings`,
+      `${failingCount} of ${interleavingCount} interleavings`,
     );
     const slider = page.locator("orders-here input[type=range]");
     const status = page.locator("orders-here [data-part=says]");
@@ -76,7 +79,7 @@ describe("the relay interleavings widget", () => {
       await slider.press("ArrowRight");
       valueTexts.push((await slider.getAttribute("aria-valuetext")) ?? "");
     }
-    expect(valueTexts.filter((it) => it.endsWith("fails"))).toHaveLength(failing);
+    expect(valueTexts.filter((it) => it.endsWith("fails"))).toHaveLength(failingCount);
     await page.locator("orders-here input[type=radio]:checked").press("ArrowLeft");
     await expect.poll(() => status.textContent()).toContain("An event is lost.");
     expect(await page.locator("orders-here .wrong").textContent()).toContain("never read");
@@ -92,11 +95,11 @@ describe("the relay interleavings widget", () => {
 describe("the forgery widget", () => {
   test("steps through the forgeries by keyboard, and shows the output of each", async () => {
     const page = await open("en/blog/the-append-only-ledger/");
-    const go = page.locator("forgery-steps button.go");
+    const nextButton = page.locator("forgery-steps button.go");
     const output = page.locator("forgery-steps .held samp:visible");
     const lines: string[] = [];
     for (let index = 0; index < 6; index += 1) {
-      await go.press("Enter");
+      await nextButton.press("Enter");
       lines.push((await output.count()) === 0 ? "" : ((await output.textContent()) ?? ""));
     }
     expect(lines).toEqual([
@@ -107,7 +110,7 @@ describe("the forgery widget", () => {
       "",
       expect.stringContaining("was anchored as"),
     ]);
-    await go.press("Enter");
+    await nextButton.press("Enter");
     const price = page.locator("correct-bill input");
     expect(await price.evaluate((it) => it === document.activeElement)).toBe(true);
     const before = await page.locator("correct-bill tfoot").textContent();

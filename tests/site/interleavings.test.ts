@@ -8,7 +8,7 @@ import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
 const site = setUpSite();
-const freshTab = createSharedTab(site);
+const openFreshTab = createSharedTab(site);
 
 const scheduleCount = 10;
 const pageErrors: string[] = [];
@@ -19,7 +19,7 @@ async function open(
 ): Promise<Page> {
   // Reduced motion brings a focused element into view at once, without smooth scrolling.
   const page = javaScriptEnabled
-    ? await freshTab({ reducedMotion: "reduce" })
+    ? await openFreshTab({ reducedMotion: "reduce" })
     : await openIsolatedTab(site, { reducedMotion: "reduce", javaScriptEnabled });
   page.on("console", (message) => {
     if (/Content Security Policy/i.test(message.text())) pageErrors.push(message.text());
@@ -97,7 +97,7 @@ function paste(into: Element, text: string): void {
   );
 }
 
-/** Returns keyboard helpers for the lab at the end of the page. */
+/** Returns keyboard helpers for the lab, the interactive scenario editor at the end of the page. */
 function getLab(page: Page) {
   // Use XPath, because a CSS selector checks each of the page's thousands of elements for a shadow tree.
   const workbench = page.locator("//interleave-here");
@@ -154,14 +154,14 @@ test("the lab reproduces the published result, and runs edits that fix or break 
   expect(await status.locator("pre").textContent()).toContain("account.bosatsu:");
 
   await choose("lost-update-mended");
-  const apart = account.replace("transaction(withdraw(amount))", "withdraw(amount)");
-  await write("account.bosatsu", apart);
+  const withoutTransaction = account.replace("transaction(withdraw(amount))", "withdraw(amount)");
+  await write("account.bosatsu", withoutTransaction);
   await run("Violated: no withdrawal is lost.");
   expect(await status.locator("pre").textContent()).toContain("UnusedImport (lint)");
   // A name that the reader typed must be shown as text, even if it looks like markup.
   const properties = readSource("lost-update/account.properties.bosatsu");
-  const hostile = properties.replaceAll("no withdrawal", "<img src=x>");
-  await write("account.properties.bosatsu", hostile);
+  const propertiesWithMarkup = properties.replaceAll("no withdrawal", "<img src=x>");
+  await write("account.properties.bosatsu", propertiesWithMarkup);
   await run("Violated: <img src=x> is lost.");
   expect(await workbench.locator("img").count()).toBe(0);
 });
@@ -213,16 +213,16 @@ test("the lab's URL restores the demo, edits and step in a new page", async () =
   const { hash } = new URL(page.url());
   expect(hash).toContain("#i1:demo=interleaving/lost-update-mended&");
 
-  const other = await open("ja", { fragment: hash });
-  const lab = getLab(other);
+  const restoredPage = await open("ja", { fragment: hash });
+  const lab = getLab(restoredPage);
   await lab.status.getByText("破れた性質：「出金は失われない」").waitFor();
   expect(await lab.workbench.locator("select").inputValue()).toBe(
     "interleaving/lost-update-mended",
   );
   const { currentRow } = getScrubber(lab.workbench.locator("#schedule-here"));
   await expect.poll(() => currentRow.getAttribute("data-step")).toBe("3");
-  // The step is shown first. The address follows once the edits are compressed.
-  await expect.poll(() => new URL(other.url()).hash).toBe(hash);
+  // The page shows the step first, and updates the URL only after it has compressed the edits.
+  await expect.poll(() => new URL(restoredPage.url()).hash).toBe(hash);
 });
 
 test.each([
@@ -267,12 +267,12 @@ test("the keyboard reaches every control of the interleavings demo in document o
 });
 
 /** The number of schedules on the page in which no two transactions overlap. */
-const onOneConnection = 5;
+const singleConnectionScheduleCount = 5;
 
 test("a schedule runs on PostgreSQL in the browser, and is shown beside the model's and the server's results", async () => {
   const page = await open("en");
-  const loaded = recordRequests(page, /\/database\//);
-  expect(await page.locator("schedule-in-tab").count()).toBe(onOneConnection);
+  const databaseRequests = recordRequests(page, /\/database\//);
+  expect(await page.locator("schedule-in-tab").count()).toBe(singleConnectionScheduleCount);
   const notice = page.getByText("needs two connections, and PGlite has only one");
   expect(await notice.count()).toBe(3);
   expect(await notice.first().textContent()).toContain(
@@ -300,17 +300,17 @@ test("a schedule runs on PostgreSQL in the browser, and is shown beside the mode
     const statusText = (await panel.locator(".told").textContent()) ?? "";
     return { statusText, steps, cells: (await lastCells.allTextContents()).slice(1) };
   };
-  expect(loaded).toEqual([]);
-  const apart = await runSchedule("correction-in-two");
-  expect(loaded).toHaveLength(3);
-  expect(apart.statusText).toContain(`after all ${apart.steps} steps`);
-  expect(apart.cells).toEqual(apart.cells.map(() => "same"));
-  const together = await runSchedule("correction-in-one");
-  expect(together.statusText).toContain(`after 2 of ${together.steps} steps`);
-  expect(together.cells).toEqual(["–", "same", "same"]);
+  expect(databaseRequests).toEqual([]);
+  const twoTransactions = await runSchedule("correction-in-two");
+  expect(databaseRequests).toHaveLength(3);
+  expect(twoTransactions.statusText).toContain(`after all ${twoTransactions.steps} steps`);
+  expect(twoTransactions.cells).toEqual(twoTransactions.cells.map(() => "same"));
+  const oneTransaction = await runSchedule("correction-in-one");
+  expect(oneTransaction.statusText).toContain(`after 2 of ${oneTransaction.steps} steps`);
+  expect(oneTransaction.cells).toEqual(["–", "same", "same"]);
   await runSchedule("check-then-act");
   // All schedules share one database.
-  expect(loaded).toHaveLength(3);
+  expect(databaseRequests).toHaveLength(3);
 });
 
 test("SQL statements that differ from the model are detected in the browser", async () => {
@@ -322,10 +322,10 @@ test("SQL statements that differ from the model are detected in the browser", as
   const figure = workbench.locator("#schedule-here");
   // The result equals the published one, so the server's recorded steps apply to it.
   expect(await figure.locator(".steps thead th").last().textContent()).toBe("PostgreSQL");
-  const guarded = readSource("idempotency/check-then-act.json")
+  const guardedScenario = readSource("idempotency/check-then-act.json")
     .replace("key text not null)", "key text not null unique)")
     .replaceAll("not is_paid", "not is_paid on conflict (key) do nothing");
-  await write("check-then-act.json", guarded);
+  await write("check-then-act.json", guardedScenario);
   await run("Violated: nothing is paid twice.");
   await workbench.getByRole("button", { name: "Run it on PostgreSQL" }).press("Enter");
   await workbench.getByText("differs from the model").waitFor();

@@ -8,16 +8,16 @@ import { setUpSite } from "./support/site-fixture.ts";
 // their own test files, which already have them open.
 
 const site = setUpSite();
-const freshTab = createSharedTab(site);
+const openFreshTab = createSharedTab(site);
 let page: Page;
 
 beforeEach(async () => {
   // Reduced motion brings a focused element into view at once, without smooth scrolling.
-  page = await freshTab({ reducedMotion: "reduce" });
+  page = await openFreshTab({ reducedMotion: "reduce" });
 });
 
 const open = (path: string) => page.goto(site.url(path));
-const cleanWalk: Omit<KeyboardWalk, "stops"> = {
+const expectedWalk: Omit<KeyboardWalk, "stops"> = {
   missed: [],
   backward: [],
   unseen: [],
@@ -26,7 +26,7 @@ const cleanWalk: Omit<KeyboardWalk, "stops"> = {
 
 /** Presses Tab until an element that matches the selector has the focus. Throws after 60 presses. */
 async function tabTo(selector: string): Promise<void> {
-  for (let pressed = 0; pressed < 60; pressed += 1) {
+  for (let pressCount = 0; pressCount < 60; pressCount += 1) {
     await page.keyboard.press("Tab");
     if (await page.evaluate((it) => document.activeElement?.matches(it) === true, selector)) return;
   }
@@ -44,7 +44,7 @@ describe("with only a keyboard", () => {
     await open(path);
     await page.locator(`${part} :is(button, input)`).first().waitFor();
     const { stops, ...rest } = await walkByKeyboard(page, part);
-    expect(rest).toEqual(cleanWalk);
+    expect(rest).toEqual(expectedWalk);
     expect(stops.length).toBeGreaterThan(0);
   });
 
@@ -54,7 +54,7 @@ describe("with only a keyboard", () => {
     await page.locator("admission-workbench button[data-does=editor]").press("Enter");
     await page.locator("admission-workbench .cm-content").waitFor();
     const { stops, ...rest } = await walkByKeyboard(page, "admission-workbench");
-    expect(rest).toEqual(cleanWalk);
+    expect(rest).toEqual(expectedWalk);
     for (const part of ["input hotShare", "input parity", "Decide", "Copy link", "batch-sample"]) {
       expect(stops.join("\n")).toContain(part);
     }

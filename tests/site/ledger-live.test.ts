@@ -48,7 +48,7 @@ describe("the live ledger", () => {
 
   /** Presses Tab until an element that matches the selector has the focus, as a keyboard user does. */
   async function tabTo(selector: string): Promise<void> {
-    for (let pressed = 0; pressed < 80; pressed += 1) {
+    for (let pressCount = 0; pressCount < 80; pressCount += 1) {
       await page.keyboard.press("Tab");
       if (await page.evaluate((it) => document.activeElement?.matches(it) === true, selector))
         return;
@@ -61,7 +61,7 @@ describe("the live ledger", () => {
     page.locator(".form", { has: page.locator(`h4:text-is("${title}")`) });
   const journals = () => page.locator(".journal-list tbody");
   /** Returns every table except the transaction ids, which rejected operations also consume. */
-  const tables = () =>
+  const readTables = () =>
     page.locator(".ledger-now :is(.balances, .journals, .feed)").allTextContents();
   /** Presses a button, and returns the status message of its section. */
   async function pressAndReadStatus(
@@ -77,8 +77,8 @@ describe("the live ledger", () => {
   test("loads nothing until the button is pressed, then loads PostgreSQL from the same host", async () => {
     expect(requests.filter((it) => /worker|database\//.test(it))).toEqual([]);
     await open();
-    const loaded = requests.filter((it) => it.includes("/database/"));
-    expect(loaded.map((it) => it.replace(/.*\/|-.*/g, "")).sort()).toEqual([
+    const databaseRequests = requests.filter((it) => it.includes("/database/"));
+    expect(databaseRequests.map((it) => it.replace(/.*\/|-.*/g, "")).sort()).toEqual([
       "engine.data",
       "engine.wasm",
       "ledger.tar",
@@ -124,11 +124,11 @@ describe("the live ledger", () => {
   });
 
   test("restores its state after a reload from the steps saved in the tab", async () => {
-    const before = await tables();
+    const before = await readTables();
     await page.reload();
     expect(await page.locator("ledger-live").textContent()).toContain("saved steps");
     await open();
-    expect(await tables()).toEqual(before);
+    expect(await readTables()).toEqual(before);
   });
 
   test("can undo the last step and reset to its initial state", async () => {
@@ -295,7 +295,7 @@ describe("the live ledger", () => {
   });
 
   test("restarts and replays every step when the reader stops an endless statement", async () => {
-    const before = await tables();
+    const before = await readTables();
     const console = section("SQL console");
     await console.locator("textarea").fill("select pg_sleep(86400)");
     await console.locator("textarea").press("Control+Enter");
@@ -306,7 +306,7 @@ describe("the live ledger", () => {
     expect(await console.locator("button.go").evaluate((it) => it === document.activeElement)).toBe(
       true,
     );
-    expect(await tables()).toEqual(before);
+    expect(await readTables()).toEqual(before);
   });
 
   test("times out a statement after 10 seconds", async () => {
@@ -364,15 +364,15 @@ describe("the live ledger", () => {
 });
 
 describe("the live ledger explains why it did not open", () => {
-  const freshTab = createSharedTab(site);
+  const openFreshTab = createSharedTab(site);
   const viewport = { width: 390, height: 800 };
   let page: Page;
 
   beforeEach(async () => {
-    page = await freshTab({ viewport });
+    page = await openFreshTab({ viewport });
   });
 
-  async function press(): Promise<void> {
+  async function loadPageAndOpenLedger(): Promise<void> {
     await page.goto(site.url(path));
     await page.locator("ledger-live button.go").press("Enter");
   }
@@ -384,7 +384,7 @@ describe("the live ledger explains why it did not open", () => {
 
   test("when the reader cancels the download", async () => {
     await page.route(engineFile, () => undefined);
-    await press();
+    await loadPageAndOpenLedger();
     const size = listSiteFiles()
       .filter((name) => /^database\/(?:engine|ledger)/.test(name))
       .reduce((sum, name) => sum + readSiteFile(name).length, 0);
@@ -400,15 +400,15 @@ describe("the live ledger explains why it did not open", () => {
       .waitFor();
     await page.locator("ledger-live button.stop").press("Enter");
     await expectFailure(/Stopped/);
-    const go = page.locator("ledger-live button.go");
-    expect(await go.evaluate((it) => it === document.activeElement)).toBe(true);
+    const openButton = page.locator("ledger-live button.go");
+    expect(await openButton.evaluate((it) => it === document.activeElement)).toBe(true);
   });
 
   test("when the download stalls", async () => {
     page = await openIsolatedTab(site, { viewport });
     await page.clock.install();
     await page.route(engineFile, () => undefined);
-    await press();
+    await loadPageAndOpenLedger();
     await page.locator(".count", { hasText: "MB of" }).waitFor();
     await page.clock.runFor(31_000);
     await expectFailure(/stalled for 30 seconds/);
@@ -425,7 +425,7 @@ describe("the live ledger explains why it did not open", () => {
     ["the worker is missing", workerScript, { status: 404, body: "" }, /could not be opened/],
   ] as const)("when %s", async (_, url, response, message) => {
     await page.route(url, (route) => route.fulfill(response));
-    await press();
+    await loadPageAndOpenLedger();
     await expectFailure(message);
   });
 
@@ -440,7 +440,7 @@ describe("the live ledger explains why it did not open", () => {
       };
       await route.fulfill({ response, headers });
     });
-    await press();
+    await loadPageAndOpenLedger();
     await expectFailure(/WebAssembly/);
     expect(policy).toContain("'wasm-unsafe-eval'");
   });
@@ -449,7 +449,7 @@ describe("the live ledger explains why it did not open", () => {
     await page.route(workerScript, (route) =>
       route.fulfill({ contentType: "text/javascript", body: 'throw new Error("planted")' }),
     );
-    await press();
+    await loadPageAndOpenLedger();
     await expectFailure(/planted/);
   });
 

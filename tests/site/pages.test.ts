@@ -39,7 +39,7 @@ const kinds = [
 
 const site = setUpSite();
 const unrenderedSite = setUpSite({ draws: false });
-const freshTab = createSharedTab(site);
+const openFreshTab = createSharedTab(site);
 
 describe("axe", () => {
   let page: Page;
@@ -118,14 +118,14 @@ async function measureOverflow(session: CDPSession, width: number): Promise<numb
       [document.documentElement.scrollWidth, document.documentElement.offsetWidth]`,
     returnByValue: true,
   });
-  const [needed, laidOut] = result.value;
-  expect(laidOut).toBe(width);
-  return needed - width;
+  const [contentWidth, layoutWidth] = result.value;
+  expect(layoutWidth).toBe(width);
+  return contentWidth - width;
 }
 
 /**
- * Returns every page except redirects. Source pages and documentation each come from one template, so only a few of
- * them are visited. The same goes for run pages: every seventh is visited, and all of them nightly.
+ * Returns the pages to check. Redirects are excluded. Source pages and documentation each come from one template, so
+ * only a few of them are included. Of the run pages, every seventh is included, or all of them in the nightly run.
  */
 function listPagesToVisit(): readonly BuiltPage[] {
   const isSample = process.env["TEST_WITHOUT_NIGHTLY"] === "1";
@@ -155,11 +155,13 @@ describe("every page", () => {
       // Most of the site is files shown in boxes. The contents of a scrolling box whose width is independent of them
       // cannot widen the page, so they are not laid out.
       addEventListener("DOMContentLoaded", () => {
-        const closed = [...document.querySelectorAll<HTMLElement>(".tree, pre")].filter((box) => {
-          const { contain, overflowX } = getComputedStyle(box);
-          return contain === "inline-size" && overflowX === "auto";
-        });
-        for (const box of closed) box.style.contentVisibility = "hidden";
+        const scrollBoxes = [...document.querySelectorAll<HTMLElement>(".tree, pre")].filter(
+          (box) => {
+            const { contain, overflowX } = getComputedStyle(box);
+            return contain === "inline-size" && overflowX === "auto";
+          },
+        );
+        for (const box of scrollBoxes) box.style.contentVisibility = "hidden";
         // Collapsed sections count too, because a reader can open them.
         for (const it of document.querySelectorAll("details")) it.open = true;
         hidingStyles.replaceSync(":root { visibility: hidden }");
@@ -173,7 +175,7 @@ describe("every page", () => {
     page.on("pageerror", (error) => pageErrors.push(`${page.url()}: ${error.message}`));
     page.on("request", (request) => {
       if (!request.url().startsWith(unrenderedSite.origin))
-        pageErrors.push(`asks for ${request.url()}`);
+        pageErrors.push(`requests ${request.url()}`);
     });
     for (const [index, { url: path }] of listPagesToVisit().entries()) {
       await page.goto(unrenderedSite.origin + path);
@@ -226,7 +228,7 @@ test.for([
   ["en", "Sandbox", /Node’s permission model/],
   ["ja", "サンドボックス", /Nodeのパーミッションモデル/],
 ] as const)("a run's page in %s names its sandbox", async ([language, term, sandbox]) => {
-  const page = await freshTab();
+  const page = await openFreshTab();
   await page.goto(site.url(`${language}/runs/admission/escrow/`));
   expect(await page.locator(`dt:text-is("${term}") + dd`).textContent()).toMatch(sandbox);
 });
@@ -237,7 +239,7 @@ test.for([
 ] as const)(
   "a run's page in %s names the permission to start processes",
   async ([language, term]) => {
-    const page = await freshTab();
+    const page = await openFreshTab();
     const permission = page.locator(`dt:text-is("${term}") + dd code`);
     await page.goto(site.url(`${language}/runs/race/shop/last-ticket/`));
     expect(await permission.allTextContents()).toEqual(["child-processes"]);
@@ -248,7 +250,7 @@ test.for([
 
 describe("the theme", () => {
   test("follows the system until a reader chooses, and keeps the choice", async () => {
-    const page = await freshTab({ colorScheme: "dark" });
+    const page = await openFreshTab({ colorScheme: "dark" });
     const getBackground = () =>
       page.evaluate(() => getComputedStyle(document.body).backgroundColor);
     await page.goto(site.url("en/"));
@@ -264,8 +266,8 @@ describe("the theme", () => {
 });
 
 describe("a figure in a post", () => {
-  test("opens the output line that it comes from by keyboard, and gets the focus back on Escape", async () => {
-    const page = await freshTab();
+  test("opens a dialog with its output line by keyboard, and gets the focus back on Escape", async () => {
+    const page = await openFreshTab();
     await page.goto(site.url("en/blog/why-the-watermark/"));
     const figure = page.locator("article > p a.figure").first();
     const figureText = await figure.textContent();
@@ -298,7 +300,7 @@ describe("a figure in a post", () => {
 
 describe("a source location in a program's output", () => {
   test("links to that line of the source page, where the file can be copied verbatim", async () => {
-    const page = await freshTab();
+    const page = await openFreshTab();
     await page.goto(site.url("en/runs/admission/drift/"));
     const link = page.locator("pre.typed a[href*='/sources/']").first();
     const [, name = "", line = ""] =

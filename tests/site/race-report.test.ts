@@ -48,23 +48,26 @@ const readStepOrder = async () =>
   (await page.locator(".turn .visually-hidden").allTextContents()).join("").replaceAll(": ", " ");
 
 const failureMessage = `This interleaving fails. Violated: ${ruleName}. ben ended with HTTP 500.`;
-const incomplete = "This interleaving breaks no rule, but the search is incomplete.";
-const overlap = "read committed, with overlapping autocommit writes";
+const incompleteMessage = "This interleaving breaks no rule, but the search is incomplete.";
+const overlapLevel = "read committed, with overlapping autocommit writes";
 
 test.for([
   ["passing", "read committed", "This interleaving breaks no rule."],
-  ["overlap", overlap, failureMessage],
+  ["overlap", overlapLevel, failureMessage],
   ["later", "repeatable read", failureMessage],
   ["blocked", "read committed", "This interleaving fails. ben is blocked forever."],
   ["first", "read committed", failureMessage],
-  ["undecided", "read committed", incomplete],
-  ["overlapUndecided", overlap, incomplete],
+  ["undecided", "read committed", incompleteMessage],
+  ["overlapUndecided", overlapLevel, incompleteMessage],
   ["empty", "read committed", "No interleaving was recorded."],
-] as const)("the report of the %s result opens at the level %s", async ([name, level, message]) => {
-  await open(results[name]);
-  expect(await page.locator(".levels label:has(:checked)").textContent()).toBe(level);
-  expect((await readPart("says"))?.trim()).toBe(message);
-});
+] as const)(
+  'the report of the fixture "%s" opens at the isolation level %s',
+  async ([name, level, message]) => {
+    await open(results[name]);
+    expect(await page.locator(".levels label:has(:checked)").textContent()).toBe(level);
+    expect((await readPart("says"))?.trim()).toBe(message);
+  },
+);
 
 test("yichus race --report writes a page that plays the failure, and still exits with code 1", async () => {
   const race = inRoot("content", "demos", "race", "last-ticket.sql");
@@ -113,7 +116,7 @@ test("the report can step through the failure, try another interleaving, and swi
 });
 
 test.for(["first", "undecided"] as const)(
-  "the %s result shows no count and no forecast at any step",
+  'the report of the incomplete search "%s" shows no interleaving count or prediction at any step',
   async (name) => {
     await open(results[name]);
     await press("again");

@@ -10,7 +10,7 @@ import { createSharedTab, openIsolatedTab, type TabSettings } from "./support/sh
 import { setUpSite } from "./support/site-fixture.ts";
 
 const site = setUpSite();
-const freshTab = createSharedTab(site);
+const openFreshTab = createSharedTab(site);
 const pageErrors: string[] = [];
 
 /** Opens a page with reduced motion, unless the options say otherwise. */
@@ -20,7 +20,7 @@ async function open(
 ): Promise<Page> {
   const settings: TabSettings = { reducedMotion: "reduce", ...options };
   const page = javaScriptEnabled
-    ? await freshTab(settings)
+    ? await openFreshTab(settings)
     : await openIsolatedTab(site, { ...settings, javaScriptEnabled });
   page.on("pageerror", (error) => pageErrors.push(error.message));
   page.on("console", (message) => {
@@ -40,8 +40,8 @@ function getRaceWidget(page: Page, run: string) {
 /** Reads the results that the run wrote, which the pages must match. */
 const readLevels = (run: string) =>
   JSON.parse(readSiteFile(`artifacts/race/${run}/race.json`).toString()).levels;
-const [committed, repeatable] = readLevels("last-ticket");
-const [locked] = readLevels("last-ticket-for-update");
+const [readCommittedResult, repeatableReadResult] = readLevels("last-ticket");
+const [forUpdateResult] = readLevels("last-ticket-for-update");
 
 describe("the last-ticket race widget", () => {
   test("can be played by keyboard alone, and the pressed button keeps the focus", async () => {
@@ -64,27 +64,29 @@ describe("the last-ticket race widget", () => {
     expect(await button("again").evaluate((it) => it === document.activeElement)).toBe(true);
     const { stops, ...rest } = await walkByKeyboard(page, "race-here");
     expect(rest).toEqual({ missed: [], backward: [], unseen: [], leaves: true });
-    expect(stops.length).toBeGreaterThan(Number(committed.orders));
-    expect(await race.locator(".way").count()).toBe(Number(committed.orders));
+    expect(stops.length).toBeGreaterThan(Number(readCommittedResult.orders));
+    expect(await race.locator(".way").count()).toBe(Number(readCommittedResult.orders));
   });
 
   test("shows the run's count of failing interleavings at each isolation level", async () => {
     const page = await open("en/");
     const { race, button, status } = getRaceWidget(page, "last-ticket");
-    const fact = race.locator("[data-part=fact]");
-    expect(await fact.textContent()).toContain(
-      `${committed.broken} of the ${committed.orders} interleavings`,
+    const finding = race.locator("[data-part=fact]");
+    expect(await finding.textContent()).toContain(
+      `${readCommittedResult.broken} of the ${readCommittedResult.orders} interleavings`,
     );
     await button("clearest").press("Enter");
     await expect.poll(() => status.textContent()).toBe("Sold twice. PostgreSQL reported no error.");
     await race.locator("input[type=radio]").nth(0).press("ArrowRight");
     await expect
-      .poll(() => fact.textContent())
-      .toContain(`None of the ${repeatable.orders} interleavings sells the ticket twice.`);
+      .poll(() => finding.textContent())
+      .toContain(
+        `None of the ${repeatableReadResult.orders} interleavings sells the ticket twice.`,
+      );
     await button("clearest").press("Enter");
     expect(await status.textContent()).toContain("(40001)");
     await button("reveal").press("Enter");
-    expect(await race.locator(".way.good").count()).toBe(Number(repeatable.orders));
+    expect(await race.locator(".way.good").count()).toBe(Number(repeatableReadResult.orders));
   });
 
   test("with `for update`, blocks the second buyer, who then sees no stock, and never sells twice", async () => {
@@ -93,18 +95,18 @@ describe("the last-ticket race widget", () => {
     await race.getByLabel("for update").check();
     await expect
       .poll(() => race.locator("[data-part=fact]").textContent())
-      .toBe(`None of the ${locked.orders} interleavings sells the ticket twice.`);
-    for (const go of ["go 0", "go 1"]) await button(go).press("Enter");
+      .toBe(`None of the ${forUpdateResult.orders} interleavings sells the ticket twice.`);
+    for (const action of ["go 0", "go 1"]) await button(action).press("Enter");
     expect(await status.textContent()).toContain("Ben is blocked on a lock.");
-    for (const go of ["go 0", "go 0", "go 0"]) await button(go).press("Enter");
+    for (const action of ["go 0", "go 0", "go 0"]) await button(action).press("Enter");
     await expect.poll(() => boxes.allTextContents()).toContain("Ben: sees 0");
     await button("link").press("Enter");
     await expect.poll(() => page.url()).toContain("run=race/last-ticket-for-update&");
     const stepCount = await boxes.count();
-    const other = await open(`ja/${new URL(page.url()).hash}`);
-    const otherWidget = getRaceWidget(other, "last-ticket");
-    await expect.poll(() => otherWidget.boxes.count()).toBe(stepCount);
-    expect(await otherWidget.race.getByLabel("for update").isChecked()).toBe(true);
+    const restoredPage = await open(`ja/${new URL(page.url()).hash}`);
+    const restoredWidget = getRaceWidget(restoredPage, "last-ticket");
+    await expect.poll(() => restoredWidget.boxes.count()).toBe(stepCount);
+    expect(await restoredWidget.race.getByLabel("for update").isChecked()).toBe(true);
   });
 
   test.each(["en", "ja"])(
@@ -123,7 +125,7 @@ describe("the last-ticket race widget", () => {
   );
 
   test("loads its code and results only on first hover", async () => {
-    const page = await freshTab();
+    const page = await openFreshTab();
     const code = recordRequests(page, /\/play-race\./);
     const resultRequests = recordRequests(page, /\/race\.json$/);
     await page.goto(site.url("en/"), { waitUntil: "networkidle" });
@@ -144,28 +146,28 @@ describe("the last-ticket race widget", () => {
   });
 
   test("plays an interleaving step by step, or all at once with reduced motion", async () => {
-    const counts = async (reducedMotion: "reduce" | "no-preference") => {
+    const recordPlayback = async (reducedMotion: "reduce" | "no-preference") => {
       const page = await open("en/", { reducedMotion });
       const { race, button, boxes } = getRaceWidget(page, "last-ticket");
       // Load the results first, so that only the playback is observed.
       await button("go 0").press("Enter");
       await expect.poll(() => boxes.count()).toBe(1);
-      // The page records each step itself: a slow test would miss some.
+      // Record each step from inside the page, because a slow test would miss some.
       const steps = await race.evaluateHandle((host) => {
-        const seen = new Set<number>();
-        const record = () => seen.add(host.querySelectorAll(".turn .box:not(.ghost)").length);
+        const boxCounts = new Set<number>();
+        const record = () => boxCounts.add(host.querySelectorAll(".turn .box:not(.ghost)").length);
         new MutationObserver(record).observe(host, { childList: true, subtree: true });
-        return seen;
+        return boxCounts;
       });
       await button("clearest").press("Enter");
       await expect.poll(() => boxes.count()).toBe(8);
       const animation = await boxes.last().evaluate((it) => getComputedStyle(it).animationName);
-      return { shown: await steps.evaluate((seen) => [...seen]), animation };
+      return { boxCounts: await steps.evaluate((boxCounts) => [...boxCounts]), animation };
     };
-    expect(await counts("reduce")).toEqual({ shown: [8], animation: "none" });
-    const moving = await counts("no-preference");
-    expect(moving.shown).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8]);
-    expect(moving.animation).not.toBe("none");
+    expect(await recordPlayback("reduce")).toEqual({ boxCounts: [8], animation: "none" });
+    const animatedPlayback = await recordPlayback("no-preference");
+    expect(animatedPlayback.boxCounts).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8]);
+    expect(animatedPlayback.animation).not.toBe("none");
   });
 });
 
@@ -176,20 +178,23 @@ describe("the race of the Node application", () => {
       "shop/last-ticket",
     );
     expect(await race.locator("[data-part=fact]").textContent()).toContain(
-      `${committed.broken} of the ${committed.orders} interleavings`,
+      `${readCommittedResult.broken} of the ${readCommittedResult.orders} interleavings`,
     );
     await button("clearest").press("Enter");
     await expect.poll(() => status.textContent()).toBe("Sold twice. PostgreSQL reported no error.");
   });
 
-  test.for(["en", "ja"])("ends the page in %s with the command of its run", async (language) => {
-    const page = await open(`${language}/demos/races/`);
-    const command = await page.locator("h2:last-of-type ~ :last-child").textContent();
-    const args = execFileSync("sh", ["-c", `printf '%s\\n' ${command}`], { encoding: "utf8" });
-    const { runs } = decodeManifest(readSiteFile("deploy-manifest.json").toString());
-    const run = runs.find(({ id }) => id === "race/shop/last-ticket");
-    expect(args.trimEnd().split("\n")).toEqual(run?.command);
-  });
+  test.for(["en", "ja"])(
+    "in %s, the page ends with the command of the application's run",
+    async (language) => {
+      const page = await open(`${language}/demos/races/`);
+      const command = await page.locator("h2:last-of-type ~ :last-child").textContent();
+      const args = execFileSync("sh", ["-c", `printf '%s\\n' ${command}`], { encoding: "utf8" });
+      const { runs } = decodeManifest(readSiteFile("deploy-manifest.json").toString());
+      const run = runs.find(({ id }) => id === "race/shop/last-ticket");
+      expect(args.trimEnd().split("\n")).toEqual(run?.command);
+    },
+  );
 });
 
 describe("a share link of a race", () => {
@@ -197,16 +202,16 @@ describe("a share link of a race", () => {
     const page = await open("en/demos/races/");
     const { race, button, boxes } = getRaceWidget(page, "doctors");
     await race.locator("input[type=radio]").nth(2).check();
-    for (const go of ["go 1", "go 0", "go 1"]) await button(go).press("Enter");
+    for (const action of ["go 1", "go 0", "go 1"]) await button(action).press("Enter");
     await expect.poll(() => boxes.count()).toBe(3);
     await button("link").press("Enter");
     await expect
       .poll(() => page.url())
       .toContain("#r1:run=race/doctors&level=serializable&turns=101");
-    const other = await open(`ja/demos/races/${new URL(page.url()).hash}`);
-    const otherWidget = getRaceWidget(other, "doctors");
-    await expect.poll(() => otherWidget.boxes.count()).toBe(3);
-    expect(await otherWidget.race.locator("input[type=radio]").nth(2).isChecked()).toBe(true);
+    const restoredPage = await open(`ja/demos/races/${new URL(page.url()).hash}`);
+    const restoredWidget = getRaceWidget(restoredPage, "doctors");
+    await expect.poll(() => restoredWidget.boxes.count()).toBe(3);
+    expect(await restoredWidget.race.locator("input[type=radio]").nth(2).isChecked()).toBe(true);
   });
 
   test.each(["turns=00000000000", "turns=!", "level=nothing&turns=0"])(
@@ -264,7 +269,7 @@ test("without JavaScript, the simplest failing interleaving is shown complete an
     "Sold twice. PostgreSQL reported no error.",
   );
   expect(await staticView.locator(".too-late").isVisible()).toBe(true);
-  expect(await staticView.locator(".way.bad").count()).toBe(Number(committed.broken));
+  expect(await staticView.locator(".way.bad").count()).toBe(Number(readCommittedResult.broken));
   expect(await page.locator("race-here").isVisible()).toBe(false);
 });
 

@@ -23,14 +23,14 @@ describe("a page", () => {
   test.each(pagesWithDates)(
     "/%s shows the built dates and numbers in any time zone and locale",
     async (path) => {
-      const texts = async (page: Page) => {
+      const readTexts = async (page: Page) => {
         await page.goto(site.url(path));
         return page.locator("time, td, dd, .figure").allTextContents();
       };
       // Without JavaScript the page shows what was built, and scripts must not change that.
-      const built = await texts(staticPage);
-      expect(built.length).toBeGreaterThan(0);
-      expect(await texts(losAngelesPage)).toEqual(built);
+      const staticTexts = await readTexts(staticPage);
+      expect(staticTexts.length).toBeGreaterThan(0);
+      expect(await readTexts(losAngelesPage)).toEqual(staticTexts);
     },
   );
 });
@@ -44,19 +44,19 @@ test("a post is printed on white, with collapsed sections open, full digests and
     const collapsed = [...document.querySelectorAll("details:not([open]) > :not(summary, .copy)")];
     const link = document.querySelector('.prose a[href^="http"]');
     return {
-      paper: getComputedStyle(document.body).backgroundColor,
-      folded: collapsed.length,
-      shown: collapsed.filter(isVisible).length,
-      navigation: [...document.querySelectorAll(".site-header nav")].some(isVisible),
-      address: link === null ? "" : getComputedStyle(link, "::after").content,
+      background: getComputedStyle(document.body).backgroundColor,
+      collapsedCount: collapsed.length,
+      visibleCount: collapsed.filter(isVisible).length,
+      isNavigationVisible: [...document.querySelectorAll(".site-header nav")].some(isVisible),
+      linkSuffix: link === null ? "" : getComputedStyle(link, "::after").content,
       href: link?.getAttribute("href") ?? "",
-      digest: [...document.querySelectorAll(".digest .whole")].every(isVisible),
+      areDigestsVisible: [...document.querySelectorAll(".digest .whole")].every(isVisible),
     };
   });
-  expect(printed.paper).toBe("rgb(255, 255, 255)");
-  expect(printed.folded).toBeGreaterThan(0);
-  expect(printed.shown).toBe(printed.folded);
-  expect(printed.navigation).toBe(false);
-  expect(printed.address).toContain(printed.href);
-  expect(printed.digest).toBe(true);
+  expect(printed.background).toBe("rgb(255, 255, 255)");
+  expect(printed.collapsedCount).toBeGreaterThan(0);
+  expect(printed.visibleCount).toBe(printed.collapsedCount);
+  expect(printed.isNavigationVisible).toBe(false);
+  expect(printed.linkSuffix).toContain(printed.href);
+  expect(printed.areDigestsVisible).toBe(true);
 });

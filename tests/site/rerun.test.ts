@@ -8,9 +8,9 @@ import { createSharedTab, openIsolatedTab } from "./support/shared-tab.ts";
 import { setUpSite } from "./support/site-fixture.ts";
 
 const manifest = decodeManifest(readFileSync("deploy-manifest.json", "utf8"));
-/** One run of each quick command, and only one of the ledger, since each of those starts a database. */
+/** One run of each quick command. Only one is a ledger command, because each ledger run starts a database. */
 const commands = ["admit", "interleave", "verify-certificate", "rebuild-balances"];
-const rerunnable = commands.map(
+const rerunnableRuns = commands.map(
   (name) =>
     manifest.runs.find(({ browser, command }) => browser !== undefined && command[1] === name) ??
     expect.fail(`No run of ${name} can be repeated in a browser.`),
@@ -19,11 +19,11 @@ const runPage = "en/runs/admission/escrow/";
 const workerScript = "**/_astro/solver.worker-*.js";
 
 const site = setUpSite({ draws: false });
-const freshTab = createSharedTab(site);
+const openFreshTab = createSharedTab(site);
 let page: Page;
 
 beforeEach(async () => {
-  page = await freshTab();
+  page = await openFreshTab();
 });
 
 /** Starts the first rerun on a page by keyboard, and returns its status element. */
@@ -38,15 +38,15 @@ async function alterScripts(
   pattern: string,
   change: (text: string) => string,
 ): Promise<() => number> {
-  let applied = 0;
+  let alteredCount = 0;
   await page.route(pattern, async (route: Route) => {
     const response = await route.fetch();
     const text = await response.text();
     const altered = change(text);
-    if (altered !== text) applied += 1;
+    if (altered !== text) alteredCount += 1;
     await route.fulfill({ response, body: altered });
   });
-  return () => applied;
+  return () => alteredCount;
 }
 
 /** Downloads a link's target and returns its bytes. */
@@ -62,7 +62,7 @@ async function waitForVerdict(status: Locator, mark: string): Promise<string> {
 }
 
 describe("a rerun in the browser", () => {
-  test.each(rerunnable)("$id gives the published bytes", async ({ id, products }) => {
+  test.each(rerunnableRuns)("$id gives the published bytes", async ({ id, products }) => {
     const statusText = await waitForVerdict(await startRerun(`en/runs/${id}/`), "good");
     for (const { name, digest } of products) {
       const bytes = readSiteFile(`artifacts/${id}/${name}`).length;
@@ -95,11 +95,11 @@ describe("a rerun in the browser", () => {
 describe("a browser rerun with altered files", () => {
   test("reports bad with the differing JSON pointer when the solver is changed", async () => {
     page = await openIsolatedTab(site);
-    const applied = await alterScripts("**/_astro/*.js", (text) =>
+    const getAlteredCount = await alterScripts("**/_astro/*.js", (text) =>
       text.replaceAll("yichus.admission/1", "yichus.admission/9"),
     );
     const statusText = await waitForVerdict(await startRerun(runPage), "bad");
-    expect(applied()).toBeGreaterThan(0);
+    expect(getAlteredCount()).toBeGreaterThan(0);
     expect(statusText).toMatch(/differs from the published admission\.json/);
     expect(statusText).toMatch(/starting at byte \d+/);
     expect(statusText).toContain(
@@ -108,11 +108,11 @@ describe("a browser rerun with altered files", () => {
     expect(statusText.match(/[0-9a-f]{64}/g)?.length).toBeGreaterThanOrEqual(2);
 
     // Both versions can be downloaded by keyboard, and match the displayed digests.
-    const deployed = await downloadFile("Download the published admission.json");
-    expect(deployed).toEqual(readSiteFile("artifacts/admission/escrow/admission.json"));
+    const publishedBytes = await downloadFile("Download the published admission.json");
+    expect(publishedBytes).toEqual(readSiteFile("artifacts/admission/escrow/admission.json"));
     const rerunBytes = await downloadFile("Download this browser’s admission.json");
     expect(rerunBytes.toString()).toContain('"yichus.admission/9"');
-    for (const bytes of [deployed, rerunBytes]) {
+    for (const bytes of [publishedBytes, rerunBytes]) {
       expect(statusText).toContain(createHash("sha256").update(bytes).digest("hex"));
     }
   });

@@ -7,10 +7,10 @@ const ledger = "blog/the-append-only-ledger/";
 const admission = "blog/admission-without-locks/";
 const watermark = "blog/why-the-watermark/";
 
-/** A query, and each page that would be right as its first result. An anchor is compared only where one is given. */
-type Case = readonly [query: string, ...pages: string[]];
+/** A query, and the pages that are acceptable as its first result. An anchor is compared only where one is given. */
+type SearchCase = readonly [query: string, ...pages: string[]];
 
-const anyLanguage: readonly Case[] = [
+const sharedCases: readonly SearchCase[] = [
   ["expectNoRace", "docs/race/expect-no-race/"],
   ["csv import", "docs/evenly/import-export/"],
   ["deploy", "docs/deploying/"],
@@ -20,8 +20,8 @@ const anyLanguage: readonly Case[] = [
   ["license", "docs/license/"],
 ];
 
-const english: readonly Case[] = [
-  ...anyLanguage,
+const englishCases: readonly SearchCase[] = [
+  ...sharedCases,
   ["getting started", "docs/#getting-started"],
   ["deadlock", "demos/races/", "docs/race/verdicts/"],
   ["double-entry", ledger],
@@ -32,15 +32,15 @@ const english: readonly Case[] = [
   ["soundness rules", "demos/admission/#soundness-rules"],
   ["deferred constraint trigger", `${ledger}#three-layers-enforce-the-zero-sum`],
   ["kuwaiti dinar", `${ledger}#amounts-are-integers-of-minor-units`],
-  // Only an earlier heading has these words.
+  // These words occur only in a former heading of that section.
   ["letting go", `${ledger}#a-write-off-is-not-a-payment`],
   ["lost update", "demos/anomalies/", "demos/interleavings/"],
   ["wattermark", watermark],
   ["why the watermark", watermark],
 ];
 
-const japanese: readonly Case[] = [
-  ...anyLanguage,
+const japaneseCases: readonly SearchCase[] = [
+  ...sharedCases,
   ["はじめに", "docs/#はじめに"],
   ["インストール", "docs/install/"],
   ["デッドロック", "demos/races/", "docs/race/verdicts/"],
@@ -59,8 +59,8 @@ const japanese: readonly Case[] = [
 ];
 
 describe.each([
-  ["en", english],
-  ["ja", japanese],
+  ["en", englishCases],
+  ["ja", japaneseCases],
 ] as const)("in %s, the first search result", (language, cases) => {
   const find = createSearch(JSON.parse(readSiteFile(`${language}/search.json`).toString()));
 

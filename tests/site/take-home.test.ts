@@ -36,10 +36,10 @@ afterAll(async () => {
 
 /** Returns the rerun command that a run's page shows. */
 function readRerunCommand(id: string): string {
-  return npxCommandOn(`en/runs/${id}`);
+  return readNpxCommand(`en/runs/${id}`);
 }
 
-function npxCommandOn(page: string): string {
+function readNpxCommand(page: string): string {
   const lines: string[] = [];
   walkSync(parse(readSiteFile(`${page}/index.html`).toString()), (node) => {
     const [child] = node.children ?? [];
@@ -77,7 +77,7 @@ async function runInCleanShell(
 }
 
 test.for(["admission/escrow", "ledger/verify-clean", "race/last-ticket", "race/shop/last-ticket"])(
-  "the line on the page of %s says: same bytes",
+  'the rerun command on the page of %s works in a clean shell and reports "same bytes"',
   async (id) => {
     const { output, status } = await runInCleanShell(readRerunCommand(id));
     expect([output.trimEnd().split("\n").at(-1), status]).toEqual(["same bytes", 0]);
@@ -98,22 +98,22 @@ test("the audit page's command reruns each combination of program and requiremen
   for (const page of ["en/audit", "ja/audit"]) {
     const html = readSiteFile(`${page}/index.html`).toString();
     expect(html).toContain(`reran ${runs.length} of ${runs.length}`);
-    expect(npxCommandOn(page)).toBe(npxCommandOn("en/audit"));
+    expect(readNpxCommand(page)).toBe(readNpxCommand("en/audit"));
   }
-  // The whole site would take as long as a build.
-  const kinds = new Map(runs.map((run) => [`${run.command[0]} ${run.requires}`, run]));
+  // Audit a copy with one run of each kind, because the whole site would take as long as a build.
+  const runsByKind = new Map(runs.map((run) => [`${run.command[0]} ${run.requires}`, run]));
   const copy = path.join(scratch, "sample");
-  const sample = [...kinds.values()].map(
+  const sample = [...runsByKind.values()].map(
     async (run) => [run, await loadAcceptedExecution(run)] as const,
   );
   await publishCopy(copy, await Promise.all(sample));
-  const command = npxCommandOn("en/audit").replace(/site-audit \S+/, `site-audit '${copy}'`);
+  const command = readNpxCommand("en/audit").replace(/site-audit \S+/, `site-audit '${copy}'`);
   const { output, status } = await runInCleanShell(command);
-  const skipped = hasBubblewrap("child processes") ? 0 : 1;
+  const skippedCount = hasBubblewrap("child processes") ? 0 : 1;
   expect(output.trimEnd().split("\n").at(-1), output).toBe(
-    `reran ${kinds.size - skipped} of ${kinds.size}`,
+    `reran ${runsByKind.size - skippedCount} of ${runsByKind.size}`,
   );
-  expect(status, output).toBe(skipped === 0 ? 0 : 2);
+  expect(status, output).toBe(skippedCount === 0 ? 0 : 2);
 });
 
 test("a take-home rerun reports the first line at which an output differs", async () => {

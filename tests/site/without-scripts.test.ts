@@ -22,14 +22,17 @@ test.each(pageKinds)(
     expect(await controls.evaluateAll((elements) => elements.map((it) => it.outerHTML))).toEqual(
       [],
     );
-    const { empty, letters } = await page.evaluate(measureVisibleText);
-    expect(empty).toEqual([]);
-    expect(letters).toBeGreaterThan(200);
+    const { emptyHeadings, textLength } = await page.evaluate(measureVisibleText);
+    expect(emptyHeadings).toEqual([]);
+    expect(textLength).toBeGreaterThan(200);
   },
 );
 
 /** Runs in the page. Returns the headings of sections with no visible text, and the total length of the visible text. */
-function measureVisibleText(): { readonly empty: readonly string[]; readonly letters: number } {
+function measureVisibleText(): {
+  readonly emptyHeadings: readonly string[];
+  readonly textLength: number;
+} {
   const main = document.querySelector("main");
   if (main === null) throw new Error("the page has no main part");
   const getVisibleText = (root: Element): string => {
@@ -54,7 +57,7 @@ function measureVisibleText(): { readonly empty: readonly string[]; readonly let
     (it) => it.checkVisibility() && it.closest("nav, .entries, .door") === null,
   );
   return {
-    empty: headings.filter((it) => !hasText(it)).map((it) => it.textContent ?? ""),
-    letters: getVisibleText(main).length,
+    emptyHeadings: headings.filter((it) => !hasText(it)).map((it) => it.textContent ?? ""),
+    textLength: getVisibleText(main).length,
   };
 }

@@ -14,10 +14,10 @@ beforeAll(async () => {
 });
 
 const sizes = [
-  { name: "twice the size in a window of 1280 pixels", width: 640, letters: "100%" },
-  { name: "a window of 320 pixels", width: 320, letters: "100%" },
-  { name: "letters of twice the size alone, at 1280 pixels", width: 1280, letters: "200%" },
-  { name: "letters of twice the size alone, at 640 pixels", width: 640, letters: "200%" },
+  { name: "200% zoom in a 1280-pixel window", width: 640, fontSize: "100%" },
+  { name: "a 320-pixel window", width: 320, fontSize: "100%" },
+  { name: "a 200% font size in a 1280-pixel window", width: 1280, fontSize: "200%" },
+  { name: "a 200% font size in a 640-pixel window", width: 640, fontSize: "200%" },
 ] as const;
 
 /** Every second page is checked in Japanese, since both languages share their templates and style sheet. */
@@ -58,7 +58,7 @@ describe.each(pagePaths)("the page /%s", (path) => {
       for (const it of document.querySelectorAll("details")) it.open = true;
     });
     const problems: string[] = [];
-    for (const { name, width, letters: fontSize } of sizes) {
+    for (const { name, width, fontSize } of sizes) {
       await resize(width, 900);
       await page.evaluate((size) => {
         document.documentElement.style.fontSize = size;

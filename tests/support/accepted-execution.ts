@@ -5,7 +5,7 @@ import { root } from "../../scripts/paths.ts";
 /** Returns a run's accepted outputs in the form of a fresh execution. */
 export async function loadAcceptedExecution(run: Run): Promise<Execution> {
   const outputs = await acceptedOutputs(run);
-  if (outputs === undefined) throw new Error(`${run.id} is not accepted whole`);
+  if (outputs === undefined) throw new Error(`${run.id} lacks some accepted outputs`);
   return {
     ...outputs,
     materials: await readMaterials(run, root),

@@ -47,7 +47,7 @@ export function copyRepository(
 ): RepositoryCopy {
   const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-copy-")));
   const directory = path.join(scratch, name);
-  const listed = execFileSync(
+  const fileList = execFileSync(
     "git",
     ["ls-files", "-z", "--cached", "--others", "--exclude-standard"],
     {
@@ -56,7 +56,7 @@ export function copyRepository(
       maxBuffer: 1 << 26,
     },
   );
-  for (const file of listed.split("\0").filter((each) => existsSync(path.join(root, each)))) {
+  for (const file of fileList.split("\0").filter((each) => existsSync(path.join(root, each)))) {
     if (file !== "") cpSync(path.join(root, file), path.join(directory, file));
   }
   linkPackages(directory);

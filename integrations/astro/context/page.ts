@@ -17,16 +17,16 @@ export type PageContext = {
 
 /** Returns a page's language and messages, chosen by the site's locales or by the prefix of its URL. */
 export function getPageContext({ url, currentLocale }: Page): PageContext {
-  const { base, languages, path, pageEnd, words } = settings;
-  const start = url.pathname.slice(base.length);
+  const { base, languages, path, pageEnd: pageSuffix, words: messagesByLanguage } = settings;
+  const relativePath = url.pathname.slice(base.length);
   const { code, prefix }: SiteLanguage =
-    languages.find((each) => each.prefix !== "" && start.startsWith(each.prefix)) ??
+    languages.find((each) => each.prefix !== "" && relativePath.startsWith(each.prefix)) ??
     languages.find((each) => each.code === currentLocale) ??
     languages[0];
   return {
     language: code,
-    messages: words[code] ?? builtInMessages.en,
-    pageLink: (page) => `${base}${prefix}${path}${page === "" ? "" : `/${page}`}${pageEnd}`,
+    messages: messagesByLanguage[code] ?? builtInMessages.en,
+    pageLink: (page) => `${base}${prefix}${path}${page === "" ? "" : `/${page}`}${pageSuffix}`,
     getRunTitle: (run) => getRunTitle(run, code),
   };
 }

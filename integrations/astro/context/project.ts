@@ -40,7 +40,10 @@ export function getRunById(id: string, usage?: string): PublishedRun {
 
 const withheldCache = new WeakMap<readonly PublishedRun[], WithheldInputs>();
 
-/** Returns the project's withheld inputs. Git is asked once for each version of the manifest. */
+/**
+ * Returns the project's withheld inputs, which are not published. Git is queried only once for each version of the
+ * manifest.
+ */
 export function getWithheldInputs(): WithheldInputs {
   const publishedRuns = getPublishedRuns();
   const runs = publishedRuns.map(({ run }) => run);

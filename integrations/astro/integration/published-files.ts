@@ -8,7 +8,8 @@ import type { Settings } from "./settings.ts";
 
 /** Serves the declared outputs and inputs during development, at the same URLs as a built site. */
 export function servePublishedFiles({ root, artifacts, base, path: directory }: Settings): Plugin {
-  // Astro removes `base` from the URL before this middleware sees it; without that step it is still there.
+  // Astro normally removes `base` from the URL before this middleware runs, but the URL is accepted with or without
+  // it.
   const prefixes = [`/${directory}/`, `${base}${directory}/`];
   return {
     name: "receipts-published-files",

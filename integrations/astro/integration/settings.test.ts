@@ -15,18 +15,24 @@ test.each<[string, Options, string]>([
   ["messages", { messages: good("new") }, "new"],
   ["the deprecated option words", { words: good("old") }, "old"],
   ["both messages and words", { messages: good("new"), words: good("old") }, "new"],
-])("the integration picks its page text when given %s", (_description, options, expected) => {
-  const { words } = resolveSettings(options, config, { root: "/", warn: expect.fail });
-  expect(words["en"]).toMatchObject({ good: expected, bad: "changed" });
-});
+])(
+  "the integration resolves its messages when the options contain %s",
+  (_description, options, expected) => {
+    const { words: messagesByLanguage } = resolveSettings(options, config, {
+      root: "/",
+      warn: expect.fail,
+    });
+    expect(messagesByLanguage["en"]).toMatchObject({ good: expected, bad: "changed" });
+  },
+);
 
 test("a language without a full translation falls back to English, with a warning that names messages", () => {
   const warnings: string[] = [];
   const options = { languages: ["de"], messages: { de: { good: "reproduziert" } } };
-  const { words } = resolveSettings(options, config, {
+  const { words: messagesByLanguage } = resolveSettings(options, config, {
     root: "/",
     warn: (text) => warnings.push(text),
   });
-  expect(words["de"]).toMatchObject({ good: "reproduziert", bad: "changed" });
+  expect(messagesByLanguage["de"]).toMatchObject({ good: "reproduziert", bad: "changed" });
   expect(warnings).toEqual([expect.stringContaining('receipts({ messages: { "de"')]);
 });

@@ -81,14 +81,16 @@ function resolveLanguages(
   const defaultLocale = locales.find(({ code, path }) =>
     [code, path].includes(i18n?.defaultLocale ?? ""),
   );
-  const first = codes.includes(defaultLocale?.code ?? "") ? defaultLocale?.code : codes[0];
+  const defaultCode = codes.includes(defaultLocale?.code ?? "") ? defaultLocale?.code : codes[0];
   const isPrefixed = typeof i18n?.routing === "object" && i18n.routing.prefixDefaultLocale;
-  const all = codes.map((code) => {
+  const siteLanguages = codes.map((code) => {
     const directory = locales.find((locale) => locale.code === code)?.path ?? code;
-    return { code, prefix: code === first && !isPrefixed ? "" : `${directory}/` };
+    return { code, prefix: code === defaultCode && !isPrefixed ? "" : `${directory}/` };
   });
-  const [primary = { code: "en", prefix: "" }] = all.filter(({ code }) => code === first);
-  return [primary, ...all.filter(({ code }) => code !== primary.code)];
+  const [primary = { code: "en", prefix: "" }] = siteLanguages.filter(
+    ({ code }) => code === defaultCode,
+  );
+  return [primary, ...siteLanguages.filter(({ code }) => code !== primary.code)];
 }
 
 function resolveMessages(

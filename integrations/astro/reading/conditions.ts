@@ -7,7 +7,7 @@ import {
 import type { Messages } from "../language/english.ts";
 import { interpolate } from "../language/messages.ts";
 
-/** Returns the label of a verdict. A match that is not exact says so. */
+/** Returns the label of a verdict, with a note if the outputs matched but were not compared byte for byte. */
 export function formatVerdict(run: Run, verdict: Verdict, messages: Messages): string {
   const isQualified = verdict === "good" && isInexact(run);
   return isQualified ? `${messages[verdict]} (${messages.inexact})` : messages[verdict];

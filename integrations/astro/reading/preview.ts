@@ -8,7 +8,10 @@ export function getPreviewText({ name, bytes }: NamedBytes): string {
   return tryRead(() => resultText(name, bytes)) ?? new TextDecoder().decode(bytes);
 }
 
-/** Parses a JSON output so that each string and number is its JSON text. Returns undefined for invalid JSON. */
+/**
+ * Parses a JSON output into a tree whose string and number leaves are their JSON text. Returns undefined for invalid
+ * JSON.
+ */
 export function parsePreviewTree({ name, bytes }: NamedBytes): unknown {
   return tryRead(() => jsonOf(name, bytes, (value) => JSON.stringify(value)));
 }

@@ -30,16 +30,17 @@ export async function selectOutput(
   { name, fits, kind }: OutputRequest,
   usage?: string,
 ): Promise<LoadedOutput> {
-  const all = run.products.map((product) => product.name).join(", ") || "none";
+  const outputNames = run.products.map((product) => product.name).join(", ") || "none";
   const matching = run.products.filter(({ mediaType }) => fits(mediaType));
-  const candidates = name === undefined ? matching : run.products.filter((it) => it.name === name);
+  const candidates =
+    name === undefined ? matching : run.products.filter((output) => output.name === name);
   const [product] = candidates;
   if (product === undefined) {
     const missing = name === undefined ? `writes no ${kind}` : `has no output ${name}`;
-    return failBuild(usage, `the run "${run.id}" ${missing}. Its outputs: ${all}`);
+    return failBuild(usage, `the run "${run.id}" ${missing}. Its outputs: ${outputNames}`);
   }
   if (candidates.length > 1) {
-    const names = candidates.map((it) => it.name).join(", ");
+    const names = candidates.map((output) => output.name).join(", ");
     return failBuild(
       usage,
       `the run "${run.id}" writes more than one ${kind}. Set product="…" to one of: ${names}`,
@@ -62,7 +63,7 @@ export async function loadOutput(
   usage?: string,
 ): Promise<LoadedOutput> {
   return {
-    ...(await loadFile(read, `artifacts/${run.id}/${name}`, { name, where: usage })),
+    ...(await loadFile(read, `artifacts/${run.id}/${name}`, { name, usage })),
     mediaType,
   };
 }
@@ -71,16 +72,13 @@ export async function loadOutput(
 export async function loadFile(
   read: ReadBytes,
   path: string,
-  {
-    name = path,
-    where: usage,
-  }: { readonly name?: string; readonly where?: string | undefined } = {},
+  { name = path, usage }: { readonly name?: string; readonly usage?: string | undefined } = {},
 ): Promise<LoadedFile> {
   const bytes = read(path) ?? failBuild(usage, `${path} does not exist`);
   return { name, bytes, sha256: await sha256Hex(bytes) };
 }
 
-/** Returns the two ends of a digest, enough to compare by eye. */
+/** Abbreviates a digest to its first and last characters, which is enough to compare by eye. */
 export function abbreviateDigest(sha256: string): string {
   return `${sha256.slice(0, 6)}…${sha256.slice(-4)}`;
 }

@@ -46,7 +46,7 @@ export function findRunOrFail(
   );
 }
 
-/** Returns where an input is: at its name, or in `artifacts/` if another run writes it. */
+/** Returns the path of an input: its own name, or a path in `artifacts/` if another run writes it. */
 export function getInputPath(
   runs: readonly Run[],
   { name, from }: Run["materials"][number],

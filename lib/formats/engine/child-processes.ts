@@ -1,9 +1,15 @@
 import type { Run } from "./manifest.ts";
 
-/** In `requires`, the permission to start processes. The engine grants it; the project provides the other entries. */
+/**
+ * The `requires` entry that permits a run to start child processes. The engine itself grants it, whereas the project
+ * provides every other requirement.
+ */
 export const childProcesses = "child-processes";
 
-/** Returns whether a run has the permission. An observed run needs none. */
+/**
+ * Returns whether a run requests the permission to start child processes. An observed run (one whose inputs were found
+ * by tracing) does not need it.
+ */
 export function mayStartProcesses({
   requires,
   observed,

@@ -4,7 +4,10 @@ import { digestSchema, type Manifest, manifestSchema, type Run } from "./manifes
 import { findingSchema } from "./rerun-report.ts";
 
 const changeSchema = z.strictObject({
-  /** `row` is a field of the run itself, such as `command`. The others are files and streams. */
+  /**
+   * What changed. `row` is a field of the run itself, such as `command`. `material` is an input, `product` is an
+   * output, and `byproduct` is stdout or stderr.
+   */
   part: z.enum(["row", "material", "product", "byproduct"]),
   name: z.string(),
   /** A digest as 64 hex digits, or a field as compact JSON; `null` where that side has none. */
@@ -71,17 +74,17 @@ export function diffManifests(
   before: DeployedManifest | Manifest | undefined,
   after: Manifest,
 ): Pick<DeployDiff, "runs" | "unchanged"> {
-  const earlier = new Map((before?.runs ?? []).map((run) => [run.id, run]));
+  const previousRuns = new Map((before?.runs ?? []).map((run) => [run.id, run]));
   const runs = after.runs.flatMap((run): DeployDiff["runs"] => {
-    const old = earlier.get(run.id);
-    earlier.delete(run.id);
-    if (old === undefined) return [{ id: run.id, change: "added", changes: [] }];
-    const changes = diffRun(old, run);
+    const previousRun = previousRuns.get(run.id);
+    previousRuns.delete(run.id);
+    if (previousRun === undefined) return [{ id: run.id, change: "added", changes: [] }];
+    const changes = diffRun(previousRun, run);
     return changes.length === 0 ? [] : [{ id: run.id, change: "changed", changes }];
   });
-  const present = after.runs.length;
-  const unchanged = present - runs.length;
-  const removed = [...earlier.keys()].map((id) => ({
+  const runCount = after.runs.length;
+  const unchanged = runCount - runs.length;
+  const removed = [...previousRuns.keys()].map((id) => ({
     id,
     change: "removed" as const,
     changes: [],

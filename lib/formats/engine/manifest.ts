@@ -4,8 +4,8 @@ import { parsePlainJson } from "../json/plain-json.ts";
 import { parseWith } from "../json/schema-problems.ts";
 
 /**
- * A repository-relative POSIX path that never escapes its directory. A published schema carries a pattern without its
- * flags, so this pattern uses none.
+ * A repository-relative POSIX path that never escapes its directory. The pattern uses no regular expression flags,
+ * because the published JSON Schema cannot carry them.
  */
 const pathSchema = z.string().regex(
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern rejects them
@@ -72,7 +72,10 @@ const byproductSchema = z.strictObject({
 
 const toolSchema = z.strictObject({ name: z.string().min(1), version: z.string().min(1) });
 
-/** One process: its inputs, its command and its expected outputs. */
+/**
+ * One run: a command, its inputs (`materials`), its expected outputs (`products`), and its stdout and stderr
+ * (`byproducts`).
+ */
 const runV2Schema = z.strictObject({
   /** For example `admission/escrow`. It names the run, its page and its directory of results. */
   id: runIdSchema,
@@ -124,7 +127,7 @@ const observedFields = {
     .optional(),
 };
 
-/** A timer cannot wait longer than 24 days. */
+/** The largest allowed timeout, because a JavaScript timer cannot wait longer than 24 days. */
 const timeoutSecondsMax = 2_000_000;
 
 export const runSchema = runV2Schema.extend({
@@ -174,7 +177,7 @@ export const verdicts = ["good", "bad", "fail", "unknown", "unavailable", "edite
 
 export type Verdict = (typeof verdicts)[number];
 
-/** Returns the title of a run in a language, or in the first that it has. */
+/** Returns the title of a run in the given language. Falls back to the run's first title. */
 export function getRunTitle({ title }: Pick<Run, "title">, language = "en"): string {
   return title[language] ?? Object.values(title)[0] ?? "";
 }

@@ -24,7 +24,10 @@ export function encodeSandboxes(
   return encodeWith(sandboxesSchema, { schema: "receipts.sandboxes/1", runs });
 }
 
-/** Returns the sandboxes by run ID. A missing or damaged document names none, so that nothing is claimed. */
+/**
+ * Returns the sandboxes by run ID. A missing or corrupt document gives an empty map, so that no run is wrongly
+ * reported as sandboxed.
+ */
 export function decodeSandboxes(text: string | undefined): ReadonlyMap<string, Sandbox> {
   try {
     const { runs } = sandboxesSchema.parse(JSON.parse(text ?? ""));

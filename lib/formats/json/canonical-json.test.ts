@@ -27,7 +27,7 @@ describe("canonical JSON", () => {
     expect(encodeWith(schema, { second: "2", first: "1" })).toBe(
       '{\n  "first": "1",\n  "second": "2"\n}\n',
     );
-    const other = { first: "1", second: "2", third: "3" };
-    expect(() => encodeWith(schema, other)).toThrow("third");
+    const withUnknownKey = { first: "1", second: "2", third: "3" };
+    expect(() => encodeWith(schema, withUnknownKey)).toThrow("third");
   });
 });

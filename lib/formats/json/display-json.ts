@@ -17,8 +17,8 @@ export function parseJsonForDisplay(
   const text = stripByteOrderMark(json);
   const replaceNumbers = (replace: (number: string) => string) =>
     text.replaceAll(tokenPattern, (match) => (match.startsWith('"') ? match : replace(match)));
-  // Checks the syntax. Replacements of the same length keep the position of an error, and `[]` cannot merge with
-  // a stray digit, sign or point into a valid number.
+  // Check the syntax first. Each number is replaced by text of the same length, so that an error keeps its position.
+  // The replacement is `[]`, which cannot merge with a stray digit, sign or point into a valid number.
   parsePlainJson(
     replaceNumbers((number) => (number.length === 1 ? number : "[]".padEnd(number.length))),
   );

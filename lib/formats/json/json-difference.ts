@@ -44,8 +44,8 @@ function collectRecord(
 ): void {
   const keysBefore = Object.keys(before);
   const keysAfter = Object.keys(after);
-  const known = new Set(keysBefore);
-  const keys = [...keysBefore, ...keysAfter.filter((key) => !known.has(key))];
+  const keysBeforeSet = new Set(keysBefore);
+  const keys = [...keysBefore, ...keysAfter.filter((key) => !keysBeforeSet.has(key))];
   for (const key of keys) {
     collect(
       getOwnProperty(before, key),

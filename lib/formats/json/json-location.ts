@@ -75,10 +75,10 @@ function findStringEnd(text: string, start: number): number {
 /** Maps the first token of each value to its last token. */
 function mapValueEnds(tokens: readonly string[]): ReadonlyMap<number, number> {
   const ends = new Map<number, number>();
-  const open: number[] = [];
+  const openBrackets: number[] = [];
   for (const [position, token] of tokens.entries()) {
-    if (token === "[" || token === "{") open.push(position);
-    else if (token === "]" || token === "}") ends.set(open.pop() ?? position, position);
+    if (token === "[" || token === "{") openBrackets.push(position);
+    else if (token === "]" || token === "}") ends.set(openBrackets.pop() ?? position, position);
     else if (token !== "," && token !== ":") ends.set(position, position);
   }
   return ends;
@@ -91,14 +91,16 @@ function findMember(
   position: number,
   segment: string,
 ): number | undefined {
-  const opening = tokens[position]?.token;
-  if (opening !== "[" && opening !== "{") return undefined;
+  const openingToken = tokens[position]?.token;
+  if (openingToken !== "[" && openingToken !== "{") return undefined;
   const last = ends.get(position) ?? position;
   let member = position + 1;
   for (let index = 0; member < last; index += 1) {
-    const value = opening === "{" ? member + 2 : member;
+    const value = openingToken === "{" ? member + 2 : member;
     const isMatch =
-      opening === "{" ? parseKey(tokens[member]?.token) === segment : String(index) === segment;
+      openingToken === "{"
+        ? parseKey(tokens[member]?.token) === segment
+        : String(index) === segment;
     if (isMatch) return value;
     member = (ends.get(value) ?? last) + 2;
   }

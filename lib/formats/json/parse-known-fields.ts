@@ -7,11 +7,11 @@ export function parseKnownFields<Schema extends z.$ZodType>(
 ): z.output<Schema> {
   const parsed = z.safeParse(schema, document);
   if (parsed.success) return parsed.data;
-  const known = structuredClone(document);
+  const prunedDocument = structuredClone(document);
   for (const issue of parsed.error.issues) {
     if (issue.code !== "unrecognized_keys") continue;
-    const parent = issue.path.reduce<unknown>((value, key) => Object(value)[key], known);
+    const parent = issue.path.reduce<unknown>((value, key) => Object(value)[key], prunedDocument);
     for (const key of issue.keys) Reflect.deleteProperty(Object(parent), key);
   }
-  return z.parse(schema, known);
+  return z.parse(schema, prunedDocument);
 }

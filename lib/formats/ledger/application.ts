@@ -7,8 +7,8 @@ const applicationSchema = z.strictObject({
   event: idSchema,
   type: z.string(),
   /**
-   * `applied`: its journals are in the ledger. `parked`: recorded, and waiting for a person. `refused`:
-   * nothing was written.
+   * `applied`: the event's journals are in the ledger. `parked`: the event was recorded, but could not be applied and
+   * needs manual attention. `refused`: the event was rejected, and nothing was written.
    */
   outcome: z.enum(["applied", "parked", "refused"]),
   /** The event's journals; `replayed` marks those that already existed. */

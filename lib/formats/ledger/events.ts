@@ -58,8 +58,8 @@ const splitV1Schema = z.discriminatedUnion("mode", [
 ]);
 
 /**
- * With this field, the remainder rotates among the members, chosen by the expense's id. A rebuilt ledger recomputes
- * its splits, so events without the field must keep the older rule.
+ * With `remainder: "in_turns"`, the leftover minor units rotate among the members, chosen by the expense's id. A
+ * rebuilt ledger recomputes its splits, so events without this field must keep the older rule.
  */
 const remainderField = { remainder: z.literal("in_turns").optional() };
 

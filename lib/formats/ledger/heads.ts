@@ -3,7 +3,7 @@ import { toCanonicalJson } from "../json/canonical-json.ts";
 import { idSchema } from "./ledger-values.ts";
 
 /**
- * The end of a group's chain at one moment. Stored outside the ledger, it reveals later truncation, which
+ * The head of a group's hash chain at one moment. When stored outside the ledger, it reveals a later truncation, which
  * the chain itself cannot show.
  */
 export const headSchema = z.strictObject({

@@ -14,7 +14,7 @@ export const idSchema = stringMatching(
   "a lowercase UUID",
 );
 
-/** A calendar date, `2026-10-03`. It has no time zone: an expense is dated as its members say. */
+/** A calendar date, such as `2026-10-03`. It has no time zone, because an expense has whatever date the members enter. */
 export const dateSchema = z
   .string({ error: "a date in the format 2026-10-03" })
   .refine(isCalendarDate, { error: "a valid date in the format 2026-10-03" });

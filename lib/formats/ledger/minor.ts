@@ -64,6 +64,6 @@ export function formatDecimal(minor: bigint, exponent: bigint): string {
   const magnitude = minor < 0n ? -minor : minor;
   const sign = minor < 0n ? "-" : "";
   const integer = `${sign}${magnitude / unit}`;
-  // A leading one keeps the zeros of the fraction.
+  // Adding `unit` and then dropping the leading 1 pads the fraction with zeros.
   return exponent === 0n ? integer : `${integer}.${String(unit + (magnitude % unit)).slice(1)}`;
 }

@@ -50,7 +50,7 @@ const snapshotBalanceSchema = z.strictObject({
 
 const snapshotGroupSchema = z.strictObject({
   group: idSchema,
-  /** Null for a group that only the ledger knows. */
+  /** Null for a group that has journals or balances but no row in the `groups` table. */
   name: z.string().nullable(),
   members: z.array(z.strictObject({ member: idSchema, name: z.string() })),
   journals: z.array(snapshotJournalSchema),

@@ -25,7 +25,10 @@ const unbalancedGroupSchema = z.strictObject({
   sum: bigIntSchema,
 });
 
-/** Null: the table has no such row, or no posting explains the row. */
+/**
+ * A stored balance (`projected`) that differs from the sum of its postings (`computed`). `projected` is null if the
+ * balance row is missing, and `computed` is null if there are no postings.
+ */
 const driftedBalanceSchema = z.strictObject({
   group: idSchema,
   member: idSchema,
@@ -43,7 +46,7 @@ const parkedEventSchema = z.strictObject({
 
 /** Deeper invariants, on which the four main checks rely. */
 const deepFindingsSchema = z.strictObject({
-  /** The number of lines is not the one the journal declared when it was sealed. */
+  /** A journal whose number of postings differs from the count that it declared when it was written. */
   unsealedJournals: z.array(
     z.strictObject({ group: idSchema, journal: idSchema, declared: count, found: count }),
   ),
@@ -65,7 +68,7 @@ const deepFindingsSchema = z.strictObject({
       problem: z.enum(["nothing_to_reverse", "wrong_kind", "wrong_key", "not_the_negation"]),
     }),
   ),
-  /** An expense whose versions have a gap, or of which more than one version counts. */
+  /** An expense whose versions have a gap, or that has more than one unreversed version. */
   faultyVersions: z.array(
     z.strictObject({
       group: idSchema,

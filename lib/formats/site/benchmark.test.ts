@@ -29,7 +29,7 @@ const figure: BenchmarkFigure = {
   },
 };
 
-const missing: BenchmarkFigure = {
+const unavailableFigure: BenchmarkFigure = {
   ...figure,
   id: "ledger/relay",
   subject: "ledger",
@@ -55,7 +55,7 @@ const benchmark: BenchmarkReport = {
   load: { before: 0.1, after: 1 },
   rounds: 5,
   quick: false,
-  figures: [figure, missing],
+  figures: [figure, unavailableFigure],
   curves: [
     {
       id: "language/lines",
@@ -109,7 +109,7 @@ const invalidCases: readonly (readonly [string, string, string])[] = [
   ["an unknown field", JSON.stringify({ ...benchmark, more: 1 }), "more"],
   [
     "an unknown reason for a missing measurement",
-    withFigure({ outcome: { ...missing.outcome, why: "rain" } }),
+    withFigure({ outcome: { ...unavailableFigure.outcome, why: "rain" } }),
     "why",
   ],
 ];

@@ -1,8 +1,8 @@
 import type { Run } from "../engine/manifest.ts";
 
-// The entries of `requires` that this site provides.
+// The values of a run's `requires` field that this site can provide.
 
-/** A running server, which `PGHOST` names. */
+/** A running PostgreSQL server, reachable through `PGHOST`. */
 export const postgresServer = "postgres";
 
 /** PostgreSQL's programs on `PATH`, for a run that starts its own server. */

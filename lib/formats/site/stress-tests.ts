@@ -58,11 +58,11 @@ const mutationSchema = z.array(
   z.strictObject({
     kernel: z.string(),
     faults: count,
-    /** Some test failed. */
+    /** Mutants that made at least one test fail. */
     killed: count,
-    /** Timed out; counts as detected. */
+    /** Mutants that made the tests time out. They count as detected. */
     endless: count,
-    /** No test failed; `survivors.json` gives a reason for each. */
+    /** Mutants that no test detected. `survivors.json` gives a reason for each. */
     survived: count,
   }),
 );
@@ -76,7 +76,7 @@ export const encodeFaults = (counts: FaultCounts): string => encodeWith(faultsSc
 export const encodeMutation = (counts: MutationCounts): string =>
   encodeWith(mutationSchema, counts);
 
-/** The decoders throw an error that names an invalid field. */
+/** Parses the fuzzing counts. Like the decoders below, it throws an error that names an invalid field. */
 export const decodeFuzz = (text: string): FuzzCounts => fuzzSchema.parse(JSON.parse(text));
 export const decodeFaults = (text: string): FaultCounts => faultsSchema.parse(JSON.parse(text));
 export const decodeMutation = (text: string): MutationCounts =>

@@ -8,7 +8,7 @@ export const downloadablePrograms = ["yichus", "evenly"] as const;
 /** The package that audits the whole site and repeats all runs, relative to the site's base. */
 export const siteAuditFile = "archives/site-audit.tgz";
 
-/** Without it, npm 12 and newer refuse to install an archive from a URL. */
+/** Without this flag, npm 12 and newer refuse to install an archive from a URL. */
 const allowRemoteFlag = "--allow-remote=root";
 
 /** Returns the path of a program's package, relative to the site's base. */
@@ -58,7 +58,7 @@ export function formatRerunCommand(
  * Returns the command that audits the site at `baseUrl` and repeats all its runs with only Node and npm.
  * `packages` are the paths and digests of the programs and of `siteAuditFile`.
  */
-export function siteAuditCommand(
+export function formatSiteAuditCommand(
   baseUrl: string,
   packages: readonly { readonly file: string; readonly digest: string }[],
 ): string {

@@ -18,10 +18,10 @@ import { withoutRepeatedRange } from "./repeated-range.ts";
  * shows them as markup must do that.
  */
 
-/** The decimal places that a result's whole units are shown with. */
+/** The number of decimal places with which a result's integer amounts are displayed. */
 type Scale = Admission["scale"];
 
-/** Formats whole units as the user writes amounts. */
+/** Formats an integer amount with the user's number of decimal places. */
 export function formatUnits(units: string, scale: Scale): string {
   return scale === undefined ? units : formatScaledNumber(BigInt(units), { scale });
 }
@@ -32,8 +32,8 @@ export function formatVerdictCounts(
 ): string {
   const counts = { admitted: 0, deferred: 0, inconclusive: 0, refused: 0 };
   for (const { verdict } of operations) counts[verdict] += 1;
-  const refused = counts.refused === 0 ? "" : `, ${counts.refused} refused`;
-  return `${counts.admitted} admitted, ${counts.deferred} deferred, ${counts.inconclusive} inconclusive${refused}`;
+  const refusedClause = counts.refused === 0 ? "" : `, ${counts.refused} refused`;
+  return `${counts.admitted} admitted, ${counts.deferred} deferred, ${counts.inconclusive} inconclusive${refusedClause}`;
 }
 
 /** Returns the messages that explain why the operation was not admitted, or none if it was. */
@@ -102,7 +102,10 @@ function formatNeededChange({ key, admissibleIf }: BoundWhyTrace, scale: Scale):
     : `with ${formatUnits(admissibleIf.depositAtLeast, scale)} more on ${key} at the start`;
 }
 
-/** Suggests a smaller change of the key. That change need not be a number in the input. */
+/**
+ * Suggests a smaller amount that would fit. The amount is the operation's effect on the key, which need not appear
+ * literally in its input.
+ */
 function formatSmallerChange({ heldBy, admissibleIf }: BoundWhyTrace, scale: Scale): string {
   const maxAmount = admissibleIf.amountAtMost;
   if (BigInt(maxAmount) <= 0n) return "";
@@ -113,7 +116,7 @@ function explainProperty(
   id: string,
   { property, with: others, smallest, repair }: PropertyWhyTrace,
 ): readonly string[] {
-  const broken =
+  const violationClause =
     others.length === 0
       ? "it violates the property on its own"
       : `every order with ${formatList(others)} violates the property`;
@@ -124,7 +127,7 @@ function explainProperty(
       ? aloneMessage
       : `There is no safe order even with only ${formatList(smallest?.ids ?? [])}.`;
   return [
-    `${id} is deferred by ${property}: ${broken}.`,
+    `${id} is deferred by ${property}: ${violationClause}.`,
     ...(smallestCount < others.length ? [subsetMessage] : []),
     ...(repair == null || repair.count === 0
       ? []
@@ -149,9 +152,9 @@ function explainRange(
     limits === undefined
       ? `only if it ${change.verb} nothing`
       : `only if it ${change.verb} ${formatList(limits)}`;
-  const rest = range.given === "the batch" ? "" : ", given the other admitted operations";
+  const givenClause = range.given === "the batch" ? "" : ", given the other admitted operations";
   const condition = limits?.length === 0 ? `however much it ${change.verb}` : limitClause;
-  return [`${id} is admitted ${condition}${where}${rest}.`];
+  return [`${id} is admitted ${condition}${where}${givenClause}.`];
 }
 
 /**
@@ -178,7 +181,10 @@ type EffectDescription = {
   readonly key: string | undefined;
 };
 
-/** Describes an operation by its effects. The first effect is on a real key, since sums come last. */
+/**
+ * Describes an operation by its effects. The first effect is always on a real key, because effects on sums of keys are
+ * listed last.
+ */
 export function describeEffects(effects: AdmissionOperation["effects"]): EffectDescription {
   const [first] = effects;
   const isDebit = first?.delta.startsWith("-") === true;
@@ -209,7 +215,10 @@ export function explainOrderDependence({
 export type OrderDependence = NonNullable<AdmissionKey["independentIff"]> &
   Pick<AdmissionKey, "key" | "initial">;
 
-/** Returns the keys that make the batch depend on its order, with the initial balances that would not. */
+/**
+ * Returns the keys that make the batch depend on its order, each with the range of initial balances that would be safe
+ * in every order.
+ */
 export function findOrderDependences(keys: Iterable<AdmissionKey>): readonly OrderDependence[] {
   const results: OrderDependence[] = [];
   for (const { key, initial, independentIff } of keys) {
@@ -263,10 +272,10 @@ export function formatDrift(drift: ModelDrift): string {
   const { order, step, id, operation, key, expected, got, position } = drift;
   const sourceHint =
     position === null ? "" : ` See ${position.path}:${position.line}:${position.column}.`;
-  const refused = `although the specification refuses ${id} (${operation})`;
-  const ran = `at step ${step} of the ${order} order, ${id} (${operation})`;
-  const during = order === "refused" ? refused : ran;
-  const where = id === null ? "before the first operation" : during;
+  const refusedClause = `although the specification refuses ${id} (${operation})`;
+  const stepClause = `at step ${step} of the ${order} order, ${id} (${operation})`;
+  const context = order === "refused" ? refusedClause : stepClause;
+  const where = id === null ? "before the first operation" : context;
   return `Model drift ${where}: ${key} ${formatBalanceClause("should be", expected, "should not exist")} and ${formatBalanceClause("is", got, "is missing")}.${sourceHint}`;
 }
 

@@ -52,7 +52,7 @@ const operationFields = {
   id: z.string(),
   operation: z.string(),
   input: z.json(),
-  /** The number of earlier batches that left this carried operation out. */
+  /** For an operation carried over from earlier batches: the number of batches that deferred it. */
   age: z.optional(countSchema),
   footprint: z.array(z.string()),
   effects: z.array(z.strictObject({ key: z.string(), delta: integerSchema })),
@@ -61,9 +61,10 @@ const operationFields = {
 const path = z.enum(["escrow", "search"]);
 
 /**
- * The range of amounts that the bounds admit; a negative amount moves the other way. Present when all of
- * an operation's changes have one size and no property reads their keys. `given` names what is held fixed:
- * the rest of the batch, which is decided again, or the other admitted operations.
+ * The range of amounts for which the bounds admit the operation. A negative amount moves money in the opposite
+ * direction. It is present only when all of the operation's changes have the same size and no property reads their
+ * keys. `given` names what is held fixed: the rest of the batch, which is decided again, or the other admitted
+ * operations.
  */
 export const admittedIffSchema = z.strictObject({
   amountAtLeast: z.nullable(integerSchema),

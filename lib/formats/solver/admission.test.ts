@@ -5,20 +5,20 @@ import { anyAdmissionSchema, decodeAdmission } from "./admission.ts";
 import { operationSchema } from "./admission-operation.ts";
 import { encodeAdmission, streamAdmissionJson } from "./encode-admission.ts";
 
-const accepted = ["escrow/admission.json", "parity/admission-parity.json"].map((path) =>
+const acceptedResults = ["escrow/admission.json", "parity/admission-parity.json"].map((path) =>
   readFileSync(new URL(`../../../accepted/admission/${path}`, import.meta.url), "utf8"),
 );
 
-test.for(accepted)("an accepted admission result round-trips to the same text", (text) => {
+test.for(acceptedResults)("an accepted admission result round-trips to the same text", (text) => {
   expect(encodeAdmission(decodeAdmission(text))).toBe(text);
 });
 
 test.for([0, 1, 511, 512, 513, 2000])(
   "streaming a result with %i operations gives the same text as encoding it with the schema",
   (count) => {
-    const admission = decodeAdmission(accepted[0] ?? "");
+    const admission = decodeAdmission(acceptedResults[0] ?? "");
     const [key] = admission.keys;
-    const many = {
+    const largeAdmission = {
       ...admission,
       keys:
         count === 0
@@ -31,6 +31,8 @@ test.for([0, 1, 511, 512, 513, 2000])(
         id: `\\n  "operations": [],${index}`,
       })).flatMap((each) => operationSchema.parse(each)),
     };
-    expect([...streamAdmissionJson(many)].join("")).toBe(encodeWith(anyAdmissionSchema, many));
+    expect([...streamAdmissionJson(largeAdmission)].join("")).toBe(
+      encodeWith(anyAdmissionSchema, largeAdmission),
+    );
   },
 );

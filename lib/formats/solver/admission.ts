@@ -92,9 +92,9 @@ const trailingFields = {
   admitted: z.array(z.string()),
   /** `any` if no admitted operation needed a search; otherwise the order that the write must follow. */
   order: z.union([z.literal("any"), z.array(z.string())]),
-  /** Carried operations that `starvingAge` or more batches have now left out. */
+  /** The carried-over operations that `starvingAge` or more batches have now deferred. */
   starving: z.optional(z.array(z.string())),
-  /** Writes needed: one by one, and as one set. */
+  /** The number of writes needed to commit the admitted operations one by one (`serial`), and as one set (`escrow`). */
   rounds: z.strictObject({ serial: countSchema, escrow: countSchema }),
   /** `null` when nothing was decided. */
   price: z.nullable(priceSchema),

@@ -48,7 +48,7 @@ describe("decodeBatch rejects an invalid batch", () => {
   for (const [text, expected] of cases) {
     test(expected, () => {
       const decoded = decodeBatch(text);
-      if (decoded.ok) throw new Error("accepted");
+      if (decoded.ok) throw new Error("expected the batch to be rejected");
       const { code, pointer, position, message } = decoded.error;
       const location = position === undefined ? pointer : `at ${position.line}:${position.column}`;
       expect(`${code} ${location}: ${message}`).toBe(expected);

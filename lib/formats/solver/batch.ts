@@ -13,7 +13,7 @@ export type BatchOperation = {
   readonly input: ExactJson;
 };
 
-/** An operation starves once this many batches in a row have left it out. */
+/** An operation counts as starving once this many consecutive batches have deferred it. */
 export const starvingAge = 3;
 
 export type BatchProblem = {
@@ -87,12 +87,12 @@ function createOperationDecoder(
   return (item, index) => {
     const decoded = decodeOperation(item, `${pointer}/${index}`);
     if (!("id" in decoded)) return decoded;
-    const earlier = firstIndexById.get(decoded.id);
-    if (earlier === undefined) {
+    const firstIndex = firstIndexById.get(decoded.id);
+    if (firstIndex === undefined) {
       firstIndexById.set(decoded.id, index);
       return decoded;
     }
-    const message = `the id ${quoteInput(decoded.id)} is already used by operation ${earlier}`;
+    const message = `the id ${quoteInput(decoded.id)} is already used by operation ${firstIndex}`;
     return createProblem("duplicate id", `${pointer}/${index}/id`, message);
   };
 }

@@ -11,8 +11,8 @@ import { countSchema, integerSchema } from "./solver-values.ts";
 const fullShape = admissionV2Schema.shape;
 
 /**
- * A result about as long as its batch: the verdicts and the numbers behind them. It omits inputs, and the
- * explanations for bounds, which `yichus explain` recomputes.
+ * A compact admission result, about as long as its batch, with the verdicts and the numbers behind them. It omits the
+ * operations' inputs and the explanations of deferrals by bounds, which `yichus explain` recomputes.
  */
 export const compactSchema = z.strictObject({
   schema: z.literal("yichus.compact/1"),
@@ -39,8 +39,8 @@ export const compactSchema = z.strictObject({
   price: fullShape.price,
   replay: fullShape.replay,
   /**
-   * Id, verdict, then pairs of key index and change. The verdict is 1 for admitted, 0 for left out by a
-   * bound, and otherwise the entry of the full result.
+   * Each operation's id and verdict, followed by pairs of key index and change. The verdict is 1 for admitted, 0 for
+   * deferred by a bound, and otherwise the operation's entry from the full result.
    */
   operations: z.array(
     z.tuple(
@@ -117,7 +117,7 @@ function indexBounds(keys: Iterable<AdmissionKey>): Pick<CompactAdmission, "boun
 export function expandCompact(compact: CompactAdmission): Admission {
   const { schema: _, bounds, keys, operations, ...others } = compact;
   const names = keys.map(([key]) => key);
-  const full = operations.map(([id, verdict, ...changes]): AdmissionOperation => {
+  const expandedOperations = operations.map(([id, verdict, ...changes]): AdmissionOperation => {
     const effects: { key: string; delta: string }[] = [];
     for (let index = 0; index < changes.length; index += 2) {
       effects.push({ key: names[Number(changes[index])] ?? "", delta: String(changes[index + 1]) });
@@ -130,12 +130,12 @@ export function expandCompact(compact: CompactAdmission): Admission {
       ? { ...common, verdict: "admitted" }
       : { ...common, verdict: "deferred", why: [] };
   });
-  const admitted = full.filter(({ verdict }) => verdict === "admitted");
+  const admitted = expandedOperations.filter(({ verdict }) => verdict === "admitted");
   return {
     schema: "yichus.admission/2",
     ...others,
     keys: rebuildKeys(admitted, { bounds, keys, names }),
-    operations: full,
+    operations: expandedOperations,
     admitted: admitted.map(({ id }) => id),
     rounds: { serial: admitted.length, escrow: Math.min(admitted.length, 1) },
   };
@@ -150,7 +150,7 @@ function rebuildKeys(
     names,
   }: Pick<CompactAdmission, "bounds" | "keys"> & { readonly names: readonly string[] },
 ): AdmissionKey[] {
-  const full = keys.map(([key, initial, limits, parts]): AdmissionKey => {
+  const expandedKeys = keys.map(([key, initial, limits, parts]): AdmissionKey => {
     const keyBounds = limits.flatMap((index) => {
       const [name = "", kind = "at_least", limit = "0"] = bounds[index] ?? [];
       return [{ name, kind, limit } as const];
@@ -167,7 +167,7 @@ function rebuildKeys(
       credits: [],
     };
   });
-  const byName = new Map(full.map((key) => [key.key, key]));
+  const byName = new Map(expandedKeys.map((key) => [key.key, key]));
   for (const { id, effects } of admitted) {
     for (const { key, delta } of effects) {
       const entry = byName.get(key);
@@ -177,5 +177,5 @@ function rebuildKeys(
       entry.final = String(BigInt(entry.final) + BigInt(delta));
     }
   }
-  return full;
+  return expandedKeys;
 }

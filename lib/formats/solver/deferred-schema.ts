@@ -9,7 +9,7 @@ const operations = z.array(
     id: z.string(),
     operation: z.string(),
     input: z.json(),
-    /** The number of batches that have left it out. */
+    /** The number of batches that have deferred the operation. */
     age: z.int().min(1).max(1_000_000_000),
   }),
 );
@@ -24,7 +24,7 @@ const digest = z.string().regex(/^[0-9a-f]{64}$/);
 /** Version 2 ties the queue to a state. */
 export const deferredV2Schema = z.strictObject({
   schema: z.literal("yichus.deferred/2"),
-  /** `next`: the state after the last write. `spent`: the state before it. */
+  /** The digest of the state after the last write (`next`), or of the state before it (`spent`). */
   state: z.union([z.strictObject({ next: digest }), z.strictObject({ spent: digest })]),
   operations,
 });

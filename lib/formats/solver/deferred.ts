@@ -12,7 +12,7 @@ import { type BatchOperation, type BatchProblem, decodeOperations } from "./batc
  * file lists the operations as in a batch, each with its `age`.
  */
 export type DeferredOperation = BatchOperation & {
-  /** The number of batches that have left it out. */
+  /** The number of batches that have deferred the operation. */
   readonly age: number;
 };
 

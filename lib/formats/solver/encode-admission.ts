@@ -54,14 +54,14 @@ export function* streamAdmissionJson(admission: LazyAdmission): Generator<string
 
 /** Yields the text of a list that is a top-level field. */
 function* streamList(items: Iterable<object>): Generator<string> {
-  let opening = "[";
+  let prefix = "[";
   for (const chunk of toChunks(items)) {
-    yield opening;
+    yield prefix;
     // The outer list gives the items the indentation that they have in the document.
     yield JSON.stringify([chunk], null, 2).slice("[\n  [".length, -"\n  ]\n]".length);
-    opening = ",";
+    prefix = ",";
   }
-  yield opening === "[" ? "[]" : "\n  ]";
+  yield prefix === "[" ? "[]" : "\n  ]";
 }
 
 function* toChunks(items: Iterable<object>): Generator<readonly object[]> {

@@ -13,7 +13,7 @@ export type ScheduleLanes = {
   readonly properties: readonly {
     readonly name: string;
     readonly holds: readonly boolean[];
-    /** Columns at which the value changes. */
+    /** The columns at which the property's truth value changes. */
     readonly turns: readonly number[];
   }[];
 };
@@ -82,8 +82,9 @@ function buildMarks(operation: string, steps: readonly InterleavingStep[]): read
 }
 
 function toLaneValue(cellValue: CellValue, before: readonly CellValue[] | undefined): LaneValue {
-  const earlier = before?.find(({ cell }) => cell === cellValue.cell);
+  const previousCell = before?.find(({ cell }) => cell === cellValue.cell);
   const changed =
-    earlier !== undefined && JSON.stringify(earlier.value) !== JSON.stringify(cellValue.value);
+    previousCell !== undefined &&
+    JSON.stringify(previousCell.value) !== JSON.stringify(cellValue.value);
   return { ...cellValue, changed };
 }

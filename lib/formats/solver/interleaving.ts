@@ -72,9 +72,9 @@ export const interleavingSchema = z.strictObject({
   /** `null` when a property was reported before anything was explored, or one schedule was replayed. */
   explored: z.nullable(
     z.strictObject({
-      /** States that differ only in which operation has which steps left count once. */
+      /** The number of distinct states. States that differ only by swapping identical operations count once. */
       states: countSchema,
-      /** Steps taken to find them. */
+      /** The number of steps executed to find those states. */
       steps: countSchema,
       /**
        * The number of complete interleavings that the states represent, or `null` if the bound stopped the

@@ -52,12 +52,17 @@ const cases: readonly (readonly [string, string])[] = [
   ["long.long!two", "2 two during long"],
 ];
 
-test.each(cases)("connections needed for the schedule %s: %s", (schedule, expected) => {
-  const needed = findConnectionConflict(parseSchedule(schedule), database);
-  const actual =
-    needed === undefined ? "one" : `${needed.step} ${needed.operation} during ${needed.open}`;
-  expect(actual).toBe(expected);
-});
+test.each(cases)(
+  "finds the first step of the schedule %s that needs a second connection: %s",
+  (schedule, expected) => {
+    const conflict = findConnectionConflict(parseSchedule(schedule), database);
+    const actual =
+      conflict === undefined
+        ? "one"
+        : `${conflict.step} ${conflict.operation} during ${conflict.open}`;
+    expect(actual).toBe(expected);
+  },
+);
 
 test("lists the operations with an open transaction after each step", () => {
   const open = listOpenTransactions(parseSchedule("long.undone.long.once.undone"), database);

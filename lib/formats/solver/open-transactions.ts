@@ -44,10 +44,11 @@ export function findConnectionConflict(
 ): ConnectionConflict | undefined {
   const open = listOpenTransactions(steps, database);
   for (const [index, { operation, waiting }] of steps.entries()) {
-    const before = [...(open[index - 1] ?? [])];
-    for (const acting of [...waiting, operation]) {
-      const other = before.find((id) => id !== acting);
-      if (other !== undefined) return { step: index + 1, operation: acting, open: other };
+    const openBefore = [...(open[index - 1] ?? [])];
+    for (const activeOperation of [...waiting, operation]) {
+      const blockingOperation = openBefore.find((id) => id !== activeOperation);
+      if (blockingOperation !== undefined)
+        return { step: index + 1, operation: activeOperation, open: blockingOperation };
     }
   }
   return undefined;

@@ -1,10 +1,16 @@
 import type { Race } from "./race.ts";
 
-/** The data that a page of `yichus race --report` embeds for its player. Both come from the same build. */
+/**
+ * The data that the HTML page of `yichus race --report` embeds for its player. The data and the player come from the
+ * same build.
+ */
 export type RaceReport = {
-  /** The result, with each pass as a level of its own. With `--strict`, a database error breaks an added rule. */
+  /**
+   * The race result, with each pass (one exploration) listed as its own level. With `--strict`, a database error
+   * counts as breaking an added rule.
+   */
   readonly race: Race;
-  /** One for each of these levels. */
+  /** One pass for each level of `race`. */
   readonly passes: readonly ReportedPass[];
   /** The index of the pass that is shown first. */
   readonly opening: number;
@@ -12,7 +18,7 @@ export type RaceReport = {
 
 export type ReportedPass = {
   readonly label: string;
-  /** The class of the verdict's mark. */
+  /** The CSS class of the verdict's badge. */
   readonly kind: "good" | "bad" | "unknown";
   readonly verdict: string;
   /** The simplest failing interleaving, if the pass has one. */

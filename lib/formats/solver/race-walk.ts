@@ -32,7 +32,7 @@ export function isBroken({ broken, ends }: RaceEnd): boolean {
   return broken.length > 0 || ends.includes("waits");
 }
 
-/** Returns a level's explorations: its own, and the one with overlapping autocommit writes if it has that. */
+/** Returns a level's passes: its main exploration and, if present, the one with overlapping autocommit writes. */
 export function getPasses(level: RaceLevel): readonly RaceLevel[] {
   return level.overlap === undefined ? [level] : [level, { level: level.level, ...level.overlap }];
 }

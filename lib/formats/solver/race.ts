@@ -128,7 +128,10 @@ export function encodeRace(race: Race): string {
   );
 }
 
-/** JSON strings contain no raw line feeds, so a match that spans lines is never inside one. */
+/**
+ * Matches one JSON scalar. JSON strings contain no raw line feeds, so `scalarListPattern`, which spans lines, never
+ * matches inside a string.
+ */
 const scalar = String.raw`(?:-?\d+|null|true|false|"(?:[^"\\\n]|\\.)*")`;
 const scalarListPattern = new RegExp(String.raw`\[\n\s*${scalar}(?:,\n\s*${scalar})*\n\s*\]`, "g");
 

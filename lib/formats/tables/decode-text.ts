@@ -16,9 +16,9 @@ export function decodeText(bytes: Uint8Array, encoding?: string): Result<Decoded
   if (utf16 !== undefined) return success({ text: new TextDecoder(utf16).decode(bytes) });
   const text = tryDecode(bytes, "utf-8");
   if (text !== undefined) return success({ text });
-  const western = decodeWindows1252(bytes);
-  if (!notWindows1252Pattern.test(western))
-    return success({ text: western, guessedEncoding: "Windows-1252" });
+  const windows1252Text = decodeWindows1252(bytes);
+  if (!notWindows1252Pattern.test(windows1252Text))
+    return success({ text: windows1252Text, guessedEncoding: "Windows-1252" });
   const reason = `line ${findFirstInvalidLine(bytes)} is not valid UTF-8 and the encoding could not be detected; save the file as UTF-8 or specify its encoding`;
   return failure(reason);
 }

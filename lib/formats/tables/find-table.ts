@@ -48,8 +48,8 @@ export function findHeader(
   isHeader: (cells: readonly string[], next: readonly string[]) => boolean,
 ): Pick<ParsedTable, "separator" | "heading" | "row"> | TableProblem {
   for (const separator of separators) {
-    const above = splitRows(text, separator, rowsAboveHeaderMax + 1);
-    const rows = (above.ok ? above.value : []).map(trimHeader);
+    const leadingRows = splitRows(text, separator, rowsAboveHeaderMax + 1);
+    const rows = (leadingRows.ok ? leadingRows.value : []).map(trimHeader);
     const headerIndex = rows.findIndex((cells, index) => {
       const next = rows.slice(index + 1).find((below) => below.length > 0);
       return isHeader(cells, next ?? []);

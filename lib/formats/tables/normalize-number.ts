@@ -43,12 +43,16 @@ const lengthMax = 100;
 function stripSign(text: string): { readonly isNegative: boolean; readonly digits: string } {
   // Normalization would turn 10² into 102.
   if (text.length > lengthMax || /\p{No}/u.test(text)) return { isNegative: false, digits: "" };
-  const typed = text.normalize("NFKC").replaceAll(/[−‐–]/g, "-").trim();
-  const inBrackets = /^\((.*)\)$/.exec(typed)?.[1];
-  const bare = (inBrackets ?? typed).replaceAll(/\p{Sc}/gu, "").trim();
-  const signed = /^([-+]?) *([^-+]*?) *(-?)$/.exec(bare);
-  const [, before = "", digits = "", after = ""] = signed ?? [];
-  const minus = [inBrackets === undefined ? "" : "-", before === "+" ? "" : before, after];
+  const normalized = text.normalize("NFKC").replaceAll(/[−‐–]/g, "-").trim();
+  const inBrackets = /^\((.*)\)$/.exec(normalized)?.[1];
+  const withoutSymbols = (inBrackets ?? normalized).replaceAll(/\p{Sc}/gu, "").trim();
+  const signed = /^([-+]?) *([^-+]*?) *(-?)$/.exec(withoutSymbols);
+  const [, leadingSign = "", digits = "", trailingSign = ""] = signed ?? [];
+  const minus = [
+    inBrackets === undefined ? "" : "-",
+    leadingSign === "+" ? "" : leadingSign,
+    trailingSign,
+  ];
   const count = minus.filter((sign) => sign === "-").length;
   return count > 1 ? { isNegative: false, digits: "" } : { isNegative: count === 1, digits };
 }
@@ -60,8 +64,8 @@ function detectDecimalMark(digits: string): DecimalMark | undefined {
   if (last !== "." && last !== ",") return undefined;
   const other = last === "." ? "," : ".";
   if (separators.length > 1) return separators.startsWith(last) ? other : last;
-  const [before = "", after = ""] = digits.split(last);
-  const couldBeThousands = /^[1-9]\d{0,2}$/.test(before) && /^\d{3}$/.test(after);
+  const [integerPart = "", fractionPart = ""] = digits.split(last);
+  const couldBeThousands = /^[1-9]\d{0,2}$/.test(integerPart) && /^\d{3}$/.test(fractionPart);
   return couldBeThousands ? undefined : last;
 }
 
@@ -79,12 +83,15 @@ function parseWithDecimalMark(
     // With an unknown decimal separator, only spaces and apostrophes can group digits.
     return /^[\d '’]+$/.test(digits) ? parseWithDecimalMark(digits, ".") : undefined;
   }
-  const [before = "", after, ...more] = digits.split(decimalMark);
-  if (more.length > 0 || !integerPatterns[decimalMark].test(before === "" ? "0" : before))
+  const [integerPart = "", fractionPart, ...extraParts] = digits.split(decimalMark);
+  if (
+    extraParts.length > 0 ||
+    !integerPatterns[decimalMark].test(integerPart === "" ? "0" : integerPart)
+  )
     return undefined;
-  const integerDigits = before.replaceAll(/\D/g, "") || "0";
-  if (after === undefined) return before === "" ? undefined : integerDigits;
-  return /^\d+$/.test(after) ? `${integerDigits}.${after}` : undefined;
+  const integerDigits = integerPart.replaceAll(/\D/g, "") || "0";
+  if (fractionPart === undefined) return integerPart === "" ? undefined : integerDigits;
+  return /^\d+$/.test(fractionPart) ? `${integerDigits}.${fractionPart}` : undefined;
 }
 
 /**
@@ -92,11 +99,12 @@ function parseWithDecimalMark(
  * spreadsheet has dropped.
  */
 function shiftDecimalPoint(normalized: string | undefined, exponent: number): string | undefined {
-  const [, sign = "", before = "", after = ""] = /^(-?)(\d+)\.?(\d*)$/.exec(normalized ?? "") ?? [];
-  const digits = `${before}${after}`;
-  const isTruncated = exponent > after.length && digits.replace(/^0+/, "").length >= 6;
+  const [, sign = "", integerDigits = "", fractionDigits = ""] =
+    /^(-?)(\d+)\.?(\d*)$/.exec(normalized ?? "") ?? [];
+  const digits = `${integerDigits}${fractionDigits}`;
+  const isTruncated = exponent > fractionDigits.length && digits.replace(/^0+/, "").length >= 6;
   if (normalized === undefined || isTruncated) return undefined;
-  const pointIndex = before.length + exponent;
+  const pointIndex = integerDigits.length + exponent;
   const padded =
     pointIndex > 0
       ? digits.padEnd(pointIndex, "0")

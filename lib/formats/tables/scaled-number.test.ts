@@ -43,7 +43,7 @@ test("a known decimal mark takes precedence over the scale", () => {
   });
 });
 
-test("a written number is read back unchanged at every scale and with every mark", () => {
+test("a formatted number parses back unchanged at every scale and with every decimal mark", () => {
   const units = fc.oneof(fc.bigInt(-999_999n, 999_999n), fc.bigInt(-(10n ** 30n), 10n ** 30n));
   const format = fc.record({ scale: fc.nat(6), point: fc.constantFrom(".", ",", undefined) });
   fc.assert(

@@ -21,12 +21,12 @@ type ScaledNumberError =
 export type ScaledNumberResult = Result<bigint, ScaledNumberError>;
 
 /**
- * Parses a number as people write it (`12,50`, `1.234,56`, `1 234.5`, `1,00,000`, `(5.00)`, `１２`) into whole units,
- * and never rounds.
+ * Parses a number as people write it (`12,50`, `1.234,56`, `1 234.5`, `1,00,000`, `(5.00)`, `１２`) into an integer
+ * number of units. It never rounds.
  *
- * Only a single separator before exactly three digits has two readings, and `point` resolves it. Without `point`, the
- * separator groups thousands below a scale of 3. From a scale of 3, `1.200` is the plain form of 1.2, and `1,200` is
- * ambiguous.
+ * A number has two readings only if it has a single separator followed by exactly three digits. `point`, the decimal
+ * mark, resolves that case. Without `point`, the separator is read as a thousands separator if the scale is below 3.
+ * At a scale of 3 or more, `1.200` is read as 1.2, and `1,200` is rejected as ambiguous.
  */
 export function parseScaledNumber(
   text: string,

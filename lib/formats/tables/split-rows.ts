@@ -12,7 +12,7 @@ export type SplitRowsResult = Result<
 
 /**
  * Splits text into rows of cells by RFC 4180, with any line ending and optional spaces around quotes. Reports the
- * first row (from 1) that has a misplaced quote or exceeds `maxRows`. Stops after `limit` rows, if given.
+ * first row (counted from 1) that has a misplaced quote or exceeds `rowsMax`. Stops after `limit` rows, if given.
  */
 export function splitRows(
   text: string,

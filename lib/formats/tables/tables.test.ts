@@ -11,7 +11,7 @@ describe("decodeText", () => {
     const bytes = Buffer.from(text, "utf16le");
     return order === "le" ? bytes : bytes.swap16();
   };
-  const western = Buffer.from(text.replace("–", "\x96"), "latin1");
+  const windows1252Bytes = Buffer.from(text.replace("–", "\x96"), "latin1");
   test.each([
     ["UTF-8", Buffer.from(text)],
     ["UTF-8 with a byte order mark", Buffer.from(`\ufeff${text}`)],
@@ -23,11 +23,11 @@ describe("decodeText", () => {
   });
 
   test("decodes Windows-1252, and reports that the encoding was guessed", () => {
-    expect(decodeText(western)).toEqual({
+    expect(decodeText(windows1252Bytes)).toEqual({
       ok: true,
       value: { text, guessedEncoding: "Windows-1252" },
     });
-    expect(decodeText(western, "windows-1252")).toEqual({ ok: true, value: { text } });
+    expect(decodeText(windows1252Bytes, "windows-1252")).toEqual({ ok: true, value: { text } });
   });
 
   test.each([
@@ -79,7 +79,7 @@ describe("splitRows", () => {
 });
 
 describe("findTable", () => {
-  const isHeading = ([first]: readonly string[]) => first === "Name";
+  const isHeader = ([first]: readonly string[]) => first === "Name";
   const heading = ["Name", "Cost"];
   test.each([
     ["a plain comma-separated table", "Name,Cost\nAnn,7.20\n", 1],
@@ -88,7 +88,7 @@ describe("findTable", () => {
     ["a table below title rows", 'Flat\n"Made, today"\n\nName , Cost\n\nAnn,7.20', 4],
     ["a table below a sep= line", "sep=;\nName;Cost\nAnn;7,20", 2],
   ])("finds %s", (_name, text, row) => {
-    const result = findTable(text, isHeading);
+    const result = findTable(text, isHeader);
     expect(result).toMatchObject({ ok: true, value: { heading, row } });
     const cells = result.ok ? result.value.rows.map((each) => each.cells) : [];
     expect(cells).toEqual([["Ann", expect.stringMatching(/^7[.,]20$/)]]);
@@ -100,7 +100,7 @@ describe("findTable", () => {
     ["\nA,B\n1,2", { code: "heading", row: 2, found: ["A", "B"] }],
     ['Name,"Cost', { code: "quote", row: 1 }],
   ])("reports why %j contains no table", (text, problem) => {
-    expect(findTable(text, isHeading)).toEqual({ ok: false, error: problem });
+    expect(findTable(text, isHeader)).toEqual({ ok: false, error: problem });
   });
 });
 

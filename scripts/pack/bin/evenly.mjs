@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 import { existsSync } from "node:fs";
 
-// The entry point when the repository itself is the package. With `npx` in a checkout it runs the current sources.
-// After an install from git it runs the bundle, which replaces them.
+// The entry point when the repository itself is the package. With `npx` in a checkout it runs the current sources. An
+// install from git contains a bundle instead of the sources, so there it runs the bundle.
 const source = new URL("../../../ledger/evenly.mjs", import.meta.url);
 const bundle = new URL("../../../build/from-git/evenly.mjs", import.meta.url);
 await import((existsSync(source) ? source : bundle).href);

@@ -21,34 +21,34 @@ const ledgerCluster = resolveFromRoot("ledger/print-ledger-cluster.ts");
 const enginePackage = path.resolve("node_modules/@electric-sql/pglite");
 
 /**
- * Publishes PostgreSQL for the browser: the engine, its files and two ready clusters, an empty one and one with
- * the ledger that these events make, each gzipped, since few hosts compress such files, under names with the
- * digest of what is inside. `receipts:database-files` says where they are and how large. The engine's own
- * references to its files are taken out of the bundles, so that nothing is published twice.
+ * Publishes the files that run PostgreSQL (PGlite) in the browser: the engine, its data bundle, an empty cluster, and
+ * a cluster with the ledger built from `events`. Each file is gzipped, since few hosts compress such files, and is
+ * named after the digest of its content. The virtual module `receipts:database-files` lists their URLs and sizes.
+ * PGlite's own references to its files are removed from the bundles, so that nothing is published twice.
  *
- * Making the clusters is slow, so the development server waits until a browser asks for them. Pages import only
+ * Building the clusters is slow, so the development server waits until a browser requests them. Pages import only
  * `receipts:ledger-events`, which does not need them.
  */
 export function databaseFiles({ events }: { readonly events: string }): AstroIntegration {
-  let built: Promise<BuiltFiles> | undefined;
+  let buildPromise: Promise<BuiltFiles> | undefined;
   return {
     name: "database-files",
     hooks: {
       "astro:config:setup": async ({ command, config, addWatchFile, updateConfig }) => {
         if (command !== "build" && command !== "dev") return;
         addWatchFile(path.resolve(events));
-        const address = `${config.base.replace(/\/*$/, "/")}database/`;
-        built = undefined;
-        const makeOnce = () => {
-          built ??= buildFiles(events, address);
-          return built;
+        const baseUrl = `${config.base.replace(/\/*$/, "/")}database/`;
+        buildPromise = undefined;
+        const buildOnce = () => {
+          buildPromise ??= buildFiles(events, baseUrl);
+          return buildPromise;
         };
-        if (command === "build") await makeOnce();
+        if (command === "build") await buildOnce();
         const plugins = () => [
-          createFileListPlugin(makeOnce),
-          eventsFile(events),
+          createFileListPlugin(buildOnce),
+          createEventsPlugin(events),
           stripEngineFileUrls(),
-          serveInDev(makeOnce, address),
+          serveInDev(buildOnce, baseUrl),
         ];
         updateConfig({
           vite: {
@@ -59,22 +59,22 @@ export function databaseFiles({ events }: { readonly events: string }): AstroInt
         });
       },
       "astro:build:done": async ({ dir }) => {
-        if (built === undefined) return;
+        if (buildPromise === undefined) return;
         const directory = path.join(fileURLToPath(dir), "database");
         await mkdir(directory, { recursive: true });
-        for (const [name, bytes] of (await built).contents)
+        for (const [name, bytes] of (await buildPromise).contents)
           await writeFile(path.join(directory, name), bytes);
       },
     },
   };
 }
 
-type Files = DatabaseFiles & { readonly ledger: DatabaseFile };
+type PublishedDatabaseFiles = DatabaseFiles & { readonly ledger: DatabaseFile };
 
 /** The gzipped files by name. */
-type Contents = ReadonlyMap<string, Buffer>;
+type CompressedFiles = ReadonlyMap<string, Buffer>;
 
-type BuiltFiles = { readonly files: Files; readonly contents: Contents };
+type BuiltFiles = { readonly files: PublishedDatabaseFiles; readonly contents: CompressedFiles };
 
 /**
  * Builds the files that pages load from `baseUrl`. Each is named after its uncompressed content, since gzip output may
@@ -108,33 +108,33 @@ function readEngineFile(name: string): Promise<Buffer> {
 }
 
 /** Runs Node with these bytes as input, and returns its output. */
-async function runNode(program: readonly string[], input: Buffer = Buffer.of()): Promise<Buffer> {
-  const running = promisify(execFile)(process.execPath, program, {
+async function runNode(args: readonly string[], input: Buffer = Buffer.of()): Promise<Buffer> {
+  const childProcess = promisify(execFile)(process.execPath, args, {
     encoding: "buffer",
     // NODE_OPTIONS carries the TypeScript loader, where Node needs one.
     env: { TZ: "UTC", NODE_OPTIONS: process.env["NODE_OPTIONS"] },
     maxBuffer: 64 * 1024 * 1024,
   });
-  running.child.stdin?.end(input);
-  return (await running).stdout;
+  childProcess.child.stdin?.end(input);
+  return (await childProcess).stdout;
 }
 
 /** Provides the module `receipts:database-files`. */
-function createFileListPlugin(makeOnce: () => Promise<BuiltFiles>): Plugin {
-  return virtualModule(moduleName, async () => {
-    const { ledger, ...files } = (await makeOnce()).files;
+function createFileListPlugin(buildOnce: () => Promise<BuiltFiles>): Plugin {
+  return createVirtualModule(moduleName, async () => {
+    const { ledger, ...files } = (await buildOnce()).files;
     return `export const databaseFiles = ${JSON.stringify(files)};
       export const ledgerFiles = { ...databaseFiles, image: ${JSON.stringify(ledger)} };`;
   });
 }
 
 /** Provides the module `receipts:ledger-events`. */
-function eventsFile(events: string): Plugin {
+function createEventsPlugin(events: string): Plugin {
   const code = `export const ledgerEvents = ${JSON.stringify(events)};`;
-  return virtualModule(eventsModuleName, () => code);
+  return createVirtualModule(eventsModuleName, () => code);
 }
 
-function virtualModule(name: string, generate: () => string | Promise<string>): Plugin {
+function createVirtualModule(name: string, generate: () => string | Promise<string>): Plugin {
   const resolved = `\0${name}`;
   return {
     name,
@@ -156,13 +156,13 @@ function stripEngineFileUrls(): Plugin {
 }
 
 /** Serves the files during `astro dev`. */
-function serveInDev(makeOnce: () => Promise<BuiltFiles>, address: string): Plugin {
+function serveInDev(buildOnce: () => Promise<BuiltFiles>, baseUrl: string): Plugin {
   return {
     name: "database-files-in-dev",
     configureServer: ({ middlewares }) => {
       middlewares.use(({ url }, response, next) => {
-        if (!url?.startsWith(address)) return next();
-        makeOnce().then(({ contents }) => {
+        if (!url?.startsWith(baseUrl)) return next();
+        buildOnce().then(({ contents }) => {
           const bytes = contents.get(path.basename(url));
           if (bytes) response.end(bytes);
           else next();

@@ -1,6 +1,9 @@
 import type { RerunnableRun } from "../rerun/rerun-plan.ts";
 
-/** The interface of the published `audit.js`. A test checks the file against these types. */
+/**
+ * The interface of the published `audit.js`: `addressPlace` opens the site at a URL, and `manifestRows` parses the
+ * runs in a manifest. A test checks the file against these types.
+ */
 export type AuditModule = {
   readonly addressPlace: (url: string, signal: AbortSignal) => PublishedSite;
   readonly audit: (site: PublishedSite, options: AuditOptions) => Promise<AuditModuleReport>;

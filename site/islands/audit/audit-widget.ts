@@ -101,7 +101,7 @@ async function runAudit(
     const auditResult = await checkAll(options, {
       module,
       base,
-      stopped: signal,
+      signal,
       limitMilliseconds,
       run,
       onManifest(manifestRuns, groups) {
@@ -115,7 +115,7 @@ async function runAudit(
       },
       onRun: results.showRun,
     });
-    const { mark, sentences: reasons } = summarizeAudit(auditResult, signal.aborted, messages);
+    const { mark, reasons } = summarizeAudit(auditResult, signal.aborted, messages);
     const { tampered } = options;
     const tamperNotes = tampered
       ? [tamperMessages[pageLanguage].changedByReader(tampered.name)]

@@ -21,7 +21,7 @@ export function createInputEditor(
   const fileSelect = element("select", { "aria-label": messages.editWhich });
   const field = element("textarea", { rows: 12, "aria-label": messages.editText });
   const status = element("p", { role: "status" });
-  let published = { path: "", text: "" };
+  let loadedFile = { path: "", text: "" };
   const loadSelectedFile = async () => {
     const path = fileSelect.value;
     try {
@@ -29,10 +29,10 @@ export function createInputEditor(
       // Another file may have been chosen meanwhile.
       if (path !== fileSelect.value) return;
       status.textContent = "";
-      // A file that was chosen twice arrives twice. The second copy must not replace the reader's edit.
-      if (path === published.path) return;
-      published = { path, text };
-      field.value = published.text;
+      // A file that was selected twice is fetched twice. The second response must not overwrite the reader's edit.
+      if (path === loadedFile.path) return;
+      loadedFile = { path, text };
+      field.value = loadedFile.text;
     } catch {
       status.textContent = messages.editUnreachable;
     }
@@ -56,8 +56,8 @@ export function createInputEditor(
   return {
     element: details,
     getEdit: () =>
-      published.path === "" || field.value === published.text
+      loadedFile.path === "" || field.value === loadedFile.text
         ? undefined
-        : { path: published.path, text: field.value },
+        : { path: loadedFile.path, text: field.value },
   };
 }

@@ -11,7 +11,7 @@ import { getTamperedFile } from "./tampered-file.ts";
 const messages = auditMessages[pageLanguage];
 
 /** Creates the audit's collapsible options. If a digest is malformed, `read` shows the error and returns undefined. */
-export function createOptionsForm(edit: InputEditor) {
+export function createOptionsForm(inputEditor: InputEditor) {
   const [pages, database] = [checkbox(true), checkbox(false)];
   const [manifest, execution] = [textInput(), textInput()];
   const size = formatMegabytes(getDownloadSize(databaseFiles));
@@ -23,7 +23,7 @@ export function createOptionsForm(edit: InputEditor) {
     element("label", "choice", database, ` ${messages.withDatabase(size)}`),
     field(messages.manifestDigest, manifest),
     field(messages.executionDigest, execution),
-    edit.element,
+    inputEditor.element,
   );
   const read = (): BrowserAuditOptions | undefined => {
     if (![manifest, execution].every(validateDigest)) return undefined;
@@ -32,7 +32,7 @@ export function createOptionsForm(edit: InputEditor) {
       withDatabase: database.checked,
       manifest: readDigest(manifest),
       execution: readDigest(execution),
-      edit: edit.getEdit(),
+      edit: inputEditor.getEdit(),
       tampered: getTamperedFile(),
     };
   };

@@ -43,7 +43,7 @@ export type BrowserAuditContext = {
   /** The absolute URL of the site, with a trailing slash. */
   readonly base: string;
   readonly limitMilliseconds: number;
-  readonly stopped: AbortSignal;
+  readonly signal: AbortSignal;
   readonly run: typeof runInWorker;
   readonly onManifest: (manifestRuns: readonly AuditedRun[], groups: readonly FileGroup[]) => void;
   readonly onProgress: (kind: "fileProgress" | "runProgress", done: number, total: number) => void;
@@ -61,8 +61,8 @@ export async function checkAll(
   options: BrowserAuditOptions,
   context: BrowserAuditContext,
 ): Promise<BrowserAuditResult> {
-  const { module, base, stopped } = context;
-  const site = withTamperedFile(module.addressPlace(base, stopped), options.tampered);
+  const { module, base, signal } = context;
+  const site = withTamperedFile(module.addressPlace(base, signal), options.tampered);
   const manifest = await site.read("deploy-manifest.json").catch(() => undefined);
   const manifestRuns = manifest === undefined ? [] : module.manifestRows(manifest);
   const groups = fileGroups.filter((group) => options.withPages || group !== "pages");
@@ -106,7 +106,7 @@ function withTamperedFile(site: PublishedSite, tampered: TamperedFile | undefine
   return { ...site, read: async (name) => (name === tampered.name ? bytes : site.read(name)) };
 }
 
-/** Returns the list files that the audit reads first and does not report through `onFile`. */
+/** Returns the manifest and checksum lists, which the audit reads first and does not report through `onFile`. */
 function getUnreportedFiles(
   report: AuditModuleReport,
   filesRead: readonly string[],
@@ -129,10 +129,10 @@ async function rerunAndCompare(
     limitMilliseconds: context.limitMilliseconds,
     onStage: () => {},
     run: context.run,
-    stopped: context.stopped,
+    signal: context.signal,
     ...(editedName === undefined || edit === undefined
       ? {}
-      : { instead: new Map([[editedName, edit.text]]) }),
+      : { inputOverrides: new Map([[editedName, edit.text]]) }),
   });
   const verdict = checkRerun(plan, result);
   return editedName === undefined || verdict.mark === "unknown" || edit === undefined

@@ -9,7 +9,7 @@ export function summarizeAudit(
   audit: BrowserAuditResult,
   isStopped: boolean,
   messages: AuditMessages,
-): { readonly mark: AuditMark; readonly sentences: readonly string[] } {
+): { readonly mark: AuditMark; readonly reasons: readonly string[] } {
   const { report, files, runs } = audit;
   const marks = [
     ...[...files.values()].filter(({ read, problems }) => read + problems.length > 0),
@@ -32,7 +32,7 @@ export function summarizeAudit(
   const mark = isStopped
     ? getWorstMark([...marks.map((entry) => entry.mark), "unknown"])
     : getWorstMark(marks.map((entry) => entry.mark));
-  return { mark, sentences: reasons };
+  return { mark, reasons };
 }
 
 /** Formats the report as text: the audit program's output, then each rerun's verdict. */

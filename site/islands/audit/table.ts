@@ -1,6 +1,6 @@
 import { runLink } from "../../i18n/links.ts";
 import { auditMessages } from "../../i18n/messages/audit.ts";
-import { verdictBadge } from "../../markup/markup.ts";
+import { createVerdictBadge } from "../../markup/markup.ts";
 import { columnHead, scrollAttributes, table } from "../../views/table.ts";
 import { createRerunPlan } from "../rerun/rerun-plan.ts";
 import { describeRerunResult } from "../rerun/result-lines.ts";
@@ -38,7 +38,7 @@ export function createAuditTable(titles: Readonly<Record<string, string>>) {
         if (rowCells === undefined) continue;
         setContent(
           rowCells.files,
-          verdictBadge(verdict, messages.marks[verdict]),
+          createVerdictBadge(verdict, messages.marks[verdict]),
           ` ${messages.files(read)}`,
         );
         rowCells.why.append(...problems.map(createProblemLine));
@@ -49,7 +49,7 @@ export function createAuditTable(titles: Readonly<Record<string, string>>) {
       if (rowCells === undefined) return;
       setContent(
         rowCells.run,
-        verdictBadge(
+        createVerdictBadge(
           verdict.mark,
           isSkipped(verdict) ? messages.skipped : messages.marks[verdict.mark],
         ),

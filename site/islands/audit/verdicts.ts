@@ -5,7 +5,10 @@ import type { AuditedRun, AuditModuleReport, AuditProblem } from "./audit-module
 /** The verdict on the files or the rerun in one row of the audit table. */
 export type AuditMark = "good" | "bad" | "unknown" | "unavailable" | "edited";
 
-/** The categories of files that belong to no single run. */
+/**
+ * The categories of files that belong to no single run. `lists` covers the manifest, the checksum lists and any other
+ * remaining files.
+ */
 export const fileGroups = ["lists", "sources", "schemas", "pages"] as const;
 
 export type FileGroup = (typeof fileGroups)[number];
@@ -75,7 +78,7 @@ export function isPageFile(name: string): boolean {
   );
 }
 
-/** Problems that leave open whether a file was changed. */
+/** The kinds of problem that do not show whether a file was changed. */
 const inconclusiveKinds: ReadonlySet<string> = new Set(["missing", "could not check"]);
 
 function getFilesMark(problems: readonly AuditProblem[], read: number): AuditMark {
@@ -84,8 +87,8 @@ function getFilesMark(problems: readonly AuditProblem[], read: number): AuditMar
 }
 
 /**
- * Returns why the browser will not repeat a run, or undefined if it will. `withDatabase` means that the
- * reader agreed to download PostgreSQL.
+ * Returns the "unavailable" verdict for a run that the browser will not repeat, or undefined if it will repeat the
+ * run. `withDatabase` means that the reader agreed to download PostgreSQL.
  */
 export function getUnavailableVerdict(
   run: AuditedRun,

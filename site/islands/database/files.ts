@@ -14,8 +14,9 @@ export type DatabaseFiles = {
 };
 
 /**
- * The inflated files, which one worker passes to the next through the page. The engine stays uncompiled: the
- * page's policy forbids WebAssembly, and Firefox will not even let it forward a compiled module.
+ * The decompressed files, which one worker passes to the next through the page. The engine stays uncompiled, because
+ * the page's content security policy forbids WebAssembly, and Firefox does not even let such a page forward a compiled
+ * module.
  */
 export type LoadedFiles = Readonly<Record<keyof DatabaseFiles, Blob>>;
 
@@ -24,7 +25,7 @@ export function getDownloadSize({ engine, bundle, image }: DatabaseFiles): numbe
   return engine.bytes + bundle.bytes + image.bytes;
 }
 
-/** Formats bytes in millions: `6.3 MB`. */
+/** Formats a byte count as decimal megabytes, such as `6.3 MB`. */
 export function formatMegabytes(bytes: number): string {
   return `${(bytes / 1_000_000).toFixed(1)} MB`;
 }

@@ -1,16 +1,16 @@
 import type { CallOptions } from "../widget/worker-client.ts";
 import type { DatabaseStage } from "./messages.ts";
 
-/** The download fails after this long without a byte. */
+/** The download fails if no data arrives for this long. */
 const stallTimeoutMs = 30_000;
 
-/** Starting takes a second or two; a slow phone may need many times that. */
+/** Starting the database takes a second or two, but a slow phone may need many times that. */
 const startTimeoutMs = 60_000;
 
 /** Lets the caller follow and cancel the opening of a database. */
 export type OpenDatabaseOptions = {
   readonly onStage: (stage: DatabaseStage) => void;
-  readonly stopped: AbortSignal;
+  readonly signal: AbortSignal;
 };
 
 /** Returns the progress callback and the timeouts for opening a database. */

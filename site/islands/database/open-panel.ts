@@ -39,7 +39,7 @@ export function createOpenPanel(
       );
     };
     try {
-      await open({ onStage, stopped: signal });
+      await open({ onStage, signal });
       setContent(status);
     } catch (error) {
       const tookTooLong = isLoading(lastStage) ? messages.stalled : messages.slow;

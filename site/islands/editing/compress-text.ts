@@ -6,7 +6,7 @@ export async function compressText(text: string): Promise<string> {
   return btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
-/** Reverses `compressText`. Returns undefined if the input is malformed or expands beyond `maxLength` code units. */
+/** Reverses `compressText`. Returns undefined if the input is malformed or expands beyond `lengthMax` code units. */
 export async function decompressText(
   compressed: string,
   lengthMax: number,

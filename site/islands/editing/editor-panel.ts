@@ -57,7 +57,7 @@ export function createEditorPanel<Name extends string>(
         const file = findByName(name);
         if (file !== undefined) options.onEdit(file.name, text);
       },
-      typeAt: (name, offset) => fetchTypeAt(sources, getPath(name), offset),
+      getTypeAt: (name, offset) => fetchTypeAt(sources, getPath(name), offset),
       messages,
     });
     const panel = { sources, getPath, getFileName: findFile, goTo };

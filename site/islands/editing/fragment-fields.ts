@@ -3,7 +3,7 @@
  * in `w1:n=24&seed=7`.
  */
 
-/** Longer links may not survive being shared. */
+/** The maximum length of a fragment. Longer links may break when they are shared. */
 export const fragmentLengthMax = 8000;
 
 /** The longest edited file that a share link may carry, in UTF-16 code units. */

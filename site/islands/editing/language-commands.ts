@@ -11,7 +11,10 @@ import type { EditorWorker } from "./editor-worker.ts";
 /** An editor's sources, and the worker that analyses them. */
 export type EditedSources = {
   readonly worker: EditorWorker;
-  /** Returns each program that the sources form, the selected one first. */
+  /**
+   * Returns the source files of each program that can be built from the editor's files, starting with the selected
+   * program.
+   */
   readonly programs: () => readonly (readonly SourceText[])[];
 };
 
@@ -45,7 +48,7 @@ export async function fetchTypeAt(
   offset: number,
 ): Promise<TypeAtOffset | undefined> {
   const [program] = findProgramsWithFile(sources, path);
-  return program && sources.worker.ask<"type">({ tag: "type", sources: program, path, offset });
+  return program && sources.worker.send<"type">({ tag: "type", sources: program, path, offset });
 }
 
 /** Returns the programs that include this file. */
@@ -69,10 +72,10 @@ function createLanguageCommands(
   };
   return {
     complete: (offset) =>
-      worker.ask<"complete">({ tag: "complete", sources: program(), path, offset }),
+      worker.send<"complete">({ tag: "complete", sources: program(), path, offset }),
     goToDefinition: async (offset) => {
       const request = { tag: "definition", sources: program(), path, offset } as const;
-      const definition = await worker.ask<"definition">(request);
+      const definition = await worker.send<"definition">(request);
       if (definition === undefined) return messages.noName;
       if (definition.tag === "here") goTo(definition);
       else showInLibrary(definition);
@@ -80,7 +83,7 @@ function createLanguageCommands(
     },
     rename: async (offset, name) => {
       const request = { programs: findProgramsWithFile(sources, path), path, offset, name };
-      const response = await worker.ask<"rename">({ tag: "rename", ...request });
+      const response = await worker.send<"rename">({ tag: "rename", ...request });
       if (!response.ok) return response.error;
       applyEdits(response.value);
       return undefined;
@@ -88,7 +91,7 @@ function createLanguageCommands(
     format: async () => {
       const source = program().find((item) => item.path === path);
       if (source === undefined) return undefined;
-      const text = await worker.ask<"format">({ tag: "format", source });
+      const text = await worker.send<"format">({ tag: "format", source });
       if (text === undefined) return messages.notParsed;
       applyEdits(diffLines(source.text, text).map((item) => ({ ...item, path })));
       return undefined;

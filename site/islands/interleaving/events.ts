@@ -1,4 +1,4 @@
-/** Events dispatched on a schedule's figure. Those about a step carry its number as `detail`. */
+/** Events dispatched on a schedule's figure. Events that concern a step carry the step number as `detail`. */
 
 /** The chart and the table were redrawn, so the current step must be highlighted again. */
 export const scheduleRedrawnEvent = "schedule-redrawn";

@@ -14,8 +14,8 @@ import type { InterleavingDemo } from "./demo.ts";
 import type { Lab } from "./lab.ts";
 
 /**
- * `<interleave-here data-demos="…">` offers scenarios to edit and run. It loads the lab when the reader asks
- * for the sources or follows a share link.
+ * `<interleave-here data-demos="…">` offers scenarios to edit and run. It loads the editor and runner (lab.ts) when
+ * the reader opens the sources or follows a share link.
  */
 defineWidget("interleave-here", (host) => {
   const demos: readonly InterleavingDemo[] = JSON.parse(host.dataset["demos"] ?? "[]");
@@ -24,7 +24,7 @@ defineWidget("interleave-here", (host) => {
   const demoSelect = element("select", { "aria-label": messages.demo }, options);
   const status = statusArea();
   const container = element("div", "lab", status);
-  const page = { host: container, status, demos, chooser: demoSelect };
+  const page = { host: container, status, demos, demoSelect };
   const load = lazy(async () => (await import("./lab.ts")).mountLab(page));
   const runLabAction = (action: keyof Lab) =>
     load()

@@ -22,7 +22,7 @@ export function createLabEditor(
     const [scenario] = getTexts(isScenario);
     if (scenario === undefined) return;
     panel.showFindings(
-      await worker.ask<"check scenario">({ tag: "check scenario", sources: sources(), scenario }),
+      await worker.send<"check scenario">({ tag: "check scenario", sources: sources(), scenario }),
     );
   });
   const panel = createEditorPanel<string>(host, {

@@ -32,7 +32,7 @@ type LabPage = {
   readonly host: HTMLElement;
   readonly status: HTMLElement;
   readonly demos: readonly InterleavingDemo[];
-  readonly chooser: HTMLSelectElement;
+  readonly demoSelect: HTMLSelectElement;
 };
 
 type LabState = LabPage & {
@@ -42,7 +42,7 @@ type LabState = LabPage & {
   readonly fields: HTMLElement;
   readonly buttons: HTMLElement;
   readonly result: HTMLElement;
-  opened?: {
+  currentDemo?: {
     readonly demo: InterleavingDemo;
     readonly drafts: Drafts;
     readonly panel: EditorPanel<string>;
@@ -53,7 +53,7 @@ type LabState = LabPage & {
 
 /** Creates the lab, in which a reader edits a scenario, runs it and steps through its schedule. */
 export function mountLab(page: LabPage): Lab {
-  const { host, status, chooser: demoSelect } = page;
+  const { host, status, demoSelect } = page;
   const task = createTask(messages.run, (signal) => run(lab, signal));
   const buttons = buttonRow(
     [task.startButton, task.stopButton, button(messages.reset, "reset", () => discardEdits(lab))],
@@ -70,35 +70,40 @@ export function mountLab(page: LabPage): Lab {
   });
   const openChosen = async (): Promise<void> => {
     // Keep the running demo selected.
-    if (task.isRunning() && lab.opened !== undefined) demoSelect.value = lab.opened.demo.id;
+    if (task.isRunning() && lab.currentDemo !== undefined)
+      demoSelect.value = lab.currentDemo.demo.id;
     else await openDemo(lab, demoSelect.value, new Map());
   };
   demoSelect.addEventListener("change", () => void openChosen());
   return { openChosen, followLink: () => followLink(lab) };
 }
 
-function discardEdits({ opened, status }: LabState): void {
-  if (opened === undefined) return;
-  const { drafts, panel } = opened;
+function discardEdits({ currentDemo, status }: LabState): void {
+  if (currentDemo === undefined) return;
+  const { drafts, panel } = currentDemo;
   drafts.edited.clear();
   panel.refresh(drafts.deployed.keys());
   panel.showFindings({ located: [], printed: "" });
   showStatus(status, messages.ready);
 }
 
-async function encodeLink({ opened }: LabState): Promise<string | undefined> {
-  if (opened === undefined) return undefined;
-  return encodeLab({ demo: opened.demo.id, step: opened.step, texts: opened.drafts.edited });
+async function encodeLink({ currentDemo }: LabState): Promise<string | undefined> {
+  if (currentDemo === undefined) return undefined;
+  return encodeLab({
+    demo: currentDemo.demo.id,
+    step: currentDemo.step,
+    texts: currentDemo.drafts.edited,
+  });
 }
 
 async function saveStep(lab: LabState, step: number): Promise<void> {
-  if (lab.opened !== undefined) lab.opened.step = step;
+  if (lab.currentDemo !== undefined) lab.currentDemo.step = step;
   saveToUrl(await encodeLink(lab));
 }
 
 /** Opens a demo, with `texts` overriding its published files. Returns whether it opened. */
 async function openDemo(lab: LabState, id: string, texts: ReadonlyMap<string, string>) {
-  const { demos, chooser: demoSelect, status, fields, buttons } = lab;
+  const { demos, demoSelect, status, fields, buttons } = lab;
   const demo = demos.find((candidate) => candidate.id === id);
   if (demo === undefined || lab.task.isRunning()) return false;
   demoSelect.value = id;
@@ -111,7 +116,7 @@ async function openDemo(lab: LabState, id: string, texts: ReadonlyMap<string, st
     const { host, panel } = createLabEditor(drafts, lab.worker);
     setContent(fields, host);
     await panel.open();
-    lab.opened = { demo, drafts, panel, step: 0 };
+    lab.currentDemo = { demo, drafts, panel, step: 0 };
   } catch (error) {
     showStatus(status, messages.unreachable(getErrorMessage(error)));
     return false;
@@ -123,19 +128,20 @@ async function openDemo(lab: LabState, id: string, texts: ReadonlyMap<string, st
 }
 
 async function run(lab: LabState, signal: AbortSignal): Promise<void> {
-  const { opened, status, result } = lab;
-  if (opened === undefined) return;
-  const { demo, drafts } = opened;
+  const { currentDemo, status, result } = lab;
+  if (currentDemo === undefined) return;
+  const { demo, drafts } = currentDemo;
   const { stage, running } = rerunMessages[pageLanguage];
   const onStage = (name: string) => showStatus(status, stage[name] ?? running);
   showStatus(status, messages.running);
   try {
     const response = await runDrafts(demo.plan, drafts, {
       limitMilliseconds,
-      stopped: signal,
+      signal,
       onStage,
     });
-    // Load this lazily: with the format's schema, it is larger than all the page's other scripts together.
+    // Load the renderer lazily, because together with the result schema it is larger than all the page's other scripts
+    // combined.
     const { renderDraftsResult } = await import("./render-result.ts");
     await renderDraftsResult(response, { messages, status, result, demo, drafts });
     await saveStep(lab, 0);

@@ -97,9 +97,9 @@ function createDatabasePanel({ drafts, messages, ...rendered }: RenderedSchedule
   try {
     const database = parseScenarioDatabase(getDraftText(drafts, scenario));
     if (database === undefined) return line(messages.withoutServer);
-    const secondConnectionNeed = findConnectionConflict(rendered.schedule.steps, database);
-    if (secondConnectionNeed !== undefined)
-      return line(messages.needsTwoConnections(secondConnectionNeed));
+    const connectionConflict = findConnectionConflict(rendered.schedule.steps, database);
+    if (connectionConflict !== undefined)
+      return line(messages.needsTwoConnections(connectionConflict));
     return createSchedulePanel(async () => ({
       ...rendered,
       database,

@@ -6,7 +6,7 @@ import { type Drafts, getDraftText } from "./demo.ts";
 
 /** The model checker's result for the current drafts. */
 export type DraftsResult = {
-  /** The result's text; `undefined` when nothing could be run. */
+  /** The JSON text of the result, or undefined if nothing could be run. */
   readonly result: string | undefined;
   /** Whether the result is byte-identical to the deployed one. */
   readonly isDeployed: boolean;
@@ -20,7 +20,7 @@ export async function runDrafts(
   drafts: Drafts,
   options: RerunOptions,
 ): Promise<DraftsResult> {
-  // In edited sources, lints such as an unused import only warn.
+  // If the reader has edited the sources, report lints such as an unused import as warnings instead of errors.
   const warnFlag = drafts.edited.size > 0 ? ["--warn"] : [];
   const files = inputs.map(({ name }) => ({ name, text: getDraftText(drafts, name) }));
   const request = { args: [...args, ...warnFlag], files };

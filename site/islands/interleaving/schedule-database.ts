@@ -10,7 +10,7 @@ import { createWorkerClient, type WorkerClient } from "../widget/worker-client.t
 
 type ScheduleDatabase = WorkerClient<ScheduleProtocol>;
 
-/** A schedule is only a few statements, and none of them can block. */
+/** The time limit for running a schedule, which has only a few statements, none of which can block. */
 const executeTimeoutMs = 20_000;
 
 let sharedDatabase: Promise<ScheduleDatabase> | undefined;
@@ -23,11 +23,11 @@ export async function executeSteps(
   call: ScheduleCall,
   options: OpenDatabaseOptions,
 ): Promise<ScheduleResponses["take"]> {
-  if (options.stopped.aborted) throw new WorkerCallError({ tag: "stopped" });
+  if (options.signal.aborted) throw new WorkerCallError({ tag: "stopped" });
   sharedDatabase ??= openDatabase(options);
   try {
-    const database = await abortable(sharedDatabase, options.stopped);
-    return await database.ask<"take">(call, { limitMilliseconds: executeTimeoutMs });
+    const database = await abortable(sharedDatabase, options.signal);
+    return await database.send<"take">(call, { limitMilliseconds: executeTimeoutMs });
   } catch (error) {
     sharedDatabase = undefined;
     throw error;
@@ -38,8 +38,8 @@ async function openDatabase(options: OpenDatabaseOptions): Promise<ScheduleDatab
   const worker = new Worker(new URL("../../workers/schedules.worker.ts", import.meta.url), {
     type: "module",
   });
-  const database = createWorkerClient<ScheduleProtocol>(worker, options.stopped);
-  await database.ask<"open">({ tag: "open", from: databaseFiles }, toOpenCallOptions(options));
+  const database = createWorkerClient<ScheduleProtocol>(worker, options.signal);
+  await database.send<"open">({ tag: "open", from: databaseFiles }, toOpenCallOptions(options));
   return database;
 }
 

@@ -13,8 +13,8 @@ export const MAX_SAVED_ACTIONS = 500;
 const STORAGE_KEY = "ledger-live/1";
 
 /**
- * Returns the actions saved in this tab. The page saves actions, not database files: any engine version can
- * replay them in a second, and closing the tab cannot corrupt them. Session storage keeps tabs apart.
+ * Returns the actions saved in this tab. The page saves actions instead of database files, because any engine version
+ * can replay them in a second, and closing the tab cannot corrupt them. Session storage gives each tab its own list.
  */
 export function loadActions(): readonly LedgerAction[] {
   try {

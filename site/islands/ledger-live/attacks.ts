@@ -17,7 +17,7 @@ export function createTamperSection(page: LedgerState): HTMLElement {
   const items = tamperingNames.map((name) => {
     const attempt = async () => {
       const { as, sql } = tamperingStatements[name];
-      const response = await page.session.ask({ tag: "statements", as, sql });
+      const response = await page.session.send({ tag: "statements", as, sql });
       await page.refresh();
       return [renderStatementResult(response), createSqlBox(sql)];
     };

@@ -35,15 +35,16 @@ export function createCorrectionsForm(page: LedgerState, form: ExpenseForm): HTM
     );
     setOptions(payments, withPlaceholder(paymentOptions));
   });
-  const send = (event: object) => page.act(result, async () => (await page.record(event)).lines);
+  const send = (event: object) =>
+    page.runAction(result, async () => (await page.record(event)).lines);
   const loadButton = button(messages.load, "", () => {
-    const chosen = getSelectedExpense();
-    if (chosen !== undefined) form.load(chosen);
+    const selectedExpense = getSelectedExpense();
+    if (selectedExpense !== undefined) form.load(selectedExpense);
   });
   const deleteButton = button(messages.delete, "", () => {
-    const chosen = getSelectedExpense();
-    if (chosen === undefined) return;
-    const { expense: id, version } = chosen;
+    const selectedExpense = getSelectedExpense();
+    if (selectedExpense === undefined) return;
+    const { expense: id, version } = selectedExpense;
     void send({ type: "expense.deleted", expense: id, version });
   });
   const reverseButton = button(messages.reversePayment, "", () => {

@@ -64,8 +64,8 @@ join (
 ) as m on m.group_id = j.group_id and m.line <= 2;`;
 
 /**
- * Damage that the database owner can do to any ledger. Each script disables the guards in its way and enables
- * them again, unless the disabled guard is the damage.
+ * The ways in which the database owner can corrupt any ledger. Each script disables the guards that would block it and
+ * re-enables them afterwards, unless disabling a guard is itself the corruption.
  */
 export const corruptions: Readonly<Record<CorruptionName, Corruption>> = {
   balance: {

@@ -1,7 +1,10 @@
 import type { Split } from "@receipts/formats/ledger/events.ts";
 import type { LedgerSnapshot } from "@receipts/formats/ledger/snapshot.ts";
 
-/** One member's row of the form. The meaning of `part` depends on the split mode. */
+/**
+ * One member's row of the form. `shares` is whether the member takes part in an equal split. `part` is the member's
+ * amount, weight, percentage or adjustment, depending on the split mode.
+ */
 export type MemberEntry = {
   readonly member: string;
   readonly name: string;
@@ -65,24 +68,24 @@ function parseSplit(
   { mode, entries }: ExpenseDraft,
   parseAmount: AmountParser,
 ): object | AmountProblem {
-  const sharing = entries.filter(({ shares }) => shares).map(({ member }) => member);
-  const filled = entries.filter(({ part }) => part.trim() !== "");
+  const participants = entries.filter(({ shares }) => shares).map(({ member }) => member);
+  const filledEntries = entries.filter(({ part }) => part.trim() !== "");
   switch (mode) {
     case "equal":
-      return { mode, among: sharing };
+      return { mode, among: participants };
     case "shares":
       return {
         mode,
-        shares: filled.map(({ member, part }) => ({ member, weight: part.trim() })),
+        shares: filledEntries.map(({ member, part }) => ({ member, weight: part.trim() })),
       };
     case "percent":
       return {
         mode,
-        percents: filled.map(({ member, part }) => ({ member, percent: part.trim() })),
+        percents: filledEntries.map(({ member, part }) => ({ member, percent: part.trim() })),
       };
     case "exact":
     case "adjustments": {
-      const minors = filled.map(({ member, name, part }) => ({
+      const minors = filledEntries.map(({ member, name, part }) => ({
         member,
         minor: parseAmount(name, part),
       }));
@@ -93,7 +96,7 @@ function parseSplit(
       }
       return mode === "exact"
         ? { mode, amounts: memberAmounts }
-        : { mode, among: sharing, adjustments: memberAmounts };
+        : { mode, among: participants, adjustments: memberAmounts };
     }
   }
 }

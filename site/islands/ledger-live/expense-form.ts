@@ -20,7 +20,10 @@ export type ExpenseForm = {
 
 const modes = ["equal", "exact", "shares", "percent", "adjustments"] as const;
 
-/** One member's row of the form. The meaning of `part` depends on the split mode. */
+/**
+ * The inputs in one member's row of the form. `shares` selects whether the member takes part in an equal split. `part`
+ * is the member's amount, weight, percentage or adjustment, depending on the split mode.
+ */
 type MemberRow = {
   readonly member: string;
   readonly name: string;
@@ -38,7 +41,7 @@ export function createExpenseForm(page: LedgerState): ExpenseForm {
   const entries = element("div", "scroll");
   const { result, action } = createActionArea(page);
   let rows: readonly MemberRow[] = [];
-  let amended: CurrentExpense | undefined;
+  let amendedExpense: CurrentExpense | undefined;
 
   const getMode = (): Split["mode"] => modes.find((item) => item === mode.value) ?? "equal";
   const draw = () => drawRows(entries, rows, getMode());
@@ -54,7 +57,7 @@ export function createExpenseForm(page: LedgerState): ExpenseForm {
     title.focus();
   });
   const amend = (expense: CurrentExpense | undefined) => {
-    amended = expense;
+    amendedExpense = expense;
     submitButton.textContent =
       expense === undefined ? messages.add : messages.amendTo(expense.version + 1);
     cancelAmendButton.hidden = expense === undefined;
@@ -72,9 +75,13 @@ export function createExpenseForm(page: LedgerState): ExpenseForm {
     const parsed = parseExpense(draft, page.view().currencies);
     if ("exponent" in parsed) return [createAmountErrorLine(parsed)];
     const eventHeader =
-      amended === undefined
+      amendedExpense === undefined
         ? { type: "expense.created", expense: newId(), version: 1 }
-        : { type: "expense.amended", expense: amended.expense, version: amended.version + 1 };
+        : {
+            type: "expense.amended",
+            expense: amendedExpense.expense,
+            version: amendedExpense.version + 1,
+          };
     const { lines, journals } = await page.record({ ...eventHeader, ...parsed });
     if (journals.length > 0) amend(undefined);
     return lines;

@@ -1,6 +1,6 @@
 import type { JournalKind } from "@receipts/formats/ledger/ledger-values.ts";
 import type { SnapshotJournal } from "@receipts/formats/ledger/snapshot.ts";
-import { verdictBadge } from "../../markup/markup.ts";
+import { createVerdictBadge } from "../../markup/markup.ts";
 import { type Content, element, line } from "../widget/elements.ts";
 import {
   type CorruptionName,
@@ -28,8 +28,8 @@ export function createTourSection(page: LedgerState): HTMLElement {
     const perform = async () => {
       const { lines, asPredicted } = await tourSteps[name](page);
       const verdict = asPredicted
-        ? verdictBadge("good", messages.yes)
-        : verdictBadge("bad", messages.no);
+        ? createVerdictBadge("good", messages.yes)
+        : createVerdictBadge("bad", messages.no);
       return [element("p", "verdict", verdict), lines];
     };
     const text = [line(element("b", "", title)), element("p", "soft", prediction)];
@@ -45,19 +45,19 @@ const tourSteps: Readonly<Record<TourStepName, TourStep>> = {
   remove: async (page) => {
     const expense = findDinner(page, 2);
     if (expense === undefined) return reportMissingStep("amend");
-    const recorded = await page.record({ type: "expense.deleted", expense, version: 2 });
-    return expectJournals(recorded, ["EXPENSE_REVERSAL"]);
+    const recordResult = await page.record({ type: "expense.deleted", expense, version: 2 });
+    return expectJournals(recordResult, ["EXPENSE_REVERSAL"]);
   },
   settle: async (page) => {
     const { jonas, mika } = getMemberIds(page);
-    const recorded = await page.record({
+    const recordResult = await page.record({
       type: "settlement.recorded",
       settlement: newId(),
       from: jonas,
       to: mika,
       ...yen("1000"),
     });
-    return expectJournals(recorded, ["SETTLEMENT"]);
+    return expectJournals(recordResult, ["SETTLEMENT"]);
   },
   unsettle: async (page) => {
     const { jonas, mika } = getMemberIds(page);
@@ -74,14 +74,14 @@ const tourSteps: Readonly<Record<TourStepName, TourStep>> = {
   },
   forgive: async (page) => {
     const { jonas: debtor, mika: creditor } = getMemberIds(page);
-    const recorded = await page.record({
+    const recordResult = await page.record({
       type: "write_off.recorded",
       writeOff: newId(),
       debtor,
       creditor,
       ...yen("500"),
     });
-    return expectJournals(recorded, ["WRITE_OFF"]);
+    return expectJournals(recordResult, ["WRITE_OFF"]);
   },
   rewrite: (page) => expectRejection(page, "update"),
   force: (page) => expectRejection(page, "owner"),
@@ -126,7 +126,7 @@ async function recordDinner(
   if (expense === undefined) return reportMissingStep("spend");
   const { asha, jonas, mika } = getMemberIds(page);
   const total = (BigInt(paidByAsha) + 5000n).toString();
-  const recorded = await page.record({
+  const recordResult = await page.record({
     ...eventHeader,
     expense,
     date: day,
@@ -145,7 +145,7 @@ async function recordDinner(
       ],
     },
   });
-  return expectJournals(recorded, isFirst ? ["EXPENSE"] : ["EXPENSE_REVERSAL", "EXPENSE"]);
+  return expectJournals(recordResult, isFirst ? ["EXPENSE"] : ["EXPENSE_REVERSAL", "EXPENSE"]);
 }
 
 function expectJournals(
@@ -169,7 +169,7 @@ async function reportMissingStep(requiredStep: TourStepName): Promise<StepOutcom
 
 async function expectRejection(page: LedgerState, name: TamperingName): Promise<StepOutcome> {
   const { as, sql, state } = tamperingStatements[name];
-  const response = await page.session.ask({ tag: "statements", as, sql });
+  const response = await page.session.send({ tag: "statements", as, sql });
   return {
     lines: [...renderStatementResult(response), createSqlBox(sql)],
     asPredicted: !response.ok && response.sqlstate === state,

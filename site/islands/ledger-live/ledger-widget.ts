@@ -12,18 +12,18 @@ import { loadActions } from "./actions.ts";
  */
 defineWidget("ledger-live", (host) => {
   const messages = openDatabaseMessages[pageLanguage];
-  const published = element("div", "");
-  const showSnapshot = async (deployed: Promise<string | undefined>) => {
+  const snapshotContainer = element("div", "");
+  const showSnapshot = async (snapshotText: Promise<string | undefined>) => {
     const { renderPublishedSnapshot } = await import("./published-snapshot.ts");
-    const text = await deployed;
-    if (text !== undefined) setContent(published, renderPublishedSnapshot(text));
+    const text = await snapshotText;
+    if (text !== undefined) setContent(snapshotContainer, renderPublishedSnapshot(text));
   };
   const panel = createOpenPanel(ledgerFiles, messages.open, async (options) => {
-    const deployed = fetchText(host.dataset["book"] ?? "").catch(() => undefined);
+    const snapshotText = fetchText(host.dataset["book"] ?? "").catch(() => undefined);
     const { openSession } = await import("./session.ts");
     // The snapshot is only a placeholder, so a failure to show it must not stop the ledger from opening.
-    void showSnapshot(deployed).catch(() => undefined);
-    const session = await openSession(deployed, options);
+    void showSnapshot(snapshotText).catch(() => undefined);
+    const session = await openSession(snapshotText, options);
     const { openLedgerPage } = await import("./open-ledger-page.ts");
     await openLedgerPage(session, host);
   });
@@ -32,6 +32,6 @@ defineWidget("ledger-live", (host) => {
     host,
     savedCount === 0 ? undefined : line(messages.savedSteps(savedCount)),
     panel,
-    published,
+    snapshotContainer,
   );
 });

@@ -15,8 +15,8 @@ import { createUndoSection } from "./undo-section.ts";
 /** Fills `host` with the open ledger: the actions on one side, the tables on the other. */
 export async function openLedgerPage(session: LedgerSession, host: HTMLElement): Promise<void> {
   const page = await createLedgerState(session, host);
-  const opened = element("p", { tabindex: -1 }, messages.opened);
-  const dropped = session.dropped ? line(messages.replayFailed) : undefined;
+  const openedNotice = element("p", { tabindex: -1 }, messages.opened);
+  const replayFailedNotice = session.hasDroppedActions ? line(messages.replayFailed) : undefined;
   const sections = [
     createTourSection,
     createRecordSection,
@@ -28,11 +28,11 @@ export async function openLedgerPage(session: LedgerSession, host: HTMLElement):
   const actions = element("div", "doing", ...sections.map((createSection) => createSection(page)));
   setContent(
     host,
-    element("div", "opened", opened, createStartLine(session), dropped),
+    element("div", "opened", openedNotice, createStartLine(session), replayFailedNotice),
     element("div", "ledger-page", actions, createLedgerView(page)),
   );
   // The button that had the focus has been removed.
-  opened.focus();
+  openedNotice.focus();
 }
 
 function createRecordSection(page: LedgerState): HTMLElement {
@@ -48,10 +48,10 @@ function createRecordSection(page: LedgerState): HTMLElement {
 }
 
 /** Reports whether the ledger's initial state is byte-identical to the published snapshot. */
-function createStartLine({ start }: LedgerSession): HTMLElement {
-  switch (start.tag) {
+function createStartLine({ initialState }: LedgerSession): HTMLElement {
+  switch (initialState.tag) {
     case "same":
-      return verdictLine("good", messages.equal, messages.same(start.bytes));
+      return verdictLine("good", messages.equal, messages.same(initialState.bytes));
     case "other":
       return verdictLine("bad", messages.bad, messages.other);
     case "unknown":

@@ -13,15 +13,15 @@ export const QUERY_TIMEOUT_MS = 10_000;
 /** A ledger in this tab, with the actions performed on it since it started. */
 export type LedgerSession = {
   /** Whether the initial state is byte-identical to the deployed snapshot. */
-  readonly start:
+  readonly initialState:
     | { readonly tag: "same"; readonly bytes: number }
     | { readonly tag: "other" }
     | { readonly tag: "unknown" };
   /** Whether saved actions failed to replay and were discarded. */
-  readonly dropped: boolean;
+  readonly hasDroppedActions: boolean;
   readonly actions: () => readonly LedgerAction[];
   /** Sends a request that changes nothing. */
-  readonly ask: LedgerClient["ask"];
+  readonly send: LedgerClient["send"];
   /** Runs an action, and saves it if it succeeds. */
   readonly perform: <Tag extends LedgerAction["tag"]>(
     action: Extract<LedgerAction, { readonly tag: Tag }>,
@@ -42,27 +42,27 @@ export async function openSession(
 ): Promise<LedgerSession> {
   let actions = loadActions();
   let { ledger, files } = await startLedger(ledgerFiles, options);
-  const start = compareWithDeployed(await ledger.ask({ tag: "book" }), await deployed);
-  let dropped = false;
+  const initialState = compareWithDeployed(await ledger.send({ tag: "book" }), await deployed);
+  let hasDroppedActions = false;
   try {
-    for (const action of actions) await ledger.ask(action);
+    for (const action of actions) await ledger.send(action);
     // Saved actions that make the ledger unreadable would otherwise lock the reader out permanently.
-    await ledger.ask({ tag: "book" });
+    await ledger.send({ tag: "book" });
   } catch (error) {
-    if (options.stopped.aborted) throw error;
+    if (options.signal.aborted) throw error;
     ledger.end();
-    dropped = true;
+    hasDroppedActions = true;
     actions = [];
     saveActions(actions);
     ({ ledger, files } = await startLedger(files, options));
   }
   return {
-    start,
-    dropped,
+    initialState,
+    hasDroppedActions,
     actions: () => actions,
-    ask: (call, options) => ledger.ask(call, options),
+    send: (call, options) => ledger.send(call, options),
     perform: async (action) => {
-      const response = await ledger.ask(action);
+      const response = await ledger.send(action);
       if (isAccepted(response) && actions.length < MAX_SAVED_ACTIONS) {
         actions = [...actions, action];
         saveActions(actions);
@@ -74,9 +74,9 @@ export async function openSession(
       ledger.end();
       actions = actionsToReplay;
       saveActions(actions);
-      const silentOptions = { onStage: () => undefined, stopped: new AbortController().signal };
+      const silentOptions = { onStage: () => undefined, signal: new AbortController().signal };
       ({ ledger, files } = await startLedger(files, silentOptions));
-      for (const action of actions) await ledger.ask(action);
+      for (const action of actions) await ledger.send(action);
     },
   };
 }
@@ -88,15 +88,15 @@ async function startLedger(
   const worker = new Worker(new URL("../../workers/live-ledger.worker.ts", import.meta.url), {
     type: "module",
   });
-  const ledger = createWorkerClient<LedgerProtocol>(worker, options.stopped);
-  const files = await ledger.ask<"open">({ tag: "open", from }, toOpenCallOptions(options));
+  const ledger = createWorkerClient<LedgerProtocol>(worker, options.signal);
+  const files = await ledger.send<"open">({ tag: "open", from }, toOpenCallOptions(options));
   return { ledger, files };
 }
 
 function compareWithDeployed(
   snapshot: string,
   deployed: string | undefined,
-): LedgerSession["start"] {
+): LedgerSession["initialState"] {
   if (deployed === undefined) return { tag: "unknown" };
   if (deployed !== snapshot) return { tag: "other" };
   return { tag: "same", bytes: new TextEncoder().encode(snapshot).length };

@@ -39,7 +39,7 @@ export function renderLinkedJournals(
   newJournals?: ReadonlySet<string>,
 ): Markup {
   return renderJournalTable(group.journals, {
-    book: snapshot,
+    snapshot,
     group,
     language: pageLanguage,
     caption: element("caption", { class: "visually-hidden" }, messages.journals),

@@ -41,7 +41,7 @@ export function createConsoleSection(page: LedgerState): HTMLElement {
   const rows = element("div", "");
   const query = async () => {
     const call = { tag: "query", sql: sql.value } as const;
-    const response = await session.ask<"query">(call, { limitMilliseconds: QUERY_TIMEOUT_MS });
+    const response = await session.send<"query">(call, { limitMilliseconds: QUERY_TIMEOUT_MS });
     if (!response.ok) return renderStatementResult(response);
     const visibleRows = response.rows.slice(0, MAX_ROWS);
     if (visibleRows.length === 0) return line(messages.noRows);
@@ -51,7 +51,7 @@ export function createConsoleSection(page: LedgerState): HTMLElement {
   const { startButton, stopButton, run } = createTask(messages.runQuery, (signal) => {
     setContent(rows);
     signal.addEventListener("abort", session.interrupt);
-    return page.act(result, query);
+    return page.runAction(result, query);
   });
   stopButton.textContent = messages.stop;
   sql.addEventListener("keydown", (event) => {

@@ -29,7 +29,7 @@ export type LedgerState = {
    * Runs `work` and shows its outcome in `result`. Does nothing while other work is running. If the database
    * stops, reopens it and reports that.
    */
-  readonly act: (result: HTMLElement, work: () => Promise<Content>) => Promise<void>;
+  readonly runAction: (result: HTMLElement, work: () => Promise<Content>) => Promise<void>;
   /** Reloads and redraws the ledger. Returns the new journals. */
   readonly refresh: () => Promise<readonly SnapshotJournal[]>;
   /** Adds an id, a time and the group to an event, records it and returns the outcome. */
@@ -54,11 +54,11 @@ export async function createLedgerState(
 ): Promise<LedgerState> {
   const listeners: ((view: LiveLedgerView, newJournals: ReadonlySet<string>) => void)[] = [];
   const fetchView = async (): Promise<LiveLedgerView> => {
-    const { book: snapshot, ...rest } = await session.ask({
+    const { book: snapshot, ...rest } = await session.send({
       tag: "view",
       language: messages.feedLanguage,
     });
-    // A report may mention a currency that no row uses any more.
+    // Keep all currencies, because a verification report may mention one that no row uses any more.
     return { ...rest, book: { ...snapshot, currencies: rest.currencies } };
   };
   let view = await fetchView();
@@ -82,15 +82,15 @@ export async function createLedgerState(
     return refresh();
   };
   const autoRelay = { value: true };
-  const shared = { session, view: () => view, group, refresh, relay, autoRelay };
+  const context = { session, view: () => view, group, refresh, relay, autoRelay };
   return {
-    ...shared,
-    record: (event) => record(shared, event),
+    ...context,
+    record: (event) => record(context, event),
     onView: (listener) => {
       listeners.push(listener);
       listener(view, new Set());
     },
-    act: async (result, work) => {
+    runAction: async (result, work) => {
       if (busy) return;
       busy = true;
       host.setAttribute("aria-busy", "true");
@@ -100,7 +100,7 @@ export async function createLedgerState(
       } catch (error) {
         const outcome = await recoverFromError(session, error);
         await refresh().catch(() => undefined);
-        // Show the outcome last, because button presses are ignored until this work ends.
+        // Show the outcome only after the refresh, because button presses are ignored until this action ends.
         setContent(result, outcome);
       } finally {
         busy = false;
@@ -143,12 +143,12 @@ async function record(page: RecordContext, event: object): Promise<RecordResult>
     members: members.map(({ member, name: memberName }) => ({ id: member, name: memberName })),
   };
   const fullEvent = { id: newId(), at: new Date().toISOString(), group, ...event };
-  const recorded = await session.perform({
+  const response = await session.perform({
     tag: "record",
     events: formatEventsFile(groupDeclaration, [fullEvent]),
   });
-  if (!recorded.ok) return { lines: createRejectionLines(recorded.error), journals: [] };
-  const [outcome] = recorded.value;
+  if (!response.ok) return { lines: createRejectionLines(response.error), journals: [] };
+  const [outcome] = response.value;
   if (outcome?.outcome === "refused") {
     return { lines: createRejectionLines(outcome.message ?? ""), journals: [] };
   }
@@ -177,9 +177,9 @@ function createAppendedLine({ sequence, kind, title, postings }: SnapshotJournal
 }
 
 /** Creates a status area, and a function that makes buttons whose outcome appears in it. */
-export function createActionArea({ act }: LedgerState) {
+export function createActionArea({ runAction }: LedgerState) {
   const result = statusArea();
   const action = (label: string, work: () => Promise<Content>, attributes: Attributes = {}) =>
-    button(label, attributes, () => act(result, work));
+    button(label, attributes, () => runAction(result, work));
   return { result, action };
 }

@@ -61,8 +61,8 @@ export function createMemberForm(page: LedgerState): HTMLElement {
     const { group, name: groupName } = page.group();
     const member = { id: newId(), name: name.value.trim() };
     const events = formatEventsFile({ id: group, name: groupName, members: [member] }, []);
-    const recorded = await session.perform({ tag: "record", events });
-    if (!recorded.ok) return [verdictLine("bad", messages.refused, recorded.error)];
+    const response = await session.perform({ tag: "record", events });
+    if (!response.ok) return [verdictLine("bad", messages.refused, response.error)];
     name.value = "";
     await page.refresh();
     return [line(messages.joined(member.name))];

@@ -7,7 +7,7 @@ import type { LedgerState } from "./state.ts";
 
 /** Verifies the ledger. Returns the lines to show, and the names of the checks that failed. */
 export async function verifyLedger({ session, view }: LedgerState) {
-  const { verification } = await session.ask({ tag: "verify" });
+  const { verification } = await session.send({ tag: "verify" });
   const { journals, postings, balances } = verification.scanned;
   const rows = buildVerificationRows(verification, ledgerTerms, view().book).filter(
     (item) => item.findings.length > 0,

@@ -9,7 +9,10 @@ import { decodeRaceLink, encodeRaceLink } from "./race-link.ts";
 import { loadRaceVariants, type RaceVariant } from "./variants.ts";
 
 export type RacePlayer = {
-  /** Executes a control's command: `go 1`, `undo`, `again`, `level 2`, `order 7`, … */
+  /**
+   * Executes a control's command, such as `go 1` (transaction 1 takes a step), `undo`, `again` (restart), `level 2` or
+   * `order 7` (show interleaving 7).
+   */
   readonly dispatch: (command: string) => void;
 };
 

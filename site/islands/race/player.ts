@@ -13,7 +13,10 @@ import { setContent } from "../widget/elements.ts";
 /** The handlers of controls, by the first word of `data-does`. The second word is the argument. */
 export type CommandHandlers = Readonly<Record<string, (value: string) => void>>;
 
-/** The state of a race in a page. The site and the report of `yichus race` each add their own controls. */
+/**
+ * The state and commands that every race player shares. The site and the HTML report of `yichus race` each add their
+ * own controls.
+ */
 export type PlayerCore = {
   readonly getState: () => PlayerState;
   readonly show: (next: Partial<RaceState>) => void;
@@ -61,7 +64,10 @@ export function createPlayer(
   };
 }
 
-/** Executes a control's command: `go 1`, `undo`, `again`, `level 2`, `order 7`, … */
+/**
+ * Executes a control's command, such as `go 1` (transaction 1 takes a step), `undo`, `again` (restart), `level 2` or
+ * `order 7` (show interleaving 7).
+ */
 export function dispatchCommand(handlers: CommandHandlers, command: string): void {
   const [commandName = "", value = ""] = command.split(" ");
   handlers[commandName]?.(value);
@@ -71,7 +77,7 @@ export function areChoicesValid({ race }: RaceView, level: number, choices: Step
   return resolveSteps(race, getLevel(race, level).start, choices) !== undefined;
 }
 
-/** Adds the current interleaving to the tried ones if it is complete. */
+/** Records the current interleaving as tried, if it is complete. */
 function markTried(view: RaceView, state: RaceState): RaceState {
   const { next, interleavings } = getPlayerState(view, state);
   if (next.length > 0) return state;

@@ -23,7 +23,7 @@ function playReport(host: HTMLElement, report: RaceReport): void {
   const view = createReportRaceView(race);
   setContent(host, renderReportFrame(report));
   host.hidden = false;
-  host.classList.toggle("unwatched", view.watched.length === 0);
+  host.classList.toggle("unwatched", view.watchedColumns.length === 0);
   const board = queryRequired(host, ".board");
   board.classList.toggle("crowded", race.transactions.length > 2);
   board.style.setProperty("--lanes", String(race.transactions.length));
@@ -66,16 +66,19 @@ function playReport(host: HTMLElement, report: RaceReport): void {
   dispatch(`level ${initialLevel}`);
 }
 
-/** Returns a transaction whose next step can still lead to a failure, or else any that can take a step. */
+/**
+ * Returns the index of a transaction whose next step can still lead to a failure, or else of any transaction that can
+ * take a step.
+ */
 function pickFailingParticipant({ view, next }: PlayerState): number | undefined {
   return (next.find((step) => getRemainingCounts(view, step.next).broken > 0n) ?? next[0])?.who;
 }
 
 /** Scrolls a long board, and not the page, so that the last step is centred. */
-function scrollToLastStep(turns: HTMLElement): void {
-  turns.tabIndex = 0;
-  const last = turns.querySelector<HTMLElement>(".now");
+function scrollToLastStep(stepList: HTMLElement): void {
+  stepList.tabIndex = 0;
+  const last = stepList.querySelector<HTMLElement>(".now");
   if (last === null) return;
-  turns.scrollLeft = last.offsetLeft + (last.offsetWidth - turns.clientWidth) / 2;
-  turns.scrollTop = last.offsetTop + (last.offsetHeight - turns.clientHeight) / 2;
+  stepList.scrollLeft = last.offsetLeft + (last.offsetWidth - stepList.clientWidth) / 2;
+  stepList.scrollTop = last.offsetTop + (last.offsetHeight - stepList.clientHeight) / 2;
 }

@@ -22,7 +22,7 @@ defineWidget("rerun-here", (host) => {
   const status = statusArea();
   const onStage = (stage: string) => showStatus(status, messages.stage[stage] ?? messages.running);
   const { startButton, stopButton } = createTask(messages.run, async (signal) => {
-    const result = await rerun(plan, { limitMilliseconds, onStage, stopped: signal });
+    const result = await rerun(plan, { limitMilliseconds, onStage, signal });
     const lines = describeRerunResult(plan, result).map(({ verdict, content }) =>
       verdict === undefined ? line(content) : verdictLine(verdict, messages[verdict], content),
     );

@@ -29,9 +29,9 @@ export type UnknownReason =
 export type RerunOptions = {
   readonly limitMilliseconds: number;
   readonly onStage: (stage: string) => void;
-  readonly stopped: AbortSignal;
+  readonly signal: AbortSignal;
   /** The reader's replacements for input files, by name. */
-  readonly instead?: ReadonlyMap<string, string>;
+  readonly inputOverrides?: ReadonlyMap<string, string>;
   /** The function that runs the command. By default it runs in a new worker. */
   readonly run?: typeof runInWorker;
 };
@@ -40,7 +40,7 @@ export type RerunOptions = {
 export async function rerun(plan: RerunPlan, options: RerunOptions): Promise<RerunResult> {
   if (!globalThis.isSecureContext) return failure({ tag: "insecure" });
   options.onStage("fetching");
-  const fetched = await fetchAll([...plan.inputs, ...plan.products], options.stopped);
+  const fetched = await fetchAll([...plan.inputs, ...plan.products], options.signal);
   if (!fetched.ok) return fetched;
   const inputs = fetched.value.slice(0, plan.inputs.length);
   const outputs = fetched.value.slice(plan.inputs.length);
@@ -50,7 +50,7 @@ export async function rerun(plan: RerunPlan, options: RerunOptions): Promise<Rer
       args: plan.args,
       files: inputs.map(({ file, bytes }) => ({
         name: file.name,
-        text: options.instead?.get(file.name) ?? decode(bytes),
+        text: options.inputOverrides?.get(file.name) ?? decode(bytes),
       })),
     };
     const result = await (options.run ?? runInWorker)(plan.worker, request, options);
@@ -95,13 +95,13 @@ async function buildReport(
     ["stdout.txt", result.stdout] as const,
     ["stderr.txt", result.stderr] as const,
   ]);
-  const compared = outputs.filter(({ file }) => actualTexts.has(file.name));
+  const writtenOutputs = outputs.filter(({ file }) => actualTexts.has(file.name));
   return {
     servedOtherwise: digests.filter(({ file, sha256 }) => sha256 !== file.sha256),
     exitCode: result.exitCode,
     stderr: result.stderr,
     comparisons: await Promise.all(
-      compared.map(({ file, bytes }) =>
+      writtenOutputs.map(({ file, bytes }) =>
         compareBytes(file.name, bytes, new TextEncoder().encode(actualTexts.get(file.name))),
       ),
     ),

@@ -11,10 +11,10 @@ import type { RerunPlan } from "./rerun-plan.ts";
 export function runInWorker(
   program: RerunPlan["worker"],
   request: CommandRequest,
-  options: CallOptions<string> & { readonly stopped: AbortSignal },
+  options: CallOptions<string> & { readonly signal: AbortSignal },
 ): Promise<CommandResult> {
-  const { ask, end } = startWorker(program, options.stopped);
-  return ask<"run">({ tag: "run", ...request }, options).finally(end);
+  const { send, end } = startWorker(program, options.signal);
+  return send<"run">({ tag: "run", ...request }, options).finally(end);
 }
 
 /**
@@ -31,8 +31,8 @@ export function createCommandRunner(): {
     end,
     run(program, request, options) {
       if (program === "ledger") return runInWorker(program, request, options);
-      if (solver === undefined || solver.hasEnded()) solver = startWorker(program, options.stopped);
-      return solver.ask<"run">({ tag: "run", ...request }, options).catch((error: unknown) => {
+      if (solver === undefined || solver.hasEnded()) solver = startWorker(program, options.signal);
+      return solver.send<"run">({ tag: "run", ...request }, options).catch((error: unknown) => {
         end();
         throw error;
       });

@@ -3,8 +3,8 @@ import { parseLanguage } from "@receipts/formats/site/languages.ts";
 export const pageLanguage = parseLanguage(document.documentElement.lang);
 
 /**
- * Defines a custom element that shows itself and calls `mount` when it enters the page. Elements that are
- * already there mount at once, so declare the constants that `mount` uses before this call.
+ * Defines a custom element that unhides itself and calls `mount` when it is added to the page. Elements that are
+ * already in the page mount immediately, so declare the constants that `mount` uses before this call.
  */
 export function defineWidget(name: string, mount: (host: HTMLElement) => void): void {
   customElements.define(

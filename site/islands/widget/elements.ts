@@ -1,8 +1,8 @@
 import {
   type Attributes,
+  createVerdictBadge,
   type Markup,
   toAttributePairs,
-  verdictBadge,
 } from "../../markup/markup.ts";
 
 /** Anything that a widget can show: views from `views/`, live nodes and text. Text is never parsed as HTML. */
@@ -54,7 +54,7 @@ export function line(content: Content): HTMLElement {
 }
 
 export function verdictLine(verdict: string, label: string, content: Content): HTMLElement {
-  return line([verdictBadge(verdict, label), " ", content]);
+  return line([createVerdictBadge(verdict, label), " ", content]);
 }
 
 export function downloadLink(label: string, name: string, file: Blob): HTMLElement {

@@ -10,7 +10,10 @@ export function lazy<Loaded>(load: () => Promise<Loaded>): () => Promise<Loaded>
   };
 }
 
-/** Starts loading when the reader points at the widget or focuses it. The first real use reports a failure. */
+/**
+ * Starts loading when the reader points at the widget or focuses it. Errors are ignored here, and reported when the
+ * widget is first used.
+ */
 export function preload(host: HTMLElement, load: () => Promise<unknown>): void {
   for (const type of ["pointerenter", "focusin"]) {
     host.addEventListener(type, () => void load().catch(() => undefined), { once: true });

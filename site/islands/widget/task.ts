@@ -41,7 +41,7 @@ export function bindTask(
     } finally {
       running = undefined;
       startButton.removeAttribute("aria-disabled");
-      // Hiding a focused button would send the keyboard back to the top of the page.
+      // Hiding a focused button would move the keyboard focus back to the top of the page.
       if (document.activeElement === stopButton) startButton.focus();
       stopButton.hidden = true;
     }

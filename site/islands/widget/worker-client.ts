@@ -11,7 +11,7 @@ export type CallOptions<Stage> = {
   readonly onStage?: (stage: Stage) => void;
   /** The time limit of the whole call. */
   readonly limitMilliseconds?: number;
-  /** Returns how long to wait for the next message after a stage, or before the first. */
+  /** Returns how long to wait for the worker's next message. `lastStage` is undefined before the first message. */
   readonly idleTimeoutMs?: (lastStage: Stage | undefined) => number;
 };
 
@@ -20,7 +20,7 @@ export type WorkerClient<WorkerMessages extends WorkerProtocol> = {
    * Calls the worker. Rejects with `WorkerCallError`. A timeout terminates the worker, which is the only way to
    * interrupt it, so all pending calls reject too.
    */
-  readonly ask: <Tag extends keyof WorkerMessages["answers"]>(
+  readonly send: <Tag extends keyof WorkerMessages["answers"]>(
     call: WorkerCall<WorkerMessages, Tag>,
     options?: CallOptions<WorkerMessages["stage"]>,
   ) => Promise<WorkerMessages["answers"][Tag]>;
@@ -57,7 +57,7 @@ export function createWorkerClient<WorkerMessages extends WorkerProtocol>(
     end(new WorkerCallError({ tag: "broken", message: "its answer could not be read" })),
   );
   return {
-    ask: createCaller(worker, end, lifetime.signal),
+    send: createCaller(worker, end, lifetime.signal),
     end: stop,
     hasEnded: () => lifetime.signal.aborted,
   };
@@ -66,13 +66,13 @@ export function createWorkerClient<WorkerMessages extends WorkerProtocol>(
 /** Returns a client that starts its worker on the first call, and again after the worker has ended. */
 export function createRestartingClient<WorkerMessages extends WorkerProtocol>(
   start: () => Worker,
-): Pick<WorkerClient<WorkerMessages>, "ask" | "end"> {
+): Pick<WorkerClient<WorkerMessages>, "send" | "end"> {
   let client: WorkerClient<WorkerMessages> | undefined;
   return {
-    ask: (call, options) => {
+    send: (call, options) => {
       if (client === undefined || client.hasEnded())
         client = createWorkerClient<WorkerMessages>(start());
-      return client.ask(call, options);
+      return client.send(call, options);
     },
     end: () => client?.end(),
   };
@@ -81,14 +81,14 @@ export function createRestartingClient<WorkerMessages extends WorkerProtocol>(
 function createCaller<WorkerMessages extends WorkerProtocol>(
   worker: Worker,
   end: (error: WorkerCallError) => void,
-  ended: AbortSignal,
-): WorkerClient<WorkerMessages>["ask"] {
+  lifetimeSignal: AbortSignal,
+): WorkerClient<WorkerMessages>["send"] {
   let lastId = 0;
   return async <Tag extends keyof WorkerMessages["answers"]>(
     call: WorkerCall<WorkerMessages, Tag>,
     options: CallOptions<WorkerMessages["stage"]> = {},
   ) => {
-    ended.throwIfAborted();
+    lifetimeSignal.throwIfAborted();
     lastId += 1;
     const id = lastId;
     const { promise, resolve, reject } = Promise.withResolvers<WorkerMessages["answers"][Tag]>();
@@ -105,7 +105,7 @@ function createCaller<WorkerMessages extends WorkerProtocol>(
       options.onStage?.(data.stage);
     };
     worker.addEventListener("message", onMessage, { signal });
-    ended.addEventListener("abort", () => reject(ended.reason), { signal });
+    lifetimeSignal.addEventListener("abort", () => reject(lifetimeSignal.reason), { signal });
     worker.postMessage({ id, call } satisfies RequestMessage<WorkerMessages>);
     return promise.finally(() => {
       done.abort();

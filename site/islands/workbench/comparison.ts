@@ -1,6 +1,6 @@
 import { findJsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { workbenchMessages } from "../../i18n/messages/workbench.ts";
-import { type Markup, verdictBadge } from "../../markup/markup.ts";
+import { createVerdictBadge, type Markup } from "../../markup/markup.ts";
 import { compareBytes } from "../rerun/compare-bytes.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { fetchBytes } from "../widget/load.ts";
@@ -9,20 +9,26 @@ import type { InputChange } from "./texts.ts";
 
 const messages = workbenchMessages[pageLanguage];
 
-/** Compares a result with the published one and describes how they differ. An edited run is never reported as wrong. */
+/**
+ * Compares a result with the published one and describes how they differ. If the reader has changed the inputs, a
+ * difference is not reported as a failure.
+ */
 export async function renderComparison(
   bytes: Uint8Array<ArrayBuffer>,
   changes: readonly InputChange[],
   { product: { path, url } }: WorkbenchRun,
 ): Promise<Markup> {
-  const edited = [verdictBadge("edited", messages.edited), ` ${messages.changedInputs(changes)} `];
+  const edited = [
+    createVerdictBadge("edited", messages.edited),
+    ` ${messages.changedInputs(changes)} `,
+  ];
   if (changes.includes("batch") || changes.includes("generated")) return edited;
   const deployed = await fetchBytes(url, { cache: "no-cache" });
   if (changes.length > 0) return [edited, describeFirstDifference(deployed, bytes)];
   const { verdict } = await compareBytes(path, deployed, bytes);
   return verdict === "good"
-    ? [verdictBadge("good", messages.same), ` ${messages.sameText(path, bytes.length)}`]
-    : [verdictBadge("bad", messages.other), ` ${messages.otherText(path)}`];
+    ? [createVerdictBadge("good", messages.same), ` ${messages.sameText(path, bytes.length)}`]
+    : [createVerdictBadge("bad", messages.other), ` ${messages.otherText(path)}`];
 }
 
 /** Describes the first difference, apart from the digests of the inputs. */

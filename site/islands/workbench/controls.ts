@@ -4,7 +4,7 @@ import { setContent } from "../widget/elements.ts";
 import { updateRecipeFields } from "./recipe-fields.ts";
 import { parseIntegerInRange, settingRanges, type WorkbenchSettings } from "./settings.ts";
 
-/** Access to the form. The settings live only in its inputs. */
+/** Reads and writes the workbench's settings form. The form's inputs are the only place where the settings are stored. */
 export type WorkbenchControls = {
   /** Returns the settings, or undefined while a number is out of range. */
   readonly read: () => WorkbenchSettings | undefined;

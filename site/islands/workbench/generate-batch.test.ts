@@ -13,18 +13,18 @@ const recipe = fc.record({
   seed: fc.integer({ min: 0, max: seedMax }),
 });
 
-const transferLines = (text: string) =>
+const getTransferLines = (text: string) =>
   text.split("\n").flatMap((line) => (line.startsWith("  ") ? [line.replace(/,$/, "")] : []));
-const isHot = (line: string) => line.includes('"D"');
+const touchesHotAccount = (line: string) => line.includes('"D"');
 
-test("a recipe deterministically generates the requested number of transfers between distinct accounts", () => {
+test("the same generator parameters always produce the same batch, with the requested number of transfers between distinct accounts", () => {
   fc.assert(
     fc.property(recipe, (params) => {
       const text = generateBatch(params);
       expect(generateBatch({ ...params })).toBe(text);
       const decoded = decodeBatch(text);
       expect(decoded.ok && decoded.value.length).toBe(params.count);
-      for (const line of transferLines(text)) {
+      for (const line of getTransferLines(text)) {
         const { input } = JSON.parse(line);
         expect(input.source).not.toBe(input.target);
         expect(Number(input.amount)).toBeGreaterThan(0);
@@ -33,37 +33,43 @@ test("a recipe deterministically generates the requested number of transfers bet
   );
 });
 
-test("a larger count only appends transfers, and a larger hot share only reroutes transfers to the hot account", () => {
+test("a larger count only appends transfers, and a larger hot-account percentage only reroutes transfers through that account", () => {
   fc.assert(
     fc.property(recipe, fc.integer({ min: 0, max: 100 }), (params, otherShare) => {
-      const baseline = transferLines(generateBatch(params));
+      const baseline = getTransferLines(generateBatch(params));
       expect(
-        transferLines(generateBatch({ ...params, count: params.count + 5 })).slice(0, params.count),
+        getTransferLines(generateBatch({ ...params, count: params.count + 5 })).slice(
+          0,
+          params.count,
+        ),
       ).toEqual(baseline);
-      const hotter = transferLines(
+      const withLargerShare = getTransferLines(
         generateBatch({ ...params, hotShare: Math.max(params.hotShare, otherShare) }),
       );
       for (const [index, line] of baseline.entries()) {
-        if (isHot(line)) expect(hotter[index]).toBe(line);
-        else expect(hotter[index] === line || isHot(hotter[index] ?? "")).toBe(true);
+        if (touchesHotAccount(line)) expect(withLargerShare[index]).toBe(line);
+        else
+          expect(
+            withLargerShare[index] === line || touchesHotAccount(withLargerShare[index] ?? ""),
+          ).toBe(true);
       }
     }),
   );
 });
 
-test("a hot share of 0, 50 or 100 sends no, about half or all transfers through the hot account", () => {
-  const linesWithShare = (hotShare: number) =>
-    transferLines(generateBatch({ count: 200, hotShare, seed: 3 }));
-  expect(linesWithShare(0).filter(isHot)).toEqual([]);
-  expect(linesWithShare(100).every(isHot)).toBe(true);
-  const half = linesWithShare(50).filter(isHot).length;
-  expect(half).toBeGreaterThan(70);
-  expect(half).toBeLessThan(130);
+test("a hot-account percentage of 0, 50 or 100 routes none, about half or all of the transfers through that account", () => {
+  const generateWithHotShare = (hotShare: number) =>
+    getTransferLines(generateBatch({ count: 200, hotShare, seed: 3 }));
+  expect(generateWithHotShare(0).filter(touchesHotAccount)).toEqual([]);
+  expect(generateWithHotShare(100).every(touchesHotAccount)).toBe(true);
+  const hotTransferCount = generateWithHotShare(50).filter(touchesHotAccount).length;
+  expect(hotTransferCount).toBeGreaterThan(70);
+  expect(hotTransferCount).toBeLessThan(130);
 });
 
 test("a fixed seed generates fixed transfers, so that shared links stay valid", () => {
   expect(
-    transferLines(generateBatch({ count: 3, hotShare: 50, seed: 1 })).map(
+    getTransferLines(generateBatch({ count: 3, hotShare: 50, seed: 1 })).map(
       (entry) => JSON.parse(entry).input,
     ),
   ).toMatchInlineSnapshot(`
@@ -88,7 +94,7 @@ test("a fixed seed generates fixed transfers, so that shared links stay valid", 
   expect(generateBatch({ count: countMax, hotShare: 50, seed: 1 }).length).toBeLessThan(1_000_000);
 });
 
-test("raising the hot share never reduces the number of transfers deferred by account D", async () => {
+test("raising the percentage of transfers through the hot account D never reduces how many are deferred by its bounds", async () => {
   const demo = new URL("../../../content/demos/admission/", import.meta.url);
   const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map(
     (path) => ({ path, text: readFileSync(new URL(path, demo), "utf8") }),

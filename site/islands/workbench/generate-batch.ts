@@ -1,12 +1,15 @@
-/** The parameters of a generated batch. Equal recipes give equal text. */
+/** The parameters of a generated batch. The same parameters always produce the same text. */
 export type BatchRecipe = {
   readonly count: number;
-  /** The average percentage of transfers that touch the hot account. */
+  /** The average percentage of transfers that touch the hot (most contended) account. */
   readonly hotShare: number;
   readonly seed: number;
 };
 
-/** The number of transfers that fit into one write of the ledgers that this is compared with. */
+/**
+ * The maximum batch size: the number of transfers that fit into one write in the other ledgers that the solver is
+ * compared with.
+ */
 export const countMax = 8190;
 export const seedMax = 0xffff_ffff;
 

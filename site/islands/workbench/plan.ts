@@ -1,6 +1,9 @@
 import type { WorkbenchTab } from "./settings.ts";
 
-/** The data that the page embeds for the two published runs that the workbench starts from. */
+/**
+ * The data that the page embeds for the two published runs that the workbench starts from: `limits` uses the spec with
+ * limits only, and `parity` uses the spec with the parity policy.
+ */
 export type WorkbenchPlan = {
   readonly files: Readonly<Record<WorkbenchTab, FileReference>>;
   readonly limits: WorkbenchRun;

@@ -26,7 +26,7 @@ test.each([
   expect(replay.drift.position).toMatchObject({ path: handlers.path, line: 19 });
 });
 
-test("deleting the guard does not change the result, because it would stop no admitted operation", async () => {
+test("deleting the handler's guard does not change the result, because the guard rejects none of the admitted operations", async () => {
   const { sources: _, ...published } = await admitWithEdit(undefined);
   const { sources: __, ...edited } = await admitWithEdit("delete-the-guard");
   expect(edited).toEqual(published);

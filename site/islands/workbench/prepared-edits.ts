@@ -1,4 +1,4 @@
-/** Changes to the handlers that a reader makes with one button. */
+/** Predefined edits to the demo's handlers, each of which the reader applies with one button. */
 export const preparedEdits = ["credit-twice", "drop-the-debit", "delete-the-guard"] as const;
 
 export type PreparedEdit = (typeof preparedEdits)[number];

@@ -1,6 +1,6 @@
 import { admissionMessages } from "../../i18n/messages/admission.ts";
 import { workbenchMessages } from "../../i18n/messages/workbench.ts";
-import { element, type Markup, verdictBadge } from "../../markup/markup.ts";
+import { createVerdictBadge, element, type Markup } from "../../markup/markup.ts";
 import {
   type FigureRenderer,
   renderPriceFigures,
@@ -74,7 +74,7 @@ export function renderCertificate(certificate: CertificateCheck): Markup {
     return element(
       "p",
       {},
-      verdictBadge("bad", messages.certificateFails(pointer, found, expected)),
+      createVerdictBadge("bad", messages.certificateFails(pointer, found, expected)),
     );
   }
   const claims = certificate.rerun.map((claim) => element("li", {}, claim));

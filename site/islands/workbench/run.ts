@@ -1,6 +1,6 @@
 import { admissionMessages } from "../../i18n/messages/admission.ts";
 import { workbenchMessages } from "../../i18n/messages/workbench.ts";
-import { verdictBadge } from "../../markup/markup.ts";
+import { createVerdictBadge } from "../../markup/markup.ts";
 import { renderRichText } from "../../views/rich-text.ts";
 import type { AdmissionView } from "../../workers/admission-view.ts";
 import { pageLanguage, queryRequired } from "../widget/define.ts";
@@ -29,11 +29,11 @@ export async function runAdmission(
   settings: WorkbenchSettings,
   signal: AbortSignal,
 ) {
-  const { status, results, panel, runner, plan, edited } = state;
+  const { status, results, panel, runner, plan, editedTexts } = state;
   try {
     showStatus(status, messages.fetching);
-    const texts = await state.published();
-    const { sources, batch, changes } = buildInputs(plan, texts, settings, edited);
+    const texts = await state.loadPublishedTexts();
+    const { sources, batch, changes } = buildInputs(plan, texts, settings, editedTexts);
     panel.unmark();
     signal.throwIfAborted();
     signal.addEventListener("abort", runner.end);
@@ -41,13 +41,13 @@ export async function runAdmission(
       findings,
       decided: decision,
       milliseconds,
-    } = await runner.ask<"admit">(
+    } = await runner.send<"admit">(
       { tag: "admit", sources, batch, searchBound: settings.searchBound },
       { onStage: (stage) => showStatus(status, messages.stages[stage]) },
     );
     panel.showFindings(findings);
     if (decision === undefined) {
-      showStatus(status, verdictBadge("fail", messages.couldNotRun));
+      showStatus(status, createVerdictBadge("fail", messages.couldNotRun));
       setContent(
         results,
         element("pre", { class: "typed", lang: "en", tabindex: 0 }, findings.printed),
@@ -69,19 +69,22 @@ export async function runAdmission(
   } catch (error) {
     const failure: TaskFailure = signal.aborted ? { tag: "stopped" } : toTaskFailure(error);
     setContent(results);
-    showStatus(status, [verdictBadge("unknown", ""), formatFailure(failure, messages)]);
+    showStatus(status, [createVerdictBadge("unknown", ""), formatFailure(failure, messages)]);
     return false;
   }
 }
 
-/** Adds the certificate check to the result. It has no effect if another result has replaced that one. */
+/**
+ * Adds the certificate check to the displayed result. Has no visible effect if a newer result has replaced it in the
+ * meantime.
+ */
 async function showCertificate({ runner, results }: WorkbenchState): Promise<void> {
   const container = queryRequired(results, ".certificate");
-  const certificate = await runner.ask<"certify">({ tag: "certify" }).catch(() => undefined);
+  const certificate = await runner.send<"certify">({ tag: "certify" }).catch(() => undefined);
   setContent(container, certificate && renderCertificate(certificate));
 }
 
-/** Explains the drift, or else why the first inconclusive operation could not be decided. */
+/** Explains the model drift if there is one, and otherwise why the first inconclusive operation could not be decided. */
 function describeInconclusive({ admission }: AdmissionView): Content {
   const { replay, operations } = admission;
   const first = operations.find(({ verdict }) => verdict === "inconclusive");
@@ -91,13 +94,16 @@ function describeInconclusive({ admission }: AdmissionView): Content {
       ? admissionText.explainVerdict(first, admission).flat()
       : admissionText.replay(replay);
   return [
-    verdictBadge("inconclusive", admissionText.verdicts.inconclusive),
+    createVerdictBadge("inconclusive", admissionText.verdicts.inconclusive),
     " ",
     renderRichText(reason),
   ];
 }
 
-/** Marks the line of a drift if the editor is open, and returns a button that goes there. */
+/**
+ * Returns a button that jumps to the handler line where model drift was found. Also highlights that line if the editor
+ * is open.
+ */
 function createDriftButton({ panel, plan }: WorkbenchState, { admission }: AdmissionView): Content {
   const position = admission.replay.drift?.position;
   const tab = position == null ? undefined : findTabForPath(position.path, plan);

@@ -24,8 +24,8 @@ export type WorkbenchState = {
   readonly runner: EditorWorker;
   /** The worker that checks what the reader types. */
   readonly checker: EditorWorker;
-  readonly edited: Map<WorkbenchTab, string>;
-  readonly published: () => Promise<TabTexts>;
+  readonly editedTexts: Map<WorkbenchTab, string>;
+  readonly loadPublishedTexts: () => Promise<TabTexts>;
   readonly button: (name: string) => HTMLButtonElement;
 };
 
@@ -34,17 +34,19 @@ export function createWorkbenchState(host: HTMLElement, onEdit: () => void): Wor
   const plan: WorkbenchPlan = JSON.parse(host.dataset["plan"] ?? "");
   const titles = workbenchMessages[pageLanguage].tabs;
   const controls = bindControls(host);
-  const edited = new Map<WorkbenchTab, string>();
+  const editedTexts = new Map<WorkbenchTab, string>();
   const checker = createEditorWorker();
   let texts: TabTexts | undefined;
-  const settings = () => controls.read() ?? { recipe: undefined, parity: false, searchBound: 0 };
-  const original = (tab: WorkbenchTab) => texts && getOriginalText(tab, settings(), texts);
+  const readSettings = () =>
+    controls.read() ?? { recipe: undefined, parity: false, searchBound: 0 };
+  const getUneditedText = (tab: WorkbenchTab) =>
+    texts && getOriginalText(tab, readSettings(), texts);
   /** Returns the sources with the chosen specification, then those with the other one. */
-  const programs = () =>
-    [settings().parity, !settings().parity].flatMap((parity) =>
+  const getPrograms = () =>
+    [readSettings().parity, !readSettings().parity].flatMap((parity) =>
       texts === undefined
         ? []
-        : [buildInputs(plan, texts, { ...settings(), parity }, edited).sources],
+        : [buildInputs(plan, texts, { ...readSettings(), parity }, editedTexts).sources],
     );
   const panel = createEditorPanel<WorkbenchTab>(queryRequired(host, ".editor-panel"), {
     files: workbenchTabs.map((name) => ({
@@ -52,14 +54,14 @@ export function createWorkbenchState(host: HTMLElement, onEdit: () => void): Wor
       path: plan.files[name].path,
       title: titles[name],
     })),
-    getText: (tab) => edited.get(tab) ?? original(tab) ?? "",
+    getText: (tab) => editedTexts.get(tab) ?? getUneditedText(tab) ?? "",
     onEdit: (tab, text) => {
-      if (text === original(tab)) edited.delete(tab);
-      else edited.set(tab, text);
-      controls.showOwnBatch(edited.has("batch"));
+      if (text === getUneditedText(tab)) editedTexts.delete(tab);
+      else editedTexts.set(tab, text);
+      controls.showOwnBatch(editedTexts.has("batch"));
       onEdit();
     },
-    sources: { worker: checker, programs },
+    sources: { worker: checker, programs: getPrograms },
     findFile: (path) => findTabForPath(path, plan),
   });
   return {
@@ -70,8 +72,8 @@ export function createWorkbenchState(host: HTMLElement, onEdit: () => void): Wor
     results: queryRequired(host, ".results"),
     runner: createEditorWorker(),
     checker,
-    edited,
-    published: lazy(async () => {
+    editedTexts,
+    loadPublishedTexts: lazy(async () => {
       texts = await fetchTexts(plan);
       return texts;
     }),

@@ -24,9 +24,9 @@ export type WorkbenchInputs = {
 const generatedPath = "batch-generated.json";
 
 export async function fetchTexts({ files }: WorkbenchPlan): Promise<TabTexts> {
-  const fetched = workbenchTabs.map((tab) => fetchText(files[tab].url, { cache: "no-cache" }));
+  const requests = workbenchTabs.map((tab) => fetchText(files[tab].url, { cache: "no-cache" }));
   const [batch = "", spec = "", policy = "", handlers = "", ledger = ""] =
-    await Promise.all(fetched);
+    await Promise.all(requests);
   return { batch, spec, policy, handlers, ledger };
 }
 
@@ -34,30 +34,30 @@ export async function fetchTexts({ files }: WorkbenchPlan): Promise<TabTexts> {
 export function getOriginalText(
   tab: WorkbenchTab,
   { recipe }: WorkbenchSettings,
-  published: TabTexts,
+  publishedTexts: TabTexts,
 ): string {
-  return tab === "batch" && recipe !== undefined ? generateBatch(recipe) : published[tab];
+  return tab === "batch" && recipe !== undefined ? generateBatch(recipe) : publishedTexts[tab];
 }
 
 /** Returns the inputs of a run, and how they differ from the published ones. */
 export function buildInputs(
   plan: WorkbenchPlan,
-  published: TabTexts,
+  publishedTexts: TabTexts,
   settings: WorkbenchSettings,
-  edited: ReadonlyMap<WorkbenchTab, string>,
+  editedTexts: ReadonlyMap<WorkbenchTab, string>,
 ): WorkbenchInputs {
   const { sources } = settings.parity ? plan.parity : plan.limits;
-  const isGenerated = settings.recipe !== undefined && !edited.has("batch");
+  const isGenerated = settings.recipe !== undefined && !editedTexts.has("batch");
   const getFile = (tab: WorkbenchTab): SourceText => ({
     path: tab === "batch" && isGenerated ? generatedPath : plan.files[tab].path,
-    text: edited.get(tab) ?? getOriginalText(tab, settings, published),
+    text: editedTexts.get(tab) ?? getOriginalText(tab, settings, publishedTexts),
   });
-  const used: readonly WorkbenchTab[] = ["batch", ...sources];
+  const usedTabs: readonly WorkbenchTab[] = ["batch", ...sources];
   return {
     sources: sources.map(getFile),
     batch: getFile("batch"),
     changes: [
-      ...used.filter((tab) => edited.has(tab)),
+      ...usedTabs.filter((tab) => editedTexts.has(tab)),
       ...(isGenerated ? (["generated"] as const) : []),
       ...(settings.searchBound === defaultSearchBound ? [] : (["search bound"] as const)),
     ],
@@ -74,7 +74,9 @@ export function findTabForPath(path: string, plan: WorkbenchPlan): WorkbenchTab 
 /** Returns the prepared edit that produces these handlers, if there is one. */
 export function findPreparedEdit(
   handlers: string | undefined,
-  published: TabTexts,
+  publishedTexts: TabTexts,
 ): PreparedEdit | undefined {
-  return preparedEdits.find((edit) => handlers === applyPreparedEdit(published.handlers, edit));
+  return preparedEdits.find(
+    (edit) => handlers === applyPreparedEdit(publishedTexts.handlers, edit),
+  );
 }

@@ -3,8 +3,8 @@ import { lazy, preload } from "../widget/load.ts";
 import { updateRecipeFields } from "./recipe-fields.ts";
 
 /**
- * `<admission-workbench data-plan="…">` holds the controls of the admission demo. Their code loads when they
- * scroll into view, so that the solver has started by the first press.
+ * `<admission-workbench data-plan="…">` contains the controls of the admission demo. Their code loads when they scroll
+ * into view, so that the solver is ready by the time the reader first presses a button.
  */
 defineWidget("admission-workbench", (host) => {
   const untilLoaded = new AbortController();
@@ -23,12 +23,13 @@ defineWidget("admission-workbench", (host) => {
   for (const type of ["input", "change", "click"]) {
     host.addEventListener(type, (event) => void load().then(() => redispatch(event)), { signal });
   }
-  // The next Tab must reach the fields even if the workbench has not loaded yet.
+  // Enable the generator's fields immediately, so that the next Tab key press reaches them even if the workbench has
+  // not loaded yet.
   host.addEventListener("change", () => updateRecipeFields(host), { signal });
   if (/^#w\d+:/.test(location.hash)) void load();
 });
 
-/** Sends an event again that arrived before the workbench was listening. */
+/** Dispatches an event again if it arrived before the workbench had attached its listeners. */
 function redispatch({ type, target }: Event): void {
   if (type !== "click") target?.dispatchEvent(new Event(type, { bubbles: true }));
   else if (target instanceof HTMLButtonElement) target.click();

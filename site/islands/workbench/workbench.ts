@@ -16,7 +16,7 @@ import { buildInputs, findPreparedEdit } from "./texts.ts";
 
 const messages = workbenchMessages[pageLanguage];
 
-/** How often the solver runs before the first press. Browsers optimise code that they have seen run. */
+/** How many times the solver runs in advance, so that the browser's JIT has optimised it before the reader's first run. */
 const warmUpRuns = 4;
 
 /** Connects the controls of the admission workbench, then restores the state from the URL. */
@@ -26,7 +26,7 @@ export function mountWorkbench(host: HTMLElement): void {
     if (findings !== undefined) panel.showFindings(findings);
   });
   const state = createWorkbenchState(host, check);
-  const { controls, panel, status, button, edited } = state;
+  const { controls, panel, status, button, editedTexts } = state;
   const reportFailure = (error: unknown) =>
     showStatus(status, formatFailure(toTaskFailure(error), messages));
   const onPress = (name: string, work: () => Promise<void>) =>
@@ -37,7 +37,7 @@ export function mountWorkbench(host: HTMLElement): void {
     else if (await runAdmission(state, settings, signal)) void encodeLink(state).then(saveToUrl);
   });
   controls.onBatchChange(() => {
-    edited.delete("batch");
+    editedTexts.delete("batch");
     refresh(state, ["batch"]);
     check();
   });
@@ -54,7 +54,10 @@ export function mountWorkbench(host: HTMLElement): void {
   });
   for (const edit of preparedEdits) {
     onPress(edit, async () => {
-      edited.set("handlers", applyPreparedEdit((await state.published()).handlers, edit));
+      editedTexts.set(
+        "handlers",
+        applyPreparedEdit((await state.loadPublishedTexts()).handlers, edit),
+      );
       refresh(state, ["handlers"]);
       await showEditor(state, true);
       panel.select("handlers");
@@ -62,10 +65,10 @@ export function mountWorkbench(host: HTMLElement): void {
     });
   }
   onPress("reset", async () => {
-    const changed = [...edited.keys()];
-    edited.clear();
+    const changedTabs = [...editedTexts.keys()];
+    editedTexts.clear();
     panel.unmark();
-    refresh(state, changed);
+    refresh(state, changedTabs);
     await run();
   });
   const followLink = async (): Promise<void> => {
@@ -79,11 +82,11 @@ export function mountWorkbench(host: HTMLElement): void {
   const handleHashChange = () => followLink().catch(reportFailure);
   addEventListener("hashchange", handleHashChange);
   refresh(state, []);
-  // A failure of the warm-up happens again in the first run, which reports it.
+  // Ignore warm-up errors. The same error recurs in the first real run, which reports it.
   void handleHashChange().then(() => warmUp(state).catch(() => undefined));
 }
 
-/** Starts the solver ahead of time. A press in between waits for one call at most. */
+/** Warms up the solver. A run that the reader starts in the meantime waits for at most one warm-up call. */
 async function warmUp(state: WorkbenchState): Promise<void> {
   const settings = state.controls.read();
   for (let round = 0; round < warmUpRuns; round += 1)
@@ -98,17 +101,17 @@ async function checkInputs(
   if (settings === undefined) return undefined;
   const { sources, batch } = buildInputs(
     state.plan,
-    await state.published(),
+    await state.loadPublishedTexts(),
     settings,
-    state.edited,
+    state.editedTexts,
   );
-  return worker.ask<"check">({ tag: "check", sources, batch });
+  return worker.send<"check">({ tag: "check", sources, batch });
 }
 
-async function encodeLink({ controls, edited, published }: WorkbenchState) {
+async function encodeLink({ controls, editedTexts, loadPublishedTexts }: WorkbenchState) {
   const settings = controls.read();
-  const texts = new Map(edited);
-  const edit = findPreparedEdit(texts.get("handlers"), await published());
+  const texts = new Map(editedTexts);
+  const edit = findPreparedEdit(texts.get("handlers"), await loadPublishedTexts());
   if (edit !== undefined) texts.delete("handlers");
   return settings && encodeFragment({ settings, edit, texts });
 }
@@ -117,37 +120,40 @@ async function restore(
   state: WorkbenchState,
   { settings, edit, texts }: SharedWorkbenchState,
 ): Promise<void> {
-  const { controls, edited, published } = state;
-  const previouslyEdited = [...edited.keys()];
+  const { controls, editedTexts, loadPublishedTexts } = state;
+  const previouslyEdited = [...editedTexts.keys()];
   controls.write(settings);
-  edited.clear();
-  for (const [tab, text] of texts) edited.set(tab, text);
+  editedTexts.clear();
+  for (const [tab, text] of texts) editedTexts.set(tab, text);
   if (edit !== undefined)
-    edited.set("handlers", applyPreparedEdit((await published()).handlers, edit));
-  refresh(state, ["batch", ...previouslyEdited, ...edited.keys()]);
+    editedTexts.set("handlers", applyPreparedEdit((await loadPublishedTexts()).handlers, edit));
+  refresh(state, ["batch", ...previouslyEdited, ...editedTexts.keys()]);
 }
 
 /** Shows the tab of the selected specification, and reloads the text of the tabs that have changed. */
 function refresh(
-  { panel, controls, edited }: WorkbenchState,
-  changed: readonly WorkbenchTab[],
+  { panel, controls, editedTexts }: WorkbenchState,
+  changedTabs: readonly WorkbenchTab[],
 ): void {
   const settings = controls.read();
-  controls.showOwnBatch(edited.has("batch"));
-  // A batch cannot be generated while a number is incomplete.
-  panel.refresh(new Set(changed.filter((tab) => tab !== "batch" || settings !== undefined)));
+  controls.showOwnBatch(editedTexts.has("batch"));
+  // Skip the batch tab while a number field is invalid, because the batch cannot be generated then.
+  panel.refresh(new Set(changedTabs.filter((tab) => tab !== "batch" || settings !== undefined)));
   if (settings === undefined) return;
   if (settings.parity) panel.swap("policy", "spec");
   else panel.swap("spec", "policy");
 }
 
-async function showEditor({ panel, status, button, published }: WorkbenchState, isShown: boolean) {
+async function showEditor(
+  { panel, status, button, loadPublishedTexts }: WorkbenchState,
+  isShown: boolean,
+) {
   try {
-    if (isShown) await published().then(panel.open);
+    if (isShown) await loadPublishedTexts().then(panel.open);
     else panel.close();
     button("editor").setAttribute("aria-expanded", String(isShown));
     button("editor").textContent = isShown ? messages.closeEditor : messages.openEditor;
-    // The buttons, the verdict and the editor share this element, and fit on one screen.
+    // Scroll to the container of the buttons, the verdict and the editor, which fit on one screen together.
     if (isShown) status.parentElement?.scrollIntoView({ block: "start" });
   } catch (error) {
     showStatus(status, messages.editorBroken(getErrorMessage(error)));

@@ -5,7 +5,7 @@ export function getStaticPaths() {
   return stressTestKinds.map((kind) => ({ params: { use: kind } }));
 }
 
-/** Serves the checked-in file unchanged. The audit does not cover it. */
+/** Serves the checked-in results of one kind of stress test unchanged. The audit does not cover these files. */
 export function GET({ params }: APIContext): Response {
   const kind = stressTestKinds.find((candidate) => candidate === params["use"]);
   return kind === undefined

@@ -1,6 +1,9 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 
-/** An account with its balance before the batch, and the limits that hold at every moment. */
+/**
+ * An account with its balance before the batch, and the lower (`least`) and upper (`most`) limits that the balance
+ * must always stay within.
+ */
 export type EscrowAccount = {
   readonly name: string;
   readonly initial: number;

@@ -1,6 +1,6 @@
 import type { Language } from "@receipts/formats/site/languages.ts";
 import { type LockFreeMessages, lockFreeMessages } from "../../i18n/messages/lock-free.ts";
-import { element, type Markup, verdictBadge } from "../../markup/markup.ts";
+import { createVerdictBadge, element, type Markup } from "../../markup/markup.ts";
 import {
   decideTransfers,
   type EscrowAccount,
@@ -17,14 +17,14 @@ export type EscrowFigureState = {
   readonly forced: string | undefined;
 };
 
-/** Renders "any order" for an admitted transfer, or a button that forces a deferred one in. */
-export function renderTransferVerdict(batch: EscrowFigureState, id: string): Markup {
-  const messages = lockFreeMessages[batch.language];
-  const decisions = decideTransfers(batch.accounts, batch.transfers).find(
+/** Renders the "any order" badge for an admitted transfer, or a button that forces a deferred transfer into the batch. */
+export function renderTransferVerdict(figureState: EscrowFigureState, id: string): Markup {
+  const messages = lockFreeMessages[figureState.language];
+  const decision = decideTransfers(figureState.accounts, figureState.transfers).find(
     (transfer) => transfer.id === id,
   );
-  if (decisions?.violation === undefined) return verdictBadge("good", messages.anyOrder);
-  const isForced = batch.forced === id;
+  if (decision?.violation === undefined) return createVerdictBadge("good", messages.anyOrder);
+  const isForced = figureState.forced === id;
   return element(
     "button",
     {
@@ -37,24 +37,24 @@ export function renderTransferVerdict(batch: EscrowFigureState, id: string): Mar
 }
 
 const [width, rowHeight, left] = [560, 52, 26];
-const [lowest, highest] = [-40, 240];
+const [axisMin, axisMax] = [-40, 240];
 
 /**
  * Renders a row for each account. The range from its worst-case to its best-case balance is shaded, and a dot marks
  * its current balance.
  */
-export function renderEscrowChart(batch: EscrowFigureState): Markup {
-  const messages = lockFreeMessages[batch.language];
-  const decisions = decideTransfers(batch.accounts, batch.transfers);
-  const balances = computeBalances(batch, decisions);
+export function renderEscrowChart(figureState: EscrowFigureState): Markup {
+  const messages = lockFreeMessages[figureState.language];
+  const decisions = decideTransfers(figureState.accounts, figureState.transfers);
+  const balances = computeBalances(figureState, decisions);
   return element(
     "svg",
     {
-      viewBox: `0 0 ${width} ${rowHeight * batch.accounts.length}`,
+      viewBox: `0 0 ${width} ${rowHeight * figureState.accounts.length}`,
       role: "img",
       "aria-label": messages.chartLabel,
     },
-    batch.accounts.map((account, row) =>
+    figureState.accounts.map((account, row) =>
       renderAccountRow(account, {
         decisions,
         balance: balances.get(account.name) ?? account.initial,
@@ -84,8 +84,8 @@ function renderAccountRow(
       .reduce((total, { amount }) => total + amount, 0);
   const [low, high] = [initial - sum("from"), initial + sum("to")];
   const y = row * rowHeight + 32;
-  const isBroken = balance < account.least || balance > (most ?? highest * 9);
-  const deferred = decisions.find(({ violation }) => violation?.account === name);
+  const isBroken = balance < account.least || balance > (most ?? axisMax * 9);
+  const deferredTransfer = decisions.find(({ violation }) => violation?.account === name);
   const limit = (value: number, text: string, anchor: string) => [
     element("path", { class: "limit", d: `M${toX(value)} ${y - 15}v30` }),
     element(
@@ -99,7 +99,7 @@ function renderAccountRow(
       text,
     ),
   ];
-  const overrun = deferred?.violation;
+  const overrun = deferredTransfer?.violation;
   return element(
     "g",
     {},
@@ -138,17 +138,17 @@ function renderAccountRow(
 }
 
 function toX(value: number): number {
-  const clamped = Math.max(lowest, Math.min(highest, value));
-  return Math.round(left + ((clamped - lowest) / (highest - lowest)) * (width - left - 10));
+  const clamped = Math.max(axisMin, Math.min(axisMax, value));
+  return Math.round(left + ((clamped - axisMin) / (axisMax - axisMin)) * (width - left - 10));
 }
 
 /** Returns the balances after the forced transfer has broken its limit, or the initial ones if none is forced. */
 function computeBalances(
-  batch: EscrowFigureState,
+  figureState: EscrowFigureState,
   decisions: readonly TransferDecision[],
 ): ReadonlyMap<string, number> {
-  const balances = new Map(batch.accounts.map(({ name, initial }) => [name, initial]));
-  for (const { from, to, amount } of getForcedOrder(batch, decisions)) {
+  const balances = new Map(figureState.accounts.map(({ name, initial }) => [name, initial]));
+  for (const { from, to, amount } of getForcedOrder(figureState, decisions)) {
     balances.set(from, (balances.get(from) ?? 0) - amount);
     balances.set(to, (balances.get(to) ?? 0) + amount);
   }
@@ -163,14 +163,17 @@ function getForcedOrder(
   return transfer === undefined ? [] : findViolatingOrder(decisions, transfer);
 }
 
-/** Renders how many transfers need no lock and why the first deferred one does, or which order violated a limit. */
-export function renderEscrowStatus(batch: EscrowFigureState): Markup {
-  const messages = lockFreeMessages[batch.language];
-  const decisions = decideTransfers(batch.accounts, batch.transfers);
-  const order = getForcedOrder(batch, decisions);
+/**
+ * Renders how many transfers need no lock and why the first deferred transfer was deferred. If a transfer has been
+ * forced in, renders the order that violates its limit instead.
+ */
+export function renderEscrowStatus(figureState: EscrowFigureState): Markup {
+  const messages = lockFreeMessages[figureState.language];
+  const decisions = decideTransfers(figureState.accounts, figureState.transfers);
+  const order = getForcedOrder(figureState, decisions);
   const forcedViolation = decisions.find(({ id }) => id === order.at(-1)?.id)?.violation;
   if (forcedViolation !== undefined) {
-    const balance = computeBalances(batch, decisions).get(forcedViolation.account);
+    const balance = computeBalances(figureState, decisions).get(forcedViolation.account);
     const [headline, explanation] = messages.violation(
       order.map(({ id }) => id).join(" → "),
       forcedViolation.account,
@@ -179,18 +182,18 @@ export function renderEscrowStatus(batch: EscrowFigureState): Markup {
     return [element("strong", { class: "mark bad" }, headline), " ", explanation];
   }
   const admitted = decisions.filter(({ violation }) => violation === undefined).length;
-  const deferred = decisions.find(({ violation }) => violation !== undefined);
-  const violation = deferred?.violation;
+  const deferredTransfer = decisions.find(({ violation }) => violation !== undefined);
+  const violation = deferredTransfer?.violation;
   return [
     element("strong", { class: "mark good" }, messages.count(admitted, decisions.length)),
     " ",
-    deferred === undefined || violation === undefined
+    deferredTransfer === undefined || violation === undefined
       ? undefined
       : messages[violation.side](
-          deferred.id,
+          deferredTransfer.id,
           violation.account,
           violation.by,
-          deferred.amount - violation.by,
+          deferredTransfer.amount - violation.by,
         ),
   ];
 }

@@ -19,9 +19,9 @@ export type CompletedInterleaving = {
 export function listCompletedInterleavings(race: Race): readonly CompletedInterleaving[] {
   const interleavings: CompletedInterleaving[] = [];
   const visit = (node: number, steps: readonly CompletedStep[]): void => {
-    const end = race.nodes[node];
-    if (end !== undefined && !Array.isArray(end)) {
-      interleavings.push({ steps, isBroken: isBroken(end) });
+    const currentNode = race.nodes[node];
+    if (currentNode !== undefined && !Array.isArray(currentNode)) {
+      interleavings.push({ steps, isBroken: isBroken(currentNode) });
       return;
     }
     const moves = getStepsAt(race, node);
@@ -45,9 +45,9 @@ export function isIndependentOfWaitTiming(race: Race): boolean {
     ]),
   );
   const matchesVerdicts = (node: number, finished: readonly number[]): boolean => {
-    const end = race.nodes[node];
-    if (end !== undefined && !Array.isArray(end)) {
-      return verdicts.get(finished.join(" ")) === isBroken(end);
+    const currentNode = race.nodes[node];
+    if (currentNode !== undefined && !Array.isArray(currentNode)) {
+      return verdicts.get(finished.join(" ")) === isBroken(currentNode);
     }
     return getStepsAt(race, node).every(({ answers, next }) =>
       matchesVerdicts(next, [

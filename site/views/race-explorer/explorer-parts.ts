@@ -15,7 +15,10 @@ export type InterleavingView = {
   readonly selectedIndex: number;
 };
 
-/** The parts that change while the reader browses the interleavings. */
+/**
+ * The parts that change while the reader browses the interleavings: the lanes (`board`), the status (`says`), the
+ * position label (`place`) and the overview (`strip`).
+ */
 export const explorerPartNames = ["board", "says", "place", "strip"] as const;
 
 export function renderExplorerPart(
@@ -65,7 +68,7 @@ function renderBoard(view: InterleavingView): Markup {
         const kind = step === faultyStep ? "wrong" : getStepKind(step);
         const text =
           step === faultyStep && labels.missed !== undefined
-            ? labels.missed(getDrawnIds(labels, steps)[step.who] ?? "")
+            ? labels.missed(getSerialIds(labels, steps)[step.who] ?? "")
             : describeStep(labels, step, messages.next);
         const box = element(
           "span",
@@ -96,7 +99,10 @@ function renderBoard(view: InterleavingView): Markup {
   ];
 }
 
-/** Returns the step to highlight in a failing interleaving: the relay's delivery, or the commit that it misses. */
+/**
+ * Returns the step to highlight in a failing interleaving: the outbox relay's delivery, or the commit that the relay
+ * misses.
+ */
 function findFaultyStep(
   labels: ExplorerLabels,
   steps: readonly CompletedStep[],
@@ -127,8 +133,8 @@ function getResultValues(step: CompletedStep): readonly string[] {
   return rows.flat().filter((value) => typeof value === "string");
 }
 
-/** Returns the serial ID that each transaction drew. */
-function getDrawnIds(labels: ExplorerLabels, steps: readonly CompletedStep[]): readonly string[] {
+/** Returns the serial ID that each transaction took from the sequence. */
+function getSerialIds(labels: ExplorerLabels, steps: readonly CompletedStep[]): readonly string[] {
   return labels.names.map((_, lane) => {
     const values = steps
       .filter(({ who: participantIndex }) => participantIndex === lane)
@@ -144,12 +150,12 @@ function renderStatus(view: InterleavingView): Markup {
   const { steps, isBroken } = getSelected(view);
   const space = messages.sentenceSeparator;
   if (isBroken) {
-    // Omit the relay's number: only the writers' numbers explain the failure.
-    const numbers = getDrawnIds(labels, steps).slice(0, -1);
+    // Omit the last transaction, which is the relay, because only the writers' IDs explain the failure.
+    const writerIds = getSerialIds(labels, steps).slice(0, -1);
     return [
       element("strong", { class: "mark bad" }, labels.broken),
       space,
-      labels.explainFailure(numbers),
+      labels.explainFailure(writerIds),
     ];
   }
   const delivered = steps.at(-1)?.committed.find(({ name }) => name.endsWith("delivered"));

@@ -77,7 +77,7 @@ test.each([
   ["a different", 1, false],
 ] as const)(
   "detects whether wait timing matters when waiting leads to %s outcome",
-  (_, end, isSame) => {
+  (_, endNode, isIndependent) => {
     const done = { done: "SELECT 1" };
     const race = decodeRace(
       JSON.stringify({
@@ -96,7 +96,7 @@ test.each([
           { broken: [0], ends: ["ok", "ok"] },
           // The second transaction either runs after the first has ended, or starts earlier and waits for it.
           [[1, 0, 1, 0, 0]],
-          [[0, 0, 3, 0, end]],
+          [[0, 0, 3, 0, endNode]],
           [
             [0, 0, 0, 0, 2],
             [1, 0, 2, 0, 3],
@@ -106,8 +106,8 @@ test.each([
       }),
     );
     const [level] = race.levels;
-    const started = { ...race, levels: level === undefined ? [] : [{ ...level, start: 5 }] };
-    expect(listCompletedInterleavings(started)).toHaveLength(1);
-    expect(isIndependentOfWaitTiming(started)).toBe(isSame);
+    const raceWithStart = { ...race, levels: level === undefined ? [] : [{ ...level, start: 5 }] };
+    expect(listCompletedInterleavings(raceWithStart)).toHaveLength(1);
+    expect(isIndependentOfWaitTiming(raceWithStart)).toBe(isIndependent);
   },
 );

@@ -23,7 +23,7 @@ const fullSizeColumnsMax = 12;
  */
 export function renderBoard(playerState: PlayerState, mode: RenderMode): Markup {
   const { view } = playerState;
-  const { messages, names, watched } = view;
+  const { messages, names, watchedColumns } = view;
   const steps = buildTimeline(playerState);
   const statuses = getParticipantStatuses(playerState);
   const columns = getMaxStepsFrom(view, playerState.start);
@@ -44,7 +44,7 @@ export function renderBoard(playerState: PlayerState, mode: RenderMode): Markup 
         { class: "watched" },
         element("b", {}, messages.committed),
         " ",
-        watched.map(({ label }) => label).join(messages.comma),
+        watchedColumns.map(({ label }) => label).join(messages.comma),
       ),
     ),
     element(
@@ -147,7 +147,7 @@ function renderWatchedValues(values: readonly string[], isChanged: boolean): Mar
   );
 }
 
-/** Renders an empty column for a future step. The next one previews the possible moves. */
+/** Renders an empty column for a future step. The column of the very next step previews the possible moves. */
 function renderFutureColumn(
   playerState: PlayerState,
   statuses: readonly ParticipantStatus[],
@@ -177,7 +177,10 @@ function renderFutureColumn(
     ),
     isFirst
       ? renderWatchedValues(
-          formatWatchedValues(view.watched, getCommittedTables(view.race, view.race.initial)),
+          formatWatchedValues(
+            view.watchedColumns,
+            getCommittedTables(view.race, view.race.initial),
+          ),
           false,
         )
       : undefined,

@@ -14,7 +14,7 @@ export function renderControls({ view, state, start }: PlayerState): Markup {
   ];
 }
 
-/** Renders a button. `aria-disabled` lets a disabled one keep the focus. */
+/** Renders a button. A disabled button uses `aria-disabled`, so that it can keep the focus. */
 export function renderControl(command: string, label: string, isDisabled = false): Markup {
   const attributes = {
     type: "button",

@@ -25,7 +25,10 @@ export function resolveSteps(
   return steps;
 }
 
-/** Numbers a level's complete interleavings from 0, starting with those in which the first transaction goes first. */
+/**
+ * Numbers the complete interleavings of an isolation level from 0, in depth-first order, starting with those in which
+ * the first transaction goes first.
+ */
 export type InterleavingIndex = {
   readonly getAt: (number: bigint) => StepChoices;
   /** Returns the number of the first interleaving that begins with these choices. */

@@ -10,9 +10,9 @@ import {
   type RaceView,
 } from "./race-view.ts";
 
-/** Up to this count, each interleaving gets a thumbnail. More interleavings share one strip. */
+/** The maximum number of interleavings that each get a thumbnail. Above it, they are drawn as one strip. */
 const thumbnailsMax = 40n;
-/** More interleavings than this are not drawn at all. */
+/** The maximum number of interleavings in the strip. Above it, no overview is drawn. */
 const stripLengthMax = 5000n;
 
 /** Renders all interleavings of the level: a thumbnail for each, or a strip with a slider. */
@@ -26,30 +26,38 @@ export function renderOverview(playerState: PlayerState, mode: RenderMode): Mark
 
 function renderThumbnails(playerState: PlayerState, total: bigint, mode: RenderMode): Markup {
   const { view, state, start } = playerState;
-  const isOpen = mode === "read" || state.isRevealed;
+  const showsOutcomes = mode === "read" || state.isRevealed;
   const reveal = element(
     "button",
     { type: "button", class: "plain", "data-does": "reveal" },
     view.messages.reveal,
   );
   const thumbnails = listOutcomes(view.race, start).map((isBroken, number) => {
-    const isKnown = isOpen || state.tried.has(BigInt(number));
-    return renderThumbnail(playerState, { number, mode, isBroken: isKnown ? isBroken : undefined });
+    const isOutcomeVisible = showsOutcomes || state.tried.has(BigInt(number));
+    return renderThumbnail(playerState, {
+      number,
+      mode,
+      isBroken: isOutcomeVisible ? isBroken : undefined,
+    });
   });
   return [
     element(
       "p",
       {},
-      getThumbnailsTitle(playerState, String(total), isOpen),
-      ...(isOpen ? [] : [" ", reveal]),
+      getThumbnailsTitle(playerState, String(total), showsOutcomes),
+      ...(showsOutcomes ? [] : [" ", reveal]),
     ),
     element("ol", {}, thumbnails),
   ];
 }
 
-function getThumbnailsTitle({ view, state }: PlayerState, total: string, isOpen: boolean): string {
+function getThumbnailsTitle(
+  { view, state }: PlayerState,
+  total: string,
+  showsOutcomes: boolean,
+): string {
   const { messages } = view;
-  if (isOpen) return messages.outcomes(total);
+  if (showsOutcomes) return messages.outcomes(total);
   return state.tried.size === 0 ? messages.untried(total) : messages.tried(state.tried.size, total);
 }
 
@@ -87,10 +95,10 @@ function renderThumbnail(
 
 function getOutcomeLabels(
   { messages, labels }: RaceView,
-  ending: boolean | undefined,
+  isFailing: boolean | undefined,
 ): readonly [string, string, string] {
-  if (ending === undefined) return ["untried", "?", messages.notTried];
-  return ending ? ["bad", "✕", labels.broken] : ["good", "●", labels.passed];
+  if (isFailing === undefined) return ["untried", "?", messages.notTried];
+  return isFailing ? ["bad", "✕", labels.broken] : ["good", "●", labels.passed];
 }
 
 type Size = { readonly rows: number; readonly columns: number };

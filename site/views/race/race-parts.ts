@@ -6,7 +6,10 @@ import { renderOverview } from "./overview.ts";
 import type { PlayerState } from "./race-view.ts";
 import { renderHeadline, renderRaceStatus } from "./status-text.ts";
 
-/** The parts of the player that change during a race, in page order. */
+/**
+ * The parts of the player that change during a race, in page order. `fact` is the headline, `says` is the status line,
+ * and `ways` is the overview of all interleavings.
+ */
 export const racePartNames = ["fact", "board", "says", "controls", "ways", "log"] as const;
 
 export type RacePart = (typeof racePartNames)[number];

@@ -13,15 +13,15 @@ import {
   type StepChoices,
 } from "./interleavings.ts";
 
-/** A race with its texts and precomputed counts. */
+/** A race with its messages, labels and precomputed interleaving counts. */
 export type RaceView = {
   readonly race: Race;
   readonly messages: RaceMessages;
   readonly labels: RaceLabels;
   /** The display names of the transactions. */
   readonly names: readonly string[];
-  readonly watched: readonly WatchedColumn[];
-  readonly remaining: readonly InterleavingCounts[];
+  readonly watchedColumns: readonly WatchedColumn[];
+  readonly remainingCounts: readonly InterleavingCounts[];
   /** The URL of the result on the run's page. Append a JSON pointer to link to a value. */
   readonly documentUrl: string;
 };
@@ -37,7 +37,7 @@ export type RaceState = {
   readonly isRevealed: boolean;
 };
 
-/** Returns the columns that are not the same in all states of the committed tables. */
+/** Returns the columns whose committed values differ between any two states of the race. */
 export function findChangingColumns({
   tables,
   committed,
@@ -45,10 +45,12 @@ export function findChangingColumns({
 }: Race): readonly WatchedColumn[] {
   return tables.flatMap(({ name, columns }, table) =>
     columns.flatMap((column, index) => {
-      const seen = committed.map((state) =>
+      const valuesByState = committed.map((state) =>
         JSON.stringify(contents[state[table] ?? -1]?.map((row) => row[index])),
       );
-      return new Set(seen).size > 1 ? [{ column: `${name}.${column}`, label: column }] : [];
+      return new Set(valuesByState).size > 1
+        ? [{ column: `${name}.${column}`, label: column }]
+        : [];
     }),
   );
 }
@@ -68,12 +70,12 @@ export type PlayerState = {
 
 /** Derives the player's state. Throws on impossible choices, which callers can detect with `resolveSteps`. */
 export function getPlayerState(view: RaceView, state: RaceState): PlayerState {
-  const { race, remaining } = view;
+  const { race, remainingCounts } = view;
   const start = getLevel(race, state.level).start;
   const steps = resolveSteps(race, start, state.choices);
   if (steps === undefined) throw new Error(`no order begins with ${state.choices.join(" ")}`);
   const node = steps.at(-1)?.next ?? start;
-  const interleavings = indexInterleavings(race, start, remaining);
+  const interleavings = indexInterleavings(race, start, remainingCounts);
   return { view, state, steps, node, next: getStepsAt(race, node), start, interleavings };
 }
 
@@ -84,8 +86,11 @@ export function getLevel(race: Race, index: number): Race["levels"][number] {
 }
 
 /** Returns how many interleavings continue from a node, and how many of them break a rule. */
-export function getRemainingCounts({ remaining }: RaceView, node: number): InterleavingCounts {
-  const counts = remaining[node];
+export function getRemainingCounts(
+  { remainingCounts }: RaceView,
+  node: number,
+): InterleavingCounts {
+  const counts = remainingCounts[node];
   if (counts === undefined) throw new Error(`a race has no node ${node}`);
   return counts;
 }
@@ -105,7 +110,10 @@ export function getMaxStepsFrom({ race }: RaceView, start: number): number {
   return countSteps(start);
 }
 
-/** Returns the best example: an interleaving that breaks a rule, else one with an error, else one with a wait. */
+/**
+ * Returns the best example interleaving: one that breaks a rule, else one with an error, else one with a wait. An
+ * outcome's `clearest` field is its simplest interleaving.
+ */
 export function getExampleInterleaving({ race }: RaceView, level: number): StepChoices {
   const { outcomes, start } = getLevel(race, level);
   const [first] = outcomes;

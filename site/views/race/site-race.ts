@@ -28,8 +28,8 @@ export function createRaceView(
     messages,
     labels,
     names: race.transactions.map((name) => name.slice(0, 1).toUpperCase() + name.slice(1)),
-    watched: labels.watched ?? findChangingColumns(race),
-    remaining: countInterleavings(race),
+    watchedColumns: labels.watched ?? findChangingColumns(race),
+    remainingCounts: countInterleavings(race),
     documentUrl,
   };
 }

@@ -8,23 +8,23 @@ export function renderHeadline({ view, state }: PlayerState, mode: RenderMode): 
   const { messages, race, labels } = view;
   const { orders, broken, outcomes } = getLevel(race, state.level);
   if (orders === null || broken === null) return undefined;
-  const all = renderFigureLink(view, `/levels/${state.level}/orders`, orders);
+  const totalFigure = renderFigureLink(view, `/levels/${state.level}/orders`, orders);
   const [failing, passing] = [BigInt(broken), BigInt(orders) - BigInt(broken)];
   const strong = (parts: readonly Markup[]) => element("b", {}, ...parts);
   if (failing > 0n) {
     const failingFigure = renderFigureLink(view, `/levels/${state.level}/broken`, broken);
     const { one, many } = labels.failing;
-    const isFew = mode === "played" && passing > 0n && passing < 10n;
+    const hasFewPassing = mode === "played" && passing > 0n && passing < 10n;
     return [
-      strong(messages.someFail<Markup>(failingFigure, all, failing === 1n ? one : many)),
-      isFew ? [messages.space, messages.findPassing(passing)] : undefined,
+      strong(messages.someFail<Markup>(failingFigure, totalFigure, failing === 1n ? one : many)),
+      hasFewPassing ? [messages.space, messages.findPassing(passing)] : undefined,
     ];
   }
   const abortedCount = outcomes
     .filter(({ ends }) => ends.some((end) => end !== "ok"))
     .reduce((sum, outcome) => sum + BigInt(outcome.orders ?? 0), 0n);
   return [
-    strong(messages.noneFails<Markup>(all, labels.failing.one)),
+    strong(messages.noneFails<Markup>(totalFigure, labels.failing.one)),
     abortedCount > 0n ? [messages.space, messages.someAborted(abortedCount)] : undefined,
   ];
 }
@@ -42,10 +42,10 @@ export function renderRaceStatus(playerState: PlayerState): Markup {
     return messages.instructions(
       next.map(({ who: participantIndex }) => names[participantIndex] ?? ""),
     );
-  const waiting = getParticipantStatuses(playerState).flatMap(({ tag }, participantIndex) =>
+  const waitingIndexes = getParticipantStatuses(playerState).flatMap(({ tag }, participantIndex) =>
     tag === "waits" ? [participantIndex] : [],
   );
-  const waits = waiting.map(
+  const waitMessages = waitingIndexes.map(
     (participantIndex) => `${messages.waitsFor(names[participantIndex] ?? "")}${messages.space}`,
   );
   const { all, broken } = getRemainingCounts(view, playerState.node);
@@ -53,7 +53,7 @@ export function renderRaceStatus(playerState: PlayerState): Markup {
     return [
       mark("bad", messages.tooLate),
       messages.space,
-      ...waits,
+      ...waitMessages,
       messages.allLeftFail(all, labels.failing),
     ];
   }
@@ -61,11 +61,11 @@ export function renderRaceStatus(playerState: PlayerState): Markup {
     return [
       mark("good", messages.safe),
       messages.space,
-      ...waits,
+      ...waitMessages,
       messages.noneLeftFails(labels.failing),
     ];
   }
-  return [...waits, messages.someLeftFail(broken, all, labels.failing)];
+  return [...waitMessages, messages.someLeftFail(broken, all, labels.failing)];
 }
 
 function renderOutcome(playerState: PlayerState): Markup {
@@ -87,10 +87,10 @@ function renderOutcome(playerState: PlayerState): Markup {
   );
   const end = race.nodes[node];
   const ends = end === undefined || Array.isArray(end) ? [] : end.ends;
-  const stuck = ends.flatMap((outcome, participantIndex) =>
+  const stuckMessages = ends.flatMap((outcome, participantIndex) =>
     outcome === "waits" ? [messages.stuck(names[participantIndex] ?? "")] : [],
   );
-  const details = [...errors, ...stuck];
+  const details = [...errors, ...stuckMessages];
   return [
     isBroken ? mark("bad", labels.broken) : mark("good", labels.passed),
     messages.space,

@@ -32,25 +32,25 @@ export type ParticipantStatus =
 
 /** Returns the boxes and values of each step. A blocked statement's result appears in the step that unblocks it. */
 export function buildTimeline({ view, state, steps, start }: PlayerState): readonly TimelineStep[] {
-  const { messages, race, watched } = view;
-  const sent: (RaceStatement | undefined)[] = race.transactions.map(() => undefined);
-  // Without counts, the nodes omit interleavings that may satisfy the rule, so no step is marked as the point of no
-  // return.
+  const { messages, race, watchedColumns } = view;
+  const pendingStatements: (RaceStatement | undefined)[] = race.transactions.map(() => undefined);
+  // A level without counts was searched incompletely, so its nodes omit interleavings that may satisfy the rule. In
+  // that case no step is marked as the point of no return.
   let isDoomed = getLevel(race, state.level).orders === null || alwaysFails(view, start);
-  let before = formatWatchedValues(watched, getCommittedTables(race, race.initial));
+  let previousValues = formatWatchedValues(watchedColumns, getCommittedTables(race, race.initial));
   return steps.map((step) => {
-    sent[step.who] = step.statement;
+    pendingStatements[step.who] = step.statement;
     const boxes = race.transactions.map((_, participantIndex): StepBox | undefined => {
       const answer = step.answers.find((entry) => entry.who === participantIndex)?.answer;
-      const statement = sent[participantIndex];
+      const statement = pendingStatements[participantIndex];
       if (statement === undefined) return undefined;
       if (answer === undefined) return { kind: "waits", text: messages.waits };
-      sent[participantIndex] = undefined;
+      pendingStatements[participantIndex] = undefined;
       return createStepBox(view, statement, answer);
     });
-    const values = formatWatchedValues(watched, step.committed);
-    const isChanged = values.some((value, index) => value !== before[index]);
-    before = values;
+    const values = formatWatchedValues(watchedColumns, step.committed);
+    const isChanged = values.some((value, index) => value !== previousValues[index]);
+    previousValues = values;
     const isPointOfNoReturn = !isDoomed && alwaysFails(view, step.next);
     isDoomed ||= isPointOfNoReturn;
     return { boxes, values, isChanged, isPointOfNoReturn };
@@ -75,13 +75,13 @@ export function getParticipantStatuses({
     const answers = steps.flatMap((entry) =>
       entry.answers.filter((response) => response.who === participantIndex),
     );
-    const sent = steps.filter((entry) => entry.who === participantIndex).length;
-    if (last !== undefined && answers.length < sent) return { tag: "waits" };
-    const committed = answers.findLastIndex(
+    const sentCount = steps.filter((entry) => entry.who === participantIndex).length;
+    if (last !== undefined && answers.length < sentCount) return { tag: "waits" };
+    const lastCommitIndex = answers.findLastIndex(
       ({ answer }) => "done" in answer && /^commit/i.test(answer.done),
     );
-    const refused = answers.findLastIndex(({ answer }) => "refused" in answer);
-    return { tag: refused > committed ? "refused" : "done" };
+    const lastErrorIndex = answers.findLastIndex(({ answer }) => "refused" in answer);
+    return { tag: lastErrorIndex > lastCommitIndex ? "refused" : "done" };
   });
 }
 
@@ -133,7 +133,7 @@ function isTrue(value: RaceValue | undefined): boolean {
   return value === "t" || value === "true";
 }
 
-/** Formats a value in a few letters, with a minus sign as wide as a digit. */
+/** Formats a value compactly, with a minus sign as wide as a digit. */
 function formatValue(value: RaceValue): string {
   if (value === null) return "null";
   if (typeof value !== "string") return "…";

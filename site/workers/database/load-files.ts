@@ -6,7 +6,7 @@ import { getDownloadSize } from "../../islands/database/files.ts";
 export type DownloadProgress = { readonly received: number; readonly total: number };
 
 /** The raw files for the next worker, and the compiled form for this one. */
-type ReadyFiles = { readonly files: LoadedFiles; readonly ready: EngineFiles };
+type ReadyFiles = { readonly files: LoadedFiles; readonly engineFiles: EngineFiles };
 
 /**
  * Fetches the database files, inflating them and compiling the engine while they download. It runs in a worker, and
@@ -28,10 +28,13 @@ export async function loadDatabaseFiles(
     openDownloadStream(files.bundle, onBytes).then((stream) => readComplete(files.bundle, stream)),
     openDownloadStream(files.image, onBytes).then((stream) => readComplete(files.image, stream)),
   ]);
-  return { files: { engine: bytes, bundle, image }, ready: { engine, bundle, image } };
+  return { files: { engine: bytes, bundle, image }, engineFiles: { engine, bundle, image } };
 }
 
-/** Compiles the engine in this worker, because the page may not hold a compiled module. */
+/**
+ * Compiles the engine in this worker, because the page's content security policy does not let the page hold a compiled
+ * module.
+ */
 export async function compileEngineFiles({ engine, ...files }: LoadedFiles): Promise<EngineFiles> {
   return { ...files, engine: await WebAssembly.compile(await engine.arrayBuffer()) };
 }
@@ -43,7 +46,8 @@ async function downloadAndCompile(
   const [rawStream, compileStream] = (await openDownloadStream(file, onBytes)).tee();
   const headers = { "content-type": "application/wasm" };
   const compiling = WebAssembly.compileStreaming(new Response(compileStream, { headers }));
-  // Report an incomplete download, not the compile error that it causes.
+  // Suppress the unhandled rejection, so that an incomplete download is reported instead of the compile error that it
+  // causes.
   compiling.catch(() => undefined);
   return { bytes: await readComplete(file, rawStream), engine: await compiling };
 }
@@ -86,7 +90,10 @@ async function openDownloadStream(
 
 type Controller = ReadableStreamDefaultController<Bytes>;
 
-/** Detects gzip. The browser has already inflated a file that the host declared as encoded. */
+/**
+ * Checks for the gzip magic bytes. If the host sent the file with a content encoding, the browser has already inflated
+ * it.
+ */
 function isGzip(bytes: Bytes | undefined): boolean {
   return bytes?.[0] === 0x1f && bytes[1] === 0x8b;
 }

@@ -21,10 +21,10 @@ export function serveDatabase<Database, Call extends { readonly tag: string }, R
     from: DatabaseFiles | LoadedFiles,
     onStage: (stage: DatabaseStage) => void,
   ): Promise<LoadedFiles> => {
-    const { files, ready } = isPublished(from)
+    const { files, engineFiles } = isPublished(from)
       ? await loadDatabaseFiles(from, (loaded) => onStage({ tag: "loading", ...loaded }))
-      : { files: from, ready: await compileEngineFiles(from) };
-    opened = { database: await open(ready, onStage) };
+      : { files: from, engineFiles: await compileEngineFiles(from) };
+    opened = { database: await open(engineFiles, onStage) };
     return files;
   };
 

@@ -28,16 +28,19 @@ import type { BatchReader } from "../program/requests.ts";
 import { createTotalRowDetector } from "./total-rows.ts";
 
 export type BatchOptions = FileLayout & {
-  /** The number of this batch in a queue, from 1. It keeps the ids of rows without one distinct. */
+  /**
+   * The number of this batch in a sequence of queued batches, from 1. It is part of the default row ids, so that they
+   * differ between batches.
+   */
   readonly batchNumber?: number | undefined;
-  /** Rejects a row without an id, instead of naming it by its row number. */
+  /** Rejects a row without an id, instead of deriving an id from its row number. */
   readonly requiresIds?: boolean | undefined;
 };
 
 type InputStructs = ReadonlyMap<string, Variant>;
 type RowErrorFactory = (reason: string, hint?: string) => InputError;
 
-/** A column that is read, and the field that it fills in one operation, if any. */
+/** A column to read, and the input field that it fills for a given operation, if any. */
 type Column = {
   readonly index: number;
   readonly name: string;
@@ -72,12 +75,12 @@ export function readTableBatch(
         ? [index]
         : [],
     );
-  const numeric = findColumnsOfType(["Int", "Float64"]);
-  const style = inferNumberStyle(rows, numeric, { ...options, separator: header.separator });
+  const numericColumns = findColumnsOfType(["Int", "Float64"]);
+  const style = inferNumberStyle(rows, numericColumns, { ...options, separator: header.separator });
   const columns = mapColumnsByOperation(program, { header, names, inputs, style, options });
   const [idColumn, operationColumn] = [names.indexOf("id"), names.indexOf("operation")];
   const totals = createTotalRowDetector(path, rows, {
-    numeric,
+    numeric: numericColumns,
     textual: findColumnsOfType(["String"]),
     style,
   });
@@ -95,7 +98,7 @@ export function readTableBatch(
     const operation = resolveOperation(cells[operationColumn]?.trim() ?? "", inputs, rowError);
     const { input, blank } = buildInput(cells, columns.get(operation) ?? [], {
       types,
-      fault: rowError,
+      rowError,
     });
     if (blank !== undefined && hasEmptyKey(program, { operation, input, types })) {
       throw rowError(`the column ${quoteInput(blank)} is empty`, "A key must not be empty.");
@@ -108,7 +111,7 @@ export function readTableBatch(
   return undefined;
 }
 
-/** Returns the structs that handlers take, by handler. */
+/** Returns the input struct of each handler, by handler name. */
 function getInputStructs(program: AdmissionProgram, types: ValueTypes): InputStructs {
   return new Map(
     [...program.handlers].flatMap(([name, { input }]) => {
@@ -137,10 +140,10 @@ function createHeaderError(path: string, problem: TableProblem, inputs: InputStr
 }
 
 function formatFields(inputs: InputStructs): string {
-  const all = Array.from(inputs, ([name, { fields }]) => {
+  const descriptions = Array.from(inputs, ([name, { fields }]) => {
     return `${name} has ${fields.map((field) => field.name).join(", ")}`;
   });
-  return all.join("; ");
+  return descriptions.join("; ");
 }
 
 /**
@@ -152,25 +155,32 @@ function normalizeColumnNames(
   { heading, row }: TableHeader,
   { inputs, ignored }: { readonly inputs: InputStructs; readonly ignored: readonly string[] },
 ): readonly (string | undefined)[] {
-  const skipped = new Set(ignored.map(normalizeName));
+  const ignoredNames = new Set(ignored.map(normalizeName));
   const fields = [...inputs.values()].flatMap((struct) => struct.fields);
-  const known = new Set(["", "id", "operation", ...fields.map(({ name }) => normalizeName(name))]);
+  const knownNames = new Set([
+    "",
+    "id",
+    "operation",
+    ...fields.map(({ name }) => normalizeName(name)),
+  ]);
   const isIgnored = (name: string): boolean =>
-    skipped.has(name) || (skipped.has("*") && (name === "" || !known.has(name)));
+    ignoredNames.has(name) || (ignoredNames.has("*") && (name === "" || !knownNames.has(name)));
   const names = heading.map(normalizeName).map((name) => (isIgnored(name) ? undefined : name));
-  const unknown = heading.filter((_, index) => !known.has(names[index] ?? "")).map(quoteInput);
-  if (unknown.length > 0) {
+  const unknownColumns = heading
+    .filter((_, index) => !knownNames.has(names[index] ?? ""))
+    .map(quoteInput);
+  if (unknownColumns.length > 0) {
     throw createInputError(
-      `${path}: row ${row}: no operation has a field ${unknown.join(" or ")}.`,
-      `Pass --ignore-column ${unknown.length === 1 ? unknown[0] : '"*"'}, or use a field's name: ${formatFields(inputs)}.`,
+      `${path}: row ${row}: no operation has a field ${unknownColumns.join(" or ")}.`,
+      `Pass --ignore-column ${unknownColumns.length === 1 ? unknownColumns[0] : '"*"'}, or use a field's name: ${formatFields(inputs)}.`,
     );
   }
-  const repeated = heading.find(
+  const duplicateColumn = heading.find(
     (_, index) => Boolean(names[index]) && names.indexOf(names[index]) < index,
   );
-  if (repeated !== undefined) {
+  if (duplicateColumn !== undefined) {
     throw createInputError(
-      `${path}: row ${row}: the column ${quoteInput(repeated)} appears twice.`,
+      `${path}: row ${row}: the column ${quoteInput(duplicateColumn)} appears twice.`,
     );
   }
   return names;
@@ -194,8 +204,8 @@ function mapColumnsByOperation(
       const isReserved =
         normalizedName === undefined || normalizedName === "id" || normalizedName === "operation";
       if (field === undefined && isReserved) return [];
-      const scaled = amounts.get(operation);
-      const isAmount = typeof scaled === "object" && scaled.has(field?.name ?? "");
+      const amountFields = amounts.get(operation);
+      const isAmount = typeof amountFields === "object" && amountFields.has(field?.name ?? "");
       const scale = isAmount || options.scale === undefined ? options.scale : 0;
       return [{ index, name: header.heading[index] ?? "", field, style: { ...style, scale } }];
     });
@@ -232,7 +242,7 @@ function resolveOperation(cell: string, inputs: InputStructs, rowError: RowError
 function buildInput(
   cells: readonly string[],
   columns: readonly Column[],
-  { types, fault: rowError }: { readonly types: ValueTypes; readonly fault: RowErrorFactory },
+  { types, rowError }: { readonly types: ValueTypes; readonly rowError: RowErrorFactory },
 ): { readonly input: ExactJson; readonly blank: string | undefined } {
   const input = new Map<string, ExactJson>();
   let blank: string | undefined;

@@ -28,17 +28,20 @@ export function createTotalRowDetector(
   /** Rejects a labelled last row that contains the sum of the rows above it. */
   readonly checkLast: () => void;
 } {
-  let last: { readonly label: string; readonly row: number } | undefined;
+  let lastTotalRow: { readonly label: string; readonly row: number } | undefined;
   const createTotalRowError = (label: string, row: number): InputError =>
     createInputError(
       `${path}: row ${row}: ${quoteInput(label)} looks like a row of totals, not an operation.`,
       "Delete the row.",
     );
   const isSum = (column: number, lastRow: number): boolean => {
-    const point = style.mark() ?? style.usualMark;
+    const decimalMark = style.mark() ?? style.usualMark;
     let [sumAbove, lastRowValue] = [0n, 0n];
     rows((cells, row) => {
-      const parsed = parseScaledNumber(cells[column] ?? "", { scale: sumScale, point });
+      const parsed = parseScaledNumber(cells[column] ?? "", {
+        scale: sumScale,
+        point: decimalMark,
+      });
       if (parsed.ok && row < lastRow) sumAbove += parsed.value;
       else if (parsed.ok) lastRowValue = parsed.value;
     });
@@ -48,8 +51,8 @@ export function createTotalRowDetector(
     check: (cells, row) => {
       const labelColumn = cells.findIndex((cell) => !isBlank(cell));
       const label = cells[labelColumn] ?? "";
-      last = isTotalLabel(label) ? { label, row } : undefined;
-      if (last === undefined) return;
+      lastTotalRow = isTotalLabel(label) ? { label, row } : undefined;
+      if (lastTotalRow === undefined) return;
       const isOnlyText = cells.every(
         (cell, column) => column === labelColumn || numeric.includes(column) || isBlank(cell),
       );
@@ -57,9 +60,10 @@ export function createTotalRowDetector(
         throw createTotalRowError(label, row);
     },
     checkLast: () => {
-      const row = last?.row;
-      if (last === undefined || row === undefined) return;
-      if (numeric.some((column) => isSum(column, row))) throw createTotalRowError(last.label, row);
+      const row = lastTotalRow?.row;
+      if (lastTotalRow === undefined || row === undefined) return;
+      if (numeric.some((column) => isSum(column, row)))
+        throw createTotalRowError(lastTotalRow.label, row);
     },
   };
 }

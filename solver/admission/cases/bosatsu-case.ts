@@ -2,12 +2,12 @@ import type { Source } from "../../bosatsu/tree/source.ts";
 import type { CaseProperty, KnownAnswer } from "./known-answers.ts";
 
 /**
- * Returns a case as a Bosatsu program: the ledger with its limits, the specification, and a handler that
- * guards itself with the same limits. `name` keeps the packages of several cases apart.
+ * Returns a case as a Bosatsu program: the ledger with its limits, the specification, and a handler whose guard checks
+ * the same limits. `name` prefixes the packages, so that several cases can be compiled together.
  */
 export function generateCaseSources(name: string, { problem }: KnownAnswer): readonly Source[] {
   const { bounds, properties } = problem;
-  const opening = problem.accounts.reduce(
+  const initialBalances = problem.accounts.reduce(
     (dict, { key, balance }) => `${dict}.add_key(${quote(key)}, ${balance})`,
     "empty_Dict(string_Order)",
   );
@@ -24,7 +24,7 @@ export (Transfer(), opening, balance_of, permits${names})
 
 struct Transfer(source: String, target: String, amount: Int)
 
-opening: Dict[String, Int] = ${opening}
+opening: Dict[String, Int] = ${initialBalances}
 
 def balance_of(state: Dict[String, Int], key: String) -> Int:
   match state.get_key(key):
@@ -150,8 +150,8 @@ function formatPredicate(property: CaseProperty): string {
       return `balances -> not(${sum}.eq_Int(${property.value}))`;
     case "mod": {
       const remainder = `${sum}.mod_Int(${property.m})`;
-      const hits = property.in.map((allowed) => `${remainder}.eq_Int(${allowed})`);
-      return `balances -> ${hits.reduce((any, hit) => `${any}.or(${hit})`, "False")}`;
+      const comparisons = property.in.map((allowed) => `${remainder}.eq_Int(${allowed})`);
+      return `balances -> ${comparisons.reduce((any, comparison) => `${any}.or(${comparison})`, "False")}`;
     }
   }
 }

@@ -65,11 +65,16 @@ export function withoutPositiveAmountRule(files: DemoFiles): DemoFiles {
       "[Dec(source_of, amount_of), Inc(target_of, amount_of)]",
     ],
   ] as const;
-  const ruleless = edits.reduce(
+  const withEditedSpec = edits.reduce(
     (before, [from, to]) => replaceInFile(before, "ledger.spec.bosatsu", from, to),
     files,
   );
-  return replaceInFile(ruleless, "ledger.bosatsu", "  1 <= amount\n", "  amount.eq_Int(amount)\n");
+  return replaceInFile(
+    withEditedSpec,
+    "ledger.bosatsu",
+    "  1 <= amount\n",
+    "  amount.eq_Int(amount)\n",
+  );
 }
 
 export function withFile(files: DemoFiles, name: string, text: string): DemoFiles {
@@ -114,7 +119,7 @@ export function compileFiles(files: DemoFiles): CompiledSources {
   return withUserPackages(compilation, sources);
 }
 
-/** Returns the text of the result, with placeholders for the digests of its files. */
+/** Encodes the admission result as text, with placeholders for the digests of its input files. */
 export function encodeDecision(batchDecision: BatchDecision): string {
   const file = { path: "batch.json", sha256: "0".repeat(64) };
   const carried = batchDecision.operations && file;

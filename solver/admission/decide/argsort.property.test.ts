@@ -30,10 +30,13 @@ const smallAmount = fc.oneof(
   fc.bigInt({ min: -(2n ** 44n), max: 2n ** 44n }),
 );
 
-/** Amounts near the size at which amount and position no longer fit into one number. */
+/** Amounts near the magnitude at which `argsort` can no longer pack an amount and its index into one number. */
 const boundaryAmounts = fc.integer({ min: 33, max: 70 }).chain((length) => {
-  const last = 2n ** 53n / BigInt(length);
-  const magnitude = fc.oneof(fc.bigInt({ min: last - 2n, max: last + 1n }), fc.constant(2n ** 60n));
+  const maxPackable = 2n ** 53n / BigInt(length);
+  const magnitude = fc.oneof(
+    fc.bigInt({ min: maxPackable - 2n, max: maxPackable + 1n }),
+    fc.constant(2n ** 60n),
+  );
   return fc.tuple(magnitude, fc.constantFrom(1n, -1n)).chain(([size, sign]) =>
     fc.array(fc.constantFrom(size * sign, (size - 1n) * sign), {
       minLength: length,

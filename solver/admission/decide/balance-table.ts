@@ -44,12 +44,12 @@ function getReadSet(
 /** Tests a property against the balances of all keys in the read set. */
 type BalancePredicate = (balances: Float64Array) => boolean;
 
-/** The largest cache of answers, which has one entry per possible combination of balances. */
+/** The size limit of a predicate's cache, which has one entry per possible combination of balances. */
 const cacheEntriesMax = 2 ** 22;
 
 /**
- * Caches a property's answer per combination of balances, since these are far fewer than subsets. Returns
- * undefined if there are too many, or if a balance may exceed a safe integer.
+ * Caches a property's result per combination of balances, since there are far fewer combinations than subsets. Returns
+ * undefined if there are too many combinations, or if a balance may exceed a safe integer.
  */
 function createCachedPredicate(
   property: BalanceProperty,
@@ -92,7 +92,7 @@ function tabulateNumbers(
   const table = new Uint8Array(2 ** changes.length);
   const balances = Float64Array.from(initial, Number);
   const deltas = changes.map((change) => Float64Array.from(change, Number));
-  const none = new Float64Array(initial.length);
+  const zeroDeltas = new Float64Array(initial.length);
   let subset = 0;
   for (let step = 1; ; step += 1) {
     table[subset] = predicates.every((predicate) => predicate(balances)) ? 1 : 0;
@@ -100,7 +100,7 @@ function tabulateNumbers(
     const element = 31 - Math.clz32(step & -step);
     subset ^= 1 << element;
     const sign = (subset & (1 << element)) === 0 ? -1 : 1;
-    const delta = deltas[element] ?? none;
+    const delta = deltas[element] ?? zeroDeltas;
     for (let slot = 0; slot < delta.length; slot += 1) {
       balances[slot] = (balances[slot] ?? 0) + sign * (delta[slot] ?? 0);
     }

@@ -29,7 +29,7 @@ function createProblem(
 }
 
 describe("grouping operations into components", () => {
-  const all = () => true;
+  const alwaysDecidable = () => true;
   const component = (
     operations: readonly number[],
     properties: readonly number[],
@@ -64,7 +64,7 @@ describe("grouping operations into components", () => {
       [component([0], [0], [2])],
     ],
   ])("%s", ([, problem, expected]) => {
-    expect(findComponents(problem, all)).toEqual(expected);
+    expect(findComponents(problem, alwaysDecidable)).toEqual(expected);
   });
 
   test("an undecidable operation does not link two components", () => {

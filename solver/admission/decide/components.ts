@@ -11,46 +11,50 @@ export type SearchComponent = {
   readonly keys: readonly number[];
 };
 
-/** Returns, for each key, the properties that read it; an empty list if there are no properties. */
+/** Returns, for each key, the indices of the properties that read it. The result is empty if there are no properties. */
 export function indexPropertiesByKey(problem: AdmissionProblem): readonly (readonly number[])[] {
   if (problem.properties.length === 0) return [];
-  const readers: number[][] = problem.keys.map(() => []);
+  const propertiesByKey: number[][] = problem.keys.map(() => []);
   for (const [property, { keys }] of problem.properties.entries()) {
-    for (const key of new Set(keys)) readers[key]?.push(property);
+    for (const key of new Set(keys)) propertiesByKey[key]?.push(property);
   }
-  return readers;
+  return propertiesByKey;
 }
 
 /** Returns the properties whose value the operation can change, in declaration order. */
 export function getAffectedProperties(
   operation: ProblemOperation,
-  readers: readonly (readonly number[])[],
+  propertiesByKey: readonly (readonly number[])[],
 ): readonly number[] {
-  const changed = new Set(operation.effects.flatMap(({ key }) => readers[key] ?? []));
-  return [...changed].sort((a, b) => a - b);
+  const affectedProperties = new Set(
+    operation.effects.flatMap(({ key }) => propertiesByKey[key] ?? []),
+  );
+  return [...affectedProperties].sort((a, b) => a - b);
 }
 
-/** Returns the components of the decidable operations, by the arrival of their first member. */
+/** Groups the decidable operations into components, ordered by the arrival of each component's first operation. */
 export function findComponents(
   problem: AdmissionProblem,
   isDecidable: (index: number) => boolean,
 ): readonly SearchComponent[] {
   if (problem.properties.length === 0) return [];
-  const readers = indexPropertiesByKey(problem);
-  const changes = new Map<number, readonly number[]>();
+  const propertiesByKey = indexPropertiesByKey(problem);
+  const propertiesByOperation = new Map<number, readonly number[]>();
   for (const [index, operation] of problem.operations.entries()) {
     if (!isDecidable(index)) continue;
-    const changed = getAffectedProperties(operation, readers);
-    if (changed.length > 0) changes.set(index, changed);
+    const affectedProperties = getAffectedProperties(operation, propertiesByKey);
+    if (affectedProperties.length > 0) propertiesByOperation.set(index, affectedProperties);
   }
-  const members = [...changes.keys()];
+  const members = [...propertiesByOperation.keys()];
   const links: number[][] = problem.properties.map(() => []);
   for (const [member, index] of members.entries()) {
-    for (const property of changes.get(index) ?? []) links[property]?.push(member);
+    for (const property of propertiesByOperation.get(index) ?? []) links[property]?.push(member);
   }
   return findConnectedGroups(members.length, links).map((group) => {
     const operations = group.map((member) => members[member] ?? -1);
-    const properties = sortUnique(operations.flatMap((index) => changes.get(index) ?? []));
+    const properties = sortUnique(
+      operations.flatMap((index) => propertiesByOperation.get(index) ?? []),
+    );
     return { operations, properties, keys: getKeysRead(properties, problem.properties) };
   });
 }

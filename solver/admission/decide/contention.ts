@@ -21,30 +21,33 @@ export type SearchResults = {
   }[];
 };
 
-/** The conflicts in a batch. A side of a key is contested when the batch requests more than its bounds allow. */
+/**
+ * The conflicts in a batch. A key's debit or credit side is contested when the batch requests more than the key's
+ * bounds allow.
+ */
 export type Contention = {
   readonly problem: AdmissionProblem;
   readonly search: SearchResults;
   readonly headroom: Headroom;
-  /** By side and key: 1 if contested. */
+  /** For each side (debits or credits) and key index, 1 if it is contested. */
   readonly contested: ContestedKeys;
   readonly demand: ContestedDemand;
 };
 
 type ContestedKeys = { readonly [side in BalanceSide]: Uint8Array };
 
-/** By operation: how many of its changes are contested, and the size of the largest of these. */
+/** For each operation, the number of its effects that are contested, and the magnitude of the largest of them. */
 type ContestedDemand = { readonly count: Uint8Array; readonly largest: readonly Int[] };
 
 export function analyzeContention(problem: AdmissionProblem, search: SearchResults): Contention {
   const headroom = getHeadroom(problem.keys);
   const requested = sumDemand(problem, search);
-  const contestedOn = (side: BalanceSide): Uint8Array =>
+  const markContestedKeys = (side: BalanceSide): Uint8Array =>
     Uint8Array.from(requested[side], (total, key) => {
       const available = headroom[side][key];
       return available !== undefined && total > available ? 1 : 0;
     });
-  const contested = { debits: contestedOn("debits"), credits: contestedOn("credits") };
+  const contested = { debits: markContestedKeys("debits"), credits: markContestedKeys("credits") };
   return {
     problem,
     search,

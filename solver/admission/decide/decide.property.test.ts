@@ -150,14 +150,14 @@ function getAdmittedIndices(decision: AdmissionDecision): readonly number[] {
   return decision.admitted.flatMap((isAdmitted, index) => (isAdmitted ? [index] : []));
 }
 
-const runs = { numRuns: 400 };
+const runOptions = { numRuns: 400 };
 
 test("property: the admitted set satisfies every bound at every step of every order", () => {
   assertProperty(
     fc.property(problemArbitrary, (problem) => {
       expect(boundsHoldInEveryOrder(problem, getAdmittedIndices(decide(problem)))).toBe(true);
     }),
-    runs,
+    runOptions,
   );
 });
 
@@ -173,7 +173,7 @@ test("property: the witness order satisfies each component's properties, whateve
       expect(new Set(order)).toEqual(new Set(getAdmittedIndices(decision)));
       expect(satisfiesProperties(problem, order)).toBe(true);
     }),
-    runs,
+    runOptions,
   );
 });
 
@@ -184,15 +184,16 @@ test("property: no deferred operation can be added to the admitted set on its ow
       const admitted = getAdmittedIndices(decision);
       for (const index of problem.operations.keys()) {
         if (decision.admitted[index] === true || decision.reasons[index] !== undefined) continue;
-        const joined = [...admitted, index];
+        const withCandidate = [...admitted, index];
         const component = decision.components[decision.componentOf.get(index) ?? -1];
-        const together = [...(component?.admitted ?? []), index];
-        expect(boundsHoldInEveryOrder(problem, joined) && hasSafeOrder(problem, together)).toBe(
-          false,
-        );
+        const componentWithCandidate = [...(component?.admitted ?? []), index];
+        expect(
+          boundsHoldInEveryOrder(problem, withCandidate) &&
+            hasSafeOrder(problem, componentWithCandidate),
+        ).toBe(false);
       }
     }),
-    runs,
+    runOptions,
   );
 });
 
@@ -210,12 +211,12 @@ function explainDeferrals(
 /** Returns whether some order of the operations violates the bound. */
 function violatesBound(
   problem: AdmissionProblem,
-  failing: BoundViolation,
+  violation: BoundViolation,
   operations: readonly number[],
 ): boolean {
   return permutations(operations).some((order) =>
     getStates(problem, order).some(
-      (balances) => !satisfiesLimit(failing.limit, balances[failing.key] ?? 0),
+      (balances) => !satisfiesLimit(violation.limit, balances[violation.key] ?? 0),
     ),
   );
 }
@@ -226,16 +227,16 @@ test("property: the explanation of a deferral names only admitted operations", (
       const { admitted } = decide(problem);
       const holders = indexHolders(problem, admitted);
       for (const { deferral } of explainDeferrals(problem)) {
-        const named =
+        const blamedOperations =
           deferral.tag === "property"
             ? deferral.with
-            : deferral.failing.flatMap(({ side, key, upTo }) =>
+            : deferral.violations.flatMap(({ side, key, upTo }) =>
                 getBlamedOperations(holders, side, key, upTo),
               );
-        expect(named.every((index) => admitted[index] === true)).toBe(true);
+        expect(blamedOperations.every((index) => admitted[index] === true)).toBe(true);
       }
     }),
-    runs,
+    runOptions,
   );
 });
 
@@ -255,23 +256,34 @@ test("property: for a deferral by a bound, the blamed set violates the bound and
       const holders = indexHolders(problem, decide(problem).admitted);
       for (const { index, deferral } of explainDeferrals(problem)) {
         if (deferral.tag === "property") continue;
-        for (const failing of deferral.failing) {
-          const all = getBlamedOperations(holders, failing.side, failing.key, failing.upTo);
-          const smallest = failing.smallest.members?.map((member) => all[member] ?? -1) ?? [];
-          expect(add(failing.headroom, failing.shortfall)).toBe(failing.need);
-          expect(violatesBound(problem, failing, [...smallest, index])).toBe(true);
-          if (failing.repair === undefined) {
-            expect(violatesBound(problem, failing, [index])).toBe(true);
+        for (const violation of deferral.violations) {
+          const blamedOperations = getBlamedOperations(
+            holders,
+            violation.side,
+            violation.key,
+            violation.upTo,
+          );
+          const smallest =
+            violation.smallest.members?.map((member) => blamedOperations[member] ?? -1) ?? [];
+          expect(add(violation.headroom, violation.shortfall)).toBe(violation.need);
+          expect(violatesBound(problem, violation, [...smallest, index])).toBe(true);
+          if (violation.repair === undefined) {
+            expect(violatesBound(problem, violation, [index])).toBe(true);
             continue;
           }
-          const removed = new Set(failing.repair.members?.map((member) => all[member]));
+          const removed = new Set(
+            violation.repair.members?.map((member) => blamedOperations[member]),
+          );
           expect(
-            violatesBound(problem, failing, [...all.filter((other) => !removed.has(other)), index]),
+            violatesBound(problem, violation, [
+              ...blamedOperations.filter((other) => !removed.has(other)),
+              index,
+            ]),
           ).toBe(false);
         }
       }
     }),
-    runs,
+    runOptions,
   );
 });
 
@@ -294,20 +306,23 @@ test("property: shifting balances and bounds beyond the safe integers changes no
   );
   assertProperty(
     fc.property(problemArbitrary, fc.oneof(...edges), (problem, offset) => {
-      const [near, far] = [shiftBalances(problem, 0), shiftBalances(problem, fromBigInt(offset))];
-      expect(decide(far)).toEqual(decide(near));
-      const nearDeferrals = explainDeferrals(near);
-      for (const [position, { deferral }] of explainDeferrals(far).entries()) {
-        const other = nearDeferrals[position]?.deferral;
+      const [baseProblem, shiftedProblem] = [
+        shiftBalances(problem, 0),
+        shiftBalances(problem, fromBigInt(offset)),
+      ];
+      expect(decide(shiftedProblem)).toEqual(decide(baseProblem));
+      const baseDeferrals = explainDeferrals(baseProblem);
+      for (const [position, { deferral }] of explainDeferrals(shiftedProblem).entries()) {
+        const other = baseDeferrals[position]?.deferral;
         if (deferral.tag !== "bounds" || other?.tag !== "bounds") throw new Error("not by bounds");
-        const withoutLimit = ({ limit, ...failing }: BoundViolation): object => ({
-          ...failing,
+        const withoutLimit = ({ limit, ...violation }: BoundViolation): object => ({
+          ...violation,
           bound: limit.name,
         });
-        expect(deferral.failing.map(withoutLimit)).toEqual(other.failing.map(withoutLimit));
+        expect(deferral.violations.map(withoutLimit)).toEqual(other.violations.map(withoutLimit));
       }
     }),
-    runs,
+    runOptions,
   );
 });
 

@@ -65,7 +65,7 @@ function toCaseAnswer(admissionProblem: AdmissionProblem, decision: AdmissionDec
   const ids = (list: readonly number[]): readonly string[] =>
     list.map((index) => admissionProblem.operations[index]?.id ?? "");
   const holders = indexHolders(admissionProblem, decision.admitted);
-  const members = (component: number): readonly string[] =>
+  const getComponentMembers = (component: number): readonly string[] =>
     ids(decision.components[component]?.operations ?? []);
   return {
     verdicts: admissionProblem.operations.map(({ id }, index) => {
@@ -87,7 +87,7 @@ function toCaseAnswer(admissionProblem: AdmissionProblem, decision: AdmissionDec
         ? []
         : [
             {
-              component: members(component),
+              component: getComponentMembers(component),
               order: ids(witness.order),
               safeOrders: witness.safeOrders,
               orders: witness.allOrders,
@@ -122,7 +122,7 @@ function toCaseAnswer(admissionProblem: AdmissionProblem, decision: AdmissionDec
         const { component, size, bound } = reason;
         return {
           reason: reason.reason,
-          why: { kind: "inconclusive", component: members(component), size, bound },
+          why: { kind: "inconclusive", component: getComponentMembers(component), size, bound },
         };
       }
       default:
@@ -138,18 +138,18 @@ function toCaseAnswer(admissionProblem: AdmissionProblem, decision: AdmissionDec
         kind: "property",
         property: name(deferral.property),
         properties: deferral.properties.map(name),
-        component: members(deferral.component),
+        component: getComponentMembers(deferral.component),
         admitted: ids(deferral.with),
       };
     }
-    const later = deferral.failing.some((failing) => {
+    const later = deferral.violations.some((failing) => {
       const list = holders[failing.side][failing.key] ?? [];
       return (list[failing.upTo - 1]?.operation ?? -1) > index;
     });
     return {
       kind: "bound",
       ...(later ? { later } : {}),
-      bounds: deferral.failing.map((failing) => ({
+      bounds: deferral.violations.map((failing) => ({
         bound: failing.limit.name,
         key: admissionProblem.keys[failing.key]?.key,
         initial: toBigInt(admissionProblem.keys[failing.key]?.initial ?? 0),
@@ -172,7 +172,7 @@ const cases = readFileSync(new URL("../cases/cases.jsonl", import.meta.url), "ut
 const wellFormed = readKnownAnswers(cases).flatMap((knownAnswer) =>
   "error" in knownAnswer.expected
     ? []
-    : [{ known: knownAnswer, expected: knownAnswer.expected satisfies ExpectedAnswer }],
+    : [{ knownAnswer, expected: knownAnswer.expected satisfies ExpectedAnswer }],
 );
 
 test("all 132 well-formed known-answer cases load", () => {
@@ -180,12 +180,12 @@ test("all 132 well-formed known-answer cases load", () => {
 });
 
 describe("known-answer cases, decided without Bosatsu", () => {
-  for (const { known: knownAnswer, expected } of wellFormed) {
+  for (const { knownAnswer, expected } of wellFormed) {
     test(knownAnswer.name, () => {
       const admissionProblem = toProblem(knownAnswer);
       const decision = decide(admissionProblem);
-      const { measured, ...decided } = expected;
-      expect(toCaseAnswer(admissionProblem, decision)).toEqual(decided);
+      const { measured, ...expectedDecision } = expected;
+      expect(toCaseAnswer(admissionProblem, decision)).toEqual(expectedDecision);
       const cost = computeGuaranteeCost(admissionProblem, decision);
       expect(cost.admitted).toBe(expected.admitted.length);
       if (measured.maximum !== undefined) {

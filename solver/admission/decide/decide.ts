@@ -21,7 +21,7 @@ import {
 } from "./search.ts";
 
 type DecidedComponent = SearchComponent & {
-  /** `undefined` when the component is larger than the bound. */
+  /** `undefined` when the component has more operations than the search bound. */
   readonly searchTables: SearchTables | undefined;
   /** Admitted operations, in arrival order. */
   readonly admitted: readonly number[];
@@ -34,12 +34,15 @@ export type AdmissionMode = "greedy" | "maximum";
 
 export type AdmissionDecision = {
   readonly mode: AdmissionMode;
-  /** By operation: why it is refused or inconclusive. */
+  /** For each operation, why it is rejected or inconclusive, or `undefined` if it can be decided. */
   readonly reasons: readonly (BlockingReason | undefined)[];
-  /** By operation: the index of its component, for otherwise decidable operations that affect a property. */
+  /**
+   * Maps an operation's index to the index of its component. It contains only operations that affect a property and
+   * were decidable before the search.
+   */
   readonly componentOf: ReadonlyMap<number, number>;
   readonly components: readonly DecidedComponent[];
-  /** By operation. */
+  /** For each operation, whether it is admitted. */
   readonly admitted: readonly boolean[];
   readonly reserved: Reservations;
 };
@@ -80,13 +83,13 @@ export function decide(
 }
 
 function selectByArrival(context: SelectionContext): Selection {
-  const { settled: selection, excluded } = reserveUntilStable(context);
-  // A deferred operation can fit later only if a dropped one has freed headroom.
+  const { selection, excluded } = reserveUntilStable(context);
+  // A deferred operation can fit on a retry only if the search dropped another operation and so freed its headroom.
   if (excluded.size > 0) readmit(context, selection);
   return selection;
 }
 
-/** Admits the largest set found, then anything that still fits in case it was not a true maximum. */
+/** Admits the largest set found. That set may not be a true maximum, so any operation that still fits is admitted too. */
 function selectLargest(
   context: SelectionContext,
   components: readonly SearchComponent[],
@@ -110,7 +113,7 @@ type SelectionContext = {
   readonly headroom: Headroom;
   readonly reasons: readonly (BlockingReason | undefined)[];
   readonly componentOf: ReadonlyMap<number, number>;
-  /** The bit of an operation in its component's subsets. */
+  /** Maps an operation's index to its bit in the subset masks of its component. */
   readonly bitOf: ReadonlyMap<number, number>;
   readonly tables: readonly (SearchTables | undefined)[];
 };
@@ -118,7 +121,7 @@ type SelectionContext = {
 type Selection = {
   readonly admitted: boolean[];
   readonly reserved: Reservations;
-  /** By component: the admitted subset. */
+  /** For each component, the admitted subset as a bitmask. */
   readonly subsets: number[];
 };
 
@@ -142,21 +145,21 @@ function indexComponents(components: readonly SearchComponent[]): {
  * their headroom, so the reservation is repeated until nothing more is dropped.
  */
 function reserveUntilStable(context: SelectionContext): {
-  readonly settled: Selection;
+  readonly selection: Selection;
   readonly excluded: ReadonlySet<number>;
 } {
   const excluded = new Set<number>();
   for (;;) {
     const selection = reserve(context, excluded);
-    const before = excluded.size;
+    const excludedCountBefore = excluded.size;
     for (const [component, searchTables] of context.tables.entries()) {
       if (searchTables === undefined) continue;
-      const holders = selection.subsets[component] ?? 0;
-      const retained = findLargestAdmissible(searchTables, holders);
-      for (const index of getSubsetOperations(searchTables, holders & ~retained))
+      const reservedSubset = selection.subsets[component] ?? 0;
+      const retained = findLargestAdmissible(searchTables, reservedSubset);
+      for (const index of getSubsetOperations(searchTables, reservedSubset & ~retained))
         excluded.add(index);
     }
-    if (excluded.size === before) return { settled: selection, excluded };
+    if (excluded.size === excludedCountBefore) return { selection, excluded };
   }
 }
 

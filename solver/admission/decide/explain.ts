@@ -16,21 +16,27 @@ import { getSubsetOperations, isAdmissible, type SearchTables, searchOrders } fr
 
 /** The reason why an operation was deferred, in terms of the admitted operations. */
 export type Deferral =
-  | { readonly tag: "bounds"; readonly failing: readonly BoundViolation[] }
+  | { readonly tag: "bounds"; readonly violations: readonly BoundViolation[] }
   | PropertyDeferral;
 
 export type BoundViolation = {
   readonly limit: KeyLimit;
   readonly key: number;
-  /** The headroom that the holders leave. `need` is the operation's amount, and `shortfall` is the difference. */
+  /**
+   * The headroom left by the holders, the admitted operations that reserve part of this key. `need` is the deferred
+   * operation's amount, and `shortfall` is `need` minus `headroom`.
+   */
   readonly headroom: Int;
   readonly need: Int;
   readonly shortfall: Int;
   readonly side: BalanceSide;
-  /** The holders are the first `upTo` of the key's list on that side. */
+  /** The holders to blame are the first `upTo` entries in the key's holder list for `side`. */
   readonly upTo: number;
   readonly total: Int;
-  /** The smallest set of holders that already leaves too little headroom. Members are positions in the list. */
+  /**
+   * The smallest set of holders that by itself leaves too little headroom. Its members are indices into the holder
+   * list.
+   */
   readonly smallest: MinimalHolderSet;
   /**
    * The smallest set of holders whose removal would make the operation fit. Undefined if removing all of them is not
@@ -47,9 +53,9 @@ type PropertyDeferral = {
   readonly component: number;
   /** The admitted operations of the component. */
   readonly with: readonly number[];
-  /** The smallest subset of `with` that already leaves no safe order. */
+  /** The smallest subset of `with` that by itself leaves the deferred operation no safe order. */
   readonly smallest: readonly number[];
-  /** The fewest of `with` to remove for a safe order; undefined if no removal helps. */
+  /** The smallest subset of `with` whose removal allows a safe order, or undefined if no removal helps. */
   readonly repair: readonly number[] | undefined;
 };
 
@@ -63,15 +69,15 @@ export function createExplainer(
   holders: HolderIndex,
 ): DeferralExplainer {
   const tables = createPropertyTables(problem, decision);
-  const failingBounds = createBoundChecker(problem, holders);
+  const findViolations = createBoundChecker(problem, holders);
   return (index) => {
     const operation = problem.operations[index];
     if (operation === undefined) throw new RangeError(`no operation ${index}`);
     // Later arrivals are blamed only if the earlier ones leave enough headroom.
-    const earlier = failingBounds(operation, index);
-    if (earlier.length > 0) return { tag: "bounds", failing: earlier };
-    const all = failingBounds(operation, problem.operations.length);
-    if (all.length > 0) return { tag: "bounds", failing: all };
+    const earlierViolations = findViolations(operation, index);
+    if (earlierViolations.length > 0) return { tag: "bounds", violations: earlierViolations };
+    const allViolations = findViolations(operation, problem.operations.length);
+    if (allViolations.length > 0) return { tag: "bounds", violations: allViolations };
     return explainByProperty(problem, decision, tables, index);
   };
 }
@@ -117,10 +123,10 @@ function createPropertyTables(
 ): PropertyTables {
   const cache = new Map<string, SearchTables>();
   return (component, property) => {
-    const decided = components[component];
-    if (decided?.searchTables === undefined)
+    const decidedComponent = components[component];
+    if (decidedComponent?.searchTables === undefined)
       throw new Error(`component ${component} was not searched`);
-    const { operations, properties, searchTables } = decided;
+    const { operations, properties, searchTables } = decidedComponent;
     if (property === undefined || properties.length === 1) return searchTables;
     const name = `${component} ${property}`;
     const table = cache.get(name) ?? searchOrders(problem, operations, [property]);
@@ -137,13 +143,13 @@ function explainByProperty(
 ): PropertyDeferral {
   const component = decision.componentOf.get(index);
   const operation = problem.operations[index];
-  const decided = component === undefined ? undefined : decision.components[component];
-  if (component === undefined || operation === undefined || decided === undefined) {
+  const decidedComponent = component === undefined ? undefined : decision.components[component];
+  if (component === undefined || operation === undefined || decidedComponent === undefined) {
     throw new Error(`operation ${index} was left out though it fits`);
   }
   const properties = getAffectedProperties(operation, indexPropertiesByKey(problem));
-  const ownBit = toBitmask(decided.operations, [index]);
-  const admitted = toBitmask(decided.operations, decided.admitted);
+  const ownBit = toBitmask(decidedComponent.operations, [index]);
+  const admitted = toBitmask(decidedComponent.operations, decidedComponent.admitted);
   const soleCause = properties.find(
     (property) => !isAdmissible(tables(component, property), admitted | ownBit),
   );
@@ -159,7 +165,7 @@ function explainByProperty(
     property,
     properties,
     component,
-    with: decided.admitted,
+    with: decidedComponent.admitted,
     smallest: getSubsetOperations(table, smallest),
     repair: repair === undefined ? undefined : getSubsetOperations(table, repair),
   };

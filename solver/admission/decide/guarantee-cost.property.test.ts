@@ -8,7 +8,7 @@ import { tableOperationsMax } from "./maximum.ts";
 import { createMoveProblem, evenProperty } from "./moves.testing.ts";
 import type { AdmissionProblem, BalanceProperty, ProblemOperation } from "./question.ts";
 
-const noThree: BalanceProperty = {
+const notThreeMod4: BalanceProperty = {
   name: "no three",
   scope: "step",
   keys: [1],
@@ -38,7 +38,7 @@ const problems = fc
         initial.map((balance) => balance * 2),
         cap * 2,
         moves.map(({ from, by: offset, amount }) => ({ from, to: (from + offset) % 3, amount })),
-        [evenProperty, noThree],
+        [evenProperty, notThreeMod4],
       ),
       searchBound: 9,
     }),
@@ -63,7 +63,7 @@ test("property: for batches too large to tabulate, the reported size is an upper
     fc.property(problems, (problem) => {
       const exact = computeGuaranteeCost(problem, decide(problem));
       // Operations without effects are always admitted, and they make the batch too large to tabulate.
-      const idle = Array.from(
+      const noOps = Array.from(
         { length: tableOperationsMax },
         (_, index): ProblemOperation => ({
           id: `idle${index}`,
@@ -73,7 +73,7 @@ test("property: for batches too large to tabulate, the reported size is an upper
           blockedBy: undefined,
         }),
       );
-      const padded = { ...problem, operations: [...problem.operations, ...idle] };
+      const padded = { ...problem, operations: [...problem.operations, ...noOps] };
       const bound = computeGuaranteeCost(padded, decide(padded));
       // Operations without conflicts are solved separately, so this size stays exact despite the padding.
       expect(bound.bestAnyOrder.proof).toBe("table");

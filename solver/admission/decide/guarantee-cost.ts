@@ -30,14 +30,20 @@ import {
 /** A maximum size and its proof. With the proof `bound`, the size is only an upper bound. */
 type BestSize = { readonly size: number; readonly proof: MaximumProof };
 
-/** What the guarantees cost, in operations. Only those that could be decided are counted. */
+/**
+ * Compares the number of admitted operations with what other strategies could admit. Only decidable operations are
+ * counted.
+ */
 export type GuaranteeCost = {
   readonly admitted: number;
-  /** The largest set with the same guarantees. */
+  /** The size of the largest set with the same guarantees. */
   readonly bestAnyOrder: BestSize;
-  /** Applied one by one in arrival order, each kept if the state after it is allowed. */
+  /**
+   * The number admitted by applying operations one by one in arrival order, keeping each if the resulting state is
+   * allowed.
+   */
   readonly arrivalSerial: number;
-  /** The largest set that has one order with every state allowed. */
+  /** The size of the largest set that has at least one order in which every state is allowed. */
   readonly bestFixedOrder: BestSize;
 };
 
@@ -47,17 +53,17 @@ export function computeGuaranteeCost(
 ): GuaranteeCost {
   const operations = problem.operations.filter((_, index) => decision.reasons[index] === undefined);
   const admitted = decision.admitted.filter((isAdmitted) => isAdmitted).length;
-  const all = operations.length;
-  if (admitted === all && decision.components.length === 0) {
+  const operationCount = operations.length;
+  if (admitted === operationCount && decision.components.length === 0) {
     // Everything was admitted in any order, so no other strategy can admit more.
     const bestFixedOrder = {
-      size: all,
-      proof: all > tableOperationsMax ? "bound" : "table",
+      size: operationCount,
+      proof: operationCount > tableOperationsMax ? "bound" : "table",
     } as const;
     return {
       admitted,
-      bestAnyOrder: { size: all, proof: "table" },
-      arrivalSerial: all,
+      bestAnyOrder: { size: operationCount, proof: "table" },
+      arrivalSerial: operationCount,
       bestFixedOrder,
     };
   }
@@ -146,7 +152,7 @@ function createOutOfBoundsCheck({
   keys,
 }: AdmissionProblem): (key: number, balance: Int) => boolean {
   const headroom = getHeadroom(keys);
-  const ends = keys.map(({ initial }, key) => {
+  const allowedRanges = keys.map(({ initial }, key) => {
     const [below, above] = [headroom.debits[key], headroom.credits[key]];
     return {
       low: below === undefined ? undefined : subtract(initial, below),
@@ -154,7 +160,7 @@ function createOutOfBoundsCheck({
     };
   });
   return (key, balance) => {
-    const { low, high } = ends[key] ?? {};
+    const { low, high } = allowedRanges[key] ?? {};
     return (low !== undefined && balance < low) || (high !== undefined && balance > high);
   };
 }
@@ -176,9 +182,9 @@ function countSerial(problem: AdmissionProblem, operations: readonly ProblemOper
 }
 
 /**
- * Returns an upper bound: the tightest of three. On each key, no more debits fit than the smallest ones,
- * even if every credit comes first. The same holds for credits. A component admits no more than its
- * largest admissible subset.
+ * Returns an upper bound on the size of the best fixed order, as the tightest of three bounds. First, a key fits the
+ * most debits when the smallest are taken and every credit comes before them. Second, the same holds for credits.
+ * Third, a component admits no more than its largest admissible subset.
  */
 function computeFixedOrderBound(
   problem: AdmissionProblem,
@@ -193,16 +199,19 @@ function computeFixedOrderBound(
   return operations.length - Math.max(...excluded);
 }
 
-/** Counts the operations that cannot fit. Each counts only at its first key on this side, so never twice. */
+/**
+ * Counts the operations that cannot fit on this side. An operation is counted only against its first key on the side,
+ * so it is never counted twice.
+ */
 function countExcludedOnSide(
   problem: AdmissionProblem,
   operations: readonly ProblemOperation[],
   side: BalanceSide,
 ): number {
   const isCounted = ({ delta }: KeyEffect): boolean => getSide(delta) === side;
-  const counted = operations.flatMap(({ effects }) => effects.find(isCounted) ?? []);
+  const countedEffects = operations.flatMap(({ effects }) => effects.find(isCounted) ?? []);
   const requested = createReservations(problem.keys.length);
-  for (const effect of counted) reserveEffect(requested, effect);
+  for (const effect of countedEffects) reserveEffect(requested, effect);
   for (const { effects } of operations) {
     for (const effect of effects) if (!isCounted(effect)) reserveEffect(requested, effect);
   }
@@ -216,7 +225,7 @@ function countExcludedOnSide(
     );
     if (total > capacity) contended.set(key, { capacity, sizes: [] });
   }
-  for (const { key, delta } of counted) contended.get(key)?.sizes.push(getMagnitude(delta));
+  for (const { key, delta } of countedEffects) contended.get(key)?.sizes.push(getMagnitude(delta));
   let excluded = 0;
   for (const { capacity, sizes } of contended.values()) {
     excluded += sizes.length - countSmallestFitting(sizes, capacity);

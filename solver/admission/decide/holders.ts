@@ -165,38 +165,41 @@ function pickEarliest(
   count: number,
   threshold: Int,
 ): readonly number[] {
-  const best = sumLargestBySuffix(holders, count);
+  const largestSums = sumLargestBySuffix(holders, count);
   const members: number[] = [];
-  let missing = threshold;
+  let remainingAmount = threshold;
   for (const [index, { amount }] of holders.entries()) {
-    const others = count - members.length - 1;
-    if (others < 0) break;
-    if (add(amount, best[index + 1]?.[others] ?? 0) < missing) continue;
+    const remainingPicks = count - members.length - 1;
+    if (remainingPicks < 0) break;
+    if (add(amount, largestSums[index + 1]?.[remainingPicks] ?? 0) < remainingAmount) continue;
     members.push(index);
-    missing = subtract(missing, amount);
+    remainingAmount = subtract(remainingAmount, amount);
   }
   return members;
 }
 
-/** Returns `best[at][n]`: the sum of the n largest amounts from position `at` on, or of all if fewer remain. */
+/**
+ * Returns a table whose entry `[index][n]` is the sum of the n largest amounts from `index` on, or of all of them if
+ * fewer remain.
+ */
 function sumLargestBySuffix(
   holders: readonly ReservationHolder[],
   count: number,
 ): readonly (readonly Int[])[] {
-  const best: Int[][] = [];
-  const top: Int[] = [];
+  const largestSums: Int[][] = [];
+  const largestAmounts: Int[] = [];
   for (let index = holders.length - 1; index >= 0; index -= 1) {
     const amount = holders[index]?.amount ?? 0;
-    const insertAt = top.findIndex((other) => other < amount);
-    top.splice(insertAt === -1 ? top.length : insertAt, 0, amount);
-    top.length = Math.min(top.length, count);
-    best[index] = sumPrefixes(top, count);
+    const insertAt = largestAmounts.findIndex((other) => other < amount);
+    largestAmounts.splice(insertAt === -1 ? largestAmounts.length : insertAt, 0, amount);
+    largestAmounts.length = Math.min(largestAmounts.length, count);
+    largestSums[index] = sumPrefixes(largestAmounts, count);
   }
-  return best;
+  return largestSums;
 }
 
-function sumPrefixes(top: readonly Int[], count: number): Int[] {
+function sumPrefixes(largestAmounts: readonly Int[], count: number): Int[] {
   const totals: Int[] = [0];
-  for (let n = 0; n < count; n += 1) totals.push(add(totals[n] ?? 0, top[n] ?? 0));
+  for (let n = 0; n < count; n += 1) totals.push(add(totals[n] ?? 0, largestAmounts[n] ?? 0));
   return totals;
 }

@@ -30,7 +30,7 @@ function createProblem(
     { key: "B", initial: b, limits: [cap, floor] },
     { key: "A + B", initial: a + b, limits: [{ ...floor, name: "both" }], sumOf: [0, 1] },
   ];
-  const touched: ProblemOperation = {
+  const problemOperation: ProblemOperation = {
     id: "t1",
     footprint: ["B"],
     touches: [1],
@@ -38,7 +38,7 @@ function createProblem(
     blockedBy: undefined,
     ...operation,
   };
-  return { keys, properties, operations: [touched], searchBound: 8 };
+  return { keys, properties, operations: [problemOperation], searchBound: 8 };
 }
 
 const blockedReason = { reason: "unclassified write", operation: "transfer" } as const;

@@ -16,49 +16,49 @@ import type {
 export function findInitialReasons(
   problem: AdmissionProblem,
 ): readonly (BlockingReason | undefined)[] {
-  const violated = findInitialViolations(problem);
-  return problem.operations.map((operation) => findReason(operation, problem, violated));
+  const violationsByKey = findInitialViolations(problem);
+  return problem.operations.map((operation) => findReason(operation, problem, violationsByKey));
 }
 
 function findReason(
   operation: ProblemOperation,
   problem: AdmissionProblem,
-  violated: ReadonlyMap<number, readonly string[]>,
+  violationsByKey: ReadonlyMap<number, readonly string[]>,
 ): BlockingReason | undefined {
   if (operation.blockedBy !== undefined) return operation.blockedBy;
   if (operation.touches.length < operation.footprint.length) {
-    const known = new Set(operation.touches.map((key) => problem.keys[key]?.key));
+    const knownKeys = new Set(operation.touches.map((key) => problem.keys[key]?.key));
     return {
       reason: "unknown key",
-      keys: operation.footprint.filter((key) => !known.has(key)),
+      keys: operation.footprint.filter((key) => !knownKeys.has(key)),
     };
   }
-  if (violated.size === 0) return undefined;
+  if (violationsByKey.size === 0) return undefined;
   const touched = [...operation.touches, ...(operation.sums ?? [])];
-  const broken = touched.filter((key) => violated.has(key));
-  const [key] = broken;
+  const violatedKeys = touched.filter((key) => violationsByKey.has(key));
+  const [key] = violatedKeys;
   if (key === undefined) return undefined;
-  const names = new Set(broken.flatMap((index) => violated.get(index) ?? []));
+  const names = new Set(violatedKeys.flatMap((index) => violationsByKey.get(index) ?? []));
   return { reason: "initial state violates", key, violated: [...names] };
 }
 
-/** Returns, for each key, the bounds, then the properties, that the initial state breaks. */
+/** Returns, for each key, the names of the bounds and then the properties that the initial state violates. */
 export function findInitialViolations(
   problem: AdmissionProblem,
 ): ReadonlyMap<number, readonly string[]> {
   const falseAtStart = problem.properties.map((property) => !holdsAtStart(problem, property));
-  const readers = indexPropertiesByKey(problem);
+  const propertiesByKey = indexPropertiesByKey(problem);
   const { debits, credits } = getHeadroom(problem.keys);
-  const violated = new Map<number, readonly string[]>();
+  const violationsByKey = new Map<number, readonly string[]>();
   for (const [key, state] of problem.keys.entries()) {
     const isOutOfBounds = (debits[key] ?? 0) < 0 || (credits[key] ?? 0) < 0;
     const names = isOutOfBounds ? [...getViolatedBounds(state)] : [];
-    for (const index of readers[key] ?? []) {
+    for (const index of propertiesByKey[key] ?? []) {
       if (falseAtStart[index] === true) names.push(problem.properties[index]?.name ?? "");
     }
-    if (names.length > 0) violated.set(key, names);
+    if (names.length > 0) violationsByKey.set(key, names);
   }
-  return violated;
+  return violationsByKey;
 }
 
 function getViolatedBounds(state: KeyState): readonly string[] {

@@ -20,9 +20,10 @@ function findLargestByBruteForce(problem: AdmissionProblem): readonly number[] {
   for (let subset = 0; subset < 2 ** all.length; subset += 1) {
     const members = all.filter((index) => (subset & (1 << index)) !== 0);
     const firstDifference = members.findIndex((index, position) => index !== best[position]);
-    const isFirst =
+    const arrivesEarlier =
       firstDifference >= 0 && (members[firstDifference] ?? 0) < (best[firstDifference] ?? 0);
-    if (members.length < best.length || (members.length === best.length && !isFirst)) continue;
+    if (members.length < best.length || (members.length === best.length && !arrivesEarlier))
+      continue;
     const operations = members.flatMap((index) => problem.operations[index] ?? []);
     if (decide({ ...problem, operations }).admitted.every((isAdmitted) => isAdmitted))
       best = members;
@@ -40,7 +41,7 @@ const contendedMove: fc.Arbitrary<TransferMove> = fc
   .map(({ from, by: offset, amount }) => ({ from, to: (from + offset) % 3, amount }));
 
 test("property: maximum mode admits the largest admissible set, with ties broken by arrival", () => {
-  let larger = 0;
+  let runsBeatingGreedy = 0;
   assertProperty(
     fc.property(
       balances,
@@ -58,12 +59,12 @@ test("property: maximum mode admits the largest admissible set, with ties broken
         const { atMost, proof } = findMaximumSet(problem, decision);
         expect(atMost).toBe(size);
         expect(proof).not.toBe("bound");
-        const byArrival = decide(problem).admitted.filter((isAdmitted) => isAdmitted).length;
-        expect(size).toBeGreaterThanOrEqual(byArrival);
-        if (size > byArrival) larger += 1;
+        const greedyCount = decide(problem).admitted.filter((isAdmitted) => isAdmitted).length;
+        expect(size).toBeGreaterThanOrEqual(greedyCount);
+        if (size > greedyCount) runsBeatingGreedy += 1;
       },
     ),
-    { numRuns: 150, reached: () => expect(larger).toBeGreaterThan(3) },
+    { numRuns: 150, reached: () => expect(runsBeatingGreedy).toBeGreaterThan(3) },
   );
 });
 

@@ -22,7 +22,7 @@ import { isAdmissible } from "./search.ts";
 export type MaximumProof = "table" | "sorted prefix" | "bound";
 
 export type MaximumSet = {
-  /** Positions of operations, ascending: as many as `atMost` unless the proof is a bound. */
+  /** The indices of the chosen operations, ascending. There are exactly `atMost` of them, unless `proof` is `bound`. */
   readonly chosen: readonly number[];
   readonly atMost: number;
   readonly proof: MaximumProof;
@@ -60,11 +60,12 @@ function collectChosen(
 
 function solveGroup(contention: Contention, group: readonly number[]): MaximumSet {
   const { demand, search } = contention;
-  const allContest = (count: number): boolean =>
+  const allHaveContestedCount = (count: number): boolean =>
     group.every((index) => demand.count[index] === count && !search.componentOf.has(index));
   // A single operation without conflicts fits regardless of what else is admitted.
-  if (group.length === 1 && allContest(0)) return { chosen: group, atMost: 1, proof: "table" };
-  const isSingleKey = allContest(1);
+  if (group.length === 1 && allHaveContestedCount(0))
+    return { chosen: group, atMost: 1, proof: "table" };
+  const isSingleKey = allHaveContestedCount(1);
   if (group.length <= tableOperationsMax) {
     const chosen = isSingleKey
       ? searchLargestForKey(contention, group)
@@ -167,28 +168,30 @@ function createMembershipTracker({ problem, search, headroom }: Contention): Mem
   const subsets = new Map<number, number>();
   let violatedBounds = 0;
   let unsafeComponents = 0;
-  const isOver = ({ key, delta }: KeyEffect): number => {
+  const countViolation = ({ key, delta }: KeyEffect): number => {
     const side = getSide(delta);
     const available = headroom[side][key];
     return available !== undefined && (reserved[side][key] ?? 0) > available ? 1 : 0;
   };
-  const hasNoOrder = (component: number): number => {
-    const searched = search.components[component]?.searchTables;
-    return searched !== undefined && searched.admissible[subsets.get(component) ?? 0] !== 1 ? 1 : 0;
+  const countUnsafe = (component: number): number => {
+    const searchTables = search.components[component]?.searchTables;
+    return searchTables !== undefined && searchTables.admissible[subsets.get(component) ?? 0] !== 1
+      ? 1
+      : 0;
   };
   return {
     change: (index, sign) => {
       for (const effect of problem.operations[index]?.effects ?? []) {
-        violatedBounds -= isOver(effect);
+        violatedBounds -= countViolation(effect);
         adjustReservation(reserved, effect, sign);
-        violatedBounds += isOver(effect);
+        violatedBounds += countViolation(effect);
       }
       const component = search.componentOf.get(index);
       if (component === undefined) return;
       const bit = search.components[component]?.operations.indexOf(index) ?? -1;
-      unsafeComponents -= hasNoOrder(component);
+      unsafeComponents -= countUnsafe(component);
       subsets.set(component, (subsets.get(component) ?? 0) ^ (1 << bit));
-      unsafeComponents += hasNoOrder(component);
+      unsafeComponents += countUnsafe(component);
     },
     isAdmissible: () => violatedBounds === 0 && unsafeComponents === 0,
   };
@@ -200,17 +203,19 @@ function adjustReservation(reserved: Reservations, { key, delta }: KeyEffect, si
 }
 
 /**
- * Returns an upper bound for the group: the tightest of three. On each key, no more debits fit than the
- * smallest ones, counting each operation at one key only. The same holds for credits. A component admits
- * no more than its largest admissible subset.
+ * Returns an upper bound on the group's admitted operations, as the tightest of three bounds. First, a key fits the
+ * most debits when the smallest are taken, with each operation counted at one key only. Second, the same holds for
+ * credits. Third, a component admits no more than its largest admissible subset.
  */
 function computeUpperBound(contention: Contention, group: readonly number[]): number {
   const { componentOf, components } = contention.search;
-  const touched = new Set(group.flatMap((index) => components[componentOf.get(index) ?? -1] ?? []));
+  const affectedComponents = new Set(
+    group.flatMap((index) => components[componentOf.get(index) ?? -1] ?? []),
+  );
   const excluded = [
     countExcludedOnSide(contention, group, "debits"),
     countExcludedOnSide(contention, group, "credits"),
-    countExcludedBySearch([...touched]),
+    countExcludedBySearch([...affectedComponents]),
   ];
   return group.length - Math.max(...excluded);
 }
@@ -220,12 +225,12 @@ function countExcludedOnSide(
   group: readonly number[],
   side: BalanceSide,
 ): number {
-  const counted = group.flatMap((index) => {
+  const countedEffects = group.flatMap((index) => {
     const effects = problem.operations[index]?.effects ?? [];
     return effects.find(({ delta }) => getSide(delta) === side) ?? [];
   });
   let excluded = 0;
-  for (const [key, effects] of Map.groupBy(counted, (effect) => effect.key)) {
+  for (const [key, effects] of Map.groupBy(countedEffects, (effect) => effect.key)) {
     const available = headroom[side][key];
     const sizes = effects.map(({ delta }) => getMagnitude(delta));
     if (available !== undefined) excluded += sizes.length - countSmallestFitting(sizes, available);
@@ -235,9 +240,9 @@ function countExcludedOnSide(
 
 /** Returns how many of the amounts, taken smallest first, fit into the headroom. */
 export function countSmallestFitting(amounts: readonly Int[], headroom: Int): number {
-  let all: Int = 0;
-  for (const amount of amounts) all = add(all, amount);
-  if (all <= headroom) return amounts.length;
+  let total: Int = 0;
+  for (const amount of amounts) total = add(total, amount);
+  if (total <= headroom) return amounts.length;
   let sum: Int = 0;
   let count = 0;
   for (const index of argsort(amounts)) {
@@ -253,9 +258,10 @@ export function countExcludedBySearch(components: SearchResults["components"]): 
   let excluded = 0;
   for (const { operations, searchTables } of components) {
     if (searchTables === undefined) continue;
-    const all = 2 ** operations.length - 1;
+    const fullSubset = 2 ** operations.length - 1;
     excluded +=
-      operations.length - countElements(findLargestSubset(all, searchTables.admissible) ?? 0);
+      operations.length -
+      countElements(findLargestSubset(fullSubset, searchTables.admissible) ?? 0);
   }
   return excluded;
 }

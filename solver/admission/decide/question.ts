@@ -42,11 +42,11 @@ export type ProblemOperation = {
   readonly id: string;
   /** Every key that the declaration names for this input, each once, in declaration order. */
   readonly footprint: readonly string[];
-  /** The positions of those keys that exist. */
+  /** The indices of the footprint's keys that exist in the state. */
   readonly touches: readonly number[];
-  /** The positions of the sums that those keys are part of. */
+  /** The indices of the bounded sums that include those keys. */
   readonly sums?: readonly number[];
-  /** Net changes that are not zero, in the order of the footprint; then those of the sums. */
+  /** The nonzero net changes to keys, in footprint order, followed by the net changes to bounded sums. */
   readonly effects: readonly KeyEffect[];
   /** Set when a reason other than the balances already prevents deciding the operation. */
   readonly blockedBy: BlockingReason | undefined;
@@ -63,7 +63,7 @@ export type BlockingReason =
   | {
       readonly reason: "initial state violates";
       readonly key: number;
-      /** The first one names the reason. */
+      /** The names of the violated bounds and properties. The first one is reported as the reason. */
       readonly violated: readonly string[];
     }
   | {

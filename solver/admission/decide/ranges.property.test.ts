@@ -135,11 +135,13 @@ test("property: if components were searched, a range gives the amounts that fit 
         if (result === undefined || result.given === "the batch") continue;
         for (let size = -40; size <= 40; size += 1) {
           const amount = transfer.amount < 0 ? -size : size;
-          const joined = [...problem.operations.entries()].flatMap(([position, operation]) => {
-            if (position === index) return [createMoveOperation({ ...transfer, amount }, index)];
-            return decision.admitted[position] === true ? [operation] : [];
-          });
-          const redecided = decide({ ...problem, properties: [], operations: joined });
+          const withCandidate = [...problem.operations.entries()].flatMap(
+            ([position, operation]) => {
+              if (position === index) return [createMoveOperation({ ...transfer, amount }, index)];
+              return decision.admitted[position] === true ? [operation] : [];
+            },
+          );
+          const redecided = decide({ ...problem, properties: [], operations: withCandidate });
           expect(redecided.admitted.every((isAdmitted) => isAdmitted)).toBe(isWithin(result, size));
         }
       }

@@ -35,8 +35,10 @@ export function getIndependentRanges(
   const headroom = getHeadroom(problem.keys);
   return problem.keys.map(({ initial }, key) => {
     const getSlack = (side: BalanceSide): Int | undefined => {
-      const left = headroom[side][key];
-      return left === undefined ? undefined : subtract(left, getReserved(demand, side, key));
+      const sideHeadroom = headroom[side][key];
+      return sideHeadroom === undefined
+        ? undefined
+        : subtract(sideHeadroom, getReserved(demand, side, key));
     };
     const below = getSlack("debits");
     const above = getSlack("credits");
@@ -70,7 +72,7 @@ export function getAdmittedRanges(
   const { mode, components, componentOf, admitted } = decision;
   const isArrivalOnly =
     mode === "greedy" && components.every(({ searchTables }) => searchTables === undefined);
-  const given = isArrivalOnly ? "the batch" : "the other admitted";
+  const assumption = isArrivalOnly ? "the batch" : "the other admitted";
   const reserved = isArrivalOnly ? createReservations(problem.keys.length) : decision.reserved;
   const getFittingRange = createFittingRangeLookup(problem, reserved);
   const ranges = problem.operations.map((operation, index): AdmittedRange | undefined => {
@@ -80,14 +82,14 @@ export function getAdmittedRanges(
       ? getFittingRange(operation, !isArrivalOnly && admitted[index] === true)
       : undefined;
     if (isArrivalOnly && admitted[index] === true) reserveOperation(reserved, operation);
-    return range && { low: range.low, high: range.high, given };
+    return range && { low: range.low, high: range.high, given: assumption };
   });
   return (index) => ranges[index];
 }
 
 /**
- * Returns a function for the amounts that fit in addition to `reserved`. `isReserved` means that `reserved` includes
- * the operation.
+ * Returns a function that computes the range of amounts for which an operation fits on top of `reserved`. Its
+ * `isReserved` argument says that `reserved` already includes the operation.
  */
 function createFittingRangeLookup(
   { keys }: AdmissionProblem,
@@ -99,12 +101,12 @@ function createFittingRangeLookup(
     let high: Int | undefined;
     for (const { key, delta } of effects) {
       const side = getSide(delta);
-      const other = getOppositeSide(side);
-      const oppositeHeadroom = headroom[other][key];
+      const oppositeSide = getOppositeSide(side);
+      const oppositeHeadroom = headroom[oppositeSide][key];
       if (oppositeHeadroom !== undefined)
         reverseLimit = minDefined(
           reverseLimit,
-          subtract(oppositeHeadroom, getReserved(reserved, other, key)),
+          subtract(oppositeHeadroom, getReserved(reserved, oppositeSide, key)),
         );
       const sameSideHeadroom = headroom[side][key];
       if (sameSideHeadroom === undefined) continue;
@@ -115,8 +117,8 @@ function createFittingRangeLookup(
   };
 }
 
-function minDefined(one: Int | undefined, other: Int): Int {
-  return one !== undefined && one < other ? one : other;
+function minDefined(one: Int | undefined, otherValue: Int): Int {
+  return one !== undefined && one < otherValue ? one : otherValue;
 }
 
 function hasUniformMagnitude({ effects }: ProblemOperation): boolean {
@@ -126,7 +128,10 @@ function hasUniformMagnitude({ effects }: ProblemOperation): boolean {
   return effects.every(({ delta }) => getMagnitude(delta) === size);
 }
 
-/** Returns a test of whether an operation could be admitted alone in the state that the write leaves. */
+/**
+ * Returns a function that checks whether an operation could be admitted on its own, starting from the state after the
+ * write.
+ */
 export function createFitsAfterWriteCheck(
   problem: AdmissionProblem,
   decision: AdmissionDecision,
@@ -138,22 +143,23 @@ export function createFitsAfterWriteCheck(
       getReserved(reserved, "credits", key),
     ),
   );
-  const readers = indexPropertiesByKey(problem);
+  const propertiesByKey = indexPropertiesByKey(problem);
   return (index) => {
     const operation = problem.operations[index];
     if (operation === undefined) throw new RangeError(`no operation ${index}`);
-    const after = new Map(operation.effects.map(({ key, delta }) => [key, delta]));
-    const balance = (key: number): Int => add(final[key] ?? 0, after.get(key) ?? 0);
+    const deltaByKey = new Map(operation.effects.map(({ key, delta }) => [key, delta]));
+    const getBalanceAfter = (key: number): Int => add(final[key] ?? 0, deltaByKey.get(key) ?? 0);
     return (
       operation.effects.every(({ key, delta }) =>
         problem.keys[key]?.limits.every(
           (limit) =>
-            getLimitedSide(limit) !== getSide(delta) || getLimitHeadroom(balance(key), limit) >= 0,
+            getLimitedSide(limit) !== getSide(delta) ||
+            getLimitHeadroom(getBalanceAfter(key), limit) >= 0,
         ),
       ) &&
-      getAffectedProperties(operation, readers).every((property) => {
+      getAffectedProperties(operation, propertiesByKey).every((property) => {
         const declared = problem.properties[property];
-        return declared?.holds(declared.keys.map(balance)) === true;
+        return declared?.holds(declared.keys.map(getBalanceAfter)) === true;
       })
     );
   };

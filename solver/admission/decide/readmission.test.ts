@@ -2,8 +2,9 @@ import { expect, test } from "vitest";
 import { decide } from "./decide.ts";
 import type { AdmissionProblem, BalanceProperty, ProblemOperation } from "./question.ts";
 
-// An operation that was dropped because of a property may be readmitted once others are admitted, because they move
-// its keys past the forbidden value. Dropping it, and another operation, is what freed the headroom for them.
+// An operation that was dropped because of a property may be readmitted later, because newly admitted operations can
+// move its keys past the forbidden value. In these tests, those operations fit only because dropping it and one other
+// operation freed headroom.
 
 const keys = ["S", "A", "P", "Q", "R"] as const;
 type Key = (typeof keys)[number];
@@ -59,7 +60,8 @@ test("in greedy mode, readmitting one operation lets an earlier dropped one be r
       createTransfer(3, "S", "P", 3),
     ],
   );
-  // P takes the values 2, 5 and 6. Nothing moves Q past 1 for the second operation, and its headroom on A is used up.
+  // In the witness order, P takes the values 2, 5 and 6. t1 stays deferred: no operation moves Q past 1, and the
+  // headroom on A is used up.
   const { admitted, components } = decide(problem);
   expect(admitted).toEqual([true, false, true, true]);
   expect(components.map(({ witness }) => witness?.order)).toEqual([[2, 3, 0], undefined]);

@@ -36,17 +36,17 @@ export function searchOrders(
   operations: readonly number[],
   properties: readonly number[],
 ): SearchTables {
-  const declared = properties.map((index) => getProperty(problem, index));
-  const table = (scope: BalanceProperty["scope"]): SubsetTable =>
+  const checkedProperties = properties.map((index) => getProperty(problem, index));
+  const buildTable = (scope: BalanceProperty["scope"]): SubsetTable =>
     buildBalanceTable(
       problem,
       operations,
-      declared.filter((property) => property.scope === scope),
+      checkedProperties.filter((property) => property.scope === scope),
     );
-  const allowed = table("step");
+  const allowed = buildTable("step");
   const admissible = tabulateReachable(operations.length, allowed);
-  if (declared.some((property) => property.scope === "commit")) {
-    const validAtCommit = table("commit");
+  if (checkedProperties.some((property) => property.scope === "commit")) {
+    const validAtCommit = buildTable("commit");
     for (let subset = 0; subset < admissible.length; subset += 1) {
       if (validAtCommit[subset] !== 1) admissible[subset] = 0;
     }

@@ -1,7 +1,7 @@
 import { createInputError } from "../../program/input-error.ts";
 import type { BatchDecision } from "../decide-batch.ts";
 
-/** The external tool enumerates all orders, so exports must be small. */
+/** The external checker, such as TLC, enumerates all orders, so an exported batch must be small. */
 const exportOperationsMax = 20;
 
 /** Throws if the problem is too large, or has no verdict to compare with the external tool's. */

@@ -8,8 +8,8 @@ import { assertExportable } from "./exportable.ts";
 
 /**
  * Exports a batch as accounts and transfers for a double-entry ledger like TigerBeetle, with the result code that each
- * transfer should get when they run one by one in arrival order. There, an account's balance is its credits minus its
- * debits, measured from the key's lower bound.
+ * transfer should get when they run one by one in arrival order. In that ledger, an account's balance is its credits
+ * minus its debits, measured from the key's lower bound.
  *
  * A lower bound becomes `debits_must_not_exceed_credits`. That flag and its opposite are mutually exclusive, so if a
  * key also has an upper bound, a credit becomes five linked transfers: make the transfer, move the limit to a control
@@ -121,7 +121,7 @@ function toTransfers(problem: AdmissionProblem, accounts: readonly Account[]): r
   });
 }
 
-/** Returns the first result code that applies, in the order in which that ledger checks them. */
+/** Returns the first result code that applies, in the order in which TigerBeetle checks them. */
 function getResultCode({ keys }: AdmissionProblem, balances: readonly Int[], move: Move): string {
   const { source, target, amount } = move;
   if (source === target) return "accounts_must_be_different";
@@ -150,26 +150,26 @@ function buildTransferChain(
   };
   if (control === undefined || source === target) return [{ ...baseTransfer, flags: [] }];
   const limit = String(control.limit);
-  const between = (debit: string, credit: string): object => ({
+  const accountPair = (debit: string, credit: string): object => ({
     debit_account_id: debit,
     credit_account_id: credit,
   });
   return [
     { ...baseTransfer, flags: ["linked"] },
-    { id: id(1), ...between(control.id, operatorAccountId), amount: limit, flags: ["linked"] },
+    { id: id(1), ...accountPair(control.id, operatorAccountId), amount: limit, flags: ["linked"] },
     {
       id: id(2),
-      ...between(to, control.id),
+      ...accountPair(to, control.id),
       amount: "max",
       flags: ["linked", "balancing_debit", "pending"],
     },
     {
       id: id(3),
-      ...between(to, control.id),
+      ...accountPair(to, control.id),
       amount: "0",
       pending_id: id(2),
       flags: ["linked", "void_pending_transfer"],
     },
-    { id: id(4), ...between(operatorAccountId, control.id), amount: limit, flags: [] },
+    { id: id(4), ...accountPair(operatorAccountId, control.id), amount: limit, flags: [] },
   ];
 }

@@ -75,9 +75,9 @@ function readName(reader: Reader): string {
   return text;
 }
 
-function declare({ names }: Reader, declared: string, params: number): void {
-  if (names.has(declared)) throw new Error(`${declared} is declared twice`);
-  names.set(declared, params);
+function declare({ names }: Reader, name: string, params: number): void {
+  if (names.has(name)) throw new Error(`${name} is declared twice`);
+  names.set(name, params);
 }
 
 /** The definitions of the standard modules, limited to those that are used. */
@@ -89,13 +89,13 @@ const standardModules = new Map([
 
 function readUnit(reader: Reader): void {
   if (accept(reader, "EXTENDS")) {
-    for (const extended of readNames(reader)) {
-      const definitions = standardModules.get(extended);
+    for (const moduleName of readNames(reader)) {
+      const definitions = standardModules.get(moduleName);
       if (definitions === undefined) throw createSyntaxError(reader, "a standard module");
       for (const [identifier, params] of definitions) declare(reader, identifier, params);
     }
   } else if (accept(reader, "CONSTANT") || accept(reader, "VARIABLES")) {
-    for (const declared of readNames(reader)) declare(reader, declared, 0);
+    for (const name of readNames(reader)) declare(reader, name, 0);
   } else {
     readDefinition(reader);
   }
@@ -108,12 +108,12 @@ function readNames(reader: Reader): readonly string[] {
 }
 
 function readDefinition(reader: Reader): void {
-  const defined = readName(reader);
+  const definedName = readName(reader);
   const params = accept(reader, "(") ? readNames(reader) : [];
   if (params.length > 0) expectToken(reader, ")");
   expectToken(reader, "==");
   withBoundNames(reader, params, () => readExpression(reader, 0));
-  declare(reader, defined, params.length);
+  declare(reader, definedName, params.length);
 }
 
 /** Calls `read` with these names in scope, and removes them afterwards. */
@@ -222,9 +222,9 @@ function readBrackets(reader: Reader): void {
 }
 
 function readNamed(reader: Reader): void {
-  const used = readName(reader);
-  const params = used === "TRUE" ? 0 : reader.names.get(used);
-  if (params === undefined) throw new Error(`${used} is used before it is declared`);
+  const usedName = readName(reader);
+  const params = usedName === "TRUE" ? 0 : reader.names.get(usedName);
+  if (params === undefined) throw new Error(`${usedName} is used before it is declared`);
   if (params === 0) return;
   expectToken(reader, "(");
   for (let remaining = params; remaining > 0; remaining -= 1) {

@@ -94,28 +94,28 @@ function getAllowedTuples(
   holds: (balances: readonly Int[]) => boolean,
 ): readonly string[] {
   const balances = problem.keys.map(({ initial }) => initial);
-  const seen = new Set<string>();
-  const record = (): void => {
+  const allowedTuples = new Set<string>();
+  const recordState = (): void => {
     const tuple = keys.map((key) => balances[key] ?? 0);
-    if (holds(tuple)) seen.add(formatSequence(tuple.map(String)));
+    if (holds(tuple)) allowedTuples.add(formatSequence(tuple.map(String)));
   };
-  record();
+  recordState();
   for (const index of getWitnessOrder(decision)) {
     for (const { key, delta } of problem.operations[index]?.effects ?? []) {
       balances[key] = add(balances[key] ?? 0, delta);
     }
-    record();
+    recordState();
   }
-  return [...seen];
+  return [...allowedTuples];
 }
 
 function assertFits32Bits({ problem }: BatchDecision): void {
   const max = 2 ** 31 - 1;
   for (const [keyIndex, { key, initial, limits }] of problem.keys.entries()) {
-    const moved = problem.operations.flatMap(({ effects }) =>
+    const magnitudes = problem.operations.flatMap(({ effects }) =>
       effects.filter((effect) => effect.key === keyIndex).map(({ delta }) => getMagnitude(delta)),
     );
-    const maxMagnitude = moved.reduce(add, getMagnitude(initial));
+    const maxMagnitude = magnitudes.reduce(add, getMagnitude(initial));
     const isLarge = maxMagnitude > max || limits.some(({ limit }) => limit > max || limit < -max);
     if (isLarge) throw createInputError(`The numbers on ${key} exceed TLC's 32-bit integers.`);
   }

@@ -7,7 +7,7 @@ export type ValueChooser = {
   readonly integer: () => bigint;
   readonly text: () => string;
   /** Returns an integer from 0 to `count - 1`. */
-  readonly below: (count: number) => number;
+  readonly integerBelow: (count: number) => number;
 };
 
 /** Limits on the length of generated lists and on the nesting of values. */
@@ -28,20 +28,20 @@ export function generateInput(
     case "Int":
       return choose.integer();
     case "Float64":
-      return [0, 1.5, -2.25][choose.below(3)] ?? 0;
+      return [0, 1.5, -2.25][choose.integerBelow(3)] ?? 0;
     case "String":
       return choose.text();
     case "Char":
       return "a";
     case "Bool":
-      return choose.below(2) === 1;
+      return choose.integerBelow(2) === 1;
     case "List":
       return allDefined(
         Array.from({ length: chooseListLength(choose, depth) }, () => generate(shape.item)),
       );
     case "Option": {
       const isNested = getTypeShape(shape.item, types).tag === "Option";
-      if (depth >= depthMax || choose.below(3) === 0) return isNested ? [] : null;
+      if (depth >= depthMax || choose.integerBelow(3) === 0) return isNested ? [] : null;
       const item = generate(shape.item);
       return isNested && item !== undefined ? [item] : item;
     }
@@ -57,7 +57,7 @@ export function generateInput(
 }
 
 function chooseListLength(choose: ValueChooser, depth: number): number {
-  return depth >= depthMax ? 0 : choose.below(listLengthMax + 1);
+  return depth >= depthMax ? 0 : choose.integerBelow(listLengthMax + 1);
 }
 
 type GeneratorContext = {
@@ -74,7 +74,7 @@ function generateData(
   // At the depth limit, only constructors without fields are chosen.
   const leafConstructors = constructors.filter(({ fields }) => fields.length === 0);
   const candidates = depth >= depthMax ? leafConstructors : constructors;
-  const variant = candidates[choose.below(candidates.length)];
+  const variant = candidates[choose.integerBelow(candidates.length)];
   if (variant === undefined) return undefined;
   const isStruct = constructors.length === 1 && variant.name === name;
   if (!isStruct && variant.fields.length === 0) return variant.name;

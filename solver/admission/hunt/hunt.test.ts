@@ -18,9 +18,9 @@ function huntFiles(files: DemoFiles, options: { runs?: number; seed?: number } =
 }
 
 /** Formats the smallest batch that drifts, for example as `transfer A A 1, transfer B C 2`. */
-function formatShrunkBatch({ found }: HuntResult): string | undefined {
-  if (found === undefined) return undefined;
-  const decoded = decodeBatch(found.batch);
+function formatShrunkBatch({ found: counterexample }: HuntResult): string | undefined {
+  if (counterexample === undefined) return undefined;
+  const decoded = decodeBatch(counterexample.batch);
   if (!decoded.ok) throw new Error(decoded.error.message);
   return decoded.value
     .map(({ operation, input }) =>
@@ -96,7 +96,7 @@ const cases: readonly (readonly [string, DemoFiles, string])[] = [
   ],
 ];
 
-test.for(cases)("the drift hunt finds and shrinks %s", async ([, files, batch]) => {
+test.for(cases)("the drift search finds and shrinks %s", async ([, files, batch]) => {
   const result = huntFiles(files);
   expect(formatShrunkBatch(result)).toBe(batch);
   const outcome = await admitFiles(new Map(files).set(batchFileName, result.found?.batch ?? ""));
@@ -104,13 +104,13 @@ test.for(cases)("the drift hunt finds and shrinks %s", async ([, files, batch]) 
   expect(outcome.text).toContain("Model drift");
 });
 
-test("the drift hunt finds nothing in correct handlers and reports how many batches it tried", () => {
+test("the drift search finds nothing in correct handlers and reports how many batches it tried", () => {
   const result = huntFiles(miniLedger);
   expect(result).toMatchObject({ tried: 600, skipped: [], found: undefined });
   expect(result.ran).toBeGreaterThan(200);
 });
 
-test("the drift hunt is deterministic for a seed, and tries nothing with zero runs", () => {
+test("the drift search is deterministic for a seed, and tries nothing with zero runs", () => {
   const [, files] = cases[0] ?? ["", miniLedger];
   expect(huntFiles(files)).toEqual(huntFiles(files));
   expect(huntFiles(files, { runs: 0 })).toEqual({
@@ -121,7 +121,7 @@ test("the drift hunt is deterministic for a seed, and tries nothing with zero ru
   });
 });
 
-test("the drift hunt finds a drift that needs two operations and shrinks the batch to two", () => {
+test("the drift search finds a drift that needs two operations and shrinks the batch to two", () => {
   const files = editHandlers(
     "if now.permits(request):",
     'if now.permits(request).and(not(balance_of(now, "B").eq_Int(61))):',

@@ -21,7 +21,7 @@ export type HuntOptions = {
 export type HuntResult = {
   /** The number of batches tried until one drifted, or in total if none did. */
   readonly tried: number;
-  /** How many of those batches admitted something. The others ran no handler. */
+  /** How many of the tried batches admitted an operation. The other batches ran no handler. */
   readonly ran: number;
   /** Handlers that were skipped, because JSON cannot express their input or they declare no effects. */
   readonly skipped: readonly string[];
@@ -52,8 +52,8 @@ export function huntForDrift(compiled: CompiledSources, options: HuntOptions): H
       4000,
     );
     const smallestDrift = context.tryBatch(smallest).drift ?? drift;
-    const found = { drift: smallestDrift, batch: encodeTrials(smallest) };
-    return { tried, ran, skipped: context.skipped, found };
+    const counterexample = { drift: smallestDrift, batch: encodeTrials(smallest) };
+    return { tried, ran, skipped: context.skipped, found: counterexample };
   }
   return { tried, ran, skipped: context.skipped, found: undefined };
 }
@@ -75,16 +75,16 @@ type HuntContext = {
 };
 
 function createHuntContext(compiled: CompiledSources, { searchBound }: HuntOptions): HuntContext {
-  const loaded = prepareProgram(compiled);
-  const { program, buildProblem } = loaded;
+  const preparedProgram = prepareProgram(compiled);
+  const { program, buildProblem } = preparedProgram;
   const types = createValueTypes(program.packages, program.evaluation);
   const { keys } = buildProblem([], searchBound);
   const defaultChooser: ValueChooser = {
     integer: () => 0n,
     text: () => keys[0]?.key ?? "",
-    below: () => 0,
+    integerBelow: () => 0,
   };
-  const canHunt = (name: string): boolean => {
+  const canGenerateInput = (name: string): boolean => {
     const handler = program.handlers.get(name);
     const rows = program.specification.operations.get(name)?.rows ?? [];
     return (
@@ -97,12 +97,14 @@ function createHuntContext(compiled: CompiledSources, { searchBound }: HuntOptio
   return {
     program,
     types,
-    handlers: names.filter(canHunt),
-    skipped: names.filter((name) => !canHunt(name)),
+    handlers: names.filter(canGenerateInput),
+    skipped: names.filter((name) => !canGenerateInput(name)),
     keys: keys.flatMap(({ key, sumOf }) => (sumOf === undefined ? [key] : [])),
     boundaries: getBoundaryValues(keys.slice(0, 50)),
     tryBatch: (batch) => {
-      const batchDecision = decidePreparedBatch(loaded, encodeTrials(batch), { searchBound });
+      const batchDecision = decidePreparedBatch(preparedProgram, encodeTrials(batch), {
+        searchBound,
+      });
       const file = { path: "", sha256: "0".repeat(64) };
       const { replay, admitted } = buildLazyResult(batchDecision, { sources: [], batch: file });
       return { drift: replay.drift, admitted: admitted.length };
@@ -117,13 +119,13 @@ function getBoundaryValues(keys: readonly KeyState[]): readonly bigint[] {
       ...limits.map(({ limit }) => getMagnitude(subtract(limit, initial))),
     ])
     .map(toBigInt);
-  const big = [2n ** 31n, 2n ** 32n, 2n ** 53n, 2n ** 63n, 2n ** 64n];
-  const around = [...headrooms, ...big].flatMap((boundary) => [
+  const powersOfTwo = [2n ** 31n, 2n ** 32n, 2n ** 53n, 2n ** 63n, 2n ** 64n];
+  const neighbors = [...headrooms, ...powersOfTwo].flatMap((boundary) => [
     boundary - 1n,
     boundary,
     boundary + 1n,
   ]);
-  const all = [0n, 1n, -1n, 2n, ...around, ...big.map((boundary) => -boundary)];
+  const all = [0n, 1n, -1n, 2n, ...neighbors, ...powersOfTwo.map((boundary) => -boundary)];
   return [...new Set(all)];
 }
 
@@ -139,7 +141,7 @@ function* generateBatches(
   }
   const random = createRandom(seed);
   for (; remaining > 0; remaining -= 1) {
-    yield Array.from({ length: 1 + random.below(4) }, () =>
+    yield Array.from({ length: 1 + random.integerBelow(4) }, () =>
       createRandomTrial(context, random),
     ).flatMap((trial) => trial ?? []);
   }
@@ -150,16 +152,16 @@ function* generateBoundaryTrials(context: HuntContext): Generator<TrialOperation
   const { handlers, keys, boundaries } = context;
   const firstKeys = keys.slice(0, 4);
   const pairs = firstKeys.flatMap((first) => firstKeys.map((second) => [first, second] as const));
-  const same = pairs.filter(([first, second]) => first === second);
-  const other = pairs.filter(([first, second]) => first !== second);
+  const sameKeyPairs = pairs.filter(([first, second]) => first === second);
+  const distinctKeyPairs = pairs.filter(([first, second]) => first !== second);
   for (const operation of handlers) {
-    for (const pair of [...same, ...other]) {
+    for (const pair of [...sameKeyPairs, ...distinctKeyPairs]) {
       for (const boundary of boundaries) {
         let callCount = 0;
         const chooser: ValueChooser = {
           integer: () => boundary,
           text: () => pair[callCount++ % 2] ?? "",
-          below: () => 0,
+          integerBelow: () => 0,
         };
         const trial = createTrial(context, operation, chooser);
         if (trial !== undefined) yield trial;
@@ -172,13 +174,13 @@ function createRandomTrial(context: HuntContext, random: SeededRandom): TrialOpe
   const { handlers, keys, boundaries } = context;
   const chooser: ValueChooser = {
     integer: () =>
-      random.below(3) === 0
-        ? (boundaries[random.below(boundaries.length)] ?? 0n)
-        : BigInt(random.below(64) - 8),
-    text: () => keys[random.below(keys.length)] ?? "",
-    below: random.below,
+      random.integerBelow(3) === 0
+        ? (boundaries[random.integerBelow(boundaries.length)] ?? 0n)
+        : BigInt(random.integerBelow(64) - 8),
+    text: () => keys[random.integerBelow(keys.length)] ?? "",
+    integerBelow: random.integerBelow,
   };
-  const operation = handlers[random.below(handlers.length)];
+  const operation = handlers[random.integerBelow(handlers.length)];
   return operation === undefined ? undefined : createTrial(context, operation, chooser);
 }
 

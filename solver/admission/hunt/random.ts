@@ -1,7 +1,7 @@
 /** A deterministic pseudorandom number generator. */
 export type SeededRandom = {
   /** Returns an integer from 0 to `count - 1`. */
-  readonly below: (count: number) => number;
+  readonly integerBelow: (count: number) => number;
 };
 
 /** Returns Marsaglia's xorshift with a Weyl sequence ("Xorshift RNGs", 2003), which works for any seed. */
@@ -16,5 +16,5 @@ export function createRandom(seed: number): SeededRandom {
     const mixed = Math.imul((state + weyl) ^ ((state + weyl) >>> 16), 0x85ebca6b);
     return (mixed ^ (mixed >>> 13)) >>> 0;
   };
-  return { below: (count) => Math.floor((next() / 2 ** 32) * count) };
+  return { integerBelow: (count) => Math.floor((next() / 2 ** 32) * count) };
 }

@@ -1,6 +1,9 @@
 import { type ExactJson, isJsonArray } from "@receipts/formats/json/exact-json.ts";
 
-/** Yields simpler values, simplest first. `texts` lists the preferred strings. */
+/**
+ * Yields simpler values, simplest first. `texts` lists the strings that a string may shrink to, in order of
+ * preference.
+ */
 export function* shrinkJson(json: ExactJson, texts: readonly string[]): Generator<ExactJson> {
   if (typeof json === "bigint") yield* shrinkInteger(json);
   else if (typeof json === "string") yield* shrinkString(json, texts);
@@ -12,9 +15,9 @@ export function* shrinkJson(json: ExactJson, texts: readonly string[]): Generato
 function* shrinkInteger(number: bigint): Generator<bigint> {
   const size = number < 0n ? -number : number;
   const sign = number < 0n ? -1n : 1n;
-  for (let part = 0n, step = size; step > 0n; step /= 2n) {
-    part = size - step;
-    yield sign * part;
+  for (let candidateSize = 0n, step = size; step > 0n; step /= 2n) {
+    candidateSize = size - step;
+    yield sign * candidateSize;
   }
   if (number < 0n) yield size;
 }
@@ -40,7 +43,10 @@ function* shrinkFields(
   }
 }
 
-/** Replaces the item by a simpler one that still fails, until there is none or `tries` runs out. */
+/**
+ * Repeatedly replaces the failing item with a simpler candidate that still fails, until no candidate fails or `tries`
+ * candidates have been tested.
+ */
 export function shrink<Item>(
   failing: Item,
   getCandidates: (item: Item) => Iterable<Item>,

@@ -26,24 +26,24 @@ export function findAmountFields(type: Type, types: ValueTypes, layout: FileLayo
   if (scale === 0 || !hasNumbers(type, types)) return new Set();
   if (isInt(type, types)) return "itself";
   const struct = getStruct(type, types);
-  const numeric = struct?.fields.filter((field) => hasNumbers(field.type, types)) ?? [];
+  const numericFields = struct?.fields.filter((field) => hasNumbers(field.type, types)) ?? [];
   const requestedNames = new Set(amountField.map(normalizeName));
-  if (requestedNames.size === 0 && numeric.length > 1) {
+  if (requestedNames.size === 0 && numericFields.length > 1) {
     throw createInputError(
-      `--scale: ${struct?.name} has several numeric fields: ${numeric.map(({ name }) => name).join(", ")}.`,
+      `--scale: ${struct?.name} has several numeric fields: ${numericFields.map(({ name }) => name).join(", ")}.`,
       "Pass --amount-field NAME for each field that is an amount.",
     );
   }
-  const chosen = numeric.filter(
+  const amountFields = numericFields.filter(
     ({ name }) => requestedNames.size === 0 || requestedNames.has(normalizeName(name)),
   );
-  if (struct === undefined || chosen.some((field) => !isInt(field.type, types))) {
+  if (struct === undefined || amountFields.some((field) => !isInt(field.type, types))) {
     throw createInputError(
       "--scale applies only to an Int or to the Int fields of a struct, but this program nests its numbers.",
       "Leave out --scale, and write amounts in minor units such as cents.",
     );
   }
-  return new Set(chosen.map(({ name }) => name));
+  return new Set(amountFields.map(({ name }) => name));
 }
 
 /** Returns the amounts in each operation's input. Throws an `InputError` if `--amount-field` names no field. */
@@ -57,11 +57,11 @@ export function findAmountFieldsByOperation(
   const fields = [...inputs.map(([, input]) => input), ...(entry === undefined ? [] : [entry])]
     .flatMap((type) => getStruct(type, types)?.fields ?? [])
     .flatMap(({ name, type }) => (isInt(type, types) ? [name] : []));
-  const known = new Set(fields.map(normalizeName));
-  const unknown = layout.amountField?.find((name) => !known.has(normalizeName(name)));
-  if (unknown !== undefined) {
+  const knownNames = new Set(fields.map(normalizeName));
+  const unknownField = layout.amountField?.find((name) => !knownNames.has(normalizeName(name)));
+  if (unknownField !== undefined) {
     throw createInputError(
-      `--amount-field ${unknown}: there is no such Int field.`,
+      `--amount-field ${unknownField}: there is no such Int field.`,
       `The Int fields are: ${[...new Set(fields)].join(", ")}.`,
     );
   }

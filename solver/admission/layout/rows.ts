@@ -20,17 +20,17 @@ export function createRowIterator({ path, text }: Source, header: TableHeader): 
   return (onRow) => {
     const visitRow = (cells: readonly string[], row: number): void => {
       if (row <= header.row || cells.every(isBlank)) return;
-      const extra = cells.length > width ? cells.slice(width).find(isFilled) : undefined;
-      if (extra !== undefined) {
+      const extraCell = cells.length > width ? cells.slice(width).find(isFilled) : undefined;
+      if (extraCell !== undefined) {
         throw createInputError(
-          `${path}: row ${row}: ${quoteInput(extra)} is beyond the header's ${width} columns.`,
+          `${path}: row ${row}: ${quoteInput(extraCell)} is beyond the header's ${width} columns.`,
           `Put quotes around a value that contains ${quoteInput(header.separator)}.`,
         );
       }
       onRow(cells, row);
     };
-    const unclosed = forEachRow(text, header.separator, visitRow, isPadded);
-    if (unclosed !== undefined) throw createQuoteError(path, unclosed);
+    const unclosedQuoteRow = forEachRow(text, header.separator, visitRow, isPadded);
+    if (unclosedQuoteRow !== undefined) throw createQuoteError(path, unclosedQuoteRow);
   };
 }
 
@@ -44,7 +44,10 @@ export function isBlank(cell: string): boolean {
   return cell.trim() === "";
 }
 
-/** Returns the style of the numbers in these columns. The table is scanned only if a number needs it. */
+/**
+ * Infers the number format of these columns. The rows are scanned for a decimal mark only when a number is ambiguous
+ * without one.
+ */
 export function inferNumberStyle(
   rows: RowIterator,
   columns: readonly number[],
@@ -52,13 +55,13 @@ export function inferNumberStyle(
 ): Omit<NumberStyle, "scale"> {
   let cached: { readonly mark: DecimalMark | undefined } | undefined;
   const infer = (): DecimalMark | undefined => {
-    // Numbers that differ only in their digits are the same evidence.
+    // Numbers that differ only in their nonzero digits say the same about the decimal mark, so they are deduplicated.
     const forms = new Set<string>();
     rows((cells) => {
       for (const column of columns) forms.add((cells[column] ?? "").replaceAll(/[2-9]/g, "1"));
     });
-    const point = inferDecimalMark(forms);
-    return point === "both" ? undefined : point;
+    const inferredMark = inferDecimalMark(forms);
+    return inferredMark === "both" ? undefined : inferredMark;
   };
   return {
     // Spreadsheets separate cells with semicolons where the comma is the decimal mark.

@@ -2,7 +2,10 @@ import type { SourceLocation } from "../../bosatsu/tree/source.ts";
 import { type Fn, unit, type Value } from "../../bosatsu/tree/value.ts";
 import { asAction, type Cell } from "../../program/actions.ts";
 
-/** The contents of all cells. The specified cell is separate, because replay reads it after each step. */
+/**
+ * The contents of all cells. The state cell, which the specification names, is stored separately because the replay
+ * reads it after each step.
+ */
 export type CellStore = {
   readonly state: Value;
   readonly others: ReadonlyMap<Cell, Value>;
@@ -12,12 +15,12 @@ type Write = { readonly cell: Cell; readonly location: SourceLocation };
 
 export type ActionResult = { readonly store: CellStore; readonly writes: readonly Write[] };
 
-/** The rollback point of a transaction that has to wait. */
+/** The point to roll back to if a transaction blocks on an `await`. */
 type Savepoint = { readonly store: CellStore; readonly writes: number };
 
 /**
- * Runs an IO action from the given cell contents, using `call` to apply its functions. Runs share nothing. Nothing
- * else runs concurrently, so an action that has to wait can never resume and ends there.
+ * Runs an IO action from the given cell contents, using `call` to apply its functions. Separate calls share no state.
+ * Nothing runs concurrently, so an action that blocks on an `await` can never resume, and ends there.
  */
 export function runAction(
   program: Value,

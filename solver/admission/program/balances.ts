@@ -14,12 +14,12 @@ import type { StateView } from "./specification.ts";
 /** Presents a state as the balances of its keys. */
 export type BalanceView = {
   /** Returns every key once, in the view's order. `repeated` is a key that the view lists twice. */
-  readonly all: (state: Value) => {
+  readonly listAll: (state: Value) => {
     readonly balances: ReadonlyMap<string, Int>;
     readonly repeated: string | undefined;
   };
   /** Returns the keys whose balance may differ, each once. All other keys are unchanged. */
-  readonly changed: (before: Value, after: Value) => readonly BalanceChange[];
+  readonly diff: (before: Value, after: Value) => readonly BalanceChange[];
 };
 
 /** A key and its new balance, which is `undefined` if the key was removed. */
@@ -30,11 +30,11 @@ export function createBalanceView(view: StateView, { call }: Evaluation): Balanc
     const getBalance = (entry: Value): Int => expectInt(call(view.balance, entry));
     const getEntries = memoizeLast((state) => call(view.entries, state));
     return {
-      all: (state) => ({
+      listAll: (state) => ({
         balances: mapValues(getDictEntries(getEntries(state)), getBalance),
         repeated: undefined,
       }),
-      changed: (before, after) =>
+      diff: (before, after) =>
         before === after
           ? []
           : diffDicts(getEntries(before), getEntries(after)).map(({ key, entry }) => ({
@@ -43,7 +43,7 @@ export function createBalanceView(view: StateView, { call }: Evaluation): Balanc
             })),
     };
   }
-  const all: BalanceView["all"] = (state) => {
+  const listAll: BalanceView["listAll"] = (state) => {
     const balances = new Map<string, Int>();
     let repeated: string | undefined;
     for (const item of listToArray(call(view.items, state))) {
@@ -55,15 +55,16 @@ export function createBalanceView(view: StateView, { call }: Evaluation): Balanc
     return { balances, repeated };
   };
   return {
-    all,
-    changed: (before, after) => (before === after ? [] : diffByListing(before, after)),
+    listAll,
+    diff: (before, after) => (before === after ? [] : diffByListing(before, after)),
   };
 
-  // A listing may depend on anything in the state, so only listing it again in full is safe.
+  // The listing function may depend on anything in the state, so the only safe way to find changes is to list all
+  // balances again.
   function diffByListing(before: Value, after: Value): readonly BalanceChange[] {
-    const current = all(after).balances;
+    const current = listAll(after).balances;
     const changes: BalanceChange[] = Array.from(current, ([key, balance]) => ({ key, balance }));
-    for (const key of all(before).balances.keys()) {
+    for (const key of listAll(before).balances.keys()) {
       if (!current.has(key)) changes.push({ key, balance: undefined });
     }
     return changes;
@@ -83,7 +84,7 @@ function mapValues<From, To>(
   map: ReadonlyMap<string, From>,
   change: (value: From) => To,
 ): ReadonlyMap<string, To> {
-  const changed = new Map<string, To>();
-  for (const [key, value] of map) changed.set(key, change(value));
-  return changed;
+  const mapped = new Map<string, To>();
+  for (const [key, value] of map) mapped.set(key, change(value));
+  return mapped;
 }

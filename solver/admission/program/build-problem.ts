@@ -67,12 +67,12 @@ export function createProblemBuilderFor(
   const properties = program.specification.properties.map((property) =>
     buildProperty(program, property, keyIndices),
   );
-  const declared = getHandlerDeclarations(program);
+  const declarations = getHandlerDeclarations(program);
   return (requests, searchBound) => ({
     keys,
     properties,
     operations: requests.map((request) =>
-      withSumEffects(buildOperation(program, request, keyIndices, declared), sums),
+      withSumEffects(buildOperation(program, request, keyIndices, declarations), sums),
     ),
     searchBound,
   });
@@ -84,12 +84,12 @@ export function getInitialBalances({
   evaluation,
 }: AdmissionProgram): ReadonlyMap<string, Int> {
   const { view, initial, location } = specification;
-  const listed = balances.all(initial);
-  if (listed.repeated !== undefined) {
-    throw createSourceError(location, `The view lists the key "${listed.repeated}" twice.`);
+  const listing = balances.listAll(initial);
+  if (listing.repeated !== undefined) {
+    throw createSourceError(location, `The view lists the key "${listing.repeated}" twice.`);
   }
   if (view.tag === "balances") {
-    for (const [key, balance] of listed.balances) {
+    for (const [key, balance] of listing.balances) {
       if (expectInt(evaluation.call(view.balance, initial, key)) === balance) continue;
       throw createSourceError(
         location,
@@ -97,7 +97,7 @@ export function getInitialBalances({
       );
     }
   }
-  return listed.balances;
+  return listing.balances;
 }
 
 function buildKeyStates(
@@ -107,19 +107,19 @@ function buildKeyStates(
 ): readonly KeyState[] {
   const { bounds, location } = program.specification;
   for (const { name, key, sum = [] } of bounds) {
-    const needed = key === undefined || isPartial ? sum : [key, ...sum];
-    const unknown = needed.find((candidate) => !initial.has(candidate));
-    if (unknown === undefined) continue;
+    const requiredKeys = key === undefined || isPartial ? sum : [key, ...sum];
+    const unknownKey = requiredKeys.find((candidate) => !initial.has(candidate));
+    if (unknownKey === undefined) continue;
     throw createSourceError(
       location,
-      `The bound "${name}" refers to the key "${unknown}", which is not in the state.`,
+      `The bound "${name}" refers to the key "${unknownKey}", which is not in the state.`,
     );
   }
   const globalBounds = bounds.filter(({ sum, key }) => sum === undefined && key === undefined);
   const boundedKeys = new Set(
     bounds.flatMap(({ sum, key }) => (sum === undefined ? (key ?? []) : [])),
   );
-  let last: readonly KeyLimit[] = [];
+  let previousLimits: readonly KeyLimit[] = [];
   return Array.from(initial, ([key, balance]) => {
     const keyBounds = boundedKeys.has(key)
       ? bounds.filter((bound) => bound.sum === undefined && (bound.key ?? key) === key)
@@ -130,8 +130,8 @@ function buildKeyStates(
       limit: expectInt(program.evaluation.call(limit, key)),
     }));
     // Neighbouring keys usually have equal limits; sharing the list saves memory.
-    if (!isSameLimits(last, limits)) last = limits;
-    return { key, initial: balance, limits: last };
+    if (!isSameLimits(previousLimits, limits)) previousLimits = limits;
+    return { key, initial: balance, limits: previousLimits };
   });
 }
 
@@ -240,12 +240,12 @@ function getHandlerDeclarations({
   writers,
 }: AdmissionProgram): ReadonlyMap<string, HandlerDeclaration> {
   const names = [...handlers.keys()];
-  const getDeclaration = (name: string) => specification.operations.get(name) ?? undeclared;
+  const getDeclaration = (name: string) => specification.operations.get(name) ?? emptyDeclaration;
   const hasEffects = (name: string) => getDeclaration(name).rows.length > 0;
-  const unclassified = names.find((name) => writers.has(name) && !hasEffects(name));
+  const unclassifiedWriter = names.find((name) => writers.has(name) && !hasEffects(name));
   const getBlockingReason = (name: string): BlockingReason | undefined => {
-    if (unclassified !== undefined)
-      return { reason: "unclassified write", operation: unclassified };
+    if (unclassifiedWriter !== undefined)
+      return { reason: "unclassified write", operation: unclassifiedWriter };
     if (!hasEffects(name) || writers.has(name)) return undefined;
     return { reason: "no implementing write", operation: name };
   };
@@ -254,15 +254,15 @@ function getHandlerDeclarations({
   );
 }
 
-const undeclared: HandlerDeclaration = { rules: [], rows: [], blockedBy: undefined };
+const emptyDeclaration: HandlerDeclaration = { rules: [], rows: [], blockedBy: undefined };
 
 function buildOperation(
   { evaluation }: AdmissionProgram,
   { id, handler, input }: OperationRequest,
   keyIndices: ReadonlyMap<string, number>,
-  declared: ReadonlyMap<string, HandlerDeclaration>,
+  declarations: ReadonlyMap<string, HandlerDeclaration>,
 ): ProblemOperation {
-  const { rules, rows, blockedBy } = declared.get(handler) ?? undeclared;
+  const { rules, rows, blockedBy } = declarations.get(handler) ?? emptyDeclaration;
   const rule = rules.find(({ holds }) => evaluation.call(holds, input) !== true);
   const footprint: string[] = [];
   const net: Int[] = [];
@@ -305,7 +305,10 @@ export function asKeyString(key: Value): string {
   return key;
 }
 
-/** Returns the name's index, or the length if it is new. For few rows a scan beats a hash map. */
+/**
+ * Returns the index of `name`, or the list's length if it is absent. For a few names, a linear scan is faster than a
+ * hash map.
+ */
 function indexOrLength(names: readonly string[], name: string): number {
   const index = names.indexOf(name);
   return index === -1 ? names.length : index;

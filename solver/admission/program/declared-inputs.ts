@@ -11,33 +11,33 @@ import { specPackage } from "./specification.ts";
 
 /**
  * Checks the input type of each `Operation` against its handler's. An `Operation` value hides the input type of its
- * rows, but the type is known at the call that constructs it. Every such call must therefore show the operation's name
- * and input type.
+ * rows (the declared effects), but the type is known at the call that constructs it. The operation's name and input
+ * type must therefore be evident at every such call.
  */
 export function checkDeclaredInputs(
   packages: readonly CheckedPackage[],
   handlers: ReadonlyMap<string, Handler>,
 ): void {
-  for (const checked of packages) {
-    for (const value of checked.resolved.values) {
-      if (value.tag === "value") checkDefinition(checked, value.value, handlers);
+  for (const checkedPackage of packages) {
+    for (const value of checkedPackage.resolved.values) {
+      if (value.tag === "value") checkDefinition(checkedPackage, value.value, handlers);
     }
   }
 }
 
 function checkDefinition(
-  checked: CheckedPackage,
+  checkedPackage: CheckedPackage,
   definition: Expr,
   handlers: ReadonlyMap<string, Handler>,
 ): void {
-  const applied = new Set<Expr>();
+  const calledConstructors = new Set<Expr>();
   for (const expr of listExpressions(definition)) {
     if (expr.tag === "apply" && isOperation(expr.fn)) {
-      applied.add(expr.fn);
-      checkOperationCall(checked, expr, handlers);
-    } else if (isOperation(expr) && !applied.has(expr)) {
+      calledConstructors.add(expr.fn);
+      checkOperationCall(checkedPackage, expr, handlers);
+    } else if (isOperation(expr) && !calledConstructors.has(expr)) {
       throw createSourceError(
-        getLocation(checked, expr),
+        getLocation(checkedPackage, expr),
         "`Operation` is passed as a function here, so its arguments cannot be checked.",
         "Call it directly with a name and rows.",
       );
@@ -54,7 +54,7 @@ function isOperation(expr: Expr): boolean {
 type ApplyExpr = Extract<Expr, { readonly tag: "apply" }>;
 
 function checkOperationCall(
-  checked: CheckedPackage,
+  checkedPackage: CheckedPackage,
   application: ApplyExpr,
   handlers: ReadonlyMap<string, Handler>,
 ): void {
@@ -62,7 +62,7 @@ function checkOperationCall(
   const operationName = name === undefined ? undefined : getStringLiteral(name);
   if (name === undefined || deltas === undefined || operationName === undefined) {
     throw createSourceError(
-      getLocation(checked, name ?? application),
+      getLocation(checkedPackage, name ?? application),
       "The name passed to `Operation` must be a string literal.",
       "The name is needed to check the input type of the rows against the handler.",
     );
@@ -70,16 +70,16 @@ function checkOperationCall(
   const handler = handlers.get(operationName);
   if (handler === undefined) {
     throw createSourceError(
-      getLocation(checked, name),
+      getLocation(checkedPackage, name),
       `The specification declares the operation \`${operationName}\`, but no package exports a handler of that name.`,
       "A handler is an exported function from one input of a fixed type to an IO.",
     );
   }
-  const type = checked.exprTypes.get(deltas);
+  const type = checkedPackage.exprTypes.get(deltas);
   if (type === undefined) throw new Error("rows without a type");
   if (!acceptsInput(type, handler.input)) {
     throw createSourceError(
-      getLocation(checked, deltas),
+      getLocation(checkedPackage, deltas),
       `The rows of \`${operationName}\` have an input type that is unknown or differs from the handler's.`,
       "The key and the amount must be functions of the handler's input type.",
     );
@@ -115,6 +115,6 @@ function getStringLiteral(expr: Expr): string | undefined {
   return expr.literal.value;
 }
 
-function getLocation(checked: CheckedPackage, expr: Expr): SourceLocation {
-  return { path: checked.resolved.path, region: expr.region };
+function getLocation(checkedPackage: CheckedPackage, expr: Expr): SourceLocation {
+  return { path: checkedPackage.resolved.path, region: expr.region };
 }

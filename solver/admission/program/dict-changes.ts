@@ -6,10 +6,10 @@ import { expectData, getDataField, getStringField } from "../../program/values.t
 export type DictChange = { readonly key: string; readonly entry: Value | undefined };
 
 /**
- * Returns the keys whose entries differ between two dictionaries with string keys. It skips shared
- * structure, so the cost follows the size of the change when one was derived from the other. It relies on
- * the layout `Dict(order, entries)`, where `entries` is native for orders that the host knows, and
- * otherwise Predef's tree: `Leaf` or `Branch(height, key, value, left, right)`.
+ * Returns the keys whose entries differ between two dictionaries with string keys. It skips shared structure, so when
+ * one dictionary was derived from the other, the cost is proportional to the change. It relies on the layout
+ * `Dict(order, entries)`. If the host implements the key ordering, `entries` is a native structure. Otherwise it is
+ * Predef's tree: `Leaf` or `Branch(height, key, value, left, right)`.
  */
 export function diffDicts(before: Value, after: Value): readonly DictChange[] {
   const [previous, current] = [

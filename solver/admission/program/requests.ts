@@ -23,8 +23,8 @@ export type ParsedBatch = {
   /** Returns an input as it appears in the result: fields in declaration order, integers as strings. */
   readonly inputToJson: (request: OperationRequest) => AdmissionOperation["input"];
   /**
-   * The operations as they were read. Carried ones come first, with their age. Present only when there is a queue to
-   * rewrite.
+   * The operations as they were read. Those carried over from earlier batches come first, with their age. Present only
+   * when a queue of deferred operations has to be rewritten.
    */
   readonly operations: readonly (BatchOperation | DeferredOperation)[] | undefined;
 };
@@ -38,8 +38,8 @@ export type DeferredQueue = {
 };
 
 /**
- * Parses the batch, decoding each input by its handler's type. The operations in `carried` come first. Any error
- * rejects the whole batch: the first one is thrown, with its location.
+ * Parses the batch, decoding each input by its handler's type. The operations that earlier batches deferred
+ * (`carried`) come first. Any error rejects the whole batch: the first one is thrown, with its location.
  */
 export function readRequests(
   text: string,

@@ -13,8 +13,8 @@ import {
 import type { AdmissionProgram } from "./program.ts";
 
 /**
- * Returns a `ProblemBuilder` that reads only the needed keys of a supplied state, and creates missing keys if the
- * program has a `Default`.
+ * Returns a `ProblemBuilder` that reads only the keys that a batch needs from a supplied state. It creates missing
+ * keys if the specification declares a `Default` balance.
  */
 export function createSparseProblemBuilder(
   program: AdmissionProgram,

@@ -33,7 +33,7 @@ export type Specification = {
   readonly operations: ReadonlyMap<string, DeclaredOperation>;
   readonly bounds: readonly DeclaredBound[];
   readonly properties: readonly DeclaredProperty[];
-  /** Returns the initial balance of a key that the state lacks, as an Option[Int]. */
+  /** A Bosatsu function that returns the initial balance of a key missing from the state, as an Option[Int]. */
   readonly newKey: Fn | undefined;
   readonly location: SourceLocation;
 };
@@ -51,13 +51,13 @@ export type StateView =
   | { readonly tag: "balances"; readonly items: Fn; readonly balance: Fn }
   | { readonly tag: "entries"; readonly entries: Fn; readonly balance: Fn };
 
-/** Inc or Dec; which of the two is a debit depends on the amount. */
+/** One declared effect, `Inc` or `Dec`. Either can be a debit, because the amount may be negative. */
 type EffectRow = { readonly sign: "increase" | "decrease"; readonly key: Fn; readonly amount: Fn };
 
 type DeclaredBound = {
   readonly name: string;
   readonly kind: "at_least" | "at_most";
-  /** `undefined` for every key, and for a sum. */
+  /** The bounded key. `undefined` if the bound applies to all keys or to a sum. */
   readonly key: string | undefined;
   /** The keys whose sum is bounded. */
   readonly sum: readonly string[] | undefined;
@@ -72,14 +72,14 @@ export type DeclaredProperty = {
 };
 
 /**
- * Returns the one value of type `Spec[state]` among the packages: exported, or the last value of a package
- * that exports none.
+ * Finds the only value of type `Spec[state]` among the packages. The value must be exported, or be the last value of a
+ * package that exports no specification.
  */
 export function findSpecification(
   packages: readonly CheckedPackage[],
   evaluation: Evaluation,
 ): Specification {
-  const specifications = packages.flatMap(findSpecificationsIn);
+  const specifications = packages.flatMap(findPackageSpecifications);
   const [first, second] = specifications;
   if (first === undefined) {
     throw createInputError(
@@ -124,26 +124,32 @@ function findDefault(packages: readonly CheckedPackage[], evaluation: Evaluation
   );
 }
 
-function findSpecificationsIn(checked: CheckedPackage): readonly ExportedValue[] {
+function findPackageSpecifications(checkedPackage: CheckedPackage): readonly ExportedValue[] {
   const isSpec = ({ type }: { type: Type }): boolean =>
     getTypeArguments(type.tag === "forall" ? type.body : type, specPackage, "Spec") !== undefined;
-  const exported = getExportedValues([checked]).filter(isSpec);
-  const last = checked.resolved.values.findLast((value) => value.tag === "value");
-  const type = last === undefined ? undefined : checked.valueTypes.get(last.name);
-  if (exported.length > 0 || last === undefined || type === undefined || !isSpec({ type })) {
+  const exported = getExportedValues([checkedPackage]).filter(isSpec);
+  const lastValue = checkedPackage.resolved.values.findLast((value) => value.tag === "value");
+  const type = lastValue === undefined ? undefined : checkedPackage.valueTypes.get(lastValue.name);
+  if (exported.length > 0 || lastValue === undefined || type === undefined || !isSpec({ type })) {
     return exported;
   }
-  const { name } = last;
+  const { name } = lastValue;
   return [
-    { package: checked, name, global: name, type, location: getDefinitionLocation(checked, name) },
+    {
+      package: checkedPackage,
+      name,
+      global: name,
+      type,
+      location: getDefinitionLocation(checkedPackage, name),
+    },
   ];
 }
 
-function getQualifiedName({ package: checked, name }: ExportedValue): string {
-  return `${checked.resolved.name}::${name}`;
+function getQualifiedName({ package: checkedPackage, name }: ExportedValue): string {
+  return `${checkedPackage.resolved.name}::${name}`;
 }
 
-// The fields below follow the declarations in library/yichus-spec.bosatsu.
+// The field indices below follow the declarations in library/yichus-spec.bosatsu.
 
 function readSpec(
   value: Value,
@@ -178,19 +184,19 @@ function readSpec(
 
 /** Rejects duplicate names, because explanations identify bounds and properties by name. */
 function assertUniqueNames(
-  named: readonly { readonly name: string }[],
+  invariants: readonly { readonly name: string }[],
   location: SourceLocation,
 ): void {
-  const seen = new Set<string>();
-  for (const { name } of named) {
-    if (seen.has(name)) {
+  const usedNames = new Set<string>();
+  for (const { name } of invariants) {
+    if (usedNames.has(name)) {
       throw createSourceError(
         location,
         `Two bounds or properties are named "${name}".`,
         "Rename one: results identify bounds and properties by name.",
       );
     }
-    seen.add(name);
+    usedNames.add(name);
   }
 }
 

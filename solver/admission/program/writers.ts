@@ -5,8 +5,9 @@ import { predef, type Type, unapply } from "../../bosatsu/tree/type.ts";
 import { ioPackage } from "../../program/actions.ts";
 
 /**
- * Returns whether a top-level value may write the cell. To write, code must mention both `write` and the
- * cell, directly or through other values. The analysis is conservative: `false` is always right.
+ * Returns whether a top-level value may write the cell. To write, code must mention both `write` and the cell,
+ * directly or through other values. The analysis is conservative: `true` may be a false positive, but `false` is
+ * certain.
  */
 export type WriteCheck = (value: GlobalRef) => boolean;
 
@@ -109,19 +110,22 @@ function scanDefinition(
   return globals;
 }
 
-/** Returns the key of a top-level value defined directly by `cell(…)`, which surely names one cell. */
+/**
+ * Returns the global key of `target` if it is a top-level value defined directly by `cell(…)`. Only such a value is
+ * certain to name one specific cell.
+ */
 function resolveCell(target: Expr | undefined, program: DefinitionIndex): string | undefined {
   if (target?.tag !== "global") return undefined;
   const key = getGlobalKey(target);
-  const definition = unwrap(program.get(key)?.value);
+  const definition = stripTypeWrappers(program.get(key)?.value);
   return definition?.tag === "apply" && isGlobal(definition.fn, cellConstructorKey)
     ? key
     : undefined;
 }
 
-function unwrap(expr: Expr | undefined): Expr | undefined {
-  if (expr?.tag === "annotate") return unwrap(expr.value);
-  if (expr?.tag === "generic") return unwrap(expr.body);
+function stripTypeWrappers(expr: Expr | undefined): Expr | undefined {
+  if (expr?.tag === "annotate") return stripTypeWrappers(expr.value);
+  if (expr?.tag === "generic") return stripTypeWrappers(expr.body);
   return expr;
 }
 
@@ -133,24 +137,25 @@ function isGlobal(expr: Expr, key: string): boolean {
 function mayHoldActions(
   type: Type,
   packages: readonly CheckedPackage[],
-  seen: Set<string> = new Set(),
+  visitedTypes: Set<string> = new Set(),
 ): boolean {
   const { head, args } = unapply(type);
-  if (args.some((argument) => mayHoldActions(argument, packages, seen))) return true;
+  if (args.some((argument) => mayHoldActions(argument, packages, visitedTypes))) return true;
   if (head.tag === "variable") return false;
   if (head.tag !== "constant") return true;
   // Predef's types contain only values of their type arguments, except for function types.
   if (head.package === predef) return /^Fn\d+$/.test(head.name);
   const key = getGlobalKey(head);
-  if (seen.has(key)) return false;
-  seen.add(key);
-  const checked = packages.find(({ resolved }) => resolved.name === head.package);
-  const declaration = checked?.types.get(head.name)?.declaration;
+  if (visitedTypes.has(key)) return false;
+  visitedTypes.add(key);
+  const checkedPackage = packages.find(({ resolved }) => resolved.name === head.package);
+  const declaration = checkedPackage?.types.get(head.name)?.declaration;
   if (declaration === undefined || declaration.body.tag === "external") return true;
   if (declaration.body.tag === "alias")
-    return mayHoldActions(declaration.body.type, packages, seen);
+    return mayHoldActions(declaration.body.type, packages, visitedTypes);
   return declaration.body.constructors.some(
     ({ fields, existentials }) =>
-      existentials.length > 0 || fields.some((field) => mayHoldActions(field.type, packages, seen)),
+      existentials.length > 0 ||
+      fields.some((field) => mayHoldActions(field.type, packages, visitedTypes)),
   );
 }

@@ -5,9 +5,9 @@ import type { BalanceDifference } from "./step.ts";
 /** The first step at which the handlers diverged from the specification. */
 export type ModelDrift = BalanceDifference & {
   readonly order: "start" | "refused" | NamedOrder["name"] | "subset";
-  /** Positions of the operations that ran before, in their order. */
+  /** The indices of the operations that ran before the drift, in execution order. */
   readonly after: readonly number[];
-  /** The operation that drifted; `undefined` at the start. */
+  /** The index of the operation that drifted, or `undefined` if the initial state already differs. */
   readonly operation: number | undefined;
   readonly location: SourceLocation;
 };

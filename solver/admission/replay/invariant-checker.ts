@@ -18,15 +18,15 @@ export type InvariantChecker = {
 };
 
 export function createInvariantChecker(problem: AdmissionProblem): InvariantChecker {
-  const readers = indexPropertiesByKey(problem);
+  const propertiesByKey = indexPropertiesByKey(problem);
   const findViolatedProperty = (
     scope: "step" | "commit",
     effects: readonly KeyEffect[],
     balances: readonly Int[],
   ): string | undefined => {
     if (problem.properties.length === 0) return undefined;
-    const affected = new Set(effects.flatMap(({ key }) => readers[key] ?? []));
-    for (const index of affected) {
+    const affectedProperties = new Set(effects.flatMap(({ key }) => propertiesByKey[key] ?? []));
+    for (const index of affectedProperties) {
       const property = problem.properties[index];
       if (property === undefined || property.scope !== scope) continue;
       if (!property.holds(property.keys.map((key) => balances[key] ?? 0))) return property.name;

@@ -1,33 +1,34 @@
 import type { AdmissionDecision } from "../decide/decide.ts";
 import type { AdmissionProblem, KeyEffect } from "../decide/question.ts";
 
-/** An order of all admitted operations, as positions. */
+/** An order of all admitted operations, as operation indices. */
 export type NamedOrder = {
   readonly name: "witness" | "reverse" | "debits first";
   readonly order: readonly number[];
 };
 
-/** `witness`: only the order of the write. `all`: also adversarial orders, and subsets. */
+/** `witness` replays only the order of the write. `all` also replays adversarial orders and subsets. */
 export type ReplayMode = "witness" | "all";
 
 /**
  * Returns the write order and two adversarial orders, which expose handlers that reject operations when little
- * headroom is left. Operations of a searched component always keep their witness order, the only one guaranteed.
+ * headroom is left. Operations of a searched component always keep their witness order, because only that order is
+ * guaranteed to be safe.
  */
 export function getReplayOrders(
   problem: AdmissionProblem,
   decision: AdmissionDecision,
   mode: ReplayMode = "all",
 ): readonly NamedOrder[] {
-  const arrival = getAdmittedInOrder(decision);
+  const arrivalOrder = getAdmittedInOrder(decision);
   const applyWitnesses = (order: readonly number[]): readonly number[] =>
     preserveWitnessOrders(decision, order);
-  const witness: NamedOrder = { name: "witness", order: applyWitnesses(arrival) };
+  const witness: NamedOrder = { name: "witness", order: applyWitnesses(arrivalOrder) };
   if (mode === "witness") return [witness];
   return [
     witness,
-    { name: "reverse", order: applyWitnesses(arrival.toReversed()) },
-    { name: "debits first", order: applyWitnesses(orderDebitsFirst(problem, arrival)) },
+    { name: "reverse", order: applyWitnesses(arrivalOrder.toReversed()) },
+    { name: "debits first", order: applyWitnesses(orderDebitsFirst(problem, arrivalOrder)) },
   ];
 }
 
@@ -38,24 +39,26 @@ export function getWitnessOrder(decision: AdmissionDecision): readonly number[] 
 
 /** Returns the positions of the admitted operations, in arrival order. */
 export function getAdmittedInOrder({ admitted }: AdmissionDecision): readonly number[] {
-  const arrival: number[] = [];
-  for (const [index, isAdmitted] of admitted.entries()) if (isAdmitted) arrival.push(index);
-  return arrival;
+  const arrivalOrder: number[] = [];
+  for (const [index, isAdmitted] of admitted.entries()) if (isAdmitted) arrivalOrder.push(index);
+  return arrivalOrder;
 }
 
-/** Keeps the positions that each component occupies, and fills them in its witness order. */
+/** Reorders each component's operations into its witness order, within the positions that they occupy in `order`. */
 function preserveWitnessOrders(
   decision: AdmissionDecision,
   order: readonly number[],
 ): readonly number[] {
   if (decision.componentOf.size === 0) return order;
-  const next = decision.components.map(({ witness }) => (witness?.order ?? []).values());
+  const witnessIterators = decision.components.map(({ witness }) =>
+    (witness?.order ?? []).values(),
+  );
   return order.map((index) => {
     const component = decision.componentOf.get(index);
     if (component === undefined) return index;
-    const following = next[component]?.next().value;
-    if (following === undefined) throw new Error(`operation ${index} is in no witness`);
-    return following;
+    const nextOperation = witnessIterators[component]?.next().value;
+    if (nextOperation === undefined) throw new Error(`operation ${index} is in no witness`);
+    return nextOperation;
   });
 }
 
@@ -65,18 +68,18 @@ function preserveWitnessOrders(
  */
 function orderDebitsFirst(
   problem: AdmissionProblem,
-  arrival: readonly number[],
+  arrivalOrder: readonly number[],
 ): readonly number[] {
-  const { debitsLeft, creditors } = countDebits(problem, arrival);
-  const waits = new Int32Array(problem.operations.length);
+  const { debitsLeft, creditors } = countDebits(problem, arrivalOrder);
+  const pendingKeyCounts = new Int32Array(problem.operations.length);
   const ready: number[] = [];
-  for (const index of arrival) {
-    let keys = 0;
+  for (const index of arrivalOrder) {
+    let pendingKeys = 0;
     for (const { key, delta } of getEffects(problem, index)) {
-      if (delta > 0 && (debitsLeft[key] ?? 0) > 0) keys += 1;
+      if (delta > 0 && (debitsLeft[key] ?? 0) > 0) pendingKeys += 1;
     }
-    waits[index] = keys;
-    if (keys === 0) ready.push(index);
+    pendingKeyCounts[index] = pendingKeys;
+    if (pendingKeys === 0) ready.push(index);
   }
   const isScheduled = new Uint8Array(problem.operations.length);
   const scheduled: number[] = [];
@@ -84,20 +87,20 @@ function orderDebitsFirst(
     if (isScheduled[index] === 1) return;
     isScheduled[index] = 1;
     scheduled.push(index);
-    for (const { key, delta } of getEffects(problem, index)) if (delta < 0) debit(key);
+    for (const { key, delta } of getEffects(problem, index)) if (delta < 0) recordDebit(key);
   };
-  const debit = (key: number): void => {
+  const recordDebit = (key: number): void => {
     const remaining = (debitsLeft[key] ?? 0) - 1;
     debitsLeft[key] = remaining;
     if (remaining === 0) for (const creditor of creditors[key] ?? []) decrementWaits(creditor);
   };
   const decrementWaits = (index: number): void => {
-    const remaining = (waits[index] ?? 0) - 1;
-    waits[index] = remaining;
+    const remaining = (pendingKeyCounts[index] ?? 0) - 1;
+    pendingKeyCounts[index] = remaining;
     if (remaining === 0) ready.push(index);
   };
   let readyCursor = 0;
-  for (const earliest of arrival) {
+  for (const earliest of arrivalOrder) {
     for (; readyCursor < ready.length; readyCursor += 1) schedule(ready[readyCursor] ?? earliest);
     schedule(earliest);
   }
@@ -107,11 +110,11 @@ function orderDebitsFirst(
 /** Returns, for each key, how many operations debit it and which ones credit it. */
 function countDebits(
   problem: AdmissionProblem,
-  arrival: readonly number[],
+  arrivalOrder: readonly number[],
 ): { readonly debitsLeft: Int32Array; readonly creditors: readonly (readonly number[])[] } {
   const debitsLeft = new Int32Array(problem.keys.length);
   const creditors: number[][] = problem.keys.map(() => []);
-  for (const index of arrival) {
+  for (const index of arrivalOrder) {
     for (const { key, delta } of getEffects(problem, index)) {
       if (delta < 0) debitsLeft[key] = (debitsLeft[key] ?? 0) + 1;
       else creditors[key]?.push(index);

@@ -35,7 +35,7 @@ test("replay throws if an admitted set violates a bound, which indicates a solve
   );
 });
 
-/** `A-5` takes 5 from A; `A-5 B+5` moves it to B. */
+/** Parses an operation: `A-5` takes 5 from A, and `A-5 B+5` moves 5 from A to B. */
 function parseOperation(text: string, keys: string): ProblemOperation {
   const effects = text.split(" ").map((part) => ({
     key: keys.indexOf(part.charAt(0)),

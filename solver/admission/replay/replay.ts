@@ -43,11 +43,11 @@ export function replayDecision(
     subsets: noSubsets,
     final: getInitialStore(context).state,
   };
-  const atStart = findInitialDifference(context);
-  if (atStart !== undefined) {
+  const initialDifference = findInitialDifference(context);
+  if (initialDifference !== undefined) {
     const { location } = context.program.cell.exported;
     const drift = {
-      ...atStart,
+      ...initialDifference,
       order: "start",
       after: [],
       operation: undefined,
@@ -63,21 +63,21 @@ export function replayDecision(
   let steps = 0;
   let { final } = emptyResult;
   for (const { name, order } of getReplayOrders(context.problem, decision, mode)) {
-    const replayed = replayOrder(context, checker, { name, order });
+    const result = replayOrder(context, checker, { name, order });
     orders += 1;
-    steps += replayed.steps;
-    if (replayed.drift !== undefined) {
-      return { ...emptyResult, orders, steps, drift: replayed.drift };
+    steps += result.steps;
+    if (result.drift !== undefined) {
+      return { ...emptyResult, orders, steps, drift: result.drift };
     }
-    if (name === "witness") final = replayed.state;
+    if (name === "witness") final = result.state;
   }
   if (mode === "witness") return { ...emptyResult, orders, steps, final, drift: undefined };
-  const replayed = replaySubsets(context, decision);
+  const result = replaySubsets(context, decision);
   return {
     orders,
     steps,
-    ...replayed,
-    final: replayed.drift === undefined ? final : emptyResult.final,
+    ...result,
+    final: result.drift === undefined ? final : emptyResult.final,
   };
 }
 
@@ -106,28 +106,32 @@ function replayOrder(
   const { problem } = context;
   const balances = problem.keys.map(({ initial }) => initial);
   let store = getInitialStore(context);
-  let completed = 0;
+  let completedSteps = 0;
   for (const index of order) {
     const stepResult = replayStep(context, index, store, balances);
     if (stepResult.difference !== undefined) {
-      const after = order.slice(0, completed);
+      const after = order.slice(0, completedSteps);
       const location = findDriftLocation(context, index, stepResult);
       const drift = { ...stepResult.difference, order: name, after, operation: index, location };
-      return { steps: completed + 1, drift, state: store.state };
+      return { steps: completedSteps + 1, drift, state: store.state };
     }
     const effects = problem.operations[index]?.effects ?? [];
     for (const { key, delta } of effects) balances[key] = add(balances[key] ?? 0, delta);
-    const violated = checker.findStepViolation(effects, balances);
-    if (violated !== undefined)
-      throw createContradictionError(violated, `${name}, step ${completed + 1}`);
+    const violatedInvariant = checker.findStepViolation(effects, balances);
+    if (violatedInvariant !== undefined)
+      throw createContradictionError(violatedInvariant, `${name}, step ${completedSteps + 1}`);
     store = stepResult.store;
-    completed += 1;
+    completedSteps += 1;
   }
-  const violated = checker.findCommitViolation(order, balances);
-  if (violated !== undefined) throw createContradictionError(violated, `${name}, at the end`);
+  const violatedInvariant = checker.findCommitViolation(order, balances);
+  if (violatedInvariant !== undefined)
+    throw createContradictionError(violatedInvariant, `${name}, at the end`);
   return { steps: order.length, drift: undefined, state: store.state };
 }
 
-function createContradictionError(violated: string, where: string): ReplayContradictionError {
-  return new ReplayContradictionError(`"${violated}" does not hold: ${where}`);
+function createContradictionError(
+  violatedInvariant: string,
+  where: string,
+): ReplayContradictionError {
+  return new ReplayContradictionError(`"${violatedInvariant}" does not hold: ${where}`);
 }

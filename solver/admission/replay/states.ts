@@ -36,12 +36,12 @@ function isSameStore(left: CellStore, right: CellStore): boolean {
   return true;
 }
 
-/** The budget of a comparison. Values that exceed it count as different. */
-const comparedPartsMax = 1_000;
+/** The most nodes that one comparison visits. Values that need more count as different. */
+const comparedNodesMax = 1_000;
 
 /** Compares values structurally, skipping shared parts. Functions and host objects are compared by identity. */
 export function isSameValue(left: Value, right: Value): boolean {
-  return isSame(left, right, { parts: comparedPartsMax });
+  return isSame(left, right, { parts: comparedNodesMax });
 }
 
 function isSame(left: Value, right: Value, budget: { parts: number }): boolean {

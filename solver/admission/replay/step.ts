@@ -54,7 +54,7 @@ export function replayStep(
   const action = program.evaluation.call(handler.run, request.input);
   const result = runAction(action, program.cell.cell, before, program.evaluation.call);
   const effects = dropSumEffects(context, problem.operations[index]?.effects ?? []);
-  const changed = program.balances.changed(before.state, result.store.state);
+  const changed = program.balances.diff(before.state, result.store.state);
   const difference = findFirstDifference(context, effects, changed, balances);
   return { store: result.store, writes: result.writes, difference };
 }
@@ -72,8 +72,8 @@ function dropSumEffects(
 export function findInitialDifference(context: ReplayContext): BalanceDifference | undefined {
   const { program, problem, startState } = context;
   if (startState !== undefined) return undefined;
-  const real: Value = program.cell.cell.initial;
-  const changed = program.balances.changed(program.specification.initial, real);
+  const actualInitial: Value = program.cell.cell.initial;
+  const changed = program.balances.diff(program.specification.initial, actualInitial);
   return findFirstDifference(context, [], changed, (key) => problem.keys[key]?.initial ?? 0);
 }
 
@@ -86,7 +86,7 @@ function findFirstDifference(
 ): BalanceDifference | undefined {
   if (isAsDeclared(problem, effects, changes, balances)) return undefined;
   const changed = new Map(changes.map(({ key, balance }) => [key, balance]));
-  const affected = new Set(effects.map(({ key }) => key));
+  const affectedKeys = new Set(effects.map(({ key }) => key));
   let first: { readonly rank: number; readonly difference: BalanceDifference } | undefined;
   const compare = (key: string, keyIndex: number | undefined, delta: Int): void => {
     const previous =
@@ -100,7 +100,7 @@ function findFirstDifference(
   for (const { key, delta } of effects) compare(problem.keys[key]?.key ?? "", key, delta);
   for (const key of changed.keys()) {
     const keyIndex = keyIndices.get(key);
-    if (keyIndex === undefined || !affected.has(keyIndex)) compare(key, keyIndex, 0);
+    if (keyIndex === undefined || !affectedKeys.has(keyIndex)) compare(key, keyIndex, 0);
   }
   return first?.difference;
 }
@@ -110,7 +110,7 @@ function getBalanceBefore(balances: BalancesBefore, key: number): Int {
 }
 
 /** Above this many effects, a map is faster than a scan. */
-const maxScannedEffects = 8;
+const scannedEffectsMax = 8;
 
 /** Checks the common case quickly: exactly the declared keys changed, by the declared amounts. */
 function isAsDeclared(
@@ -119,7 +119,7 @@ function isAsDeclared(
   changes: readonly BalanceChange[],
   balances: BalancesBefore,
 ): boolean {
-  if (changes.length !== effects.length || effects.length > maxScannedEffects) return false;
+  if (changes.length !== effects.length || effects.length > scannedEffectsMax) return false;
   for (const { key, delta } of effects) {
     const name = keys[key]?.key;
     if (findChangedBalance(changes, name) !== add(getBalanceBefore(balances, key), delta))
@@ -136,15 +136,15 @@ function findChangedBalance(
   return undefined;
 }
 
-/** Returns where to look for the cause: the step's last write, or the handler when it wrote nothing. */
+/** Returns the source location to blame for a drift: the step's last write, or the handler if it wrote nothing. */
 export function findDriftLocation(
   { program, requests }: ReplayContext,
   index: number,
   result: ActionResult,
 ): SourceLocation {
-  const last =
+  const lastWrite =
     result.writes.findLast(({ cell }) => cell === program.cell.cell) ?? result.writes.at(-1);
-  if (last !== undefined) return last.location;
+  if (lastWrite !== undefined) return lastWrite.location;
   const handler = program.handlers.get(requests[index]?.handler ?? "");
   if (handler === undefined) throw new RangeError(`no handler of request ${index}`);
   return handler.exported.location;

@@ -96,12 +96,12 @@ function createReplayContext(
 /** Runs every operation from every subset without sharing equal states, as a reference. */
 function replayNaively(context: ReplayContext): object {
   const { operations } = context.problem;
-  const reached: { readonly store: CellStore; readonly after: readonly number[] }[] = [
+  const stateBySubset: { readonly store: CellStore; readonly after: readonly number[] }[] = [
     { store: getInitialStore(context), after: [] },
   ];
   let steps = 0;
   for (let subset = 0; subset < 2 ** operations.length; subset += 1) {
-    const from = reached[subset];
+    const from = stateBySubset[subset];
     if (from === undefined) throw new Error(`${subset} was not reached`);
     const { store, after } = from;
     for (const index of operations.keys()) {
@@ -113,7 +113,10 @@ function replayNaively(context: ReplayContext): object {
       if (stepResult.difference !== undefined) {
         return { steps, drift: { ...stepResult.difference, after, operation: index } };
       }
-      reached[subset | (1 << index)] ??= { store: stepResult.store, after: [...after, index] };
+      stateBySubset[subset | (1 << index)] ??= {
+        store: stepResult.store,
+        after: [...after, index],
+      };
     }
   }
   return { steps, drift: undefined };
@@ -134,7 +137,7 @@ const transfer = fc.record({
 });
 
 test("property: sharing equal states finds the same drift and step count as a naive subset replay", () => {
-  const seen = new Set<string>();
+  const driftingPrograms = new Set<string>();
   const names = fc.constantFrom(...Object.keys(programs));
   assertProperty(
     fc.property(names, fc.array(transfer, { minLength: 2, maxLength: 5 }), (name, transfers) => {
@@ -143,12 +146,12 @@ test("property: sharing equal states finds the same drift and step count as a na
       const context = createReplayContext(program, transfers);
       const result = replayFromSubsets(context, [...transfers.keys()], () => true);
       expect(result).toMatchObject(replayNaively(context));
-      if (result.drift !== undefined) seen.add(name);
+      if (result.drift !== undefined) driftingPrograms.add(name);
     }),
     {
       numRuns: 150,
       reached: () =>
-        expect([...seen].toSorted()).toEqual(Object.keys(programs).slice(1).toSorted()),
+        expect([...driftingPrograms].toSorted()).toEqual(Object.keys(programs).slice(1).toSorted()),
     },
   );
 });
@@ -167,10 +170,10 @@ test("eight identical transfers reach nine states, so the handler runs only 64 t
       },
     },
   };
-  const same = { source: "A", target: "B", amount: 1 };
+  const repeatedTransfer = { source: "A", target: "B", amount: 1 };
   const context = createReplayContext(
     program,
-    Array.from({ length: 8 }, () => same),
+    Array.from({ length: 8 }, () => repeatedTransfer),
   );
   const result = replayFromSubsets(context, [0, 1, 2, 3, 4, 5, 6, 7], () => true);
   expect(result).toEqual({ steps: 1024, drift: undefined });

@@ -38,19 +38,19 @@ export function replaySubsets(
   decision: AdmissionDecision,
 ): { readonly subsets: SubsetReplayStats; readonly drift: ModelDrift | undefined } {
   const groups = groupBySharedKeys(context, decision);
-  let replayed = 0;
+  let replayedGroups = 0;
   let steps = 0;
   for (const group of groups) {
     if (group.length > groupSizeMax) continue;
     if (steps + countMaxSteps(group.length) > subsetStepsMax) break;
     const result = replayFromSubsets(context, group, createAllowedCheck(group, decision));
-    replayed += 1;
+    replayedGroups += 1;
     steps += result.steps;
     if (result.drift !== undefined) {
-      return { subsets: { groups: replayed, of: groups.length, steps }, drift: result.drift };
+      return { subsets: { groups: replayedGroups, of: groups.length, steps }, drift: result.drift };
     }
   }
-  return { subsets: { groups: replayed, of: groups.length, steps }, drift: undefined };
+  return { subsets: { groups: replayedGroups, of: groups.length, steps }, drift: undefined };
 }
 
 /** Counts one step for each subset and each operation outside it. */
@@ -83,20 +83,23 @@ function groupBySharedKeys(
   );
 }
 
-/** Returns a test of whether a subset satisfies the step properties. Other states carry no guarantee. */
+/**
+ * Returns a function that checks whether a subset satisfies the step properties. Admission guarantees nothing about
+ * other subsets.
+ */
 function createAllowedCheck(
   group: readonly number[],
   decision: AdmissionDecision,
 ): (subset: number) => boolean {
   if (decision.componentOf.size === 0) return () => true;
-  const touched = new Set(group.flatMap((index) => decision.componentOf.get(index) ?? []));
-  const searched = Array.from(touched).flatMap((index) => {
+  const componentIndices = new Set(group.flatMap((index) => decision.componentOf.get(index) ?? []));
+  const searchedComponents = Array.from(componentIndices).flatMap((index) => {
     const component = decision.components[index];
     if (component?.searchTables === undefined) return [];
     return [{ operations: component.operations, allowed: component.searchTables.allowed }];
   });
   return (subset) =>
-    searched.every(({ operations, allowed }) => {
+    searchedComponents.every(({ operations, allowed }) => {
       let componentSubset = 0;
       for (const element of listElements(subset)) {
         const bit = operations.indexOf(group[element] ?? -1);
@@ -116,14 +119,15 @@ export function replayFromSubsets(
   allowed: (subset: number) => boolean,
 ): { readonly steps: number; readonly drift: ModelDrift | undefined } {
   const internState = createStateInterner();
-  const reached: (ReplayState | undefined)[] = [internState(getInitialStore(context), 0)];
-  // By subset: the operation that first completed it. States are released once they are expanded.
-  const last = new Int8Array(2 ** group.length).fill(-1);
+  const stateBySubset: (ReplayState | undefined)[] = [internState(getInitialStore(context), 0)];
+  // For each subset, the element whose step first reached it. The states themselves are released once they are
+  // expanded.
+  const lastElementBySubset = new Int8Array(2 ** group.length).fill(-1);
   let steps = 0;
-  for (let subset = 0; subset < last.length; subset += 1) {
-    const state = reached[subset];
+  for (let subset = 0; subset < lastElementBySubset.length; subset += 1) {
+    const state = stateBySubset[subset];
     if (state === undefined) continue;
-    reached[subset] = undefined;
+    stateBySubset[subset] = undefined;
     const balances = getBalancesAfter(context, group, subset);
     for (const [element, index] of group.entries()) {
       const next = subset | (1 << element);
@@ -131,14 +135,17 @@ export function replayFromSubsets(
       const stepResult = replayStepCached(state, context, index, balances);
       steps += 1;
       if (stepResult.difference !== undefined) {
-        const after = reconstructOrder(group, subset, last);
+        const after = reconstructOrder(group, subset, lastElementBySubset);
         const location = findDriftLocation(context, index, stepResult);
         const origin = { order: "subset", after, operation: index, location } as const;
         return { steps, drift: { ...stepResult.difference, ...origin } };
       }
-      if (last[next] === -1) {
-        last[next] = element;
-        reached[next] = internState(stepResult.store, state.hash + hashEffects(context, index));
+      if (lastElementBySubset[next] === -1) {
+        lastElementBySubset[next] = element;
+        stateBySubset[next] = internState(
+          stepResult.store,
+          state.hash + hashEffects(context, index),
+        );
       }
     }
   }
@@ -180,11 +187,11 @@ function hashKeyIndex(key: number): number {
 function reconstructOrder(
   group: readonly number[],
   subset: number,
-  last: Int8Array,
+  lastElementBySubset: Int8Array,
 ): readonly number[] {
   const order: number[] = [];
   for (let remaining = subset; remaining !== 0; ) {
-    const element = last[remaining] ?? -1;
+    const element = lastElementBySubset[remaining] ?? -1;
     const index = group[element];
     if (index === undefined) throw new Error(`subset ${remaining} was not reached`);
     order.push(index);

@@ -34,13 +34,13 @@ const listedOperationsMax = 40;
 const explainedOperationsMax = 10;
 
 /**
- * Yields the report for a terminal, which shows only totals and the first explanations of a large batch.
- * `result` is the path of the file that has the rest.
+ * Yields the report for a terminal. For a large batch, it shows only the totals and the first explanations.
+ * `resultPath` is the result file that has the rest.
  */
 export function* formatSummaryLines(
   admission: LazyAdmission,
   explain: boolean,
-  result: string | undefined,
+  resultPath: string | undefined,
 ): Generator<string> {
   const verdicts = Array.from(admission.operations, ({ verdict }) => ({ verdict }));
   if (verdicts.length <= listedOperationsMax)
@@ -57,9 +57,9 @@ export function* formatSummaryLines(
   }
   if (notAdmitted <= explainedOperationsMax) return;
   const hint =
-    result === undefined
+    resultPath === undefined
       ? "pass --result FILE to save them"
-      : `run yichus explain ${result} ID to explain one`;
+      : `run yichus explain ${resultPath} ID to explain one`;
   yield `\n${notAdmitted - explainedOperationsMax} more were not admitted: ${hint}.\n`;
 }
 

@@ -29,7 +29,7 @@ export function createOperationEntryBuilder(
     };
     if (decision.admitted[index] === true)
       return { path, verdict: "admitted", admittedIff } as const;
-    const why = toWhyEntries(explain(index), problem, holders);
+    const why = toWhyTraces(explain(index), problem, holders);
     return {
       path,
       verdict: "deferred",
@@ -54,7 +54,7 @@ export function createOperationEntryBuilder(
         delta: String(delta),
       })),
     };
-    // Extending the entry avoids copying it for each operation of a large batch.
+    // Extends the entry in place, because copying it for every operation is slow in a large batch.
     return Object.assign(entry, getBlockedFields(batchDecision, index) ?? getDecidedFields(index));
   };
 }
@@ -84,26 +84,26 @@ function getBlockedFields(
   } as const;
 }
 
-type Inconclusive = Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>;
+type InconclusiveOperation = Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>;
 
 function toInconclusiveFields(
   reason: Exclude<BlockingReason, { readonly reason: "refused" }>,
   problem: AdmissionProblem,
   findSimilarKeys: ((key: string) => readonly string[]) | undefined,
-): Pick<Inconclusive, "reason" | "about"> {
+): Pick<InconclusiveOperation, "reason" | "about"> {
   switch (reason.reason) {
     case "unclassified write":
     case "no implementing write":
       return { reason: reason.reason, about: { operation: reason.operation } };
     case "unknown key": {
       const [key = ""] = reason.keys;
-      const nearest = findSimilarKeys?.(key) ?? [];
+      const similarKeys = findSimilarKeys?.(key) ?? [];
       return {
         reason: "unknown key",
         about: {
           key,
           keys: [...reason.keys],
-          ...(nearest.length === 0 ? {} : { near: [...nearest] }),
+          ...(similarKeys.length === 0 ? {} : { near: [...similarKeys] }),
         },
       };
     }
@@ -122,29 +122,29 @@ function toInconclusiveFields(
 }
 
 /** Returns the bounds, or the property, that deferred an operation. */
-function toWhyEntries(
+function toWhyTraces(
   deferral: Deferral,
   problem: AdmissionProblem,
   holders: HolderIndex,
 ): (BoundWhyTrace | PropertyWhyTrace)[] {
   if (deferral.tag === "bounds") {
-    return deferral.failing.map((failing) => toBoundWhy(failing, problem, holders));
+    return deferral.violations.map((violation) => toBoundWhyTrace(violation, problem, holders));
   }
   const { property, component, smallest, repair } = deferral;
-  const ids = (operations: readonly number[]): string[] =>
+  const toIds = (operations: readonly number[]): string[] =>
     operations.map((index) => getOperationId(problem, index));
   return [
     {
       property: problem.properties[property]?.name ?? "",
       component,
-      with: ids(deferral.with),
-      smallest: { count: smallest.length, ids: ids(smallest) },
-      repair: repair === undefined ? null : { count: repair.length, ids: ids(repair) },
+      with: toIds(deferral.with),
+      smallest: { count: smallest.length, ids: toIds(smallest) },
+      repair: repair === undefined ? null : { count: repair.length, ids: toIds(repair) },
     },
   ];
 }
 
-function toBoundWhy(
+function toBoundWhyTrace(
   violation: BoundViolation,
   problem: AdmissionProblem,
   holders: HolderIndex,

@@ -21,10 +21,10 @@ import { decidePreparedBatch, type PreparedProgram, prepareProgram } from "../de
 
 /** Loads the demo with one more bound, on a sum of keys. */
 function loadWithSumBound(files: DemoFiles): PreparedProgram {
-  const importing = replaceInFile(files, specFileName, "AllKeys,", "AllKeys, SumOf,");
+  const withImport = replaceInFile(files, specFileName, "AllKeys,", "AllKeys, SumOf,");
   const bound = 'AtLeast("a-and-b", SumOf(["A", "B"]), _ -> 20)';
   return prepareProgram(
-    compileFiles(replaceInFile(importing, specFileName, "bounds: [", `bounds: [${bound},`)),
+    compileFiles(replaceInFile(withImport, specFileName, "bounds: [", `bounds: [${bound},`)),
   );
 }
 
@@ -87,7 +87,7 @@ const expectedVariants = [
 ];
 
 test("property: a result matches its schema and has its fields in the schema's order", () => {
-  const seen = new Set<string>();
+  const seenVariants = new Set<string>();
   assertProperty(
     fc.property(program, fc.oneof(batch, crowdedBatch), (name, transfers) => {
       const text = JSON.stringify(
@@ -96,16 +96,16 @@ test("property: a result matches its schema and has its fields in the schema's o
       const result = getResultText(name, text);
       const admission: Admission = JSON.parse(result);
       for (const operation of admission.operations) {
-        seen.add(`${name} ${operation.verdict}`);
+        seenVariants.add(`${name} ${operation.verdict}`);
         for (const why of operation.verdict === "deferred" ? operation.why : []) {
-          if ("bound" in why) seen.add(describeWhyVariant(why));
+          if ("bound" in why) seenVariants.add(describeWhyVariant(why));
         }
       }
       expect(result).toBe(encodeWith(anyAdmissionSchema, admission));
     }),
     {
       numRuns: 300,
-      reached: () => expect(expectedVariants.filter((each) => !seen.has(each))).toEqual([]),
+      reached: () => expect(expectedVariants.filter((each) => !seenVariants.has(each))).toEqual([]),
     },
   );
 });
@@ -116,7 +116,7 @@ function describeWhyVariant({ heldBy, repair }: BoundWhyTrace): string {
   return `${heldBy.side}, ${holders}, with${repair === null ? "out" : " a repair"}`;
 }
 
-/** How another program might order the fields of the same operation. It also writes integers as JSON numbers. */
+/** Describes how another program might order an operation's fields: rotated, and possibly reversed. */
 const fieldOrder = fc.record({ rotation: fc.nat({ max: 2 }), isReversed: fc.boolean() });
 
 test("property: the result is byte-identical regardless of field order and integer notation", () => {
@@ -133,7 +133,7 @@ test("property: the result is byte-identical regardless of field order and integ
             ["input", JSON.stringify(input)],
           ]),
         );
-        const other = transfers.map(({ id: each, source, target, amount: size }) => {
+        const reordered = transfers.map(({ id: each, source, target, amount: size }) => {
           const input: Field[] = [
             ["source", JSON.stringify(source)],
             ["target", JSON.stringify(target)],
@@ -146,7 +146,7 @@ test("property: the result is byte-identical regardless of field order and integ
           ];
           return formatObject(reorderFields(fields, order));
         });
-        expect(getResultText(name, `[${other}]`)).toBe(getResultText(name, `[${baseline}]`));
+        expect(getResultText(name, `[${reordered}]`)).toBe(getResultText(name, `[${baseline}]`));
       },
     ),
     { numRuns: 120 },
@@ -163,8 +163,8 @@ function reorderFields(
   fields: readonly Field[],
   { rotation, isReversed }: { readonly rotation: number; readonly isReversed: boolean },
 ): readonly Field[] {
-  const after = [...fields.slice(rotation), ...fields.slice(0, rotation)];
-  return isReversed ? after.toReversed() : after;
+  const rotated = [...fields.slice(rotation), ...fields.slice(0, rotation)];
+  return isReversed ? rotated.toReversed() : rotated;
 }
 
 function getResultText(name: keyof typeof programs, text: string): string {

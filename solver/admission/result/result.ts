@@ -32,14 +32,14 @@ export function buildLazyResult(
   files: AdmissionFiles,
 ): LazyAdmission {
   const { problem, replay } = batchDecision;
-  const drifted = replay.drift !== undefined;
-  const decision = drifted ? revokeAdmissions(batchDecision.decision) : batchDecision.decision;
-  const undecided = isAllInconclusive(decision);
-  const price = drifted || undecided ? null : computeGuaranteeCost(problem, decision);
+  const hasDrift = replay.drift !== undefined;
+  const decision = hasDrift ? revokeAdmissions(batchDecision.decision) : batchDecision.decision;
+  const allInconclusive = isAllInconclusive(decision);
+  const price = hasDrift || allInconclusive ? null : computeGuaranteeCost(problem, decision);
   const admitted = getAdmittedInOrder(decision).map((index) => getOperationId(problem, index));
-  const effective = { ...batchDecision, decision };
+  const effectiveDecision = { ...batchDecision, decision };
   const holders = indexHolders(problem, decision.admitted);
-  const searched = decision.components.some(({ witness }) => witness !== undefined);
+  const hasWitness = decision.components.some(({ witness }) => witness !== undefined);
   return {
     schema: needsSchemaV2(batchDecision, files) ? "yichus.admission/2" : "yichus.admission/1",
     ...files,
@@ -47,24 +47,26 @@ export function buildLazyResult(
     mode: decision.mode,
     keys: lazyList(
       problem.keys.length,
-      createKeyEntryBuilder(effective, holders, !drifted && !undecided),
+      createKeyEntryBuilder(effectiveDecision, holders, !hasDrift && !allInconclusive),
     ),
     operations: lazyList(
       problem.operations.length,
-      createOperationEntryBuilder(effective, holders),
+      createOperationEntryBuilder(effectiveDecision, holders),
     ),
     components: decision.components.map((component) => toComponentEntry(problem, component)),
     admitted,
-    order: searched
+    order: hasWitness
       ? getWitnessOrder(decision).map((index) => getOperationId(problem, index))
       : "any",
-    ...(files.carried === undefined ? {} : { starving: findStarving(batchDecision, decision) }),
+    ...(files.carried === undefined
+      ? {}
+      : { starving: findRepeatedlyDeferred(batchDecision, decision) }),
     rounds: { serial: admitted.length, escrow: admitted.length === 0 ? 0 : 1 },
     price,
     replay:
-      files.handlers === "none" && !drifted
+      files.handlers === "none" && !hasDrift
         ? { ...noReplay }
-        : toReplayEntry(batchDecision, undecided && !drifted),
+        : toReplayEntry(batchDecision, allInconclusive && !hasDrift),
   };
 }
 
@@ -93,7 +95,7 @@ function lazyList<Item>(count: number, build: (index: number) => Item): Iterable
   };
 }
 
-function findStarving(
+function findRepeatedlyDeferred(
   { operations, replay }: BatchDecision,
   { reasons, admitted }: Pick<AdmissionDecision, "reasons" | "admitted">,
 ): string[] {
@@ -127,16 +129,16 @@ function toComponentEntry(
   problem: AdmissionProblem,
   component: AdmissionDecision["components"][number],
 ): AdmissionComponent {
-  const ids = (list: readonly number[]): string[] =>
+  const toIds = (list: readonly number[]): string[] =>
     list.map((index) => getOperationId(problem, index));
   const { witness } = component;
   return {
     keys: component.keys.map((key) => problem.keys[key]?.key ?? ""),
     properties: component.properties.map((index) => problem.properties[index]?.name ?? ""),
-    candidates: ids(component.operations),
+    candidates: toIds(component.operations),
     searched: component.searchTables !== undefined,
-    admitted: ids(component.admitted),
-    order: ids(witness?.order ?? []),
+    admitted: toIds(component.admitted),
+    order: toIds(witness?.order ?? []),
     safeOrders: witness === undefined ? null : String(witness.safeOrders),
     allOrders: witness === undefined ? null : String(witness.allOrders),
   };

@@ -41,41 +41,41 @@ export function getDefaultColumns({ entry, types, layout }: EntrySchema): StateC
 
 /** Returns the indexes of the columns that are not read. */
 export function getUnreadColumns({ heading, key, entry }: StateColumns): readonly number[] {
-  const read = [key, entry].flat();
-  return heading.flatMap((_, index) => (read.includes(index) ? [] : [index]));
+  const readColumns = [key, entry].flat();
+  return heading.flatMap((_, index) => (readColumns.includes(index) ? [] : [index]));
 }
 
 /**
- * Finds the key column, and the balance column or a column for each field of a struct. Names are matched
- * ignoring case. Returns an error message if a column is missing or the choice is not certain.
+ * Finds the key column, and the balance column or a column for each field of a struct. Names are matched ignoring
+ * case. Returns an error message if a column is missing or the choice is ambiguous.
  */
 export function resolveColumns(
   heading: readonly string[],
-  entries: EntrySchema,
+  entrySchema: EntrySchema,
 ): Result<StateColumns, string> {
-  const { keyColumn, balanceColumn, ignoreColumn = [] } = entries.layout;
+  const { keyColumn, balanceColumn, ignoreColumn = [] } = entrySchema.layout;
   for (const name of [keyColumn, balanceColumn]) {
     const problem = name === undefined ? undefined : checkColumnUnique(heading, name);
     if (problem !== undefined) return failure(problem);
   }
   const [chosenKey] = keyColumn === undefined ? [] : findColumnIndices(heading, keyColumn);
   const ignored = ignoreColumn.flatMap((name) => findColumnIndices(heading, name));
-  const free = [...heading.keys()].filter(
+  const unassignedColumns = [...heading.keys()].filter(
     (index) => index !== chosenKey && !ignored.includes(index),
   );
   const resolved = resolveEntryColumns(heading, {
-    ...entries,
-    free,
+    ...entrySchema,
+    free: unassignedColumns,
     hasKey: chosenKey !== undefined,
   });
   if (!resolved.ok) return resolved;
   const entry = resolved.value;
   if (entry === chosenKey) return failure("--key-column and --balance-column name the same column");
-  const others = free.filter((index) => ![entry].flat().includes(index));
-  const [key, other] = chosenKey === undefined ? others : [chosenKey];
+  const keyCandidates = unassignedColumns.filter((index) => ![entry].flat().includes(index));
+  const [key, secondCandidate] = chosenKey === undefined ? keyCandidates : [chosenKey];
   if (key === undefined) return failure(`the key column is missing; found ${formatNames(heading)}`);
-  if (other === undefined) return success({ heading, key, entry });
-  const candidates = formatNames(others.map((index) => heading[index] ?? ""));
+  if (secondCandidate === undefined) return success({ heading, key, entry });
+  const candidates = formatNames(keyCandidates.map((index) => heading[index] ?? ""));
   return failure(`the key could be any of ${candidates}; choose one with --key-column`);
 }
 
@@ -85,28 +85,31 @@ function resolveEntryColumns(
     entry,
     types,
     layout,
-    free,
+    free: unassignedColumns,
     hasKey,
   }: EntrySchema & { free: readonly number[]; hasKey: boolean },
 ): Result<StateColumns["entry"], string> {
   const fields = getStruct(entry, types)?.fields;
   if (fields !== undefined) {
-    const used = fields.filter(
+    const expectedFields = fields.filter(
       (item) => !item.default || findColumnIndices(heading, item.name).length > 0,
     );
-    const problem = used
+    const problem = expectedFields
       .map(({ name }) => checkColumnUnique(heading, name))
       .find((item) => item !== undefined);
     if (problem !== undefined) return failure(problem);
     return success(fields.map(({ name }) => findColumnIndices(heading, name)[0]));
   }
-  const [chosen] =
+  const [chosenBalance] =
     layout.balanceColumn === undefined ? [] : findColumnIndices(heading, layout.balanceColumn);
-  const named = free.filter((index) => normalizeName(heading[index] ?? "") === "balance");
-  const last = free.length === (hasKey ? 1 : 2) ? free.at(-1) : undefined;
-  const balance = chosen ?? (named.length === 1 ? named[0] : last);
+  const balanceColumns = unassignedColumns.filter(
+    (index) => normalizeName(heading[index] ?? "") === "balance",
+  );
+  const last = unassignedColumns.length === (hasKey ? 1 : 2) ? unassignedColumns.at(-1) : undefined;
+  const balance = chosenBalance ?? (balanceColumns.length === 1 ? balanceColumns[0] : last);
   if (balance !== undefined) return success(balance);
-  const fix = free.length > 1 ? "; choose them with --key-column and --balance-column" : "";
+  const fix =
+    unassignedColumns.length > 1 ? "; choose them with --key-column and --balance-column" : "";
   return failure(
     `expected two columns, the key and its balance; found ${formatNames(heading)}${fix}`,
   );

@@ -18,10 +18,10 @@ import type { FileLayout } from "../layout/layout.ts";
 import { getStruct } from "../program/flat-input.ts";
 import { getDefaultColumns, getUnreadColumns, type StateColumns } from "./columns.ts";
 
-type Rows = {
+type RowLayout = {
   readonly columns: StateColumns;
   /** Each key's original row, if the table has columns that are not read. */
-  readonly others: ReadonlyMap<string, readonly ExactJson[]>;
+  readonly originalRows: ReadonlyMap<string, readonly ExactJson[]>;
 };
 
 /** The format of a state file. */
@@ -29,8 +29,8 @@ export type StateFileFormat =
   /** The JSON encoding of the state's value. */
   | { readonly tag: "object" }
   /** An array of objects with a field for each column. */
-  | (Rows & { readonly tag: "records" })
-  | (Rows & {
+  | (RowLayout & { readonly tag: "records" })
+  | (RowLayout & {
       readonly tag: "table";
       readonly separator: CellSeparator;
       readonly mark: () => DecimalMark;
@@ -58,7 +58,7 @@ export function encodeState(state: Value, context: WriteContext): string {
   const extension = /\.(?:csv|tsv|json)$/i.exec(path)?.[0].toLowerCase();
   const isTable = extension === undefined ? form.tag === "table" : extension !== ".json";
   // The object format cannot hold extra columns.
-  const isRecords = form.tag === "records" || (form.tag === "table" && form.others.size > 0);
+  const isRecords = form.tag === "records" || (form.tag === "table" && form.originalRows.size > 0);
   if (!isTable && !isRecords) return `${encodeObject(state, context)}\n`;
   if (entry === undefined) {
     throw createInputError(
@@ -66,9 +66,9 @@ export function encodeState(state: Value, context: WriteContext): string {
       "Use a file name that ends in .json.",
     );
   }
-  const rows: Rows =
+  const rows: RowLayout =
     form.tag === "object"
-      ? { columns: getDefaultColumns({ ...context, entry }), others: new Map() }
+      ? { columns: getDefaultColumns({ ...context, entry }), originalRows: new Map() }
       : form;
   const { scale = 0 } = layout;
   const tableMark = () => (form.tag === "table" ? form.mark() : layout.decimalMark);
@@ -106,10 +106,10 @@ function toDecimal(units: ExactJson, format: NumberFormat): ExactJson {
 /** Yields each key's row, with the cells as JSON text. */
 function* generateRows(
   state: Value,
-  table: StateType & Rows & { readonly entry: Type; readonly format: NumberFormat },
+  table: StateType & RowLayout & { readonly entry: Type; readonly format: NumberFormat },
 ): Generator<readonly string[]> {
-  const { columns, others, entry, types, amounts, format } = table;
-  const copied = getUnreadColumns(columns);
+  const { columns, originalRows, entry, types, amounts, format } = table;
+  const copiedColumns = getUnreadColumns(columns);
   const fields = (getStruct(entry, types)?.fields ?? []).flatMap(({ name, type }, index) => {
     const column = typeof columns.entry === "number" ? undefined : columns.entry[index];
     const isAmount = amounts !== "itself" && amounts.has(name);
@@ -122,11 +122,11 @@ function* generateRows(
   const contents = getDataField(expectData(state), 2);
   for (const [key, value] of isEntries(contents)
     ? getSortedEntries(contents)
-    : types.entriesOf(state)) {
+    : types.getEntries(state)) {
     const cells = columns.heading.map(() => "");
     cells[columns.key] = JSON.stringify(key);
-    for (const index of copied)
-      cells[index] = stringifyExactJson(others.get(String(key))?.[index] ?? null);
+    for (const index of copiedColumns)
+      cells[index] = stringifyExactJson(originalRows.get(String(key))?.[index] ?? null);
     if (typeof columns.entry === "number") {
       cells[columns.entry] = encodeCell(value, entry, amounts === "itself");
     }
@@ -153,10 +153,10 @@ function encodeTable(
   { heading }: StateColumns,
   separator: CellSeparator,
 ): string {
-  const line = (cells: readonly string[]): string =>
+  const formatLine = (cells: readonly string[]): string =>
     `${cells.map((cell) => quoteCell(cell, separator)).join(separator)}\n`;
-  const lines = [line(heading)];
-  for (const cells of rows) lines.push(line(cells.map(jsonToCell)));
+  const lines = [formatLine(heading)];
+  for (const cells of rows) lines.push(formatLine(cells.map(jsonToCell)));
   return lines.join("");
 }
 

@@ -13,8 +13,9 @@ export type SuppliedState = Pick<StartState, "getBalance" | "findSimilarKeys"> &
 };
 
 /**
- * Returns a warning for each key that a bound names but that neither the state nor the batch has. Throws a
- * `InputError` if the state has that key in another case or spacing, since the bound then misses its target.
+ * Returns a warning for each key that a bound names but that neither the state nor the batch has. Throws an
+ * `InputError` if the state has that key in another letter case or spacing, since the bound would then miss its
+ * intended key.
  */
 export function checkBoundKeys(
   { bounds }: Specification,
@@ -51,15 +52,15 @@ export function assertNoLookalikeKeys(
   { keys, operations }: AdmissionProblem,
   state: SuppliedState,
 ): void {
-  const created = keys.flatMap(({ key, sumOf }) =>
+  const newKeys = keys.flatMap(({ key, sumOf }) =>
     sumOf === undefined && state.getBalance(key) === undefined ? [key] : [],
   );
-  if (created.length === 0) return;
-  const padded = new Map<string, string>();
-  for (const key of state.keys()) if (key !== key.trim()) padded.set(key.trim(), key);
+  if (newKeys.length === 0) return;
+  const paddedKeys = new Map<string, string>();
+  for (const key of state.keys()) if (key !== key.trim()) paddedKeys.set(key.trim(), key);
   const findLookalike = (trimmed: string): string | undefined =>
-    state.getBalance(trimmed) === undefined ? padded.get(trimmed) : trimmed;
-  for (const key of created) {
+    state.getBalance(trimmed) === undefined ? paddedKeys.get(trimmed) : trimmed;
+  for (const key of newKeys) {
     const lookalike = findLookalike(key.trim());
     if (key.trim() !== "" && lookalike === undefined) continue;
     const id = operations.find(({ footprint }) => footprint.includes(key))?.id;

@@ -52,10 +52,12 @@ export function readQueue(
       `Pass --scale ${history.scale} until the queue is empty.`,
     );
   }
-  const stale = checkStaleState(path, decoded.value.state, state);
-  if (stale !== undefined && !(acceptState && state !== undefined)) throw stale;
+  const staleStateError = checkStaleState(path, decoded.value.state, state);
+  if (staleStateError !== undefined && !(acceptState && state !== undefined)) throw staleStateError;
   const expectedState =
-    stale === undefined ? decoded.value.state : getStateAfterOverride(decoded.value.state, state);
+    staleStateError === undefined
+      ? decoded.value.state
+      : getStateAfterOverride(decoded.value.state, state);
   const batchNumber = history.batches + 1;
   return {
     path,
@@ -63,12 +65,12 @@ export function readQueue(
     admitted: new Set(history.admitted),
     batchNumber,
     encodeNextQueue: async (batchDecision, states) => {
-      const written = getWrittenIds(batchDecision);
+      const writtenIds = getWrittenIds(batchDecision);
       return encodeDeferred(getDeferredOperations(batchDecision), {
-        state: written.length > 0 ? await getQueueStateAfter(states) : expectedState,
+        state: writtenIds.length > 0 ? await getQueueStateAfter(states) : expectedState,
         batches: batchNumber,
         scale,
-        admitted: [...history.admitted, ...written],
+        admitted: [...history.admitted, ...writtenIds],
       });
     },
   };
@@ -88,21 +90,24 @@ function checkStaleState(
   }
   const { next, spent } = expected;
   if (next === state.sha256) return undefined;
-  const override = "pass --accept-state";
+  const overrideHint = "pass --accept-state";
   if (spent === state.sha256) {
     return createInputError(
       `${state.path} is stale: ${queue} records these balances as the state before the previous write.`,
-      `Pass the balances after that write${next === undefined ? "" : ", which --next-state saved"}; ${queue} counts its operations as applied, so apply them first if that run was interrupted. If the balances include that write and merely returned to the same values, ${override}.`,
+      `Pass the balances after that write${next === undefined ? "" : ", which --next-state saved"}; ${queue} counts its operations as applied, so apply them first if that run was interrupted. If the balances include that write and merely returned to the same values, ${overrideHint}.`,
     );
   }
   if (next === undefined) return undefined;
   return createInputError(
     `${state.path} is stale: ${queue} expects the state after the previous write, with SHA-256 ${next}.`,
-    `Pass the file that --next-state wrote in that run. If these balances include that write and have changed since, for example by a deposit, ${override}.`,
+    `Pass the file that --next-state wrote in that run. If these balances include that write and have changed since, for example by a deposit, ${overrideHint}.`,
   );
 }
 
-/** Returns what the queue still expects after `--accept-state`: only that spent balances do not return. */
+/**
+ * Returns the queue's expectation after `--accept-state`. The queue then only rejects the state from before the
+ * previous write, whose digest is `spent`.
+ */
 function getStateAfterOverride(
   { spent }: QueueState = {},
   accepted: StateFile | undefined,
@@ -122,17 +127,20 @@ async function getQueueStateAfter({ before, next }: WriteStates): Promise<QueueS
   return next === undefined ? spent : { next: await sha256OfText(next), ...spent };
 }
 
-/** Returns the operations to carry, in arrival order. After a drift, the carried ones stay queued without ageing. */
+/**
+ * Returns the operations to carry over to the next batch, in arrival order. After a drift, operations that were
+ * already queued stay queued and their age does not increase.
+ */
 export function getDeferredOperations({
   operations,
   decision,
-  replay: replayed,
+  replay: replayResult,
 }: BatchDecision): readonly DeferredOperation[] {
   return (operations ?? []).flatMap((operation, index) => {
     const age = getAge(operation) ?? 0;
     const reason = decision.reasons[index];
-    if (replayed.drift === undefined && reason?.reason === "refused") return [];
-    if (replayed.drift !== undefined || reason !== undefined) {
+    if (replayResult.drift === undefined && reason?.reason === "refused") return [];
+    if (replayResult.drift !== undefined || reason !== undefined) {
       return age === 0 ? [] : [{ ...operation, age }];
     }
     return decision.admitted[index] === true ? [] : [{ ...operation, age: age + 1 }];

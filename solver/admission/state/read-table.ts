@@ -46,23 +46,23 @@ export function readStateTable(source: Source, context: ReadContext): ParsedStat
   if (!resolved.ok) throw createInputError(`${path}: row ${header.row}: ${resolved.error}.`);
   const columns = resolved.value;
   const rows = createRowIterator(source, header);
-  const numeric = [columns.entry].flat().filter((index) => index !== undefined);
-  const style = inferNumberStyle(rows, numeric, { ...layout, separator });
+  const numericColumns = [columns.entry].flat().filter((index) => index !== undefined);
+  const style = inferNumberStyle(rows, numericColumns, { ...layout, separator });
   const amountStyle = { ...style, scale: layout.scale };
   const integerStyle = { ...style, scale: layout.scale === undefined ? undefined : 0 };
   const builder = createStateBuilder(path, columns, context);
   const isUnscaledInt = getTypeShape(entry, types).tag === "Int" && (layout.scale ?? 0) === 0;
-  const balance = isUnscaledInt && typeof columns.entry === "number" ? columns.entry : -1;
-  const others = new Map<string, readonly ExactJson[]>();
-  const hasOthers = getUnreadColumns(columns).length > 0;
+  const balanceColumn = isUnscaledInt && typeof columns.entry === "number" ? columns.entry : -1;
+  const originalRows = new Map<string, readonly ExactJson[]>();
+  const hasUnreadColumns = getUnreadColumns(columns).length > 0;
   const last = { key: "", row: 0 };
   rows((cells, row) => {
     const key = cells[columns.key] ?? "";
     last.key = key;
     last.row = row;
-    if (hasOthers) others.set(key, cells);
-    // Most rows are a key and some digits.
-    const fastValue = readInt(cells[balance]);
+    if (hasUnreadColumns) originalRows.set(key, cells);
+    // Fast path for the most common row: a key and a plain integer.
+    const fastValue = readInt(cells[balanceColumn]);
     if (fastValue !== undefined && builder.addValue(key, fastValue)) return;
     builder.add(
       (index, type, isAmount) =>
@@ -72,12 +72,12 @@ export function readStateTable(source: Source, context: ReadContext): ParsedStat
     );
   });
   const mark = () => style.mark() ?? style.usualMark;
-  const form = { tag: "table", columns, others, separator, mark } as const;
+  const form = { tag: "table", columns, originalRows, separator, mark } as const;
   return { state: builder.build(), form, last };
 }
 
-function findStateHeader({ path, text }: Source, entries: EntrySchema): TableHeader {
-  const result = findBestHeading(text, entries);
+function findStateHeader({ path, text }: Source, entrySchema: EntrySchema): TableHeader {
+  const result = findBestHeading(text, entrySchema);
   if ("heading" in result) return result;
   if (result.code === "empty") {
     throw createInputError(
@@ -86,7 +86,7 @@ function findStateHeader({ path, text }: Source, entries: EntrySchema): TableHea
     );
   }
   if (result.code !== "heading") throw createQuoteError(path, result.row);
-  const columns = resolveColumns(result.found, entries);
+  const columns = resolveColumns(result.found, entrySchema);
   if (!columns.ok && !result.found.some(isNumber)) {
     throw createInputError(`${path}: row ${result.row}: ${columns.error}.`);
   }
@@ -97,19 +97,20 @@ function findStateHeader({ path, text }: Source, entries: EntrySchema): TableHea
 }
 
 /** Finds the header row: preferably a candidate row with numbers below it, otherwise the first candidate. */
-function findBestHeading(text: string, entries: EntrySchema): ReturnType<typeof findHeader> {
-  const { keyColumn, balanceColumn } = entries.layout;
-  const hasColumns = (cells: readonly string[]) => resolveColumns(cells, entries).ok;
+function findBestHeading(text: string, entrySchema: EntrySchema): ReturnType<typeof findHeader> {
+  const { keyColumn, balanceColumn } = entrySchema.layout;
+  const hasColumns = (cells: readonly string[]) => resolveColumns(cells, entrySchema).ok;
   if (keyColumn !== undefined || balanceColumn !== undefined) return findHeader(text, hasColumns);
   const isCandidate = (cells: readonly string[]): boolean =>
     hasColumns(cells) && !cells.some(isNumber);
-  let above: readonly string[] = [];
+  let previousRow: readonly string[] = [];
   const result = findHeader(text, (cells, next) => {
     const isAboveNumbers =
       isCandidate(cells) && next.length === cells.length && next.some(isNumber);
     // If the row above is also a candidate, this one is probably data with a malformed number.
-    const isFirst = !isCandidate(above) || cells.some((cell) => normalizeName(cell) === "balance");
-    above = cells;
+    const isFirst =
+      !isCandidate(previousRow) || cells.some((cell) => normalizeName(cell) === "balance");
+    previousRow = cells;
     return isAboveNumbers && isFirst;
   });
   return "heading" in result ? result : findHeader(text, isCandidate);
@@ -129,16 +130,16 @@ export function readStateRecords(
   if (!resolved.ok) throw createInputError(`${path}: at /0: ${resolved.error}.`);
   const columns = resolved.value;
   const builder = createStateBuilder(path, columns, context);
-  const others = new Map<string, readonly ExactJson[]>();
-  const hasOthers = getUnreadColumns(columns).length > 0;
+  const originalRows = new Map<string, readonly ExactJson[]>();
+  const hasUnreadColumns = getUnreadColumns(columns).length > 0;
   const { scale = 0 } = context.layout;
   for (const [index, row] of rows.entries()) {
     if (!(row instanceof Map)) throw createInputError(`${path}: at /${index}: expected an object.`);
     const cell = (column: number): ExactJson | undefined => row.get(heading[column] ?? "");
     const json = cell(columns.key);
     const key = typeof json === "string" || typeof json === "bigint" ? String(json) : "";
-    const cells = hasOthers ? heading.map((name) => row.get(name) ?? null) : undefined;
-    if (cells !== undefined) others.set(key, cells);
+    const cells = hasUnreadColumns ? heading.map((name) => row.get(name) ?? null) : undefined;
+    if (cells !== undefined) originalRows.set(key, cells);
     builder.add(
       (column, _, isAmount) =>
         isAmount ? parseJsonAmount(cell(column), scale) : { ok: true, value: cell(column) },
@@ -146,7 +147,7 @@ export function readStateRecords(
       `at /${index}`,
     );
   }
-  return { state: builder.build(), form: { tag: "records", columns, others } };
+  return { state: builder.build(), form: { tag: "records", columns, originalRows } };
 }
 
 function collectFieldNames(rows: readonly ExactJson[]): readonly string[] {
@@ -168,7 +169,7 @@ function createStateBuilder(
   readonly addValue: (key: string, value: Value) => boolean;
   readonly build: () => Value;
 } {
-  const { add, gathered: build } = types.gatherDict();
+  const { add, build } = types.createDictBuilder();
   const read =
     typeof columns.entry === "number"
       ? createNumberReader(columns.entry)

@@ -8,7 +8,7 @@ import {
 } from "../../bosatsu/evaluate/dict-entries.ts";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";
 import { createValueTypes } from "../../bosatsu/evaluate/value-types.ts";
-import { findSimilarNames } from "../../bosatsu/resolve/near-names.ts";
+import { findSimilarNames } from "../../bosatsu/resolve/similar-names.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
 import { createInputError } from "../../program/input-error.ts";
@@ -130,7 +130,7 @@ function createStartState(
   const { view } = program.specification;
   const { call } = program.evaluation;
   if (view.tag === "balances") {
-    const { balances, repeated } = program.balances.all(state);
+    const { balances, repeated } = program.balances.listAll(state);
     if (repeated !== undefined) {
       throw createInputError(`${path}: the view lists the key "${repeated}" of this state twice.`);
     }
@@ -165,7 +165,7 @@ function createStartState(
   };
 }
 
-/** The most unknown keys that get suggestions, since each needs a scan of all keys. */
+/** The most unknown keys for which similar keys are suggested, since each suggestion needs a scan of all keys. */
 const suggestedKeysMax = 20;
 
 function memoizeSuggestions(

@@ -33,13 +33,15 @@ test("consecutive batches cannot spend a balance twice, and a stale state file i
   });
   expect(first.nextState).toBe("account,balance\nA,50\nB,210\n");
   const carried = { path: "queue.json", text: first.waiting ?? "" };
-  const again = { sources: ledger, batch: [transfer("b", "A", "B", 150)], carried };
-  expect(getErrorOutput(await admit({ ...again, state }))).toContain(
+  const secondRequest = { sources: ledger, batch: [transfer("b", "A", "B", 150)], carried };
+  expect(getErrorOutput(await admit({ ...secondRequest, state }))).toContain(
     "monday.csv is stale: queue.json records these balances as the state before the previous write",
   );
-  expect(getErrorOutput(await admit(again))).toContain("requires a state, but --state is missing");
+  expect(getErrorOutput(await admit(secondRequest))).toContain(
+    "requires a state, but --state is missing",
+  );
   state = { path: "tuesday.csv", text: first.nextState ?? "" };
-  const second = await admitAndVerify({ ...again, state, nextState: "wednesday.json" });
+  const second = await admitAndVerify({ ...secondRequest, state, nextState: "wednesday.json" });
   expect(second.decisions).toMatchObject([{ id: "b", verdict: "deferred" }]);
   expect(second.nextState).toBe('{\n  "A": "50",\n  "B": "210"\n}\n');
   expect(JSON.parse(second.document)).toMatchObject({
@@ -107,11 +109,11 @@ test.each(formats)("reads and round-trips a state from %s", async (_, text) => {
       .filter((word) => word !== "")
       .sort(),
   ).toEqual(["1140", "120", "A", "B"]);
-  const again = { path: "state", text: nextState ?? "" };
+  const savedState = { path: "state", text: nextState ?? "" };
   const next = await admitAndVerify({
     sources: ledger,
     batch: [],
-    state: again,
+    state: savedState,
     nextState: "next",
   });
   expect(next.nextState).toBe(nextState);

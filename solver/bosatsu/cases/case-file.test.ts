@@ -22,9 +22,11 @@ describe("readCase", () => {
   ] as const;
   for (const [text, sources, kind, expected] of rows) {
     test(JSON.stringify(text), () => {
-      const read = readCase("c", text);
-      const summaries = read.sources.map((it) => `${it.path} 1:${it.text.replaceAll("\n", "|")}`);
-      expect({ ...read, sources: summaries }).toEqual({ sources, kind, expected });
+      const caseFile = readCase("c", text);
+      const summaries = caseFile.sources.map(
+        (it) => `${it.path} 1:${it.text.replaceAll("\n", "|")}`,
+      );
+      expect({ ...caseFile, sources: summaries }).toEqual({ sources, kind, expected });
     });
   }
 });
@@ -37,9 +39,9 @@ describe("rewriteCase", () => {
   ] as const;
   for (const [text, kind, outcome, expected] of rows) {
     test(`${JSON.stringify(text)} as ${kind}`, () => {
-      const written = rewriteCase(text, kind, outcome);
-      expect(written).toBe(expected);
-      expect(readCase("c", written).expected).toBe(outcome);
+      const rewritten = rewriteCase(text, kind, outcome);
+      expect(rewritten).toBe(expected);
+      expect(readCase("c", rewritten).expected).toBe(outcome);
     });
   }
 });

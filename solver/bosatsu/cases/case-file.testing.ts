@@ -11,14 +11,14 @@ export type CaseFile = {
 };
 
 export function readCase(name: string, text: string): CaseFile {
-  const mark = /^==> ?(.*)\n?/m.exec(text);
-  if (mark === null) throw new Error(`${name} has no line ==>`);
-  const [line, head = ""] = mark;
+  const marker = /^==> ?(.*)\n?/m.exec(text);
+  if (marker === null) throw new Error(`${name} has no line ==>`);
+  const [line, head = ""] = marker;
   const [kind = "", ...rest] = head.split(" ");
-  const below = text.slice(mark.index + line.length);
-  const expected = kind === "value" ? `${rest.join(" ")}\n${below}` : below;
+  const textAfterMarker = text.slice(marker.index + line.length);
+  const expected = kind === "value" ? `${rest.join(" ")}\n${textAfterMarker}` : textAfterMarker;
   return {
-    sources: parseSources(name, text.slice(0, mark.index)),
+    sources: parseSources(name, text.slice(0, marker.index)),
     kind,
     expected: expected.trim(),
   };
@@ -26,23 +26,23 @@ export function readCase(name: string, text: string): CaseFile {
 
 /** Returns the case text with its outcome replaced. */
 export function rewriteCase(text: string, kind: string, expected: string): string {
-  const mark = text.search(/^==>/m);
-  if (mark === -1) throw new Error("a case without a line ==>");
+  const marker = text.search(/^==>/m);
+  if (marker === -1) throw new Error("a case without a line ==>");
   const separator = kind === "value" ? " " : "\n";
-  const below = expected === "" ? "\n" : `${separator}${expected}\n`;
-  return `${text.slice(0, mark)}==> ${kind}${below}`;
+  const textAfterMarker = expected === "" ? "\n" : `${separator}${expected}\n`;
+  return `${text.slice(0, marker)}==> ${kind}${textAfterMarker}`;
 }
 
 function parseSources(name: string, text: string): readonly Source[] {
   const parts = text.split(/^--- (.*)\n/m);
   const named: Source[] = [{ path: `${name}.bosatsu`, text: parts[0] ?? "" }];
-  for (let at = 1; at < parts.length; at += 2) {
-    named.push({ path: parts[at] ?? "", text: parts[at + 1] ?? "" });
+  for (let index = 1; index < parts.length; index += 2) {
+    named.push({ path: parts[index] ?? "", text: parts[index + 1] ?? "" });
   }
   return named.filter((source) => source.text.trim() !== "").flatMap(splitByPackage);
 }
 
-/** `a.bosatsu`, `a-2.bosatsu`, ... where several packages follow each other. */
+/** Splits a source with several packages into `a.bosatsu`, `a-2.bosatsu`, and so on. */
 function splitByPackage({ path, text }: Source): readonly Source[] {
   const starts = [...text.matchAll(/^package /gm)].map(({ index }) => index).slice(1);
   const bounds = [0, ...starts, text.length];

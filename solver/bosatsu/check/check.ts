@@ -53,15 +53,17 @@ type Imports = ReadonlyMap<string, CheckedPackage>;
 type TypingResult = { readonly product: CheckedPackage; readonly problems: readonly Problem[] };
 
 function inferTypes(resolved: ResolvedPackage, imports: Imports): TypingResult {
-  const kinded = inferDeclarationKinds(resolved, (packageName, name) => {
+  const kindResult = inferDeclarationKinds(resolved, (packageName, name) => {
     const params = imports.get(packageName)?.types.get(name)?.params;
     return params && kindOfParameters(params);
   });
-  const values = inferValues(resolved, kinded.types, imports);
+  const values = inferValues(resolved, kindResult.types, imports);
   const { valueTypes, exprTypes, patternTypes, localTypes } = values;
   return {
-    product: { resolved, types: kinded.types, valueTypes, exprTypes, patternTypes, localTypes },
-    problems: [...kinded.problems, ...values.problems].map((found) => toProblem(resolved, found)),
+    product: { resolved, types: kindResult.types, valueTypes, exprTypes, patternTypes, localTypes },
+    problems: [...kindResult.problems, ...values.problems].map((located) =>
+      toProblem(resolved, located),
+    ),
   };
 }
 

@@ -21,9 +21,9 @@ type DeclaredConstructor = {
   readonly variant: ConstructorDeclaration;
 };
 
-/** Joins the declarations of packages; a type of a package not among them is unknown. */
+/** Indexes the type declarations of the given packages. Types of other packages are not found. */
 export function collectDeclaredTypes(packages: Iterable<ResolvedPackage>): DeclaredTypes {
-  const declared = new Map([...packages].map(({ name, types }) => [name, byName(types)]));
+  const declared = new Map([...packages].map(({ name, types }) => [name, indexByName(types)]));
   return {
     type: (packageName, name) => declared.get(packageName)?.types.get(name),
     constructor: (ref) => declared.get(ref.package)?.constructors.get(ref.name),
@@ -31,7 +31,7 @@ export function collectDeclaredTypes(packages: Iterable<ResolvedPackage>): Decla
 }
 
 /** Returns the declarations of one package by their names. */
-const byName = memoizeByObject((declared: readonly TypeDeclaration[]) => {
+const indexByName = memoizeByObject((declared: readonly TypeDeclaration[]) => {
   const types = new Map<string, TypeDeclaration>();
   const constructors = new Map<string, DeclaredConstructor>();
   for (const type of declared) {
@@ -61,8 +61,8 @@ export type DataType = {
 };
 
 /**
- * Returns the declaration behind a type, through outer quantifiers. The variables of an outer `exists`
- * stay free: nothing is known of them.
+ * Returns the declaration of a type, looking through outer quantifiers. The variables of an outer `exists` stay free,
+ * because their types are unknown.
  */
 export function asDataType(declared: DeclaredTypes, type: Type): DataType | undefined {
   const foralls: BoundVariable[] = [];
@@ -78,11 +78,10 @@ export function asDataType(declared: DeclaredTypes, type: Type): DataType | unde
 }
 
 /**
- * Returns the types of a constructor's fields when its type is applied to these arguments. A `forall`
- * around the whole goes to each field that mentions its variables: a value of `forall a. Option[a]`
- * holds, if anything, a `forall a. a`.
+ * Returns the types of a constructor's fields for the given type arguments. An outer `forall` is pushed into each
+ * field that mentions its variables: the field of `forall a. Option[a]` has type `forall a. a`.
  */
-export function fieldTypes(data: DataType, variant: ConstructorDeclaration): readonly Type[] {
+export function getFieldTypes(data: DataType, variant: ConstructorDeclaration): readonly Type[] {
   const typeArguments = argumentsByName(data.declaration.params, data.args);
   return variant.fields.map(({ type }) => {
     const instantiated = substitute(type, typeArguments);

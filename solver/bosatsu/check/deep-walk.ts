@@ -1,7 +1,7 @@
 /** A tree traversal that cannot overflow the stack: it yields its children's walks to `runWalk`. */
 export interface Walk extends Generator<Walk, void, void> {}
 
-/** Runs a walk and every walk it yields, each to its end before its parent goes on. */
+/** Runs a walk. Each walk that it yields runs to completion before its parent resumes. */
 export function runWalk(root: Walk): void {
   const stack: Walk[] = [root];
   for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {

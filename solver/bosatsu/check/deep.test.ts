@@ -51,11 +51,11 @@ function nestDeeply(inner: Expr, wrap: (inner: Expr, id: number) => Expr): Expr 
 
 const shapes: readonly (readonly [string, Expr])[] = [
   [
-    "calls in calls",
+    "deeply nested calls",
     nestDeeply(one, (inner) => ({ tag: "apply", fn: inner, args: [one], region })),
   ],
   [
-    "patterns one after the other",
+    "patterns bound in a long sequence",
     nestDeeply(local(1), (inner, id) => {
       // Uses a separate region, because a pattern with its value's region would count as a parameter's.
       const bound = { id, name: `x${id}`, region };
@@ -66,7 +66,7 @@ const shapes: readonly (readonly [string, Expr])[] = [
     }),
   ],
   [
-    "functions in functions",
+    "deeply nested functions",
     nestDeeply(local(1), (inner, id) => {
       const parameter = { local: { id, name: `_${id}`, region }, type: undefined };
       return { tag: "lambda", params: [parameter], body: inner, region };
@@ -107,7 +107,7 @@ for (const [name, value] of shapes) {
     expect(checkImportsAndExports(checked)).toEqual([]);
     expect(checkUnusedTopLevels(checked)).toEqual([]);
     const unused = checkUnused(checked.resolved).length;
-    // Only the last of the names that patterns bind is not used by the next one.
+    // Each pattern binding is used by the next one, so only the last is unused.
     expect(unused).toBe(name.startsWith("patterns") ? 1 : 0);
   });
 }

@@ -30,7 +30,7 @@ export function isOpenEnded({ globs }: ListParts<unknown> | TextParts): boolean 
   return globs.length === 0 || (globs.length === 1 && globs[0]?.run.length === 0);
 }
 
-/** Returns every choice of one alternative each; the first pattern's changes last. */
+/** Returns every combination of one alternative per pattern. The first pattern's alternative varies slowest. */
 function cartesianProduct(patterns: readonly SlotPattern[]): readonly (readonly SlotPattern[])[] {
   return patterns.reduce<readonly (readonly SlotPattern[])[]>(
     (chosen, pattern) => {

@@ -6,14 +6,14 @@ import { asLimit } from "./limit.ts";
  */
 export function assemble<Part extends object>(
   root: Part,
-  open: (part: Part) => readonly (string | Part)[],
+  expand: (part: Part) => readonly (string | Part)[],
 ): string {
-  const left: (string | Part)[] = [root];
+  const stack: (string | Part)[] = [root];
   let text = "";
   try {
-    for (let piece = left.pop(); piece !== undefined; piece = left.pop()) {
+    for (let piece = stack.pop(); piece !== undefined; piece = stack.pop()) {
       if (typeof piece === "string") text += piece;
-      else for (const each of open(piece).toReversed()) left.push(each);
+      else for (const each of expand(piece).toReversed()) stack.push(each);
     }
     return text;
   } catch (thrown) {

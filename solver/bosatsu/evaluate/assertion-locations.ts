@@ -15,18 +15,18 @@ export type AssertionLocation = {
 };
 
 export type AssertionTracker = {
-  readonly notes: ValueHooks;
-  readonly of: (assertion: Data) => AssertionLocation | undefined;
+  readonly hooks: ValueHooks;
+  readonly getLocation: (assertion: Data) => AssertionLocation | undefined;
 };
 
 /** Remembers where the assertions of a run come from. */
 export function createAssertionTracker(): AssertionTracker {
   const locations = new WeakMap<Data, AssertionLocation>();
-  const at = (value: Value) => (isData(value) ? locations.get(value) : undefined);
+  const findLocation = (value: Value) => (isData(value) ? locations.get(value) : undefined);
   return {
-    of: (assertion) => locations.get(assertion),
-    notes: {
-      constructed: (ref, [, message], createdAt) => {
+    getLocation: (assertion) => locations.get(assertion),
+    hooks: {
+      onConstruct: (ref, [, message], createdAt) => {
         if (ref.package !== predef || ref.name !== "Assertion") return undefined;
         const hasLiteralMessage = message !== undefined && withoutTypes(message).tag === "literal";
         return (value) => {
@@ -36,14 +36,14 @@ export function createAssertionTracker(): AssertionTracker {
           return value;
         };
       },
-      listed: (item, location) => {
+      onListItem: (item, location) => {
         // A function that calls its parameter, as `map_List` does, is not a useful location for this assertion.
         const call = withoutTypes(item);
-        const named = call.tag === "apply" ? withoutTypes(call.fn) : call;
-        if (named.tag !== "global") return undefined;
+        const callee = call.tag === "apply" ? withoutTypes(call.fn) : call;
+        if (callee.tag !== "global") return undefined;
         return (value) => {
-          const known = at(value);
-          if (known !== undefined) known.listItem ??= location;
+          const tracked = findLocation(value);
+          if (tracked !== undefined) tracked.listItem ??= location;
           return value;
         };
       },

@@ -3,22 +3,22 @@ import {
   again,
   type Code,
   constantCode,
+  getSimpleDepth,
   type Lambda,
   type Operand,
   type Run,
   type Sum,
-  simpleDepth,
 } from "./code.ts";
 import type { Constructor } from "./constructors.ts";
 import { asData, listToArray, toList } from "./data.ts";
-import { fusedRun } from "./fused.ts";
+import { createFusedRun } from "./fused.ts";
 import { add, compare, equalInt, subtract } from "./int.ts";
 import { createComparison, getLeaf, readOperand, toOperand, toPart } from "./operand.ts";
 
-/** Returns code that calls a host's function. */
+/** Returns code that calls a host function. */
 export function externalCode(fn: Fn, args: readonly Code[]): Code {
   const operands = args.map(toOperand);
-  const code = combineCode(args, (values) => fn(...values), externalRun(fn, operands));
+  const code = combineCode(args, (values) => fn(...values), createExternalRun(fn, operands));
   const sum = matchSum(fn, args);
   if (sum !== undefined) return { tag: "simple", run: code.run, leaf: { from: "sum", sum } };
   const [left, right] = operands;
@@ -33,21 +33,22 @@ export function externalCode(fn: Fn, args: readonly Code[]): Code {
 function matchSum(fn: Fn, [left, right]: readonly Code[]): Sum | undefined {
   if (left === undefined || right === undefined || (fn !== add && fn !== subtract))
     return undefined;
-  const [of, by] = [getLeaf(left), getLeaf(right)];
+  const [leftLeaf, rightLeaf] = [getLeaf(left), getLeaf(right)];
   const sign = fn === add ? 1 : -1;
-  if (of?.from !== "slot") return undefined;
-  if (by?.from === "slot") return { slot: of.index, other: by.index, amount: 0, sign };
-  if (by?.from !== "constant" || typeof by.value !== "number") return undefined;
-  return { slot: of.index, other: -1, amount: by.value, sign };
+  if (leftLeaf?.from !== "slot") return undefined;
+  if (rightLeaf?.from === "slot")
+    return { slot: leftLeaf.index, other: rightLeaf.index, amount: 0, sign };
+  if (rightLeaf?.from !== "constant" || typeof rightLeaf.value !== "number") return undefined;
+  return { slot: leftLeaf.index, other: -1, amount: rightLeaf.value, sign };
 }
 
-function externalRun(fn: Fn, args: readonly Operand[]): Run {
+function createExternalRun(fn: Fn, args: readonly Operand[]): Run {
   const [a, b] = args;
   if (a !== undefined && args.length === 1) {
     return (frame, captured) => fn(readOperand(a, frame, captured));
   }
   if (a !== undefined && b !== undefined && args.length === 2) {
-    const fused = fusedRun(fn, a, b);
+    const fused = createFusedRun(fn, a, b);
     return (
       fused ??
       ((frame, captured) => fn(readOperand(a, frame, captured), readOperand(b, frame, captured)))
@@ -61,12 +62,12 @@ export function constructCode(
   { index, siblings }: Pick<Constructor, "index" | "siblings">,
   args: readonly Code[],
 ): Code {
-  const run = constructRun(index, args.map(toOperand));
+  const run = createConstructRun(index, args.map(toOperand));
   const code = combineCode(args, (values) => construct(index, values), run);
   return siblings === 1 ? { ...code, fields: args } : code;
 }
 
-/** Returns data. Few fields are written out, since a spread is slow and leaves unused room. */
+/** Builds a data value. One or two fields get an array literal, because a spread is slow and over-allocates. */
 function construct(index: number, fields: readonly Value[]): Value {
   const a = fields[0];
   const b = fields[1];
@@ -74,7 +75,7 @@ function construct(index: number, fields: readonly Value[]): Value {
   return b === undefined ? [index, a] : [index, a, b];
 }
 
-function constructRun(index: number, fields: readonly Operand[]): Run {
+function createConstructRun(index: number, fields: readonly Operand[]): Run {
   const [a, b, c, d, e] = fields;
   if (a === undefined) throw new Error("a constructor without fields is a constant");
   if (b === undefined) return (frame, captured) => [index, readOperand(a, frame, captured)];
@@ -109,7 +110,7 @@ function constructRun(index: number, fields: readonly Operand[]): Run {
   ];
 }
 
-/** Returns a constructor as a value: constant without fields, else a function of them. */
+/** Returns a constructor as a value: a constant if it has no fields, otherwise a function of its fields. */
 export function constructorValue(index: number, arity: number): Value {
   if (arity === 0) return [index];
   return (...fields) => construct(index, fields);
@@ -123,10 +124,10 @@ export function listCode(items: readonly ListPart[]): Code {
   const parts = items.map(({ code }) => code);
   const splices = items.map(({ splice }) => splice);
   const combine = (values: readonly Value[]) => joinItems(splices, values);
-  return combineCode(parts, combine, listRun(splices, parts));
+  return combineCode(parts, combine, createListRun(splices, parts));
 }
 
-function listRun(splices: readonly boolean[], parts: readonly Code[]): Run {
+function createListRun(splices: readonly boolean[], parts: readonly Code[]): Run {
   const operands = parts.map(toOperand);
   const [first, second] = operands;
   if (operands.length === 2 && first && second && splices[0] === false && splices[1] === true) {
@@ -145,10 +146,10 @@ function listRun(splices: readonly boolean[], parts: readonly Code[]): Run {
 
 function joinItems(splices: readonly boolean[], values: readonly Value[]): Value {
   let list: Value = emptyList;
-  for (let at = values.length - 1; at >= 0; at -= 1) {
-    const value = values[at];
-    if (value === undefined) throw new Error(`item ${at} of a list is missing`);
-    if (splices[at] !== true) list = [1, value, list];
+  for (let index = values.length - 1; index >= 0; index -= 1) {
+    const value = values[index];
+    if (value === undefined) throw new Error(`item ${index} of a list is missing`);
+    if (splices[index] !== true) list = [1, value, list];
     else if (asData(list)[0] === 0) list = value;
     else list = toList(listToArray(value), list);
   }
@@ -156,16 +157,27 @@ function joinItems(splices: readonly boolean[], values: readonly Value[]): Value
 }
 
 /** Returns code for a self tail call, which overwrites the parameters and loops. */
-export function againCode(lambda: Lambda, slots: readonly number[], parts: readonly Code[]): Code {
+export function tailCallCode(
+  lambda: Lambda,
+  slots: readonly number[],
+  parts: readonly Code[],
+): Code {
   // A parameter that is passed on unchanged needs no store.
-  const changed = parts.flatMap((part, at) => {
-    const slot = slots[at];
+  const changed = parts.flatMap((part, index) => {
+    const slot = slots[index];
     if (slot === undefined || isSlot(part, slot)) return [];
     return [{ slot, operand: toOperand(part) }];
   });
-  const depth = simpleDepth(parts);
+  const depth = getSimpleDepth(parts);
   const turn = depth === undefined ? undefined : { lambda, depth };
-  return { tag: "again", parts: parts.map(toPart), slots, lambda, turn, run: againRun(changed) };
+  return {
+    tag: "again",
+    parts: parts.map(toPart),
+    slots,
+    lambda,
+    turn,
+    run: createTailCallRun(changed),
+  };
 }
 
 function isSlot(code: Code, slot: number): boolean {
@@ -173,9 +185,9 @@ function isSlot(code: Code, slot: number): boolean {
   return leaf?.from === "slot" && leaf.index === slot;
 }
 
-type Change = { readonly slot: number; readonly operand: Operand };
+type ParameterUpdate = { readonly slot: number; readonly operand: Operand };
 
-function againRun(changed: readonly Change[]): Run {
+function createTailCallRun(changed: readonly ParameterUpdate[]): Run {
   const [a, b, c] = changed;
   if (a === undefined) return () => again;
   if (b === undefined) {
@@ -204,7 +216,7 @@ function againRun(changed: readonly Change[]): Run {
   }
   return (frame, captured) => {
     const values = changed.map(({ operand }) => readOperand(operand, frame, captured));
-    for (const [at, { slot }] of changed.entries()) frame[slot] = values[at];
+    for (const [index, { slot }] of changed.entries()) frame[slot] = values[index];
     return again;
   };
 }
@@ -214,7 +226,7 @@ function combineCode(
   combine: (values: readonly Value[]) => Value,
   run: Run,
 ): Extract<Code, { tag: "simple" | "combine" }> {
-  const depth = simpleDepth(parts);
+  const depth = getSimpleDepth(parts);
   if (depth !== undefined) return { tag: "simple", run, depth };
   return { tag: "combine", parts: parts.map(toPart), combine, run };
 }

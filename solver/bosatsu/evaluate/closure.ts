@@ -41,10 +41,7 @@ export function functionCode(lambda: Lambda, body: Code, meter: StepMeter | unde
   return { tag: "simple", run };
 }
 
-/**
- * Returns a JavaScript function of the lambda's arity. Up to two parameters it is written out, for
- * speed.
- */
+/** Returns a JavaScript function of the lambda's arity. One and two parameters are special-cased for speed. */
 function createClosure(lambda: Lambda, captured: Captured): Closure {
   const { enter } = lambda;
   const closure = { lambda, captured };
@@ -78,8 +75,8 @@ function createClosure(lambda: Lambda, captured: Captured): Closure {
 
 /** Returns a lambda's entry point, with step counting, looping and a prologue where needed. */
 function createEntryPoint(lambda: Lambda): Run {
-  const turn = withStepCounting(lambda.body.run, lambda.step);
-  const body = lambda.loops ? withTailCallLoop(turn) : turn;
+  const countedBody = withStepCounting(lambda.body.run, lambda.step);
+  const body = lambda.loops ? withTailCallLoop(countedBody) : countedBody;
   const { prologue } = lambda;
   if (prologue.length === 0) return body;
   return (frame, captured) => {
@@ -104,12 +101,12 @@ const iterationsMax = 1024;
 
 /** Repeats the body for as long as it returns `again`, which marks a self tail call. */
 function withTailCallLoop(body: Run): Run {
-  return (first, captured) => {
-    let frame = first;
-    for (let turn = 1; ; turn += 1) {
+  return (initialFrame, captured) => {
+    let frame = initialFrame;
+    for (let iteration = 1; ; iteration += 1) {
       const result = body(frame, captured);
       if (result !== again) return result;
-      if (turn % iterationsMax === 0) frame = frame.slice();
+      if (iteration % iterationsMax === 0) frame = frame.slice();
     }
   };
 }

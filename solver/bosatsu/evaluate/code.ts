@@ -18,9 +18,9 @@ export type Code =
   | ({
       readonly tag: "simple";
       readonly run: Run;
-      /** Present when it is so simple that it can be read in place. */
+      /** Present when the value can be read inline, without calling `run`. */
       readonly leaf?: Leaf;
-      /** How deeply its parts are nested; none without parts. */
+      /** The nesting depth of the node's children. Absent if it has none. */
       readonly depth?: number;
     } & StaticFacts)
   | { readonly tag: "global"; readonly cell: GlobalCell; readonly run: Run }
@@ -31,7 +31,7 @@ export type Code =
       readonly parts: readonly CodePart[];
       readonly run: Run;
     }
-  /** Puts values together without calling anything that was written in Bosatsu. */
+  /** Combines values without calling any Bosatsu function. */
   | ({
       readonly tag: "combine";
       readonly parts: readonly CodePart[];
@@ -76,11 +76,11 @@ export type CodePart = {
 
 /** Static facts about a value, which let a match branch without building it. */
 export type StaticFacts = {
-  /** Present when the value is the order of two Ints. */
+  /** Present when the value is the result of comparing two Ints. */
   readonly comparison?: Comparison;
-  /** Present when the value is a Bool that the order of two Ints decides. */
+  /** Present when the value is a Bool that depends only on a comparison of two Ints. */
   readonly test?: Condition;
-  /** Present when the value is one of a type with this one constructor: its fields. */
+  /** The value's fields. Present when the node constructs a value of a single-constructor type. */
   readonly fields?: readonly Code[];
 };
 
@@ -94,14 +94,14 @@ export type Leaf =
 /** A slot plus or minus another slot or a constant. */
 export type Sum = {
   readonly slot: number;
-  /** -1 when it is `amount` that is added. */
+  /** The slot of the second operand, or -1 when that operand is the constant `amount`. */
   readonly other: number;
   readonly amount: number;
   readonly sign: 1 | -1;
 };
 
 /**
- * A subexpression prepared for `read`, which evaluates leaves inline: an indirect call costs several
+ * A subexpression prepared for `readOperand`, which evaluates leaves inline because an indirect call costs several
  * times as much.
  */
 export type Operand = {
@@ -114,16 +114,19 @@ export type Operand = {
   readonly run: Run;
 };
 
-/** The two Ints that a code compares. */
+/** The two Int operands of a comparison. */
 export type Comparison = {
   readonly left: Operand;
   readonly right: Operand;
-  /** The fast path for comparing a slot with the constant `amount`; -1 otherwise. */
+  /** Fast path: the slot that is compared with the constant `amount`, or -1 if the comparison has another form. */
   readonly slot: number;
   readonly amount: number;
 };
 
-/** A condition: a comparison of two Ints with its result for each order, or else any code. */
+/**
+ * A Boolean condition: either an Int comparison with a result for each of its three outcomes, or arbitrary code in
+ * `run`.
+ */
 export type Condition = {
   readonly comparison: Comparison | undefined;
   readonly onLess: boolean;
@@ -136,7 +139,7 @@ export type BlockStep = { readonly slot: number; readonly value: Code };
 
 export type Branch = {
   readonly match: Matcher;
-  /** Present when a guard takes part in a search: `match` is then not used. */
+  /** Present when the pattern can match in several ways and the guard must try each. It then replaces `match`. */
   readonly search: MatchSearch | undefined;
   readonly guard: CodePart | undefined;
   readonly body: Code;
@@ -155,15 +158,18 @@ export type MatchSearch = (
   last: Value | undefined,
 ) => Value | undefined;
 
-/** A function's code. All but the arity is settled once the whole of its body has been translated. */
+/** A function's code. Every field but the arity is final only once the whole body has been translated. */
 export type Lambda = {
   readonly arity: number;
   /** How many slots a frame needs. */
   frameSize: number;
   readonly captures: Capture[];
-  /** Slots filled from what was captured before the body runs: parameters of outer groups of a def. */
+  /**
+   * Slots that are filled from captured values before the body runs. They hold the parameters of a def's outer
+   * parameter groups.
+   */
   readonly prologue: { readonly slot: number; readonly capture: number }[];
-  /** True when the body holds an `again`. */
+  /** True when the body contains a self tail call (an `again` node). */
   loops: boolean;
   body: Code;
   /** Runs the function on a frame that holds the arguments. */
@@ -186,12 +192,12 @@ export type GlobalCell = {
   readonly translation: () => { readonly code: Code; readonly frameSize: number };
 };
 
-/** A function made by `createClosure`: the machine enters its code in place of calling it. */
+/** A function made by `createClosure`. The interpreter runs its code directly instead of calling it. */
 export type Closure = Fn & {
   readonly closure: { readonly lambda: Lambda; readonly captured: Captured };
 };
 
-/** What an `again` returns to the function's own loop. */
+/** The sentinel that a self tail call returns, to make the function's loop run the body again. */
 export const again: Value = { opaque: "again" };
 
 export const nothingCaptured: Captured = [];
@@ -200,7 +206,7 @@ export const nothingCaptured: Captured = [];
 const simpleDepthMax = 200;
 
 /** Returns the depth of code made of these parts, or `undefined` if it is not simple. */
-export function simpleDepth(parts: readonly Code[]): number | undefined {
+export function getSimpleDepth(parts: readonly Code[]): number | undefined {
   let depth = 0;
   for (const part of parts) {
     if (part.tag !== "simple") return undefined;
@@ -211,7 +217,7 @@ export function simpleDepth(parts: readonly Code[]): number | undefined {
 
 /** Returns the `LoopBody` of code that runs some of `first`, and then one of `last` in tail position. */
 export function getLoopBody(first: readonly Code[], last: readonly Code[]): LoopBody | undefined {
-  let depth = simpleDepth([...first, ...last.filter(({ tag }) => tag === "simple")]);
+  let depth = getSimpleDepth([...first, ...last.filter(({ tag }) => tag === "simple")]);
   let lambda: Lambda | undefined;
   for (const code of last) {
     if (code.tag === "simple") continue;
@@ -237,7 +243,10 @@ export function capturedCode(index: number): Code {
   return { tag: "simple", run, leaf: { from: "captured", index } };
 }
 
-/** A slot is read only where its binding is in scope. */
+/**
+ * Throws if the slot is empty. That cannot happen in a valid program, which reads a slot only where its binding is in
+ * scope.
+ */
 export function requireFilled(value: Value | undefined, slot: number): Value {
   if (value === undefined) throw new Error(`slot ${slot} was read before it was filled`);
   return value;
@@ -259,13 +268,13 @@ export function newFrame(size: number): Frame {
   if (size <= 8) {
     return [undefined, undefined, undefined, undefined, undefined, undefined, undefined, undefined];
   }
-  return wideFrame(size);
+  return createWideFrame(size);
 }
 
-const sixteen: Frame = Array.from({ length: 16 }, () => undefined);
+const emptyFrameTemplate: Frame = Array.from({ length: 16 }, () => undefined);
 
-function wideFrame(size: number): Frame {
-  const frame = sixteen.slice();
+function createWideFrame(size: number): Frame {
+  const frame = emptyFrameTemplate.slice();
   while (frame.length < size) frame.push(undefined);
   return frame;
 }
@@ -273,6 +282,6 @@ function wideFrame(size: number): Frame {
 /** Returns a frame of at least `size` slots that begins with the arguments. */
 export function createFrameWith(size: number, args: readonly Value[]): Frame {
   const frame = newFrame(size);
-  for (let at = 0; at < args.length; at += 1) frame[at] = args[at];
+  for (let index = 0; index < args.length; index += 1) frame[index] = args[index];
   return frame;
 }

@@ -25,21 +25,21 @@ function indexPackageConstructors({
   name,
   types,
 }: CheckedPackage["resolved"]): ReadonlyMap<string, Constructor> {
-  const found = new Map<string, Constructor>();
+  const constructorsByName = new Map<string, Constructor>();
   for (const type of types) {
     if (type.body.tag !== "data") continue;
     const isBool = name === predef && type.name === "Bool";
     const siblings = type.body.constructors.length;
     for (const declared of type.body.constructors) {
       const { index, fields } = declared;
-      found.set(declared.name, { index, arity: fields.length, siblings, isBool });
+      constructorsByName.set(declared.name, { index, arity: fields.length, siblings, isBool });
     }
   }
-  return found;
+  return constructorsByName;
 }
 
 export function getConstructor(constructors: Constructors, ref: ConstructorRef): Constructor {
-  const found = constructors.get(ref.package)?.get(ref.name);
-  if (found === undefined) throw new Error(`no constructor ${ref.name} in ${ref.package}`);
-  return found;
+  const entry = constructors.get(ref.package)?.get(ref.name);
+  if (entry === undefined) throw new Error(`no constructor ${ref.name} in ${ref.package}`);
+  return entry;
 }

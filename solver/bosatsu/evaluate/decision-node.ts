@@ -18,10 +18,10 @@ export type Load = { readonly at: number; readonly slot: number };
 
 export type Move = { readonly from: number; readonly to: number };
 
-/** What to do with the values of one constructor. */
+/** The fields to load and the node to continue with, when a value has a given constructor. */
 export type Case = { readonly loads: readonly Load[]; readonly next: Operand };
 
-/** The value that a node branches on, and the slot to store it in if later code needs it. */
+/** The value that a node branches on (`on`), and the slot to store it in if later code needs it (`keep`). */
 export type MatchSubject = {
   readonly on: Operand;
   readonly keep?: number | undefined;
@@ -98,33 +98,35 @@ export function testNode(
 
 /** Tries subtrees in order until one returns something other than `pending`. */
 export function firstResultNode(
-  waysFor: (pending: Operand) => readonly Operand[],
+  createSubtrees: (pending: Operand) => readonly Operand[],
   fail: Operand,
 ): Operand {
   const pending: Value = { opaque: "no branch yet" };
-  const ways = waysFor(runOperand(() => pending));
+  const subtrees = createSubtrees(runOperand(() => pending));
   return runOperand((frame, captured) => {
-    for (const way of ways) {
-      const result = readOperand(way, frame, captured);
+    for (const subtree of subtrees) {
+      const result = readOperand(subtree, frame, captured);
       if (result !== pending) return result;
     }
     return readOperand(fail, frame, captured);
   });
 }
 
-export function truthNode(subject: MatchSubject, yes: Operand, no: Operand): Operand {
+export function booleanNode(subject: MatchSubject, whenTrue: Operand, whenFalse: Operand): Operand {
   const { on, keep, condition } = subject;
   if (condition !== undefined) {
     return runOperand((frame, captured) =>
       evaluateCondition(condition, frame, captured)
-        ? readOperand(yes, frame, captured)
-        : readOperand(no, frame, captured),
+        ? readOperand(whenTrue, frame, captured)
+        : readOperand(whenFalse, frame, captured),
     );
   }
   return runOperand((frame, captured) => {
     const value = readOperand(on, frame, captured);
     if (keep !== undefined) frame[keep] = value;
-    return value === true ? readOperand(yes, frame, captured) : readOperand(no, frame, captured);
+    return value === true
+      ? readOperand(whenTrue, frame, captured)
+      : readOperand(whenFalse, frame, captured);
   });
 }
 
@@ -154,11 +156,11 @@ export function literalNode(
 export function tagNode(subject: MatchSubject, table: readonly Case[]): Operand {
   const [first, second] = table;
   if (first === undefined) throw new Error("a type without constructors has no values");
-  if (second === undefined) return onlyNode(subject, first);
-  return table.length === 2 ? eitherNode(subject, first, second) : tableNode(subject, table);
+  if (second === undefined) return singleCaseNode(subject, first);
+  return table.length === 2 ? twoCaseNode(subject, first, second) : tableNode(subject, table);
 }
 
-function onlyNode({ on, keep }: MatchSubject, { loads, next }: Case): Operand {
+function singleCaseNode({ on, keep }: MatchSubject, { loads, next }: Case): Operand {
   return runOperand((frame, captured) => {
     const value = readOperand(on, frame, captured);
     if (keep !== undefined) frame[keep] = value;
@@ -167,7 +169,7 @@ function onlyNode({ on, keep }: MatchSubject, { loads, next }: Case): Operand {
   });
 }
 
-function eitherNode({ on, keep }: MatchSubject, first: Case, second: Case): Operand {
+function twoCaseNode({ on, keep }: MatchSubject, first: Case, second: Case): Operand {
   return runOperand((frame, captured) => {
     const value = readOperand(on, frame, captured);
     if (keep !== undefined) frame[keep] = value;
@@ -186,10 +188,10 @@ function tableNode({ on, keep }: MatchSubject, table: readonly Case[]): Operand 
     const value = readOperand(on, frame, captured);
     if (keep !== undefined) frame[keep] = value;
     const data = asData(value);
-    const found = table[data[0]];
-    if (found === undefined) throw new Error(`no constructor ${data[0]}`);
-    load(found.loads, data, frame);
-    return readOperand(found.next, frame, captured);
+    const matchedCase = table[data[0]];
+    if (matchedCase === undefined) throw new Error(`no constructor ${data[0]}`);
+    load(matchedCase.loads, data, frame);
+    return readOperand(matchedCase.next, frame, captured);
   });
 }
 

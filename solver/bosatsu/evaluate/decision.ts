@@ -1,6 +1,7 @@
 import type { Value } from "../tree/value.ts";
 import type { Code, Operand } from "./code.ts";
 import {
+  booleanNode,
   type Case,
   firstResultNode,
   type Load,
@@ -13,7 +14,6 @@ import {
   searchNode,
   tagNode,
   testNode,
-  truthNode,
 } from "./decision-node.ts";
 import { slotOperand } from "./operand.ts";
 import { createMatcher, isIrrefutable, type SlotPattern } from "./pattern.ts";
@@ -23,12 +23,12 @@ import { createMatcher, isIrrefutable, type SlotPattern } from "./pattern.ts";
  * each result keeps only the branches that it allows. Parts that are needed again are stored in slots.
  */
 
-/** A branch as far as it has been decided. */
+/** A match branch, with the tests that it has yet to pass. */
 export type DecisionRow = {
   /** The remaining tests, in order. Patterns that match everything are omitted. */
   readonly columns: readonly DecisionColumn[];
   readonly moves: readonly Move[];
-  /** Present when a guard takes part in a search; the columns are then not used. */
+  /** Present when the pattern can match in several ways and the guard must try each. `columns` is then unused. */
   readonly search: SearchPattern | undefined;
   readonly guard: Code | undefined;
   readonly body: Code;
@@ -36,13 +36,19 @@ export type DecisionRow = {
 
 export type DecisionColumn = { readonly slot: number; readonly pattern: SlotPattern };
 
-/** `fresh` gives a slot that nothing else uses until a branch has been chosen. */
+/**
+ * The state shared while a tree is built. `fresh` allocates a slot that nothing else uses until a branch has been
+ * chosen, and `nodes` counts the nodes so far.
+ */
 export type DecisionPlan = { readonly fresh: () => number; nodes: number };
 
 /** Longer chains of sequential tests are split into chunks and run by a loop. */
 const chainMax = 32;
 
-/** A tree may repeat branches. When it has this many nodes, patterns are tested as wholes. */
+/**
+ * A tree may duplicate branches. Once it has this many nodes, the remaining patterns are tested whole instead of part
+ * by part.
+ */
 const nodesMax = 500;
 
 /** Builds the tree that takes the first matching row, or `fail` if none matches. */
@@ -89,15 +95,15 @@ function buildChunkedTree(
 }
 
 type Key = number | bigint | string | boolean;
-type Keyed = Extract<SlotPattern, { readonly tag: "tagged" | "boolean" | "literal" }>;
+type KeyedPattern = Extract<SlotPattern, { readonly tag: "tagged" | "boolean" | "literal" }>;
 
 /** Returns a pattern's alternatives if each is a constructor or a literal. */
-export function getKeyedAlternatives(pattern: SlotPattern): readonly Keyed[] | undefined {
+export function getKeyedAlternatives(pattern: SlotPattern): readonly KeyedPattern[] | undefined {
   if (pattern.tag === "tagged" || pattern.tag === "boolean" || pattern.tag === "literal") {
     return [pattern];
   }
   if (pattern.tag !== "union") return undefined;
-  const keys: Keyed[] = [];
+  const keys: KeyedPattern[] = [];
   for (const alternative of pattern.alternatives) {
     const inner = getKeyedAlternatives(alternative);
     if (inner === undefined) return undefined;
@@ -106,8 +112,8 @@ export function getKeyedAlternatives(pattern: SlotPattern): readonly Keyed[] | u
   return keys;
 }
 
-/** What to decide on, and what to do when no row fits. */
-type Choice = {
+/** The column to switch on, and the fallback for when no row matches. */
+type SwitchOptions = {
   readonly column: DecisionColumn;
   readonly fail: Operand;
   readonly plan: DecisionPlan;
@@ -117,43 +123,48 @@ type Choice = {
 export function buildSwitchNode(
   rows: readonly DecisionRow[],
   subject: MatchSubject,
-  choice: Choice,
+  options: SwitchOptions,
 ): Operand {
-  const { groups, caseOf, other } = buildCases(rows, choice);
-  const [kind] = getKeyedAlternatives(choice.column.pattern) ?? [];
+  const { groups, caseOf: getCase, other: getDefaultCase } = buildCases(rows, options);
+  const [kind] = getKeyedAlternatives(options.column.pattern) ?? [];
   if (kind?.tag === "boolean") {
-    return truthNode(subject, caseOf(true).next, caseOf(false).next);
+    return booleanNode(subject, getCase(true).next, getCase(false).next);
   }
   if (kind?.tag === "tagged") {
     return tagNode(
       subject,
-      Array.from({ length: kind.siblings }, (_, at) => caseOf(at)),
+      Array.from({ length: kind.siblings }, (_, at) => getCase(at)),
     );
   }
-  const table = new Map([...groups.keys()].map((key): [Value, Operand] => [key, caseOf(key).next]));
-  return literalNode(subject, table, other().next);
+  const table = new Map(
+    [...groups.keys()].map((key): [Value, Operand] => [key, getCase(key).next]),
+  );
+  return literalNode(subject, table, getDefaultCase().next);
 }
 
 /** Builds the subtrees for `LT`, `EQ` and `GT`. */
-export function buildOrderBranches(rows: readonly DecisionRow[], choice: Choice): OrderBranches {
-  const { caseOf } = buildCases(rows, choice);
-  return { onLess: caseOf(0).next, onEqual: caseOf(1).next, onGreater: caseOf(2).next };
+export function buildOrderBranches(
+  rows: readonly DecisionRow[],
+  options: SwitchOptions,
+): OrderBranches {
+  const { caseOf: getCase } = buildCases(rows, options);
+  return { onLess: getCase(0).next, onEqual: getCase(1).next, onGreater: getCase(2).next };
 }
 
-function buildCases(rows: readonly DecisionRow[], { column, fail, plan }: Choice) {
-  const { groups, open } = groupRows(rows, column.slot);
+function buildCases(rows: readonly DecisionRow[], { column, fail, plan }: SwitchOptions) {
+  const { groups, open: defaultRows } = groupRows(rows, column.slot);
   let rest: Case | undefined;
-  const other = () => {
-    rest ??= { loads: [], next: buildDecisionTree(open, fail, plan) };
+  const getDefaultCase = () => {
+    rest ??= { loads: [], next: buildDecisionTree(defaultRows, fail, plan) };
     return rest;
   };
-  const caseOf = (key: Key): Case => {
+  const getCase = (key: Key): Case => {
     const group = groups.get(key);
-    if (group === undefined) return other();
-    const { rows: inside, loads } = expandFields(group, plan);
-    return { loads, next: buildDecisionTree(inside, fail, plan) };
+    if (group === undefined) return getDefaultCase();
+    const { rows: caseRows, loads } = expandFields(group, plan);
+    return { loads, next: buildDecisionTree(caseRows, fail, plan) };
   };
-  return { groups, caseOf, other };
+  return { groups, caseOf: getCase, other: getDefaultCase };
 }
 
 /** Returns whether the value itself is used after its constructor is known. */
@@ -168,51 +179,54 @@ export function isSubjectReused(rows: readonly DecisionRow[], slot: number): boo
   );
 }
 
-type Group = { readonly row: DecisionRow; readonly pattern: Keyed | undefined }[];
+type Group = { readonly row: DecisionRow; readonly pattern: KeyedPattern | undefined }[];
 
-/** Groups rows by constructor or literal. `open` holds those that apply to any. */
+/** Groups rows by constructor or literal, and also returns the rows that apply whatever the key is. */
 function groupRows(
   rows: readonly DecisionRow[],
   slot: number,
 ): { readonly groups: ReadonlyMap<Key, Group>; readonly open: readonly DecisionRow[] } {
   const groups = new Map<Key, Group>();
-  const open: DecisionRow[] = [];
+  const defaultRows: DecisionRow[] = [];
   for (const row of rows) {
     const column = row.columns.find((each) => each.slot === slot);
     const keys =
       row.search === undefined && column ? getKeyedAlternatives(column.pattern) : undefined;
     if (keys === undefined) {
-      open.push(row);
-      for (const group of groups.values()) addTo(group, { row, pattern: undefined });
+      defaultRows.push(row);
+      for (const group of groups.values()) addToGroup(group, { row, pattern: undefined });
     }
     for (const pattern of keys ?? []) {
       const columns = row.columns.filter((each) => each !== column);
-      addTo(getOrCreateGroup(groups, pattern, open), { row: { ...row, columns }, pattern });
+      addToGroup(getOrCreateGroup(groups, pattern, defaultRows), {
+        row: { ...row, columns },
+        pattern,
+      });
     }
   }
-  return { groups, open };
+  return { groups, open: defaultRows };
 }
 
-/** A new group begins with the rows before it that any key allows. */
+/** Returns the group for the pattern's key. A new group starts with the earlier rows that apply to any key. */
 function getOrCreateGroup(
   groups: Map<Key, Group>,
-  pattern: Keyed,
-  open: readonly DecisionRow[],
+  pattern: KeyedPattern,
+  defaultRows: readonly DecisionRow[],
 ): Group {
   const key = pattern.tag === "tagged" ? pattern.index : pattern.value;
-  const known = groups.get(key);
-  if (known !== undefined) return known;
-  const group = open.map((row) => ({ row, pattern: undefined }));
+  const existingGroup = groups.get(key);
+  if (existingGroup !== undefined) return existingGroup;
+  const group = defaultRows.map((row) => ({ row, pattern: undefined }));
   groups.set(key, group);
   return group;
 }
 
 /** Adds a row, unless the previous one always matches. */
-function addTo(group: Group, member: Group[number]): void {
+function addToGroup(group: Group, member: Group[number]): void {
   const last = group.at(-1);
-  const isLast =
+  const isUnreachable =
     last !== undefined && alwaysMatches(last.row) && getFieldPatterns(last).every(isIrrefutable);
-  if (!isLast) group.push(member);
+  if (!isUnreachable) group.push(member);
 }
 
 function getFieldPatterns({ pattern }: Group[number]): readonly SlotPattern[] {

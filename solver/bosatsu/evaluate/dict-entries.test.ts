@@ -16,29 +16,29 @@ const empty = createEmptyEntries(byNumber);
 
 test("removed keys are freed, so a dictionary used as a queue does not grow", () => {
   let queue = empty;
-  for (let at = 0; at < 20_000; at += 1) {
-    queue = withEntry(queue, at, at);
-    if (at >= 10) queue = withoutEntry(queue, at - 10);
+  for (let index = 0; index < 20_000; index += 1) {
+    queue = withEntry(queue, index, index);
+    if (index >= 10) queue = withoutEntry(queue, index - 10);
   }
   expect(getSortedEntries(queue)).toEqual(
-    Array.from({ length: 10 }, (_, at) => [19_990 + at, 19_990 + at]),
+    Array.from({ length: 10 }, (_, index) => [19_990 + index, 19_990 + index]),
   );
   expect(queue.numbering.keys.length).toBeLessThanOrEqual(64);
 });
 
 test("a dictionary keeps its key numbering when derived dictionaries add keys", () => {
-  let all: DictEntries = empty;
-  for (let at = 0; at < 1000; at += 1) all = withEntry(all, at, "first");
-  for (let at = 1000; at < 5000; at += 1) {
-    const branch = withEntry(all, at, "only here");
-    expect(getEntry(branch, at)).toBe("only here");
-    expect(getEntry(all, at)).toBeUndefined();
+  let entries: DictEntries = empty;
+  for (let index = 0; index < 1000; index += 1) entries = withEntry(entries, index, "first");
+  for (let index = 1000; index < 5000; index += 1) {
+    const branch = withEntry(entries, index, "only here");
+    expect(getEntry(branch, index)).toBe("only here");
+    expect(getEntry(entries, index)).toBeUndefined();
   }
-  const after = withEntry(all, 7, "second");
-  expect(diffEntries(all, after)).toEqual([[7, "second"]]);
+  const after = withEntry(entries, 7, "second");
+  expect(diffEntries(entries, after)).toEqual([[7, "second"]]);
   expect(diffEntries(after, withoutEntry(after, 7))).toEqual([[7, undefined]]);
-  expect(getSortedEntries(all).map(([key]) => key)).toEqual(
-    Array.from({ length: 1000 }, (_, at) => at),
+  expect(getSortedEntries(entries).map(([key]) => key)).toEqual(
+    Array.from({ length: 1000 }, (_, index) => index),
   );
 });
 
@@ -49,20 +49,20 @@ test("unrelated dictionaries are not compared by key numbers", () => {
 });
 
 test("dictionaries with the same entries are equal regardless of how they were built", () => {
-  const filled = (...keys: readonly number[]) =>
-    keys.reduce((all, key) => withEntry(all, key, key), empty);
+  const createFilled = (...keys: readonly number[]) =>
+    keys.reduce((entries, key) => withEntry(entries, key, key), empty);
   for (const [left, right] of [
-    [filled(1, 2, 3), filled(3, 1, 2)],
-    [filled(1, 2, 3), withoutEntry(withEntry(filled(1, 2, 3), 500, 0), 500)],
+    [createFilled(1, 2, 3), createFilled(3, 1, 2)],
+    [createFilled(1, 2, 3), withoutEntry(withEntry(createFilled(1, 2, 3), 500, 0), 500)],
   ] as const) {
     expect(isSameEntries(left, right, Object.is)).toBe(true);
     expect(isSameEntries(right, left, Object.is)).toBe(true);
   }
   for (const [left, right] of [
-    [filled(1, 2), filled(1, 2, 3)],
-    [filled(1, 2), withEntry(filled(2, 1), 1, "other")],
-    [filled(1, 2), withEntry(createEmptyEntries(byNumber), 1, 1)],
-    [filled(1, 2), withEntry(withEntry(createEmptyEntries(byNumber), 1, 1), 3, 2)],
+    [createFilled(1, 2), createFilled(1, 2, 3)],
+    [createFilled(1, 2), withEntry(createFilled(2, 1), 1, "other")],
+    [createFilled(1, 2), withEntry(createEmptyEntries(byNumber), 1, 1)],
+    [createFilled(1, 2), withEntry(withEntry(createEmptyEntries(byNumber), 1, 1), 3, 2)],
   ] as const) {
     expect(isSameEntries(left, right, Object.is)).toBe(false);
     expect(isSameEntries(right, left, Object.is)).toBe(false);

@@ -56,8 +56,8 @@ export function createEmptyEntries(order: KeyOrder): DictEntries {
 export function createEntriesBuilder(order: KeyOrder): {
   /** Adds an entry and returns true, or returns false if the key is present. */
   readonly add: (key: Value, value: Value) => boolean;
-  /** The entries so far; nothing may be added afterwards. */
-  readonly gathered: () => DictEntries;
+  /** Returns the entries so far. Nothing may be added afterwards. */
+  readonly build: () => DictEntries;
 } {
   const numbers = new Map<Value, number>();
   const keys: Value[] = [];
@@ -70,7 +70,7 @@ export function createEntriesBuilder(order: KeyOrder): {
       values.push(value);
       return true;
     },
-    gathered: () => {
+    build: () => {
       const limit = Math.max(initialLimit, keys.length * 2);
       return createEntries({ order, numbers, keys, limit, ranks: [] }, createVersion(values));
     },
@@ -116,11 +116,11 @@ function compactNumbering(entries: DictEntries): DictEntries {
   const liveEntries: [Value, Value][] = [];
   forEachValue(values, (number, value) => liveEntries.push([getKey(numbering, number), value]));
   if (liveEntries.length * 2 > numbering.keys.length) return entries;
-  let fresh = createEmptyEntries(numbering.order);
-  fresh.numbering.limit = Math.max(initialLimit, liveEntries.length * 2);
-  fresh.numbering.watcher = numbering.watcher;
-  for (const [key, value] of liveEntries) fresh = withEntry(fresh, key, value);
-  return fresh;
+  let compacted = createEmptyEntries(numbering.order);
+  compacted.numbering.limit = Math.max(initialLimit, liveEntries.length * 2);
+  compacted.numbering.watcher = numbering.watcher;
+  for (const [key, value] of liveEntries) compacted = withEntry(compacted, key, value);
+  return compacted;
 }
 
 export function countEntries({ values }: DictEntries): number {
@@ -170,10 +170,13 @@ export function isSameEntries(
     const changed = diffVersions(left.values, right.values);
     return changed.every(({ before, after }) => isSameValue(before, after));
   }
-  const [all, others] = [getSortedEntries(left), getSortedEntries(right)];
+  const [leftEntries, rightEntries] = [getSortedEntries(left), getSortedEntries(right)];
   return (
-    all.length === others.length &&
-    all.every(([key, value], at) => others[at]?.[0] === key && isSameValue(value, others[at]?.[1]))
+    leftEntries.length === rightEntries.length &&
+    leftEntries.every(
+      ([key, value], at) =>
+        rightEntries[at]?.[0] === key && isSameValue(value, rightEntries[at]?.[1]),
+    )
   );
 }
 

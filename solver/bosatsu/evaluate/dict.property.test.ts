@@ -6,7 +6,8 @@ import type { Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
 import { asData, getField, listToArray } from "./data.ts";
 
-// With `cmp_Int` itself, the native implementation would be used.
+// Wraps `cmp_Int` in a lambda, because passing it directly would select the native dictionary instead of Predef's
+// tree.
 const { evaluation } = run("empty = empty_Dict(Order((left, right) -> cmp_Int(left, right)))");
 
 function call(name: string, ...args: readonly Value[]): Value {
@@ -33,10 +34,10 @@ const steps = fc.array(
 
 test("property: a dictionary behaves like a Map, keeps its keys sorted and stays balanced", () => {
   fc.assert(
-    fc.property(steps, key, (all, asked) => {
+    fc.property(steps, key, (operations, queryKey) => {
       const oracle = new Map<number, number>();
       let dict = empty;
-      for (const step of all) {
+      for (const step of operations) {
         if ("add" in step) {
           oracle.set(step.add, step.value);
           dict = call("add_key", dict, step.add, step.value);
@@ -47,10 +48,12 @@ test("property: a dictionary behaves like a Map, keeps its keys sorted and stays
       }
       const entries = [...oracle].sort(([a], [b]) => a - b);
       expect(listToArray(call("items", dict))).toEqual(
-        entries.map(([at, value]) => [0, at, value]),
+        entries.map(([entryKey, value]) => [0, entryKey, value]),
       );
-      const found = oracle.get(asked);
-      expect(call("get_key", dict, asked)).toEqual(found === undefined ? [0] : [1, found]);
+      const expectedValue = oracle.get(queryKey);
+      expect(call("get_key", dict, queryKey)).toEqual(
+        expectedValue === undefined ? [0] : [1, expectedValue],
+      );
       checkHeight(getField(asData(dict), 2));
     }),
   );

@@ -21,10 +21,10 @@ test("property: closures, the stack machine and the reference interpreter agree 
   fc.assert(
     fc.property(randomProgram, (program) => {
       const packages = [...library, program];
-      const slow = interpretNaively(packages, externals);
+      const reference = interpretNaively(packages, externals);
       const fast = evaluate(packages, externals);
       const deep = evaluate(packages, externals, { deep: true });
-      const expected = names.map((name) => toComparable(slow(randomPackage, name)));
+      const expected = names.map((name) => toComparable(reference(randomPackage, name)));
       expect(names.map((name) => toComparable(fast.value(randomPackage, name)))).toEqual(expected);
       expect(names.map((name) => toComparable(deep.value(randomPackage, name)))).toEqual(expected);
     }),

@@ -154,8 +154,8 @@ const programs = [
   ["value_of", "<function>"],
 ] as const;
 
-// `value ? pattern: result ? ...` is a match with these cases.
-// The shortest globs, leftmost first; a guard of a pattern that begins with a glob lengthens it.
+// Each row abbreviates a match expression as `value ? pattern: result ? ...`. A glob (`*a`) matches as few items as
+// possible, leftmost first. If the pattern starts with a glob and the guard fails, that glob is lengthened.
 const patterns = [
   ["[1, 2, 3] ? [*a, _, *b]: (a, b) ? _: ([], [])", "([], [2, 3])"],
   ["[1, 2, 3] ? [_, *a, _]: a ? _: []", "[2]"],
@@ -170,11 +170,11 @@ const patterns = [
   ["range(9) ? [0, 1, 2, 3, 4, 5, 6, 7, 8, *_, 8]: 1 ? _: 0", "0"],
   ["[1, 2, 3, 4] ? [*a, x, *b] if even(x): (a, x, b) ? _: ([], 0, [])", "([1], 2, [3, 4])"],
   ["[1, 2, 3, 4] ? [*_, x, *_] if x.eq_Int(5): x ? [*_, x, y]: x.add(y) ? _: 0", "7"],
-  // After a fixed first item, or under `as`, the first solution is final.
+  // After a fixed first item, or under `as`, only the first match is offered to the guard.
   ["[0, 1, 2] ? [0, *_, x, *_] if even(x): x ? _: 9", "9"],
   ["[1, 2] ? [*_, x, *_] as all if even(x): all ? _: []", "[]"],
   ["Some([1, 2]) ? Some([*_, x, *_]) if even(x): x ? _: 9", "9"],
-  // Later globs stay at their first solution for each choice of the first.
+  // For each length of the first glob, the later globs keep their first match.
   ["[1, 2, 3, 4] ? [*_, x, *_, y, *_] if x.add(y).eq_Int(7): (x, y) ? _: (0, 0)", "(3, 4)"],
   ["[1, 2, 3, 4] ? [*_, x, *_, y, *_] if x.add(y).eq_Int(6): (x, y) ? _: (0, 0)", "(0, 0)"],
   // Alternatives are tried one after the other, each with the guard.
@@ -187,7 +187,7 @@ const patterns = [
   ],
   ["[(1, 2)] ? [(x, _) | (_, x), *_] if even(x): x ? _: 0", "2"],
   ["[(1, 2)] ? [*_, (x, _) | (_, x), *_] if even(x): x ? _: 0", "0"],
-  // `*_, _` is `_, *_`, and so no search.
+  // `*_, _` is rewritten to `_, *_`, so the pattern does not start with a glob and is not retried.
   ["[1, 2, 4] ? [*_, _, x, *_] if even(x): x ? [*_, _, y]: y.add(10) ? _: 0", "2"],
   ["[1, 3, 4] ? [*_, _, x, *_] if even(x): x ? [*_, _, y]: y.add(10) ? _: 0", "14"],
   ["Some(3) ? None | Some(1): 0 ? Some(3): 1 ? Some(_): 2", "1"],
@@ -203,43 +203,44 @@ const patterns = [
   ["0.0 ? -0.0: 1 ? _: 2", "1"],
   [".NaN ? .NaN: 1 ? _: 2", "1"],
   [".'b' ? .'a': 1 ? .'b': 2 ? _: 3", "2"],
-  // More branches than a chain of them has.
-  [`40 ? ${range(40, (at) => `${at}: ${at + 1} ? `)}_: 0`, "0"],
-  [`39 ? ${range(40, (at) => `${at}: ${at + 1} ? `)}_: 0`, "40"],
-  // The parts of a pair that is only matched wait in slots while later parts bind names of their own.
+  // More branches than fit in one chain of tests (`chainMax`).
+  [`40 ? ${joinGenerated(40, (at) => `${at}: ${at + 1} ? `)}_: 0`, "0"],
+  [`39 ? ${joinGenerated(40, (at) => `${at}: ${at + 1} ? `)}_: 0`, "40"],
+  // The fields of a tuple that is only matched are kept in slots, which the bindings in later fields must not
+  // overwrite.
   ["([1, 2], (\n    y = 7\n    (y, y)\n  )) ? ([] | _, _): 1 ? _: 2", "1"],
   ["([1, 2], (\n    y = 7\n    (y, y)\n  )) ? ([x, *_], (7, z)): x.add(z) ? _: 0", "8"],
-  // A guard that is as a whole a `matches` binds names for the body.
+  // When the whole guard is a `matches` expression, its bindings are visible in the body.
   ["3 ? n if Some(n) matches Some(m) if m.eq_Int(3): m ? _: 0", "3"],
   ["3 ? n if [1, n] matches [*_, m, *_] if m.eq_Int(n): [m] ? _: []", "[3]"],
 ] as const;
 
-function range(count: number, each: (at: number) => string): string {
+function joinGenerated(count: number, each: (at: number) => string): string {
   return Array.from({ length: count }, (_, at) => each(at)).join("");
 }
 
-function asMatch(row: string): string {
+function toMatchExpression(row: string): string {
   const [scrutinee, ...cases] = row.split(" ? ");
   return `\n  match ${scrutinee}:\n${cases.map((each) => `    case ${each}`).join("\n")}`;
 }
 
 describe("programs", () => {
-  check(declarations, programs, (expression) => `(${expression})`);
+  testExpressions(declarations, programs, (expression) => `(${expression})`);
 });
 
 describe("patterns", () => {
-  check("def even(n: Int) -> Bool: n.mod_Int(2).eq_Int(0)", patterns, asMatch);
+  testExpressions("def even(n: Int) -> Bool: n.mod_Int(2).eq_Int(0)", patterns, toMatchExpression);
 });
 
 /** Checks that both evaluators produce the row's expected value. */
-function check(
-  before: string,
+function testExpressions(
+  preamble: string,
   rows: readonly (readonly [string, string])[],
-  expressionOf: (row: string) => string,
+  toExpression: (row: string) => string,
 ): void {
-  const expressions = rows.map(([row]) => expressionOf(row));
-  const fast = evaluateExpressions(before, expressions);
-  const deep = evaluateExpressions(before, expressions, { deep: true });
+  const expressions = rows.map(([row]) => toExpression(row));
+  const fast = evaluateExpressions(preamble, expressions);
+  const deep = evaluateExpressions(preamble, expressions, { deep: true });
   const cases = rows.map(([row, expected], at) => ({ row, expected, at }));
   test.for(cases)("$row -> $expected", ({ expected, at }) => {
     expect(fast[at]).toBe(expected);

@@ -9,7 +9,7 @@ import { asInlinable } from "./inline.ts";
 import { asLimit, EvaluationLimit, isStackOverflow } from "./limit.ts";
 import { callDeep, forceDeep } from "./machine.ts";
 import { createMeter, type MeterOptions, type StepMeter } from "./meter.ts";
-import { isNativeDict, nativeDict } from "./native-dict.ts";
+import { createNativeDictFunction, isNativeDict } from "./native-dict.ts";
 import { resumableFn } from "./resumable.ts";
 import {
   type CallableExternal,
@@ -30,13 +30,13 @@ export type Evaluation = {
 
 export type EvaluateOptions = {
   /**
-   * How many calls may be pending on the machine's own stack: four million, which take about a
-   * gigabyte, unless given.
+   * The maximum number of pending calls on the fallback interpreter's stack (machine.ts). Defaults to four million,
+   * which take about a gigabyte.
    */
   readonly tasksMax?: number;
-  /** Runs on the machine's stack from the start, without trying JavaScript's first. */
+  /** Uses the fallback interpreter from the start, instead of only after the JavaScript stack overflows. */
   readonly deep?: boolean | undefined;
-  readonly notes?: ValueHooks | undefined;
+  readonly hooks?: ValueHooks | undefined;
 } & MeterOptions;
 
 const tasksMaxDefault = 4_000_000;
@@ -48,46 +48,46 @@ const tasksMaxDefault = 4_000_000;
 export function evaluate(
   packages: readonly CheckedPackage[],
   externals: Externals,
-  { tasksMax = tasksMaxDefault, deep = false, notes, ...options }: EvaluateOptions = {},
+  { tasksMax = tasksMaxDefault, deep = false, hooks, ...options }: EvaluateOptions = {},
 ): Evaluation {
   const meter = createMeter(options);
-  const program = load(packages, externals, { meter, notes });
-  const limits = createLimiter(meter);
+  const program = loadProgram(packages, externals, { meter, hooks });
+  const limiter = createLimiter(meter);
   return {
     value: (packageName, name) =>
-      entryValue(lookUp(program, { package: packageName, name }), (cell) => {
+      getEntryValue(lookUp(program, { package: packageName, name }), (cell) => {
         try {
-          limits.begin();
+          limiter.begin();
           return deep ? forceDeep(cell, tasksMax) : force(cell);
         } catch (thrown) {
-          return limits.again(thrown, () => forceDeep(cell, tasksMax));
+          return limiter.retry(thrown, () => forceDeep(cell, tasksMax));
         } finally {
-          limits.end();
+          limiter.end();
         }
       }),
     call: (fn, ...args) => {
       try {
-        limits.begin();
+        limiter.begin();
         return deep ? callDeep(fn, args, tasksMax) : fn(...args);
       } catch (thrown) {
-        return limits.again(thrown, () => callDeep(fn, args, tasksMax));
+        return limiter.retry(thrown, () => callDeep(fn, args, tasksMax));
       } finally {
-        limits.end();
+        limiter.end();
       }
     },
   };
 }
 
-function load(
+function loadProgram(
   packages: readonly CheckedPackage[],
   externals: Externals,
-  watching: Pick<Program, "meter" | "notes">,
+  instrumentation: Pick<Program, "meter" | "hooks">,
 ): Program {
   assertExternalsPresent(packages, externals);
   const program: Program = {
     globals: new Map(packages.map(({ resolved }) => [resolved.name, new Map()])),
     constructors: indexConstructors(packages),
-    ...watching,
+    ...instrumentation,
   };
   for (const { resolved } of packages) {
     for (const value of resolved.values) {
@@ -102,7 +102,7 @@ type Program = {
   readonly globals: ReadonlyMap<string, Map<string, Entry>>;
   readonly constructors: Constructors;
   readonly meter: StepMeter | undefined;
-  readonly notes: ValueHooks | undefined;
+  readonly hooks: ValueHooks | undefined;
 };
 
 type Entry = Global & { readonly cell?: GlobalCell };
@@ -141,17 +141,17 @@ function createGlobalEntry(value: TopLevel, owner: PackageContext): Entry | unde
   if (value.broken) return undefined;
   const inner = withoutTypes(value.value);
   if (inner.tag === "global") {
-    const same = lookUp(program, inner);
-    if (same.tag === "value" || same.external.tag === "plain") return same;
+    const original = lookUp(program, inner);
+    if (original.tag === "value" || original.external.tag === "plain") return original;
   }
   const context = createTranslationContext(owner);
-  const cell = newCell(value, { home: owner, surroundings: context });
+  const cell = newCell(value, { owner, context });
   const code = cellCode(cell, inner.tag === "lambda");
   return {
     tag: "value",
     cell,
     code,
-    inlined: createInliner(value, { home: owner, surroundings: context }),
+    inlined: createInliner(value, { owner, context }),
   };
 }
 
@@ -166,34 +166,31 @@ function createTranslationContext({ program, package: { path } }: PackageContext
     path,
     constructors: program.constructors,
     meter: program.meter,
-    notes: program.notes,
+    hooks: program.hooks,
     global: (ref) => lookUp(program, ref),
   };
 }
 
-type DefinitionContext = { readonly home: PackageContext; readonly surroundings: ProgramContext };
-type Defined = Extract<TopLevel, { tag: "value" }>;
+type DefinitionContext = { readonly owner: PackageContext; readonly context: ProgramContext };
+type ValueDefinition = Extract<TopLevel, { tag: "value" }>;
 
 /** Returns a function that decides on first use whether a value can be inlined. */
 function createInliner(
-  value: Defined,
-  { home: owner, surroundings: context }: DefinitionContext,
+  value: ValueDefinition,
+  { owner, context }: DefinitionContext,
 ): () => Inlined | undefined {
-  let known: { readonly inlined: Inlined | undefined } | undefined;
+  let cache: { readonly inlined: Inlined | undefined } | undefined;
   return () => {
-    if (known === undefined) {
+    if (cache === undefined) {
       const isNative = owner.package.name === predef && isNativeDict(value.name);
-      const found = isNative ? undefined : asInlinable(value);
-      known = { inlined: found && { ...found, programContext: context } };
+      const inlinable = isNative ? undefined : asInlinable(value);
+      cache = { inlined: inlinable && { ...inlinable, programContext: context } };
     }
-    return known.inlined;
+    return cache.inlined;
   };
 }
 
-function newCell(
-  value: Defined,
-  { home: owner, surroundings: context }: DefinitionContext,
-): GlobalCell {
+function newCell(value: ValueDefinition, { owner, context }: DefinitionContext): GlobalCell {
   const name = { package: owner.package.name, name: value.name };
   let translation: ReturnType<GlobalCell["translation"]> | undefined;
   return {
@@ -207,8 +204,8 @@ function newCell(
 }
 
 /**
- * Returns code that reads a top-level value. For a function that is simple, since creating one runs
- * nothing.
+ * Returns code that reads a top-level value. The code is `simple` if the value is a function, since creating a
+ * function runs nothing.
  */
 function cellCode(cell: GlobalCell, isFunction: boolean): Code {
   const run = () => cell.value ?? force(cell);
@@ -230,17 +227,17 @@ function findNativeVersion(
   evaluatedValue: Value,
 ): Value | undefined {
   return owner === predef && typeof evaluatedValue === "function"
-    ? nativeDict(name, evaluatedValue)
+    ? createNativeDictFunction(name, evaluatedValue)
     : undefined;
 }
 
 function lookUp(program: Program, ref: GlobalRef): Entry {
-  const found = program.globals.get(ref.package)?.get(ref.name);
-  if (found === undefined) throw new Error(`no value ${ref.package}::${ref.name}`);
-  return found;
+  const entry = program.globals.get(ref.package)?.get(ref.name);
+  if (entry === undefined) throw new Error(`no value ${ref.package}::${ref.name}`);
+  return entry;
 }
 
-function entryValue(entry: Entry, forceCell: (cell: GlobalCell) => Value): Value {
+function getEntryValue(entry: Entry, forceCell: (cell: GlobalCell) => Value): Value {
   if (entry.tag === "external") {
     if (entry.external.tag === "plain") return entry.external.value;
     throw new Error("an external that wants to know its place has no value without one");
@@ -250,25 +247,25 @@ function entryValue(entry: Entry, forceCell: (cell: GlobalCell) => Value): Value
   return cell.value ?? forceCell(cell);
 }
 
-type Limits = {
+type RunLimiter = {
   readonly begin: () => void;
   readonly end: () => void;
-  /** Starts over on the machine's stack after a stack overflow, and rethrows anything else. */
-  readonly again: (thrown: unknown, deep: () => Value) => Value;
+  /** Retries on the fallback interpreter after a stack overflow, and rethrows any other error. */
+  readonly retry: (thrown: unknown, deep: () => Value) => Value;
 };
 
 /**
- * Tracks nested runs, since a host function may evaluate further values. If even the machine overflows
- * in a nested run, the outer run must start over. A successful run allocates no closure here, because
- * hosts call small functions very often.
+ * Tracks nested runs, since a host function may evaluate further values. If even the fallback interpreter overflows in
+ * a nested run, the outer run must start over. A successful run allocates no closure here, because hosts call small
+ * functions very often.
  */
-function createLimiter(meter: StepMeter | undefined): Limits {
+function createLimiter(meter: StepMeter | undefined): RunLimiter {
   let running = 0;
   // The steps of a nested run count toward the outer one.
   const restart = () => {
     if (running === 1) meter?.restart();
   };
-  const asThrown = (thrown: unknown): unknown => {
+  const toReportedError = (thrown: unknown): unknown => {
     if (running > 1 || !isStackOverflow(thrown)) return asLimit(thrown);
     const message = "an expression or an external function call is nested too deeply";
     return new EvaluationLimit(message, { cause: thrown });
@@ -281,13 +278,13 @@ function createLimiter(meter: StepMeter | undefined): Limits {
     end: () => {
       running -= 1;
     },
-    again: (thrown, deep) => {
-      if (!isStackOverflow(thrown)) throw asThrown(thrown);
+    retry: (thrown, deep) => {
+      if (!isStackOverflow(thrown)) throw toReportedError(thrown);
       try {
         restart();
         return deep();
-      } catch (last) {
-        throw asThrown(last);
+      } catch (retryError) {
+        throw toReportedError(retryError);
       }
     },
   };

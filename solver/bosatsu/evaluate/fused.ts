@@ -3,13 +3,13 @@ import type { Operand, Run } from "./code.ts";
 import { add, compare, equalInt, modulo, multiply, subtract } from "./int.ts";
 import { readOperand } from "./operand.ts";
 
-type Fuse = (left: Operand, right: Operand) => Run;
+type FusedRunFactory = (left: Operand, right: Operand) => Run;
 
 /**
- * Calls of the most frequent externals with the function written in, so that JavaScript can inline
- * it where a call through a variable would stay a call.
+ * Specialized call sites for the most frequent externals. Each names its function directly, so that the JavaScript
+ * engine can inline it, which it would not do for a call through a variable.
  */
-const fuses: ReadonlyMap<Fn, Fuse> = new Map<Fn, Fuse>([
+const fusedRunFactories: ReadonlyMap<Fn, FusedRunFactory> = new Map<Fn, FusedRunFactory>([
   [
     add,
     (a, b) => (frame, captured) =>
@@ -42,6 +42,6 @@ const fuses: ReadonlyMap<Fn, Fuse> = new Map<Fn, Fuse>([
   ],
 ]);
 
-export function fusedRun(fn: Fn, left: Operand, right: Operand): Run | undefined {
-  return fuses.get(fn)?.(left, right);
+export function createFusedRun(fn: Fn, left: Operand, right: Operand): Run | undefined {
+  return fusedRunFactories.get(fn)?.(left, right);
 }

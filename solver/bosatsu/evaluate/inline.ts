@@ -4,11 +4,11 @@ import { listExpressions, withoutTypes } from "../tree/expr-children.ts";
 /** A top-level function that is short enough to inline. */
 export type Inlinable = {
   readonly lambda: ExprOf<"lambda">;
-  /** How many expressions it is made of. */
+  /** The number of expressions in the lambda. */
   readonly size: number;
 };
 
-/** Calls of a longer function stay calls. */
+/** The size of the largest function that is inlined. */
 const sizeMax = 48;
 
 /** The most expressions that are inlined into one top-level value. */

@@ -3,18 +3,18 @@ import { expect, test } from "vitest";
 import type { Value } from "../tree/value.ts";
 import * as int from "./int.ts";
 
-// Near the borders of the representations: 0, 2^31, 2^32, 2^53, 2^64 and their negatives.
+// Values near the boundaries between representations: 0, 2^31, 2^32, 2^53, 2^64 and their negatives.
 const boundaries = [0n, 1n << 31n, 1n << 32n, 1n << 53n, 1n << 64n];
 const anInt = fc.oneof(
   fc.bigInt({ min: -20n, max: 20n }),
   fc
     .tuple(fc.constantFrom(...boundaries), fc.bigInt({ min: -3n, max: 3n }), fc.boolean())
-    .map(([border, off, negative]) => (negative ? -border : border) + off),
+    .map(([boundary, offset, negative]) => (negative ? -boundary : boundary) + offset),
   fc.bigInt({ min: -(1n << 120n), max: 1n << 120n }),
 );
 
 /** Returns the exact value, and checks that the representation is canonical and never `-0`. */
-function exact(value: Value): bigint {
+function toCheckedBigInt(value: Value): bigint {
   const isSmall = typeof value === "number" && Number.isSafeInteger(value) && !Object.is(value, -0);
   const isLarge = typeof value === "bigint" && !Number.isSafeInteger(Number(value));
   expect(isSmall || isLarge).toBe(true);
@@ -34,29 +34,29 @@ const binary: Readonly<Record<string, readonly [Binary, (a: bigint, b: bigint) =
 
 test.for(Object.entries(binary))(
   "property: %s agrees with exact arithmetic",
-  ([, [ours, oracle]]) => {
+  ([, [actual, oracle]]) => {
     fc.assert(
       fc.property(anInt, anInt, (a, b) => {
-        expect(exact(ours(int.fromBigInt(a), int.fromBigInt(b)))).toBe(oracle(a, b));
+        expect(toCheckedBigInt(actual(int.fromBigInt(a), int.fromBigInt(b)))).toBe(oracle(a, b));
       }),
     );
   },
 );
 
-test("property: quotient times divisor plus remainder is the dividend, and the remainder fits", () => {
+test("property: divide and modulo reconstruct the dividend, with a remainder between zero and the divisor", () => {
   fc.assert(
     fc.property(anInt, anInt, (a, b) => {
       const [dividend, divisor] = [int.fromBigInt(a), int.fromBigInt(b)];
-      const quotient = exact(int.divide(dividend, divisor));
-      const rest = exact(int.modulo(dividend, divisor));
-      expect(quotient * b + rest).toBe(a);
-      if (b > 0n) expect(rest >= 0n && rest < b).toBe(true);
-      if (b < 0n) expect(rest <= 0n && rest > b).toBe(true);
+      const quotient = toCheckedBigInt(int.divide(dividend, divisor));
+      const remainder = toCheckedBigInt(int.modulo(dividend, divisor));
+      expect(quotient * b + remainder).toBe(a);
+      if (b > 0n) expect(remainder >= 0n && remainder < b).toBe(true);
+      if (b < 0n) expect(remainder <= 0n && remainder > b).toBe(true);
       if (b === 0n) expect(quotient).toBe(0n);
       expect(int.divideModulo(dividend, divisor)).toEqual([
         0,
         int.fromBigInt(quotient),
-        int.fromBigInt(rest),
+        int.fromBigInt(remainder),
       ]);
     }),
   );
@@ -64,10 +64,10 @@ test("property: quotient times divisor plus remainder is the dividend, and the r
 
 test("property: shifts multiply and divide by powers of two", () => {
   fc.assert(
-    fc.property(anInt, fc.integer({ min: -130, max: 130 }), (a, places) => {
-      const shifted = places >= 0 ? a << BigInt(places) : a >> BigInt(-places);
-      expect(exact(int.shiftLeft(int.fromBigInt(a), places))).toBe(shifted);
-      expect(exact(int.shiftRight(int.fromBigInt(a), -places + 0))).toBe(shifted);
+    fc.property(anInt, fc.integer({ min: -130, max: 130 }), (a, shiftCount) => {
+      const shifted = shiftCount >= 0 ? a << BigInt(shiftCount) : a >> BigInt(-shiftCount);
+      expect(toCheckedBigInt(int.shiftLeft(int.fromBigInt(a), shiftCount))).toBe(shifted);
+      expect(toCheckedBigInt(int.shiftRight(int.fromBigInt(a), -shiftCount + 0))).toBe(shifted);
     }),
   );
 });
@@ -86,7 +86,7 @@ test("property: bitwise not flips every bit and preserves the population count",
   fc.assert(
     fc.property(anInt, (a) => {
       const value = int.fromBigInt(a);
-      expect(exact(int.bitNot(value))).toBe(~a);
+      expect(toCheckedBigInt(int.bitNot(value))).toBe(~a);
       let [count, left] = [0, a < 0n ? ~a : a];
       for (; left > 0n; left >>= 1n) count += Number(left & 1n);
       expect(int.populationCount(value)).toBe(count);
@@ -99,10 +99,12 @@ test("property: the magnitude of the greatest common divisor agrees with Euclid'
   const euclid = (a: bigint, b: bigint): bigint => (b === 0n ? a : euclid(b, a % b));
   fc.assert(
     fc.property(anInt, anInt, (a, b) => {
-      const ours = exact(int.greatestCommonDivisor(int.fromBigInt(a), int.fromBigInt(b)));
+      const actual = toCheckedBigInt(
+        int.greatestCommonDivisor(int.fromBigInt(a), int.fromBigInt(b)),
+      );
       const size = euclid(a < 0n ? -a : a, b < 0n ? -b : b);
-      expect(ours < 0n ? -ours : ours).toBe(size);
-      if (b > 0n) expect(ours > 0n).toBe(true);
+      expect(actual < 0n ? -actual : actual).toBe(size);
+      if (b > 0n) expect(actual > 0n).toBe(true);
     }),
   );
 });

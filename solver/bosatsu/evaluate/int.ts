@@ -59,28 +59,28 @@ export function multiply(left: Value, right: Value): Value {
 export function divide(dividend: Value, divisor: Value): Value {
   if (typeof dividend === "number" && typeof divisor === "number") {
     if (divisor === 0) return 0;
-    // The remainder is exact, and so is the quotient of what it leaves; dividing first would round.
-    const rest = dividend % divisor;
-    const quotient = (dividend - rest) / divisor;
-    return (rest !== 0 && rest < 0 !== divisor < 0 ? quotient - 1 : quotient) + 0;
+    // Subtracting the exact remainder first makes the division exact. Dividing directly would round.
+    const remainder = dividend % divisor;
+    const quotient = (dividend - remainder) / divisor;
+    return (remainder !== 0 && remainder < 0 !== divisor < 0 ? quotient - 1 : quotient) + 0;
   }
   const [a, b] = [toBigInt(dividend), toBigInt(divisor)];
   if (b === 0n) return 0;
-  const rest = a % b;
-  return fromBigInt(rest !== 0n && rest < 0n !== b < 0n ? a / b - 1n : a / b);
+  const remainder = a % b;
+  return fromBigInt(remainder !== 0n && remainder < 0n !== b < 0n ? a / b - 1n : a / b);
 }
 
-/** Has the sign of the divisor; the dividend itself when the divisor is 0. */
+/** Returns the remainder, which has the sign of the divisor. Returns the dividend when the divisor is 0. */
 export function modulo(dividend: Value, divisor: Value): Value {
   if (typeof dividend === "number" && typeof divisor === "number") {
     if (divisor === 0) return dividend;
-    const rest = dividend % divisor;
-    return (rest !== 0 && rest < 0 !== divisor < 0 ? rest + divisor : rest) + 0;
+    const remainder = dividend % divisor;
+    return (remainder !== 0 && remainder < 0 !== divisor < 0 ? remainder + divisor : remainder) + 0;
   }
   const [a, b] = [toBigInt(dividend), toBigInt(divisor)];
   if (b === 0n) return fromBigInt(a);
-  const rest = a % b;
-  return fromBigInt(rest !== 0n && rest < 0n !== b < 0n ? rest + b : rest);
+  const remainder = a % b;
+  return fromBigInt(remainder !== 0n && remainder < 0n !== b < 0n ? remainder + b : remainder);
 }
 
 export function divideModulo(dividend: Value, divisor: Value): Value {
@@ -101,30 +101,30 @@ export function equalInt(left: Value, right: Value): Value {
   return left === right;
 }
 
-/** Euclid with `modulo`, so the sign is that of the last divisor. */
+/** Runs Euclid's algorithm with `modulo`, so the result has the sign of the last divisor. */
 export function greatestCommonDivisor(left: Value, right: Value): Value {
   let [a, b] = [left, right];
   while (b !== 0) [a, b] = [b, modulo(a, b)];
   return a;
 }
 
-/** Shifts left by `places` binary places; to the right when negative. */
-export function shiftLeft(value: Value, places: Value): Value {
-  if (typeof value === "number" && typeof places === "number" && places >= 0) {
-    const shifted = value * 2 ** places;
+/** Shifts left by `shiftCount` bits, or right when it is negative. */
+export function shiftLeft(value: Value, shiftCount: Value): Value {
+  if (typeof value === "number" && typeof shiftCount === "number" && shiftCount >= 0) {
+    const shifted = value * 2 ** shiftCount;
     if (isSafe(shifted)) return shifted;
     if (value === 0) return 0;
   }
-  const by = toBigInt(places);
+  const by = toBigInt(shiftCount);
   return fromBigInt(by < 0n ? toBigInt(value) >> -by : toBigInt(value) << by);
 }
 
-/** Rounds toward negative infinity; to the left when `places` is negative. */
-export function shiftRight(value: Value, places: Value): Value {
-  if (isInt32(value) && typeof places === "number" && places >= 0 && places < 32) {
-    return value >> places;
+/** Shifts right, rounding toward negative infinity. Shifts left when `shiftCount` is negative. */
+export function shiftRight(value: Value, shiftCount: Value): Value {
+  if (isInt32(value) && typeof shiftCount === "number" && shiftCount >= 0 && shiftCount < 32) {
+    return value >> shiftCount;
   }
-  return shiftLeft(value, subtract(0, places));
+  return shiftLeft(value, subtract(0, shiftCount));
 }
 
 export function bitAnd(left: Value, right: Value): Value {

@@ -19,9 +19,9 @@ import { EvaluationLimit } from "./limit.ts";
 import { readOperand } from "./operand.ts";
 import { isResumable } from "./resumable.ts";
 
-// The fallback interpreter for code that overflows JavaScript's stack. It keeps an explicit stack and
-// eliminates tail calls, but is slower. `simple` code still runs directly, and a task is made only where
-// something has to wait.
+// The fallback interpreter for code that overflows JavaScript's stack. It keeps an explicit stack and eliminates tail
+// calls, but is slower. `simple` code still runs directly, and a task is pushed only when a node must wait for the
+// value of a child.
 
 /** Evaluates a top-level value on the machine. */
 export function forceDeep(cell: GlobalCell, tasksMax: number): Value {
@@ -36,7 +36,7 @@ export function callDeep(fn: Fn, args: readonly Value[], tasksMax: number): Valu
   return run(machine);
 }
 
-type Coded<Tag> = Extract<Code, { tag: Tag }>;
+type CodeWithTag<Tag> = Extract<Code, { tag: Tag }>;
 
 /** A continuation: what to do with the value being computed. */
 type Task =
@@ -45,29 +45,32 @@ type Task =
   | SuspendedCode;
 
 type SuspendedCode =
-  | SuspendedNode<"callee", Coded<"apply">, undefined>
-  | SuspendedNode<"part", Coded<"apply" | "combine" | "again">, Values>
-  | SuspendedNode<"step", Coded<"block">, undefined>
-  | SuspendedNode<"scrutinee", Coded<"match">, undefined>
-  | SuspendedNode<"guard", Coded<"match">, MatchAttempt>;
+  | SuspendedNode<"callee", CodeWithTag<"apply">, undefined>
+  | SuspendedNode<"part", CodeWithTag<"apply" | "combine" | "again">, PartialArguments>
+  | SuspendedNode<"step", CodeWithTag<"block">, undefined>
+  | SuspendedNode<"scrutinee", CodeWithTag<"match">, undefined>
+  | SuspendedNode<"guard", CodeWithTag<"match">, MatchAttempt>;
 
-/** Code that waits for the value of its piece number `at`. All have one shape, which is quicker to read. */
-type SuspendedNode<Tag, Of, Held> = {
+/**
+ * A node that is waiting for the value of its child at `index`. All variants share one object shape, which makes
+ * property access faster.
+ */
+type SuspendedNode<Tag, Node, State> = {
   readonly tag: Tag;
-  readonly code: Of;
+  readonly code: Node;
   readonly frame: Frame;
   readonly captured: Captured;
-  readonly at: number;
-  readonly held: Held;
+  readonly index: number;
+  readonly state: State;
 };
 
-/** The values of the first parts, and the function that they are for. Of a closure they are the new frame. */
-type Values = { readonly fn: Fn | undefined; readonly values: Frame };
+/** The arguments evaluated so far, and the function to call with them. For a closure, `values` becomes the new frame. */
+type PartialArguments = { readonly fn: Fn | undefined; readonly values: Frame };
 
-/** The value that is matched, and the last solution of a search in it. */
-type MatchAttempt = { readonly value: Value; readonly found: Value | undefined };
+/** The value being matched, and the position of the last match that a search found in it. */
+type MatchAttempt = { readonly value: Value; readonly position: Value | undefined };
 
-/** Either about to run `next`, or, without one, holding the `value` that the last task waits for. */
+/** The interpreter's state. It runs `next` if that is set, and otherwise passes `value` to the top task. */
 type Machine = {
   readonly tasks: Task[];
   readonly tasksMax: number;
@@ -144,7 +147,7 @@ function enter(machine: Machine, code: Code): void {
     case "block":
       if (code.turn !== undefined)
         finishIteration(machine, code.turn.lambda, code.run(frame, captured));
-      else steps(machine, code, 0);
+      else runBlockSteps(machine, code, 0);
       break;
     case "global":
       force(machine, code.cell);
@@ -152,31 +155,31 @@ function enter(machine: Machine, code: Code): void {
   }
 }
 
-function enterMatch(machine: Machine, code: Coded<"match">): void {
+function enterMatch(machine: Machine, code: CodeWithTag<"match">): void {
   const { frame, captured } = machine;
   const value = tryGetValue(code.scrutinee, frame, captured);
   if (value !== undefined) {
-    branch(machine, code, 0, { value, found: undefined });
+    tryBranches(machine, code, 0, { value, position: undefined });
   } else {
-    push(machine, { tag: "scrutinee", code, frame, captured, at: 0, held: undefined });
+    push(machine, { tag: "scrutinee", code, frame, captured, index: 0, state: undefined });
     machine.next = code.scrutinee.code;
   }
 }
 
-function enterApply(machine: Machine, code: Coded<"apply">): void {
+function enterApply(machine: Machine, code: CodeWithTag<"apply">): void {
   const { frame, captured } = machine;
   const fn = tryGetValue(code.fn, frame, captured);
   if (fn !== undefined) {
     apply(machine, code, asFn(fn));
   } else {
-    push(machine, { tag: "callee", code, frame, captured, at: 0, held: undefined });
+    push(machine, { tag: "callee", code, frame, captured, index: 0, state: undefined });
     machine.next = code.fn.code;
   }
 }
 
 function resume(machine: Machine, task: Task): void {
   if (task.tag === "store") task.cell.value = machine.value;
-  else if (task.tag === "host") hostStep(machine, task, task.resumption.next(machine.value));
+  else if (task.tag === "host") advanceHostCall(machine, task, task.resumption.next(machine.value));
   else resumeCode(machine, task);
 }
 
@@ -186,23 +189,29 @@ function resumeCode(machine: Machine, task: SuspendedCode): void {
   machine.captured = task.captured;
   switch (task.tag) {
     case "part":
-      task.held.values[task.at] = value;
-      evaluateParts(machine, task.code, task.at + 1, task.held);
+      task.state.values[task.index] = value;
+      evaluateParts(machine, task.code, task.index + 1, task.state);
       break;
     case "callee":
       apply(machine, task.code, asFn(value));
       break;
     case "step":
-      task.frame[getPiece(task.code.steps, task.at).slot] = value;
-      steps(machine, task.code, task.at + 1);
+      task.frame[getChild(task.code.steps, task.index).slot] = value;
+      runBlockSteps(machine, task.code, task.index + 1);
       break;
     case "scrutinee":
-      branch(machine, task.code, 0, { value, found: undefined });
+      tryBranches(machine, task.code, 0, { value, position: undefined });
       break;
     case "guard": {
-      const { body, search } = getPiece(task.code.branches, task.at);
+      const { body, search } = getChild(task.code.branches, task.index);
       if (value === true) machine.next = body;
-      else branch(machine, task.code, search === undefined ? task.at + 1 : task.at, task.held);
+      else
+        tryBranches(
+          machine,
+          task.code,
+          search === undefined ? task.index + 1 : task.index,
+          task.state,
+        );
       break;
     }
   }
@@ -232,7 +241,7 @@ function call(machine: Machine, fn: Fn, args: readonly Value[]): void {
     enterClosure(machine, fn, createFrameWith(fn.closure.lambda.frameSize, args));
   } else if (isResumable(fn)) {
     const resumption = fn.start(...args);
-    hostStep(machine, { tag: "host", resumption }, resumption.next());
+    advanceHostCall(machine, { tag: "host", resumption }, resumption.next());
   } else {
     returnValue(machine, fn(...args));
   }
@@ -246,7 +255,11 @@ function enterClosure(machine: Machine, { closure }: Closure, frame: Frame): voi
 }
 
 /** Returns a native function's result, or makes the call that it waits for. */
-function hostStep(machine: Machine, task: Task, step: IteratorResult<PendingCall, Value>): void {
+function advanceHostCall(
+  machine: Machine,
+  task: Task,
+  step: IteratorResult<PendingCall, Value>,
+): void {
   if (step.done === true) {
     returnValue(machine, step.value);
   } else {
@@ -255,7 +268,7 @@ function hostStep(machine: Machine, task: Task, step: IteratorResult<PendingCall
   }
 }
 
-function apply(machine: Machine, code: Coded<"apply">, fn: Fn): void {
+function apply(machine: Machine, code: CodeWithTag<"apply">, fn: Fn): void {
   const values = isClosure(fn)
     ? newFrame(fn.closure.lambda.frameSize)
     : allocateExact(code.parts.length);
@@ -265,22 +278,22 @@ function apply(machine: Machine, code: Coded<"apply">, fn: Fn): void {
 /** Evaluates the parts from `from` on, then applies or combines them. */
 function evaluateParts(
   machine: Machine,
-  code: Coded<"apply" | "combine" | "again">,
+  code: CodeWithTag<"apply" | "combine" | "again">,
   from: number,
-  held: Values,
+  state: PartialArguments,
 ): void {
   const { frame, captured } = machine;
-  const { fn, values } = held;
-  const all = code.parts;
-  for (let at = from; at < all.length; at += 1) {
-    const part = getPiece(all, at);
+  const { fn, values } = state;
+  const parts = code.parts;
+  for (let index = from; index < parts.length; index += 1) {
+    const part = getChild(parts, index);
     const value = tryGetValue(part, frame, captured);
     if (value === undefined) {
-      push(machine, { tag: "part", code, frame, captured, at, held });
+      push(machine, { tag: "part", code, frame, captured, index, state });
       machine.next = part.code;
       return;
     }
-    values[at] = value;
+    values[index] = value;
   }
   if (fn !== undefined) {
     if (isClosure(fn)) enterClosure(machine, fn, values);
@@ -288,7 +301,8 @@ function evaluateParts(
   } else if (code.tag === "combine") {
     returnValue(machine, code.combine(asFilled(values)));
   } else if (code.tag === "again") {
-    for (let at = 0; at < all.length; at += 1) frame[getPiece(code.slots, at)] = values[at];
+    for (let index = 0; index < parts.length; index += 1)
+      frame[getChild(code.slots, index)] = values[index];
     finishIteration(machine, code.lambda, again);
   }
 }
@@ -303,12 +317,12 @@ function finishIteration(machine: Machine, lambda: Lambda, result: Value): void 
   }
 }
 
-function steps(machine: Machine, code: Coded<"block">, from: number): void {
+function runBlockSteps(machine: Machine, code: CodeWithTag<"block">, from: number): void {
   const { frame, captured } = machine;
-  for (let at = from; at < code.steps.length; at += 1) {
-    const { slot, value } = getPiece(code.steps, at);
+  for (let index = from; index < code.steps.length; index += 1) {
+    const { slot, value } = getChild(code.steps, index);
     if (value.tag !== "simple") {
-      push(machine, { tag: "step", code, frame, captured, at, held: undefined });
+      push(machine, { tag: "step", code, frame, captured, index, state: undefined });
       machine.next = value;
       return;
     }
@@ -317,28 +331,33 @@ function steps(machine: Machine, code: Coded<"block">, from: number): void {
   machine.next = code.body;
 }
 
-/** Tries the branches from `from` on, up to a guard that has to be run here. */
-function branch(machine: Machine, code: Coded<"match">, from: number, attempt: MatchAttempt): void {
+/** Tries the branches starting at `from`, until one is taken or a guard must be evaluated on the machine's stack. */
+function tryBranches(
+  machine: Machine,
+  code: CodeWithTag<"match">,
+  from: number,
+  attempt: MatchAttempt,
+): void {
   const { frame, captured } = machine;
   const { value } = attempt;
-  let { found } = attempt;
-  // A checked match is total.
-  for (let at = from; ; ) {
-    const { match, search, guard, body } = getPiece(code.branches, at);
-    if (search !== undefined) found = search(value, frame, found);
-    const fits = search === undefined ? match(value, frame) : found !== undefined;
-    const holds = fits && (guard === undefined || tryGetValue(guard, frame, captured));
-    if (holds === true) {
+  let { position } = attempt;
+  // The loop needs no bound, because type checking ensures that a match is exhaustive.
+  for (let index = from; ; ) {
+    const { match, search, guard, body } = getChild(code.branches, index);
+    if (search !== undefined) position = search(value, frame, position);
+    const matches = search === undefined ? match(value, frame) : position !== undefined;
+    const isAccepted = matches && (guard === undefined || tryGetValue(guard, frame, captured));
+    if (isAccepted === true) {
       machine.next = body;
       return;
     }
-    if (holds === undefined) {
-      push(machine, { tag: "guard", code, frame, captured, at, held: { value, found } });
+    if (isAccepted === undefined) {
+      push(machine, { tag: "guard", code, frame, captured, index, state: { value, position } });
       machine.next = guard?.code;
       return;
     }
-    // A pattern that is still searching may fit in one more way.
-    if (!fits || search === undefined) at += 1;
+    // If a search matched but its guard failed, retry the same branch for the next match.
+    if (!matches || search === undefined) index += 1;
   }
 }
 
@@ -354,8 +373,9 @@ function asFilled(values: Frame): readonly Value[] {
   return values as readonly Value[];
 }
 
-function getPiece<Piece>(pieces: readonly Piece[], at: number): Piece {
-  const piece = pieces[at];
-  if (piece === undefined) throw new Error(`code of ${pieces.length} pieces has no piece ${at}`);
-  return piece;
+function getChild<Child>(children: readonly Child[], index: number): Child {
+  const child = children[index];
+  if (child === undefined)
+    throw new Error(`code of ${children.length} pieces has no piece ${index}`);
+  return child;
 }

@@ -5,10 +5,10 @@ import {
   type Comparison,
   type Condition,
   getLoopBody,
+  getSimpleDepth,
   type MatchSearch,
   type Operand,
   type StaticFacts,
-  simpleDepth,
 } from "./code.ts";
 import {
   buildDecisionTree,
@@ -23,11 +23,11 @@ import {
 } from "./decision.ts";
 import { fillNode, type OrderBranches, orderNode } from "./decision-node.ts";
 import { getConstant, getLeaf, getStaticFacts, runOperand, toOperand, toPart } from "./operand.ts";
-import { createMatcher, mapItems, type SlotPattern } from "./pattern.ts";
+import { createItemMatchers, createMatcher, type SlotPattern } from "./pattern.ts";
 import { createListSearch, isSearch } from "./pattern-list.ts";
 import { createTextSearch } from "./pattern-text.ts";
 
-/** A branch as translated, its pattern still to be turned into tests. */
+/** A translated branch whose pattern has not yet been compiled to tests. */
 export type SourceBranch = {
   readonly pattern: SlotPattern;
   readonly guard: Code | undefined;
@@ -35,33 +35,33 @@ export type SourceBranch = {
 };
 
 /**
- * Returns the code of a match: a decision tree to run, and the branches one by one for the machine.
- * `fresh` gives a slot that neither the patterns nor the guards use.
+ * Returns the code of a match: a decision tree for direct execution, and a list of branches for the fallback
+ * interpreter. `fresh` allocates a slot that neither the patterns nor the guards use.
  */
 export function matchCode(
   scrutinee: Code,
   branches: readonly SourceBranch[],
   fresh: () => number,
 ): Code {
-  const spread = branches.flatMap(alternatives);
-  const { operand, test } = buildTree(scrutinee, spread, { fresh, nodes: 0 });
+  const expandedBranches = branches.flatMap(expandBranch);
+  const { operand, test } = buildTree(scrutinee, expandedBranches, { fresh, nodes: 0 });
   const { run } = operand;
-  const known: StaticFacts = test === undefined ? {} : { test: { ...test, run } };
+  const staticFacts: StaticFacts = test === undefined ? {} : { test: { ...test, run } };
   const evaluatedCode = [scrutinee, ...branches.flatMap(({ guard }) => guard ?? [])];
   const bodies = branches.map(({ body }) => body);
-  const depth = simpleDepth([...evaluatedCode, ...bodies]);
-  if (depth !== undefined) return { tag: "simple", run, depth, ...known };
+  const depth = getSimpleDepth([...evaluatedCode, ...bodies]);
+  if (depth !== undefined) return { tag: "simple", run, depth, ...staticFacts };
   return {
     tag: "match",
     scrutinee: toPart(scrutinee),
-    branches: spread.map(toBranch),
+    branches: expandedBranches.map(toBranch),
     turn: getLoopBody(evaluatedCode, bodies),
     run,
-    ...known,
+    ...staticFacts,
   };
 }
 
-function alternatives(branch: SourceBranch): readonly SourceBranch[] {
+function expandBranch(branch: SourceBranch): readonly SourceBranch[] {
   if (branch.guard === undefined) return [branch];
   return expandUnions(branch.pattern).map((pattern) => ({ ...branch, pattern }));
 }
@@ -78,7 +78,7 @@ function toBranch({ pattern, guard, body }: SourceBranch): Branch {
 /** Returns a search if lengthening the pattern's first glob can give another match. */
 function createSearch(pattern: SlotPattern): MatchSearch | undefined {
   if (pattern.tag === "list" && isSearch(pattern.parts)) {
-    return createListSearch(mapItems(pattern.parts));
+    return createListSearch(createItemMatchers(pattern.parts));
   }
   return pattern.tag === "text" && isSearch(pattern.parts)
     ? createTextSearch(pattern.parts)
@@ -89,32 +89,41 @@ function createSearch(pattern: SlotPattern): MatchSearch | undefined {
 type Tree = { readonly operand: Operand; readonly test?: Omit<Condition, "run"> | undefined };
 
 const noBranch: Operand = runOperand(() => {
-  // Cannot happen: a checked match is total.
+  // Unreachable: type checking ensures that a match is exhaustive.
   throw new Error("no branch of a match takes its value");
 });
 
 function buildTree(scrutinee: Code, branches: readonly SourceBranch[], plan: DecisionPlan): Tree {
   const fields = getUnboxedFields(scrutinee, branches);
-  if (fields !== undefined) return { operand: fieldsTree(fields, branches, plan) };
+  if (fields !== undefined) return { operand: buildFieldsTree(fields, branches, plan) };
   const leaf = getLeaf(scrutinee);
-  const isThere = leaf?.from === "slot";
-  const slot = isThere ? leaf.index : plan.fresh();
+  const isInSlot = leaf?.from === "slot";
+  const slot = isInSlot ? leaf.index : plan.fresh();
   const rows = branches.map((branch) => toRow(branch, slot));
-  const on = toOperand(scrutinee);
+  const scrutineeOperand = toOperand(scrutinee);
   const column = findFirstKeyedColumn(rows);
   if (column === undefined) {
     const operand = buildDecisionTree(rows, noBranch, plan);
-    return { operand: isThere ? operand : fillNode([{ slot, operand: on }], operand) };
+    return {
+      operand: isInSlot ? operand : fillNode([{ slot, operand: scrutineeOperand }], operand),
+    };
   }
-  const keep = isThere || !isSubjectReused(rows, slot) ? undefined : slot;
+  const keep = isInSlot || !isSubjectReused(rows, slot) ? undefined : slot;
   const { comparison, test } = getStaticFacts(scrutinee);
   if (keep === undefined && comparison !== undefined && !isSubjectReused(rows, slot)) {
-    const orders = buildOrderBranches(rows, { column, fail: noBranch, plan });
-    return { operand: orderNode(comparison, orders), test: orderTest(comparison, orders) };
+    const orderBranches = buildOrderBranches(rows, { column, fail: noBranch, plan });
+    return {
+      operand: orderNode(comparison, orderBranches),
+      test: toOrderCondition(comparison, orderBranches),
+    };
   }
   const condition = keep === undefined ? test : undefined;
   return {
-    operand: buildSwitchNode(rows, { on, keep, condition }, { column, fail: noBranch, plan }),
+    operand: buildSwitchNode(
+      rows,
+      { on: scrutineeOperand, keep, condition },
+      { column, fail: noBranch, plan },
+    ),
   };
 }
 
@@ -129,26 +138,27 @@ function toRow({ pattern, guard, body }: SourceBranch, slot: number): DecisionRo
   return prependColumns({ columns: [], moves: [], search, guard, body }, [{ slot, pattern }]);
 }
 
-function orderTest(comparison: Comparison, orders: OrderBranches): Tree["test"] {
-  const onLess = getConstant(orders.onLess);
-  const onEqual = getConstant(orders.onEqual);
-  const onGreater = getConstant(orders.onGreater);
-  const areTruths =
+function toOrderCondition(comparison: Comparison, orderBranches: OrderBranches): Tree["test"] {
+  const onLess = getConstant(orderBranches.onLess);
+  const onEqual = getConstant(orderBranches.onEqual);
+  const onGreater = getConstant(orderBranches.onGreater);
+  const areBooleans =
     typeof onLess === "boolean" && typeof onEqual === "boolean" && typeof onGreater === "boolean";
-  return areTruths ? { comparison, onLess, onEqual, onGreater } : undefined;
+  return areBooleans ? { comparison, onLess, onEqual, onGreater } : undefined;
 }
 
-/** Returns the fields of a value that is made only to be taken apart again. */
+/** Returns the scrutinee's fields if it is constructed only to be destructured by the branches. */
 function getUnboxedFields(
   scrutinee: Code,
   branches: readonly SourceBranch[],
 ): readonly Code[] | undefined {
-  const isOpened = ({ pattern }: SourceBranch) => pattern.tag === "any" || pattern.tag === "tagged";
-  return branches.every(isOpened) ? getStaticFacts(scrutinee).fields : undefined;
+  const destructuresValue = ({ pattern }: SourceBranch) =>
+    pattern.tag === "any" || pattern.tag === "tagged";
+  return branches.every(destructuresValue) ? getStaticFacts(scrutinee).fields : undefined;
 }
 
 /** Matches the fields directly, without allocating the value. */
-function fieldsTree(
+function buildFieldsTree(
   fields: readonly Code[],
   branches: readonly SourceBranch[],
   plan: DecisionPlan,

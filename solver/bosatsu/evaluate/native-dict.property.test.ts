@@ -6,7 +6,8 @@ import type { Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
 import { asData, getField } from "./data.ts";
 
-// An order other than `cmp_String` itself uses Predef's implementation.
+// Two empty dictionaries: a native one, and one that uses Predef's implementation because its order is not
+// `cmp_String` itself.
 const { evaluation } = run(`pair = (
   empty_Dict(string_Order),
   empty_Dict(Order((left, right) -> cmp_String(left, right)))
@@ -44,20 +45,20 @@ const steps = fc.array(
 
 test("property: the native dictionary agrees with Predef's implementation for String keys", () => {
   fc.assert(
-    fc.property(steps, fc.array(key, { maxLength: 9 }), (all, asked) => {
-      let [native, written] = [getField(pair, 1), getField(pair, 2)];
+    fc.property(steps, fc.array(key, { maxLength: 9 }), (operations, queryKeys) => {
+      let [native, reference] = [getField(pair, 1), getField(pair, 2)];
       const before = call("items", native);
-      for (const step of all) {
+      for (const step of operations) {
         const [name, ...args] =
           "add" in step
             ? (["add_key", step.add, step.value] as const)
             : (["remove_key", step.remove] as const);
         native = call(name, native, ...args);
-        written = call(name, written, ...args);
+        reference = call(name, reference, ...args);
       }
-      expect(call("items", native)).toEqual(call("items", written));
-      for (const each of asked) {
-        expect(call("get_key", native, each)).toEqual(call("get_key", written, each));
+      expect(call("items", native)).toEqual(call("items", reference));
+      for (const each of queryKeys) {
+        expect(call("get_key", native, each)).toEqual(call("get_key", reference, each));
       }
       expect(call("items", call("clear_Dict", native))).toEqual([0]);
       expect(call("items", getField(pair, 1))).toEqual(before);
@@ -71,8 +72,8 @@ test("property: the native dictionary agrees with Predef's implementation for In
   empty_Dict(Order(cmp_Int)),
   empty_Dict(Order((left, right) -> cmp_Int(left, right)))
 )`);
-  const both = asData(ints.value("pair"));
-  const on = (name: string, ...args: readonly Value[]): Value =>
+  const emptyDicts = asData(ints.value("pair"));
+  const callPredef = (name: string, ...args: readonly Value[]): Value =>
     ints.evaluation.call(asFn(ints.evaluation.value(predef, name)), ...args);
   const anInt = fc.oneof(
     fc.integer({ min: -40, max: 40 }),
@@ -82,15 +83,17 @@ test("property: the native dictionary agrees with Predef's implementation for In
     fc.property(
       fc.array(anInt, { maxLength: 80 }),
       fc.array(anInt, { maxLength: 9 }),
-      (all, asked) => {
-        let [native, written] = [getField(both, 1), getField(both, 2)];
-        for (const [at, each] of all.entries()) {
-          native = on("add_key", native, each, at);
-          written = on("add_key", written, each, at);
+      (operations, queryKeys) => {
+        let [native, reference] = [getField(emptyDicts, 1), getField(emptyDicts, 2)];
+        for (const [at, each] of operations.entries()) {
+          native = callPredef("add_key", native, each, at);
+          reference = callPredef("add_key", reference, each, at);
         }
-        expect(on("items", native)).toEqual(on("items", written));
-        for (const each of asked) {
-          expect(on("get_key", native, each)).toEqual(on("get_key", written, each));
+        expect(callPredef("items", native)).toEqual(callPredef("items", reference));
+        for (const each of queryKeys) {
+          expect(callPredef("get_key", native, each)).toEqual(
+            callPredef("get_key", reference, each),
+          );
         }
       },
     ),

@@ -17,7 +17,7 @@ import { asString } from "./hosts/arguments.ts";
 import { compare } from "./int.ts";
 import { compareCodePoints, compareText } from "./text.ts";
 
-/** `cmp_String`. A dictionary that is ordered by this very function can be searched without calling it. */
+/** Implements `cmp_String`. A dictionary ordered by this exact function can be searched without calling it. */
 export const compareStrings: Fn = (left, right) => compareText(asString(left), asString(right));
 
 const byText: KeyOrder = (left, right) => compareCodePoints(asString(left), asString(right));
@@ -35,37 +35,37 @@ function getNativeOrder(dict: Data): KeyOrder | undefined {
 }
 
 /** Returns a builder for a dictionary with String keys. `empty` must be ordered by `cmp_String`. */
-export function gatherDict(empty: Value): {
+export function createDictBuilder(empty: Value): {
   readonly add: (key: string, value: Value) => boolean;
-  readonly gathered: () => Value;
+  readonly build: () => Value;
 } {
-  const { add, gathered } = createEntriesBuilder(byText);
-  return { add, gathered: () => withEntries(empty, gathered()) };
+  const { add, build } = createEntriesBuilder(byText);
+  return { add, build: () => withEntries(empty, build()) };
 }
 
-/** Attaches a watcher to a dictionary from `gatherDict`, and to all that are derived from it. */
+/** Attaches a watcher to a dictionary from `createDictBuilder`, and to all that are derived from it. */
 export function watchDict(dict: Value, watcher: DictWatcher): void {
   const storage = getField(asData(dict), 2);
   if (!isEntries(storage)) throw new TypeError("only a native dictionary can be watched");
   storage.numbering.watcher = watcher;
 }
 
-/** Returns whether `nativeDict` replaces this Predef function. */
+/** Returns whether `createNativeDictFunction` replaces this Predef function. */
 export function isNativeDict(name: string): boolean {
   return ["get_key", "add_key", "remove_key", "items"].includes(name);
 }
 
 /**
- * Returns a native version of one of Predef's Dict functions, or `undefined` for any other name. It is
- * faster for String and Int keys, and falls back to `written` otherwise. Programs see a Dict only
- * through these functions, `empty_Dict` and `clear_Dict`.
+ * Returns a native version of one of Predef's Dict functions, or `undefined` for any other name. It is faster for
+ * String and Int keys, and calls `fallback` for other keys. Programs see a Dict only through these functions,
+ * `empty_Dict` and `clear_Dict`.
  */
-export function nativeDict(name: string, written: Fn): Fn | undefined {
+export function createNativeDictFunction(name: string, fallback: Fn): Fn | undefined {
   switch (name) {
     case "get_key":
       return (dict: Value, key: Value) => {
         const entries = getNativeEntries(dict);
-        if (entries === undefined) return written(dict, key);
+        if (entries === undefined) return fallback(dict, key);
         const value = getEntry(entries, key);
         if (value !== undefined) return some(value);
         entries.numbering.watcher?.missed(key);
@@ -74,21 +74,21 @@ export function nativeDict(name: string, written: Fn): Fn | undefined {
     case "add_key":
       return (dict: Value, key: Value, value: Value) => {
         const entries = getNativeEntries(dict);
-        if (entries === undefined) return written(dict, key, value);
+        if (entries === undefined) return fallback(dict, key, value);
         return withEntries(dict, withEntry(entries, key, value));
       };
     case "remove_key":
       return (dict: Value, key: Value) => {
         const entries = getNativeEntries(dict);
-        if (entries === undefined) return written(dict, key);
-        const left = withoutEntry(entries, key);
-        if (left === entries) entries.numbering.watcher?.missed(key);
-        return withEntries(dict, left);
+        if (entries === undefined) return fallback(dict, key);
+        const remaining = withoutEntry(entries, key);
+        if (remaining === entries) entries.numbering.watcher?.missed(key);
+        return withEntries(dict, remaining);
       };
     case "items":
       return (dict: Value) => {
         const entries = getNativeEntries(dict);
-        if (entries === undefined) return written(dict);
+        if (entries === undefined) return fallback(dict);
         entries.numbering.watcher?.listed();
         return toList(getSortedEntries(entries).map(([key, value]) => [0, key, value]));
       };

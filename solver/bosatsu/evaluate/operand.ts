@@ -32,13 +32,13 @@ export function readOperand(operand: Operand, frame: Frame, captured: Captured):
   if (kind === fromSlot) value = frame[operand.index];
   else if (kind === fromConstant) value = operand.value;
   else if (kind === fromCaptured) value = captured[operand.index];
-  else if (kind === fromSum) value = smallSum(operand.sum, frame);
+  else if (kind === fromSum) value = evaluateSafeSum(operand.sum, frame);
   else if (kind === fromCell) value = operand.cell?.value;
   return value === undefined ? operand.run(frame, captured) : value;
 }
 
 /** Returns a sum if its operands and result are safe integers. */
-function smallSum(sum: Sum | undefined, frame: Frame): number | undefined {
+function evaluateSafeSum(sum: Sum | undefined, frame: Frame): number | undefined {
   if (sum === undefined) return undefined;
   const left = frame[sum.slot];
   const right = sum.other === -1 ? sum.amount : frame[sum.other];
@@ -110,13 +110,13 @@ export function slotOperand(index: number): Operand {
 }
 
 export function createComparison(left: Operand, right: Operand): Comparison {
-  const isPlain =
+  const isSlotAndConstant =
     left.kind === fromSlot && right.kind === fromConstant && typeof right.value === "number";
   return {
     left,
     right,
-    slot: isPlain ? left.index : -1,
-    amount: isPlain ? Number(right.value) : 0,
+    slot: isSlotAndConstant ? left.index : -1,
+    amount: isSlotAndConstant ? Number(right.value) : 0,
   };
 }
 
@@ -134,10 +134,10 @@ export function evaluateComparison(
   const a = readOperand(left, frame, captured);
   const b = readOperand(right, frame, captured);
   // Both are safe integers, so that the difference is never rounded to zero.
-  return typeof a === "number" && typeof b === "number" ? a - b : exactOrder(a, b);
+  return typeof a === "number" && typeof b === "number" ? a - b : compareExactly(a, b);
 }
 
-function exactOrder(left: Value, right: Value): number {
+function compareExactly(left: Value, right: Value): number {
   const order: Data = compare(left, right);
   return order[0] - 1;
 }

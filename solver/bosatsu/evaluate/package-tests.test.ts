@@ -7,18 +7,21 @@ import { flattenTest } from "./test-lines.ts";
 
 const silentHost = { write: () => undefined, read: () => new Uint8Array(0) };
 
-/** Runs the tests of a package with this body, beside other packages. Lints do not count. */
+/** Compiles a package with this body, together with any other packages, and runs its tests. Lints are ignored. */
 function runPackageTests(body: string, ...others: readonly string[]): TestedPackage {
   const text = `package Tested\nfrom Bosatsu/Prog import ProgTest, pure, raise_error\n${body}\n`;
   const sources = [text, ...others].map((each, at) => ({ path: `${at}.bosatsu`, text: each }));
   const { packages } = compile(sources, { lints: "warn" });
-  const found = packages.find(({ resolved }) => resolved.name === "Tested");
-  if (found === undefined) throw new Error(`this does not compile:\n${text}`);
-  return testPackage(found, packages, { externals: libraryExternals(() => {}), prog: silentHost });
+  const checkedPackage = packages.find(({ resolved }) => resolved.name === "Tested");
+  if (checkedPackage === undefined) throw new Error(`this does not compile:\n${text}`);
+  return testPackage(checkedPackage, packages, {
+    externals: libraryExternals(() => {}),
+    prog: silentHost,
+  });
 }
 
-/** Each assertion as its message, with `-` where it fails. */
-function messages(outcome: TestedPackage): readonly string[] {
+/** Returns each assertion's message, prefixed with `-` if the assertion failed. */
+function getAssertionMessages(outcome: TestedPackage): readonly string[] {
   if (outcome.tag !== "tested") throw new Error(JSON.stringify(outcome));
   return outcome.lines.flatMap((line) =>
     line.tag === "assertion" ? [`${line.passed ? "" : "-"}${line.message}`] : [],
@@ -27,23 +30,35 @@ function messages(outcome: TestedPackage): readonly string[] {
 
 test.each([
   ["the last Test", 'a = Assertion(True, "a")\nb = Assertion(True, "b")\nc = 1', ["b"]],
-  ["whatever its name", 'tests = Assertion(True, "a")\nx = Assertion(False, "x")', ["-x"]],
-  ["a Test by another name", 'type T = Test\nt: T = Assertion(True, "t")', ["t"]],
-  ["no list of tests", 't = Assertion(True, "t")\nmore = [Assertion(True, "m")]', ["t"]],
+  [
+    "the last Test, whatever its name",
+    'tests = Assertion(True, "a")\nx = Assertion(False, "x")',
+    ["-x"],
+  ],
+  ["a value whose type is an alias of Test", 'type T = Test\nt: T = Assertion(True, "t")', ["t"]],
+  [
+    "the last Test, not a later list of tests",
+    't = Assertion(True, "t")\nmore = [Assertion(True, "m")]',
+    ["t"],
+  ],
   ["a ProgTest", 'p = ProgTest(_ -> pure(Assertion(True, "p")))', ["p"]],
-  ["a ProgTest rather", 't = Assertion(True, "t")\np = ProgTest(_ -> pure(t))', ["t"]],
+  [
+    "a ProgTest defined after a Test",
+    't = Assertion(True, "t")\np = ProgTest(_ -> pure(t))',
+    ["t"],
+  ],
   [
     "the last ProgTest",
     'p = ProgTest(_ -> pure(Assertion(True, "p")))\nq = ProgTest(_ -> pure(Assertion(True, "q")))',
     ["q"],
   ],
   [
-    "a ProgTest without arguments",
+    "a ProgTest, called with an empty argument list",
     'p = ProgTest(args -> pure(Assertion(args matches [], "none")))',
     ["none"],
   ],
 ])("the test entry point is %s", (_, body, expected) => {
-  expect(messages(runPackageTests(body))).toEqual(expected);
+  expect(getAssertionMessages(runPackageTests(body))).toEqual(expected);
 });
 
 test("a package without a Test is untested", () => {
@@ -60,16 +75,17 @@ test("a Test defined after a ProgTest is an error, because it would never run", 
 });
 
 test("an uncaught error in a test program counts as a failure", () => {
-  // As declared, Bosatsu/Prog has no error of every type. This one does.
+  // The real Bosatsu/Prog cannot raise an error inside a ProgTest, whose error type is universally quantified. This
+  // replacement can.
   const prog = `package Bosatsu/Prog
 export Prog, pure, raise_error, ProgTest()
 external struct Prog[err: +*, res: +*]
 external def pure[err, res](result: res) -> Prog[err, res]
 external def raise_error[any, err, res](error: any) -> Prog[err, res]
 struct ProgTest(test_fn: List[String] -> forall err. Prog[err, Test])`;
-  expect(messages(runPackageTests('p = ProgTest(_ -> raise_error("no"))', prog))).toEqual([
-    "-Tested::p failed with an uncaught error",
-  ]);
+  expect(
+    getAssertionMessages(runPackageTests('p = ProgTest(_ -> raise_error("no"))', prog)),
+  ).toEqual(["-Tested::p failed with an uncaught error"]);
 });
 
 test("handles suites nested deeper than JavaScript's stack", () => {

@@ -23,12 +23,12 @@ export type TestHost = {
   /** See `EvaluateOptions`. */
   readonly deep?: boolean;
   /** Records the source positions of assertions, if given. */
-  readonly places?: AssertionTracker | undefined;
+  readonly assertionTracker?: AssertionTracker | undefined;
 };
 
 /**
- * Runs the tests of one package: its last value of type `ProgTest`, or without one its last value of
- * type `Test`. All of them are run, whatever fails. `packages` are in dependency order.
+ * Runs the tests of one package: its last value of type `ProgTest` or, if it has none, its last value of type `Test`.
+ * A failure does not stop the remaining tests. `packages` must be in dependency order.
  */
 export function testPackage(
   tested: CheckedPackage,
@@ -46,22 +46,22 @@ export function testPackage(
     return { tag: "fault", package: name, message };
   }
   try {
-    const test = testValue(entry, name, needed, host);
-    return { tag: "tested", package: name, lines: flattenTest(test, host.places) };
+    const test = evaluateTestEntry(entry, name, needed, host);
+    return { tag: "tested", package: name, lines: flattenTest(test, host.assertionTracker) };
   } catch (thrown) {
     if (!(thrown instanceof EvaluationLimit)) throw thrown;
     return { tag: "fault", package: name, message: thrown.message };
   }
 }
 
-type Entry =
+type TestEntry =
   | { readonly tag: "Test" | "ProgTest"; readonly value: string }
   | { readonly tag: "none" }
   | { readonly tag: "fault"; readonly message: string };
 
-function findEntry({ resolved, valueTypes }: CheckedPackage): Entry {
+function findEntry({ resolved, valueTypes }: CheckedPackage): TestEntry {
   const tests = resolved.values.flatMap(({ name: value }) => {
-    const tag = testType(valueTypes.get(value));
+    const tag = getTestKind(valueTypes.get(value));
     return tag === undefined ? [] : [{ tag, value }];
   });
   const last = tests.at(-1);
@@ -73,22 +73,22 @@ function findEntry({ resolved, valueTypes }: CheckedPackage): Entry {
   return { tag: "fault", message };
 }
 
-function testType(type: Type | undefined): "Test" | "ProgTest" | undefined {
+function getTestKind(type: Type | undefined): "Test" | "ProgTest" | undefined {
   if (type?.tag !== "constant") return undefined;
   if (type.package === predef && type.name === "Test") return "Test";
   return type.package === "Bosatsu/Prog" && type.name === "ProgTest" ? "ProgTest" : undefined;
 }
 
-function testValue(
-  { tag, value: entry }: Extract<Entry, { readonly value: string }>,
+function evaluateTestEntry(
+  { tag, value: entry }: Extract<TestEntry, { readonly value: string }>,
   packageName: string,
   needed: readonly CheckedPackage[],
-  { externals, prog, places, deep }: TestHost,
+  { externals, prog, assertionTracker, deep }: TestHost,
 ): Value {
-  const evaluation = evaluate(needed, externals, { deep, notes: places?.notes });
+  const evaluation = evaluate(needed, externals, { deep, hooks: assertionTracker?.hooks });
   const value = evaluation.value(packageName, entry);
   if (tag === "Test") return value;
-  // A ProgTest holds a function of the arguments of a command line.
+  // A ProgTest holds a function that takes the command-line arguments.
   const program = evaluation.call(asFn(getField(asData(value), 1)), emptyList);
   const outcome = runProg(program, prog, evaluation.call);
   if (outcome.ok) return outcome.value;

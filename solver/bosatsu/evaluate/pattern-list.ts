@@ -7,7 +7,10 @@ import { asData, copyPrefix, getField } from "./data.ts";
  * depend on each other, so no backtracking is needed.
  */
 
-/** Items, then globs that are each followed by a run of items. The last run reaches the end. */
+/**
+ * A sequence pattern: leading items (`head`), then globs such as `*xs`, each followed by a run of consecutive item
+ * patterns. The last run must reach the end of the sequence.
+ */
 export type ListParts<Item> = {
   readonly head: readonly Item[];
   readonly globs: readonly {
@@ -28,20 +31,23 @@ export function createListMatcher({ head, globs }: Parts): Matcher {
   };
 }
 
-/** Returns whether a guard takes part in the search: the pattern begins with a glob that has a choice. */
+/** Returns whether a failing guard can retry the pattern: it must start with a glob whose length can vary. */
 export function isSearch(parts: ListParts<unknown>): boolean {
   return parts.head.length === 0 && parts.globs.length > 1;
 }
 
-/** Lengthens the first glob. A solution's position is the cell where the run after that glob starts. */
+/**
+ * Returns a search that lengthens the first glob on each call. A match's position is the list cell where the run after
+ * that glob starts.
+ */
 export function createListSearch({ globs }: Parts): MatchSearch {
   const first = getGlob(globs, 0);
   return (value, frame, last) => {
     const from = last === undefined ? value : getField(asData(last), 2);
-    const found = findRun(first.run, from, frame);
-    if (found === undefined) return undefined;
-    bindGlob(first, value, found.cell, frame);
-    return matchGlobsFrom(globs, 1, found.after, frame) ? found.cell : undefined;
+    const runMatch = findRun(first.run, from, frame);
+    if (runMatch === undefined) return undefined;
+    bindGlob(first, value, runMatch.cell, frame);
+    return matchGlobsFrom(globs, 1, runMatch.after, frame) ? runMatch.cell : undefined;
   };
 }
 
@@ -49,10 +55,10 @@ function matchGlobsFrom(globs: Parts["globs"], start: number, list: Value, frame
   let cell = list;
   for (let at = start; at < globs.length - 1; at += 1) {
     const glob = getGlob(globs, at);
-    const found = findRun(glob.run, cell, frame);
-    if (found === undefined) return false;
-    bindGlob(glob, cell, found.cell, frame);
-    cell = found.after;
+    const runMatch = findRun(glob.run, cell, frame);
+    if (runMatch === undefined) return false;
+    bindGlob(glob, cell, runMatch.cell, frame);
+    cell = runMatch.after;
   }
   return matchLastGlob(getGlob(globs, globs.length - 1), cell, frame);
 }
@@ -78,7 +84,7 @@ function matchLastGlob(glob: Glob, list: Value, frame: Frame): boolean {
 /** Returns what follows the first `count` items; `undefined` when there are fewer. */
 function skip(list: Value, count: number): Value | undefined {
   let cell = asData(list);
-  for (let left = count; left > 0; left -= 1) {
+  for (let remaining = count; remaining > 0; remaining -= 1) {
     if (cell[0] === 0) return undefined;
     cell = asData(getField(cell, 2));
   }

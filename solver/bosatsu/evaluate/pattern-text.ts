@@ -26,17 +26,20 @@ export function createTextMatcher({ head, globs }: TextParts): Matcher {
   };
 }
 
-/** Lengthens the first glob. A solution's position is the offset where the run after that glob starts. */
+/**
+ * Returns a search that lengthens the first glob on each call. A match's position is the offset where the run after
+ * that glob starts.
+ */
 export function createTextSearch({ globs }: TextParts): MatchSearch {
   const first = getGlob(globs, 0);
   return (value, frame, last) => {
     const text = asString(value);
     const subject = { text, frame };
     const from = typeof last === "number" ? last + unitsAt(text, last) : 0;
-    const found = findRun(first.run, subject, from);
-    if (found === undefined) return undefined;
-    bindGlob(first, subject, 0, found.start);
-    return matchGlobsFrom(globs, 1, subject, found.end) ? found.start : undefined;
+    const runMatch = findRun(first.run, subject, from);
+    if (runMatch === undefined) return undefined;
+    bindGlob(first, subject, 0, runMatch.start);
+    return matchGlobsFrom(globs, 1, subject, runMatch.end) ? runMatch.start : undefined;
   };
 }
 
@@ -48,18 +51,18 @@ function matchGlobsFrom(
   subject: Subject,
   start: number,
 ): boolean {
-  let at = start;
+  let offset = start;
   for (let index = first; index < globs.length - 1; index += 1) {
     const glob = getGlob(globs, index);
-    const found = findRun(glob.run, subject, at);
-    if (found === undefined) return false;
-    bindGlob(glob, subject, at, found.start);
-    at = found.end;
+    const runMatch = findRun(glob.run, subject, offset);
+    if (runMatch === undefined) return false;
+    bindGlob(glob, subject, offset, runMatch.start);
+    offset = runMatch.end;
   }
   const last = getGlob(globs, globs.length - 1);
-  const begin = matchRunAtEnd(last.run, subject, at);
+  const begin = matchRunAtEnd(last.run, subject, offset);
   if (begin === -1) return false;
-  bindGlob(last, subject, at, begin);
+  bindGlob(last, subject, offset, begin);
   return true;
 }
 
@@ -96,32 +99,32 @@ function findRun(
 
 /** Matches the run at `start`, and returns its end or -1. */
 function matchRunAt(run: readonly TextPiece[], subject: Subject, start: number): number {
-  let at = start;
+  let offset = start;
   for (const piece of run) {
-    const units = pieceUnits(piece, subject.text, at);
+    const units = pieceUnits(piece, subject.text, offset);
     if (units === 0) return -1;
-    bindGlob(piece, subject, at, at + units);
-    at += units;
+    bindGlob(piece, subject, offset, offset + units);
+    offset += units;
   }
-  return at;
+  return offset;
 }
 
-/** Returns the number of code units that the piece matches at `at`, or 0. */
-function pieceUnits(piece: TextPiece, text: string, at: number): number {
-  if (piece.tag === "char") return at < text.length ? unitsAt(text, at) : 0;
-  const stands = text.startsWith(piece.text, at) && occursAt(text, piece.text, at);
-  return stands ? piece.text.length : 0;
+/** Returns the number of code units that the piece matches at `offset`, or 0. */
+function pieceUnits(piece: TextPiece, text: string, offset: number): number {
+  if (piece.tag === "char") return offset < text.length ? unitsAt(text, offset) : 0;
+  const matches = text.startsWith(piece.text, offset) && occursAt(text, piece.text, offset);
+  return matches ? piece.text.length : 0;
 }
 
 /** Matches the run at the end of the text, no earlier than `from`. Returns its start or -1. */
 function matchRunAtEnd(run: readonly TextPiece[], subject: Subject, from: number): number {
   const { text } = subject;
-  let at = text.length;
+  let offset = text.length;
   for (const piece of run.toReversed()) {
-    const end = at;
-    at -= piece.tag === "text" ? piece.text.length : unitsBefore(text, at);
-    if (pieceUnits(piece, text, at) === 0) return -1;
-    bindGlob(piece, subject, at, end);
+    const end = offset;
+    offset -= piece.tag === "text" ? piece.text.length : unitsBefore(text, offset);
+    if (pieceUnits(piece, text, offset) === 0) return -1;
+    bindGlob(piece, subject, offset, end);
   }
-  return at < from ? -1 : at;
+  return offset < from ? -1 : offset;
 }

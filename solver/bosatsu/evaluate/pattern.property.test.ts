@@ -7,15 +7,18 @@ import { matchCode } from "./match.ts";
 import { type SlotPattern, wildcardPattern } from "./pattern.ts";
 
 /**
- * One part of a sequence pattern: a fixed item, any item, or a glob. Part i binds slot i, but for a
- * fixed item, which binds nothing.
+ * One part of a sequence pattern: a fixed item, any item, or a glob. Part i binds slot i, except that a fixed item
+ * binds nothing.
  */
 type PatternPart<Item> = { readonly fixed: Item } | "item" | "glob";
 
 /** The items that each part matched. */
 type Captures<Item> = readonly (readonly Item[])[];
 
-/** Every way in which the items fit the parts, shorter globs first, the leftmost deciding most. */
+/**
+ * Returns every way to match the items to the parts, ordered by the length of the first glob, then the second, and so
+ * on.
+ */
 function findAllSolutions<Item>(
   parts: readonly PatternPart<Item>[],
   items: readonly Item[],
@@ -24,26 +27,30 @@ function findAllSolutions<Item>(
   if (part === undefined) return items.length === 0 ? [[]] : [];
   if (part === "glob") {
     return Array.from({ length: items.length + 1 }, (_, size) => size).flatMap((size) =>
-      findAllSolutions(rest, items.slice(size)).map((taken) => [items.slice(0, size), ...taken]),
+      findAllSolutions(rest, items.slice(size)).map((captures) => [
+        items.slice(0, size),
+        ...captures,
+      ]),
     );
   }
   const [first] = items;
   if (first === undefined) return [];
   if (part !== "item" && part.fixed !== first) return [];
-  return findAllSolutions(rest, items.slice(1)).map((taken) => [[first], ...taken]);
+  return findAllSolutions(rest, items.slice(1)).map((captures) => [[first], ...captures]);
 }
 
 /** Returns the solution that a branch takes. Only the first glob is lengthened when the guard fails. */
 function getExpectedSolution<Item>(
   parts: readonly PatternPart<Item>[],
   items: readonly Item[],
-  guard: (taken: Captures<Item>) => boolean,
+  guard: (captures: Captures<Item>) => boolean,
 ): Captures<Item> | undefined {
-  const all = findAllSolutions(parts, items);
-  const [first] = all;
+  const solutions = findAllSolutions(parts, items);
+  const [first] = solutions;
   if (parts[0] !== "glob") return first && guard(first) ? first : undefined;
-  const firstOfEach = all.filter(
-    (taken, at) => all.findIndex((other) => other[0]?.length === taken[0]?.length) === at,
+  const firstOfEach = solutions.filter(
+    (captures, at) =>
+      solutions.findIndex((other) => other[0]?.length === captures[0]?.length) === at,
   );
   return firstOfEach.find(guard);
 }
@@ -64,31 +71,31 @@ const partsArbitrary = <Item>(fixed: fc.Arbitrary<Item>) =>
 const guards = fc.tuple(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 0, max: 2 }));
 
 function passesGuard<Item>(
-  taken: Captures<Item>,
+  captures: Captures<Item>,
   [modulus, rest]: readonly [number, number],
 ): boolean {
-  const weight = taken.reduce((sum, each, at) => sum + (at + 1) * each.length * each.length, 0);
+  const weight = captures.reduce((sum, each, at) => sum + (at + 1) * each.length * each.length, 0);
   return weight % modulus === rest % modulus;
 }
 
-/** Runs the pattern with a guard over the frame; the frame's slots, or `undefined`. */
+/** Matches the pattern with an optional guard. Returns the filled frame, or `undefined` if there is no match. */
 function runPattern(
   pattern: SlotPattern,
   subject: Value,
   guard: ((frame: Frame) => boolean) | undefined,
 ): Frame | undefined {
-  const yes: Code = { tag: "simple", run: () => true };
+  const trueBody: Code = { tag: "simple", run: () => true };
   const guardCode: Code | undefined = guard && { tag: "simple", run: (frame) => guard(frame) };
-  let free = 20;
+  let lastSlot = 20;
   const code = matchCode(
     { tag: "simple", run: () => subject },
     [
-      { pattern, guard: guardCode, body: yes },
+      { pattern, guard: guardCode, body: trueBody },
       { pattern: wildcardPattern, guard: undefined, body: { tag: "simple", run: () => false } },
     ],
     () => {
-      free += 1;
-      return free;
+      lastSlot += 1;
+      return lastSlot;
     },
   );
   const frame: Frame = [];
@@ -110,7 +117,7 @@ describe("list patterns", () => {
     return { tag: "list", parts: { head, globs } };
   }
 
-  function read(parts: readonly PatternPart<number>[], frame: Frame): Captures<Value> {
+  function readCaptures(parts: readonly PatternPart<number>[], frame: Frame): Captures<Value> {
     return parts.map((part, at) => {
       const value = frame[at] ?? -1;
       return part === "glob" ? listToArray(value) : [value];
@@ -121,7 +128,7 @@ describe("list patterns", () => {
     fc.assert(
       fc.property(partsArbitrary(item), fc.array(item, { maxLength: 7 }), (parts, items) => {
         const frame = runPattern(toSequencePattern(parts), toList(items), undefined);
-        expect(frame && read(parts, frame)).toEqual(findAllSolutions(parts, items)[0]);
+        expect(frame && readCaptures(parts, frame)).toEqual(findAllSolutions(parts, items)[0]);
       }),
       { numRuns: 3000 },
     );
@@ -134,12 +141,12 @@ describe("list patterns", () => {
         fc.array(item, { maxLength: 7 }),
         guards,
         (parts, items, guard) => {
-          const holds = (frame: Frame) => passesGuard(read(parts, frame), guard);
-          const frame = runPattern(toSequencePattern(parts), toList(items), holds);
+          const runGuard = (frame: Frame) => passesGuard(readCaptures(parts, frame), guard);
+          const frame = runPattern(toSequencePattern(parts), toList(items), runGuard);
           const oracle = getExpectedSolution(parts, items, (solution) =>
             passesGuard(solution, guard),
           );
-          expect(frame && read(parts, frame)).toEqual(oracle);
+          expect(frame && readCaptures(parts, frame)).toEqual(oracle);
         },
       ),
       { numRuns: 3000 },
@@ -150,7 +157,7 @@ describe("list patterns", () => {
 describe("string patterns", () => {
   const character = fc.constantFrom("a", "b", "\u{1f44b}");
 
-  /** Fixed characters that stand side by side make one text, as they do in source. */
+  /** Merges adjacent fixed characters into one text piece, as in source code. */
   function toSequencePattern(parts: readonly PatternPart<string>[]): SlotPattern {
     type Piece = { tag: "text"; text: string } | { tag: "char"; slot: number };
     const head: Piece[] = [];
@@ -166,7 +173,7 @@ describe("string patterns", () => {
     return { tag: "text", parts: { head, globs } };
   }
 
-  function read(parts: readonly PatternPart<string>[], frame: Frame): Captures<string> {
+  function readCaptures(parts: readonly PatternPart<string>[], frame: Frame): Captures<string> {
     return parts.map((part, at) => {
       if (part !== "glob" && part !== "item") return [part.fixed];
       return [...String(frame[at])];
@@ -179,7 +186,7 @@ describe("string patterns", () => {
     fc.assert(
       fc.property(partsArbitrary(character), aText, (parts, text) => {
         const frame = runPattern(toSequencePattern(parts), text.join(""), undefined);
-        expect(frame && read(parts, frame)).toEqual(findAllSolutions(parts, text)[0]);
+        expect(frame && readCaptures(parts, frame)).toEqual(findAllSolutions(parts, text)[0]);
       }),
       { numRuns: 3000 },
     );
@@ -188,10 +195,10 @@ describe("string patterns", () => {
   test("property: a failing guard lengthens only the first glob", () => {
     fc.assert(
       fc.property(partsArbitrary(character), aText, guards, (parts, text, guard) => {
-        const holds = (frame: Frame) => passesGuard(read(parts, frame), guard);
-        const frame = runPattern(toSequencePattern(parts), text.join(""), holds);
+        const runGuard = (frame: Frame) => passesGuard(readCaptures(parts, frame), guard);
+        const frame = runPattern(toSequencePattern(parts), text.join(""), runGuard);
         const oracle = getExpectedSolution(parts, text, (solution) => passesGuard(solution, guard));
-        expect(frame && read(parts, frame)).toEqual(oracle);
+        expect(frame && readCaptures(parts, frame)).toEqual(oracle);
       }),
       { numRuns: 3000 },
     );

@@ -26,7 +26,7 @@ export type SlotPattern =
 
 export const wildcardPattern: SlotPattern = { tag: "any" };
 
-/** The match of a pattern that tests nothing and binds nothing. */
+/** The matcher for a pattern that tests nothing and binds nothing. */
 const matchesAll: Matcher = () => true;
 
 export function isIrrefutable(pattern: SlotPattern): boolean {
@@ -50,7 +50,7 @@ export function createMatcher(pattern: SlotPattern): Matcher {
     case "any":
       return matchesAll;
     case "bind":
-      return bindMatch(pattern.slot);
+      return createBindMatcher(pattern.slot);
     case "literal":
     case "boolean": {
       const literal = pattern.value;
@@ -62,13 +62,13 @@ export function createMatcher(pattern: SlotPattern): Matcher {
     }
 
     case "tagged":
-      return taggedMatch(pattern.index, pattern.siblings, pattern.fields);
+      return createTaggedMatcher(pattern.index, pattern.siblings, pattern.fields);
     case "list":
-      return createListMatcher(mapItems(pattern.parts));
+      return createListMatcher(createItemMatchers(pattern.parts));
     case "text":
       return createTextMatcher(pattern.parts);
     case "as":
-      return asMatch(pattern.slot, createMatcher(pattern.pattern));
+      return createAsMatcher(pattern.slot, createMatcher(pattern.pattern));
     case "union": {
       const alternatives = pattern.alternatives.map(createMatcher);
       return (value, frame) => alternatives.some((match) => match(value, frame));
@@ -76,51 +76,58 @@ export function createMatcher(pattern: SlotPattern): Matcher {
   }
 }
 
-export function mapItems(parts: ListParts<SlotPattern>): ListParts<Matcher> {
+export function createItemMatchers(parts: ListParts<SlotPattern>): ListParts<Matcher> {
   return {
     head: parts.head.map(createMatcher),
     globs: parts.globs.map(({ slot, run }) => ({ slot, run: run.map(createMatcher) })),
   };
 }
 
-function bindMatch(slot: number): Matcher {
+function createBindMatcher(slot: number): Matcher {
   return (value, frame) => {
     frame[slot] = value;
     return true;
   };
 }
 
-function asMatch(slot: number, match: Matcher): Matcher {
+function createAsMatcher(slot: number, match: Matcher): Matcher {
   return (value, frame) => {
     frame[slot] = value;
     return match(value, frame);
   };
 }
 
-function taggedMatch(index: number, siblings: number, fields: readonly SlotPattern[]): Matcher {
-  const match = fieldsMatch(fields);
+function createTaggedMatcher(
+  index: number,
+  siblings: number,
+  fields: readonly SlotPattern[],
+): Matcher {
+  const match = createFieldsMatcher(fields);
   if (siblings === 1) return match;
   return (value, frame) => asData(value)[0] === index && match(value, frame);
 }
 
-type Indexed<Item> = { readonly at: number; readonly thing: Item };
+type Indexed<Item> = { readonly at: number; readonly target: Item };
 
-/** Names are bound first: that cannot fail, and what is bound by a failed match is never read. */
-function fieldsMatch(fields: readonly SlotPattern[]): Matcher {
+/**
+ * Returns a matcher that binds names before it tests fields. Binding cannot fail, and the bindings of a failed match
+ * are never read.
+ */
+function createFieldsMatcher(fields: readonly SlotPattern[]): Matcher {
   const binds: Indexed<number>[] = [];
   const tests: Indexed<Matcher>[] = [];
   for (const [index, field] of fields.entries()) {
     const at = index + 1;
-    if (field.tag === "bind") binds.push({ at, thing: field.slot });
-    else if (field.tag !== "any") tests.push({ at, thing: createMatcher(field) });
+    if (field.tag === "bind") binds.push({ at, target: field.slot });
+    else if (field.tag !== "any") tests.push({ at, target: createMatcher(field) });
   }
   const bind = bindFields(binds);
   if (tests.length === 0) return bind;
   return (value, frame) => {
     bind(value, frame);
     const data = asData(value);
-    for (const { at, thing } of tests) {
-      if (!thing(getField(data, at), frame)) return false;
+    for (const { at, target } of tests) {
+      if (!target(getField(data, at), frame)) return false;
     }
     return true;
   };
@@ -132,21 +139,21 @@ function bindFields(binds: readonly Indexed<number>[]): Matcher {
   if (first === undefined) return matchesAll;
   if (second === undefined) {
     return (value, frame) => {
-      frame[first.thing] = asData(value)[first.at];
+      frame[first.target] = asData(value)[first.at];
       return true;
     };
   }
   if (binds.length === 2) {
     return (value, frame) => {
       const data = asData(value);
-      frame[first.thing] = data[first.at];
-      frame[second.thing] = data[second.at];
+      frame[first.target] = data[first.at];
+      frame[second.target] = data[second.at];
       return true;
     };
   }
   return (value, frame) => {
     const data = asData(value);
-    for (const { at, thing } of binds) frame[thing] = data[at];
+    for (const { at, target } of binds) frame[target] = data[at];
     return true;
   };
 }

@@ -39,12 +39,13 @@ function buildVersions(
 }
 
 function listValues(version: ArrayVersion): [number, unknown][] {
-  const found: [number, unknown][] = [];
-  forEachValue(version, (number, value) => found.push([number, value]));
-  return found;
+  const actual: [number, unknown][] = [];
+  forEachValue(version, (number, value) => actual.push([number, value]));
+  return actual;
 }
 
-const inOrder = (oracle: Oracle): [number, number][] => [...oracle].sort((a, b) => a[0] - b[0]);
+const toSortedEntries = (oracle: Oracle): [number, number][] =>
+  [...oracle].sort((a, b) => a[0] - b[0]);
 
 /** Returns the number of steps between a version and the backing array. */
 function getChainLength({ state }: ArrayVersion): number {
@@ -54,25 +55,25 @@ function getChainLength({ state }: ArrayVersion): number {
 }
 
 test("property: every version keeps its values, regardless of the order of reads", () => {
-  let far = 0;
+  let longestChain = 0;
   assertProperty(
-    fc.property(steps, fc.array(fc.tuple(fc.nat(), numbers)), (list, asked) => {
+    fc.property(steps, fc.array(fc.tuple(fc.nat(), numbers)), (list, reads) => {
       const versions = buildVersions(list);
-      for (const [which, number] of asked) {
-        const { version, oracle } = versions[which % versions.length] ?? {};
+      for (const [versionIndex, number] of reads) {
+        const { version, oracle } = versions[versionIndex % versions.length] ?? {};
         if (version === undefined) throw new Error("no version");
-        far = Math.max(far, getChainLength(version));
+        longestChain = Math.max(longestChain, getChainLength(version));
         expect(getValueAt(version, number)).toBe(oracle?.get(number));
       }
       for (const { version, oracle } of versions)
-        expect(listValues(version)).toEqual(inOrder(oracle));
+        expect(listValues(version)).toEqual(toSortedEntries(oracle));
     }),
-    { numRuns: 150, reached: () => expect(far).toBeGreaterThan(40) },
+    { numRuns: 150, reached: () => expect(longestChain).toBeGreaterThan(40) },
   );
 });
 
 test("property: the differences between two versions match those of their expected contents", () => {
-  let apart = 0;
+  let separateArrayCount = 0;
   assertProperty(
     fc.property(steps, fc.array(fc.tuple(fc.nat(), fc.nat())), (list, pairs) => {
       const versions = buildVersions(list);
@@ -82,8 +83,8 @@ test("property: the differences between two versions match those of their expect
           versions[other % versions.length],
         ];
         if (before === undefined || after === undefined) throw new Error("no version");
-        const all = new Set([...before.oracle.keys(), ...after.oracle.keys()]);
-        const expected = [...all]
+        const indices = new Set([...before.oracle.keys(), ...after.oracle.keys()]);
+        const expected = [...indices]
           .sort((a, b) => a - b)
           .map((number) => ({
             number,
@@ -91,13 +92,15 @@ test("property: the differences between two versions match those of their expect
             after: after.oracle.get(number),
           }))
           .filter((each) => each.before !== each.after);
-        const found = diffVersions(before.version, after.version);
-        expect(found.toSorted((a, b) => a.number - b.number)).toEqual(expected);
-        // The later one is the newest of its line now; the earlier one may be of another.
-        if (getBackingArray(before.version) !== getBackingArray(after.version)) apart += 1;
+        const actual = diffVersions(before.version, after.version);
+        expect(actual.toSorted((a, b) => a.number - b.number)).toEqual(expected);
+        // `diffVersions` has made `after` the newest version of its chain. Count the cases where `before` belongs to
+        // another chain.
+        if (getBackingArray(before.version) !== getBackingArray(after.version))
+          separateArrayCount += 1;
       }
     }),
-    { numRuns: 150, reached: () => expect(apart).toBeGreaterThan(40) },
+    { numRuns: 150, reached: () => expect(separateArrayCount).toBeGreaterThan(40) },
   );
 });
 
@@ -107,7 +110,7 @@ function getBackingArray({ state }: ArrayVersion): object {
   return each.values;
 }
 
-test("every version stays close to its backing array, however many versions follow or alternate", () => {
+test("every version stays within a bounded number of steps of its backing array, after many updates and alternating reads", () => {
   let newest = createEmptyVersion();
   for (let at = 0; at < 10_000; at += 1) newest = withValue(newest, at, at);
   const retained: ArrayVersion[] = [newest];
@@ -115,7 +118,7 @@ test("every version stays close to its backing array, however many versions foll
     newest = withValue(newest, at % 10_000, "other");
     if (at % 100 === 0) retained.push(newest);
   }
-  // Six times the root of 10,000, and the change that began another line.
+  // The bound is six times the square root of 10,000, plus the change that started a new chain.
   expect(Math.max(...retained.map(getChainLength))).toBeLessThanOrEqual(601);
   expect(new Set(retained.map(getBackingArray)).size).toBeGreaterThan(30);
   for (const version of retained) for (const at of [0, 9999]) getValueAt(version, at);

@@ -48,7 +48,7 @@ export function withValue(
 ): ArrayVersion {
   const newest = getNewest(version);
   newest.changes += 1;
-  if (newest.values.length <= smallArrayMax || isLong(newest)) {
+  if (newest.values.length <= smallArrayMax || isChainLong(newest)) {
     newest.changes = 0;
     const values = newest.values.slice();
     put(values, number, value);
@@ -62,18 +62,18 @@ export function withValue(
 
 const smallArrayMax = 8;
 /**
- * A chain is long beyond both `shortLine` changes and `roots` times the square root of the array's
+ * A chain is long once it exceeds both `shortChainMax` changes and `sqrtFactor` times the square root of the array's
  * size.
  */
-const shortLine = 64;
-const roots = 6;
+const shortChainMax = 64;
+const sqrtFactor = 6;
 
 /**
  * Returns whether to copy. The square root balances the length of a chain against the amortized cost of
  * copying.
  */
-function isLong({ values, changes }: Newest): boolean {
-  return changes > shortLine && changes > roots * Math.sqrt(values.length);
+function isChainLong({ values, changes }: Newest): boolean {
+  return changes > shortChainMax && changes > sqrtFactor * Math.sqrt(values.length);
 }
 
 /** Stores a value and pads any gap, because arrays without holes are faster. */
@@ -87,16 +87,16 @@ function getNewest(version: ArrayVersion): Newest {
   return state.tag === "newest" ? state : reroot(version);
 }
 
-/** Makes a version the newest of its line. */
+/** Makes a version the newest of its chain, by reversing the links between it and the current newest. */
 function reroot(version: ArrayVersion): Newest {
-  const way: ArrayVersion[] = [];
+  const path: ArrayVersion[] = [];
   let end = version;
   while (end.state.tag === "older") {
-    way.push(end);
+    path.push(end);
     end = end.state.next;
   }
   const newest = end.state;
-  for (let each = way.pop(); each !== undefined; each = way.pop()) {
+  for (let each = path.pop(); each !== undefined; each = path.pop()) {
     const { state } = each;
     if (state.tag === "newest") break;
     const { number, value } = state;
@@ -130,21 +130,22 @@ export type Difference = {
  */
 export function diffVersions(before: ArrayVersion, after: ArrayVersion): readonly Difference[] {
   const { values } = getNewest(after);
-  const callback: Difference[] = [];
-  const seen: number[] = [];
+  const differences: Difference[] = [];
+  const visitedIndices: number[] = [];
   let each = before;
   for (; each.state.tag === "older"; each = each.state.next) {
     const { number, value } = each.state;
-    if (seen.includes(number)) continue;
-    seen.push(number);
-    if (value !== values[number]) callback.push({ number, before: value, after: values[number] });
+    if (visitedIndices.includes(number)) continue;
+    visitedIndices.push(number);
+    if (value !== values[number])
+      differences.push({ number, before: value, after: values[number] });
   }
-  const others = each.state.values;
-  if (others === values) return callback;
-  const length = Math.max(values.length, others.length);
+  const otherValues = each.state.values;
+  if (otherValues === values) return differences;
+  const length = Math.max(values.length, otherValues.length);
   for (let number = 0; number < length; number += 1) {
-    if (others[number] === values[number] || seen.includes(number)) continue;
-    callback.push({ number, before: others[number], after: values[number] });
+    if (otherValues[number] === values[number] || visitedIndices.includes(number)) continue;
+    differences.push({ number, before: otherValues[number], after: values[number] });
   }
-  return callback;
+  return differences;
 }

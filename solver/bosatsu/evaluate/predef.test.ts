@@ -106,7 +106,7 @@ const dict = [
   ['remove_key({"a": 1, "b": 2, "c": 3}, "b")', '{"a": 1, "c": 3}'],
   ['remove_key({"a": 1}, "b")', '{"a": 1}'],
   ['clear_Dict({"a": 1})', "{}"],
-  // The order of the keys is the dictionary's own.
+  // Keys are sorted by the dictionary's own comparator.
   ["items(backwards.add_key(1, .'a').add_key(2, .'b'))", "[(2, .'b'), (1, .'a')]"],
 ] as const;
 
@@ -138,9 +138,9 @@ for (const [name, rows] of Object.entries(tables)) {
 test("trace prints its prefix and the value once, and returns the value", () => {
   const lines: string[] = [];
   const options = { trace: (line: string) => lines.push(line) };
-  const running = run('v = trace("sum", Some((1, "a", True)))', options);
+  const program = run('v = trace("sum", Some((1, "a", True)))', options);
   expect(lines).toEqual([]);
-  expect([running.text("v"), running.text("v")]).toEqual(Array(2).fill('Some((1, "a", True))'));
+  expect([program.text("v"), program.text("v")]).toEqual(Array(2).fill('Some((1, "a", True))'));
   expect(lines).toEqual(['sum: #1(#0(1, "a", true))']);
 });
 

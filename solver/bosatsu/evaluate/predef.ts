@@ -108,10 +108,10 @@ function charAt(value: Value): Value {
 
 /** Formats a value without knowing its type, so constructors appear as numbers. */
 function formatUntyped(value: Value): string {
-  return assemble({ value }, (part) => parts(part.value));
+  return assemble({ value }, (part) => expandValue(part.value));
 }
 
-function parts(value: Value): readonly (string | { readonly value: Value })[] {
+function expandValue(value: Value): readonly (string | { readonly value: Value })[] {
   if (isData(value)) {
     const [index, ...fields] = value;
     const inner = fields.flatMap((field, at) => [at === 0 ? "" : ", ", { value: field }]);

@@ -9,37 +9,40 @@ export type Type =
   | { readonly tag: "pair"; readonly left: Type; readonly right: Type }
   | { readonly tag: "fn"; readonly params: readonly Type[]; readonly result: Type };
 
-export type Variable = { readonly type: Type; readonly mention: Expr };
+export type Variable = { readonly type: Type; readonly reference: Expr };
 
 export type RandomSource = {
-  readonly below: (count: number) => number;
-  readonly pick: <Thing>(things: readonly Thing[]) => Thing;
+  readonly nextInt: (count: number) => number;
+  readonly pick: <Item>(items: readonly Item[]) => Item;
   readonly newLocal: () => Local;
   /** Restarts the numbering of locals, as another package would. */
-  readonly forgetLocals: () => void;
+  readonly resetLocalIds: () => void;
 };
 
-/** Reads the tape as choices. Beyond its end every choice is the first one, which is the simplest. */
+/**
+ * Creates a random source that reads its choices from `tape`. Once the tape is exhausted, it always makes the first
+ * choice, which is the simplest.
+ */
 export function createRandom(tape: readonly number[]): RandomSource {
-  let read = 0;
+  let position = 0;
   let locals = 0;
-  const below = (count: number) => {
-    const choice = tape[read] ?? 0;
-    read += 1;
+  const nextInt = (count: number) => {
+    const choice = tape[position] ?? 0;
+    position += 1;
     return choice % count;
   };
   return {
-    below,
-    pick: (things) => {
-      const thing = things[below(things.length)];
-      if (thing === undefined) throw new Error("nothing to pick from");
-      return thing;
+    nextInt,
+    pick: (items) => {
+      const item = items[nextInt(items.length)];
+      if (item === undefined) throw new Error("nothing to pick from");
+      return item;
     },
     newLocal: () => {
       locals += 1;
       return { id: locals, name: `x${locals}`, region };
     },
-    forgetLocals: () => {
+    resetLocalIds: () => {
       locals = 0;
     },
   };
@@ -52,7 +55,7 @@ export const text: Type = { tag: "text" };
 const order: Type = { tag: "order" };
 
 export function randomType(random: RandomSource, depth: number): Type {
-  const kind = random.below(depth === 0 ? 4 : 9);
+  const kind = random.nextInt(depth === 0 ? 4 : 9);
   if (kind < 4) return random.pick([int, bool, text, order]);
   if (kind === 4 || kind === 8) return { tag: "list", of: randomType(random, depth - 1) };
   if (kind === 5) return { tag: "option", of: randomType(random, depth - 1) };
@@ -62,7 +65,7 @@ export function randomType(random: RandomSource, depth: number): Type {
       left: randomType(random, depth - 1),
       right: randomType(random, depth - 1),
     };
-  const params = Array.from({ length: 1 + random.below(3) }, () => randomType(random, depth - 1));
+  const params = Array.from({ length: 1 + random.nextInt(3) }, () => randomType(random, depth - 1));
   return { tag: "fn", params, result: randomType(random, depth - 1) };
 }
 
@@ -73,10 +76,10 @@ export function sameType(left: Type, right: Type): boolean {
 }
 
 export function variable(local: Local, type: Type): Variable {
-  return { type, mention: mention(local) };
+  return { type, reference: localExpr(local) };
 }
 
-export function mention({ id, name }: Local): Expr {
+export function localExpr({ id, name }: Local): Expr {
   return { tag: "local", id, name, region };
 }
 
@@ -94,7 +97,7 @@ export function constructorPattern(name: string, ...args: readonly CorePattern[]
   return { tag: "constructor", ref: { package: predef, name }, args, region };
 }
 
-export function host(name: string): Expr {
+export function predefExpr(name: string): Expr {
   return { tag: "global", package: predef, name, written: name, region };
 }
 

@@ -5,12 +5,12 @@ import {
   branch,
   constructorExpr,
   constructorPattern,
-  host,
   int,
   intLiteral,
   literal,
+  localExpr,
   match,
-  mention,
+  predefExpr,
   type RandomSource,
   randomType,
   region,
@@ -34,7 +34,7 @@ export function randomExpr(
 ): Expr {
   if (context.depth === 0) return randomLeaf(random, resultType, context);
   const inner = { ...context, depth: context.depth - 1 };
-  const ways: readonly ((
+  const generators: readonly ((
     random: RandomSource,
     resultType: Type,
     context: GeneratorContext,
@@ -48,14 +48,14 @@ export function randomExpr(
     randomCall,
     randomLoop,
   ];
-  return random.pick(ways)(random, resultType, inner);
+  return random.pick(generators)(random, resultType, inner);
 }
 
 function randomLeaf(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
-  const known = context.variables.filter((each) => sameType(each.type, resultType));
+  const candidates = context.variables.filter((each) => sameType(each.type, resultType));
   // The newest names are those that a pattern or a loop has just bound.
-  return known.length > 0 && random.below(4) > 0
-    ? random.pick(known.slice(random.below(2) === 0 ? -2 : 0)).mention
+  return candidates.length > 0 && random.nextInt(4) > 0
+    ? random.pick(candidates.slice(random.nextInt(2) === 0 ? -2 : 0)).reference
     : randomPlainValue(random, resultType, context);
 }
 
@@ -72,14 +72,14 @@ function randomPlainValue(random: RandomSource, resultType: Type, context: Gener
     case "list":
       return {
         tag: "list",
-        items: Array.from({ length: random.below(5) }, () => ({
+        items: Array.from({ length: random.nextInt(5) }, () => ({
           tag: "item",
           value: randomPlainValue(random, resultType.of, context),
         })),
         region,
       };
     case "option":
-      return random.below(3) === 0
+      return random.nextInt(3) === 0
         ? constructorExpr("None")
         : apply(constructorExpr("Some"), randomPlainValue(random, resultType.of, context));
     case "pair":
@@ -102,27 +102,31 @@ export function randomConstruction(
   switch (resultType.tag) {
     case "int":
       return apply(
-        host(random.pick(["add", "sub", "mul", "mod_Int"])),
+        predefExpr(random.pick(["add", "sub", "mul", "mod_Int"])),
         randomExpr(random, int, context),
         randomExpr(random, int, context),
       );
     case "bool":
-      return random.below(2) === 0
-        ? apply(host("eq_Int"), randomExpr(random, int, context), randomExpr(random, int, context))
+      return random.nextInt(2) === 0
+        ? apply(
+            predefExpr("eq_Int"),
+            randomExpr(random, int, context),
+            randomExpr(random, int, context),
+          )
         : randomComparison(random, bool, context);
     case "order":
       return apply(
-        host("cmp_Int"),
+        predefExpr("cmp_Int"),
         randomExpr(random, int, context),
         randomExpr(random, int, context),
       );
     case "text":
-      return apply(host("int_to_String"), randomExpr(random, int, context));
+      return apply(predefExpr("int_to_String"), randomExpr(random, int, context));
     case "list":
       return {
         tag: "list",
-        items: Array.from({ length: random.below(4) }, () =>
-          random.below(3) === 0
+        items: Array.from({ length: random.nextInt(4) }, () =>
+          random.nextInt(3) === 0
             ? { tag: "splice", value: randomExpr(random, resultType, context) }
             : { tag: "item", value: randomExpr(random, resultType.of, context) },
         ),
@@ -144,17 +148,17 @@ export function randomConstruction(
 /** Generates a match on the comparison of two Ints, in the form that an `if` desugars to. */
 function randomComparison(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
   const scrutinee = apply(
-    host("cmp_Int"),
+    predefExpr("cmp_Int"),
     randomExpr(random, int, context),
     randomExpr(random, int, context),
   );
-  const randomCondition = branch(
+  const firstBranch = branch(
     constructorPattern(random.pick(["LT", "EQ", "GT"])),
     undefined,
     randomExpr(random, resultType, context),
   );
   return match(scrutinee, [
-    randomCondition,
+    firstBranch,
     branch(wildcard, undefined, randomExpr(random, resultType, context)),
   ]);
 }
@@ -178,14 +182,14 @@ function randomLambda(
 }
 
 function randomCall(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
-  const known = context.variables.flatMap(({ type: fn, mention }) =>
-    fn.tag === "fn" && sameType(fn.result, resultType) ? { fn, mention } : [],
+  const candidates = context.variables.flatMap(({ type: fn, reference }) =>
+    fn.tag === "fn" && sameType(fn.result, resultType) ? { fn, mention: reference } : [],
   );
-  if (known.length > 0 && random.below(3) > 0) {
-    const { fn, mention } = random.pick(known);
-    return apply(mention, ...fn.params.map((param) => randomExpr(random, param, context)));
+  if (candidates.length > 0 && random.nextInt(3) > 0) {
+    const { fn, mention: reference } = random.pick(candidates);
+    return apply(reference, ...fn.params.map((param) => randomExpr(random, param, context)));
   }
-  const params = Array.from({ length: 1 + random.below(5) }, () => randomType(random, 1));
+  const params = Array.from({ length: 1 + random.nextInt(5) }, () => randomType(random, 1));
   const fn = randomLambda(random, { tag: "fn", params, result: resultType }, context);
   return apply(fn, ...params.map((param) => randomExpr(random, param, context)));
 }
@@ -193,12 +197,12 @@ function randomCall(random: RandomSource, resultType: Type, context: GeneratorCo
 function randomBlock(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
   const bindings = [];
   let { variables } = context;
-  for (let count = 1 + random.below(3); count > 0; count -= 1) {
+  for (let count = 1 + random.nextInt(3); count > 0; count -= 1) {
     const local = random.newLocal();
-    const of = randomType(random, 1);
-    const value = randomExpr(random, of, { ...context, variables });
+    const valueType = randomType(random, 1);
+    const value = randomExpr(random, valueType, { ...context, variables });
     bindings.push({ local, value, recursive: false, def: false, region });
-    variables = [...variables, variable(local, of)];
+    variables = [...variables, variable(local, valueType)];
   }
   return {
     tag: "block",
@@ -208,32 +212,39 @@ function randomBlock(random: RandomSource, resultType: Type, context: GeneratorC
   };
 }
 
-/** A def that counts down from a small number; calls of itself may stand anywhere in it. */
+/** Generates a def that counts down from a small number. Recursive calls may appear anywhere in it. */
 function randomLoop(random: RandomSource, resultType: Type, context: GeneratorContext): Expr {
   const [go, count, sum] = [random.newLocal(), random.newLocal(), random.newLocal()];
-  const around = [...context.variables, variable(count, int), variable(sum, resultType)];
-  const less = apply(host("sub"), mention(count), literal(1n));
+  const loopVariables = [...context.variables, variable(count, int), variable(sum, resultType)];
+  const decremented = apply(predefExpr("sub"), localExpr(count), literal(1n));
   const step = random.newLocal();
   const self: Expr = {
     tag: "lambda",
     params: [{ local: step, type: undefined }],
-    body: apply(mention(go), less, mention(step)),
+    body: apply(localExpr(go), decremented, localExpr(step)),
     region,
   };
-  const again: Variable = {
+  const selfVariable: Variable = {
     type: { tag: "fn", params: [resultType], result: resultType },
-    mention: self,
+    reference: self,
   };
-  const inside = { variables: [...around, again], depth: Math.min(context.depth, 2) };
-  const next = randomExpr(random, resultType, inside);
-  const onward = random.below(2) === 0 ? apply(mention(go), less, next) : next;
-  const isAbove = match(apply(host("cmp_Int"), mention(count), literal(0n)), [
+  const innerContext = {
+    variables: [...loopVariables, selfVariable],
+    depth: Math.min(context.depth, 2),
+  };
+  const next = randomExpr(random, resultType, innerContext);
+  const recursiveBranch = random.nextInt(2) === 0 ? apply(localExpr(go), decremented, next) : next;
+  const isPositive = match(apply(predefExpr("cmp_Int"), localExpr(count), literal(0n)), [
     branch(constructorPattern("GT"), undefined, constructorExpr("True")),
     branch(wildcard, undefined, constructorExpr("False")),
   ]);
-  const body = match(mention(count), [
-    branch(wildcard, { tag: "condition", condition: isAbove }, onward),
-    branch(wildcard, undefined, randomExpr(random, resultType, { ...inside, variables: around })),
+  const body = match(localExpr(count), [
+    branch(wildcard, { tag: "condition", condition: isPositive }, recursiveBranch),
+    branch(
+      wildcard,
+      undefined,
+      randomExpr(random, resultType, { ...innerContext, variables: loopVariables }),
+    ),
   ]);
   const params = [count, sum].map((local) => ({ local, type: undefined }));
   const value: Expr = { tag: "lambda", params, body, region };
@@ -241,8 +252,8 @@ function randomLoop(random: RandomSource, resultType: Type, context: GeneratorCo
     tag: "block",
     bindings: [{ local: go, value, recursive: true, def: true, region }],
     body: apply(
-      mention(go),
-      literal(BigInt(random.below(3))),
+      localExpr(go),
+      literal(BigInt(random.nextInt(3))),
       randomExpr(random, resultType, context),
     ),
     region,
@@ -250,7 +261,7 @@ function randomLoop(random: RandomSource, resultType: Type, context: GeneratorCo
 }
 
 /** Types on which a pattern can match in several ways. */
-const searchable: readonly Type[] = [
+const searchableTypes: readonly Type[] = [
   { tag: "list", of: int },
   { tag: "option", of: { tag: "pair", left: int, right: int } },
   { tag: "pair", left: { tag: "list", of: int }, right: { tag: "pair", left: int, right: int } },
@@ -262,20 +273,25 @@ export function randomMatch(
   resultType: Type,
   context: GeneratorContext,
 ): Expr {
-  if (random.below(4) === 0) return randomComparison(random, resultType, context);
-  const of = random.below(2) === 0 ? randomType(random, 2) : random.pick(searchable);
-  const branches = Array.from({ length: 1 + random.below(3) }, () => {
-    const { pattern, variables } = randomPattern(random, of, 3);
-    const inside = { ...context, variables: [...context.variables, ...variables] };
-    if (random.below(2) === 0)
-      return branch(pattern, undefined, randomExpr(random, resultType, inside));
-    const randomCondition = randomGuard(random, inside);
-    const body = { ...inside, variables: [...inside.variables, ...randomCondition.variables] };
-    return branch(pattern, randomCondition.guard, randomExpr(random, resultType, body));
+  if (random.nextInt(4) === 0) return randomComparison(random, resultType, context);
+  const valueType = random.nextInt(2) === 0 ? randomType(random, 2) : random.pick(searchableTypes);
+  const branches = Array.from({ length: 1 + random.nextInt(3) }, () => {
+    const { pattern, variables } = randomPattern(random, valueType, 3);
+    const innerContext = { ...context, variables: [...context.variables, ...variables] };
+    if (random.nextInt(2) === 0)
+      return branch(pattern, undefined, randomExpr(random, resultType, innerContext));
+    const generatedGuard = randomGuard(random, innerContext);
+    const body = {
+      ...innerContext,
+      variables: [...innerContext.variables, ...generatedGuard.variables],
+    };
+    return branch(pattern, generatedGuard.guard, randomExpr(random, resultType, body));
   });
   const last = branch(wildcard, undefined, randomExpr(random, resultType, context));
   const scrutinee =
-    random.below(3) > 0 ? randomPlainValue(random, of, context) : randomExpr(random, of, context);
+    random.nextInt(3) > 0
+      ? randomPlainValue(random, valueType, context)
+      : randomExpr(random, valueType, context);
   return match(scrutinee, [...branches, last]);
 }
 
@@ -283,18 +299,20 @@ function randomGuard(
   random: RandomSource,
   context: GeneratorContext,
 ): { guard: Guard; variables: readonly Variable[] } {
-  const less = { ...context, depth: Math.min(context.depth, 2) };
-  if (random.below(3) < 2) {
+  const shallowContext = { ...context, depth: Math.min(context.depth, 2) };
+  if (random.nextInt(3) < 2) {
     const condition =
-      random.below(2) === 0 ? randomExpr(random, bool, less) : randomCondition(random, less);
+      random.nextInt(2) === 0
+        ? randomExpr(random, bool, shallowContext)
+        : randomCondition(random, shallowContext);
     return { guard: { tag: "condition", condition }, variables: [] };
   }
-  const of = randomType(random, 1);
-  const { pattern, variables } = randomPattern(random, of, 2);
-  const value = randomExpr(random, of, less);
+  const valueType = randomType(random, 1);
+  const { pattern, variables } = randomPattern(random, valueType, 2);
+  const value = randomExpr(random, valueType, shallowContext);
   const guard =
-    random.below(2) === 0
-      ? randomGuard(random, { ...less, variables: [...context.variables, ...variables] })
+    random.nextInt(2) === 0
+      ? randomGuard(random, { ...shallowContext, variables: [...context.variables, ...variables] })
       : undefined;
   return {
     guard: { tag: "matches", value, pattern, guard: guard?.guard, region },
@@ -308,10 +326,12 @@ function textLiteral(random: RandomSource, texts: readonly string[]): Expr {
 
 /** Generates a condition on one of the newest names, so that it holds for only some of a pattern's matches. */
 function randomCondition(random: RandomSource, context: GeneratorContext): Expr {
-  const known = context.variables.filter(({ type }) => type.tag === "int" || type.tag === "text");
-  if (known.length === 0) return randomExpr(random, bool, context);
-  const { type, mention } = random.pick(known.slice(-2));
+  const candidates = context.variables.filter(
+    ({ type }) => type.tag === "int" || type.tag === "text",
+  );
+  if (candidates.length === 0) return randomExpr(random, bool, context);
+  const { type, reference } = random.pick(candidates.slice(-2));
   return type.tag === "int"
-    ? apply(host("eq_Int"), mention, intLiteral(random))
-    : apply(host("eq_String"), mention, randomPlainValue(random, type, context));
+    ? apply(predefExpr("eq_Int"), reference, intLiteral(random))
+    : apply(predefExpr("eq_String"), reference, randomPlainValue(random, type, context));
 }

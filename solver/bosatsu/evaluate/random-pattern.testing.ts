@@ -20,29 +20,29 @@ export type GeneratedPattern = {
   readonly variables: readonly Variable[];
 };
 
-export function randomPattern(random: RandomSource, of: Type, depth: number): GeneratedPattern {
-  const way = random.below(depth === 0 ? 2 : 8);
-  if (way === 0) return { pattern: wildcard, variables: [] };
-  if (way === 1) return bindPattern(random, of);
-  if (way === 2) {
-    const inner = randomPattern(random, of, depth - 1);
+export function randomPattern(random: RandomSource, type: Type, depth: number): GeneratedPattern {
+  const choice = random.nextInt(depth === 0 ? 2 : 8);
+  if (choice === 0) return { pattern: wildcard, variables: [] };
+  if (choice === 1) return bindPattern(random, type);
+  if (choice === 2) {
+    const inner = randomPattern(random, type, depth - 1);
     const local = random.newLocal();
     const pattern: CorePattern = { tag: "as", pattern: inner.pattern, local, region };
-    return { pattern, variables: [...inner.variables, variable(local, of)] };
+    return { pattern, variables: [...inner.variables, variable(local, type)] };
   }
-  const isUnion = way === 3 || (way === 4 && of.tag === "pair");
-  return isUnion ? randomUnion(random, of, depth) : randomStructuralPattern(random, of, depth);
+  const isUnion = choice === 3 || (choice === 4 && type.tag === "pair");
+  return isUnion ? randomUnion(random, type, depth) : randomStructuralPattern(random, type, depth);
 }
 
-function bindPattern(random: RandomSource, of: Type): GeneratedPattern {
+function bindPattern(random: RandomSource, type: Type): GeneratedPattern {
   const local = random.newLocal();
-  return { pattern: { tag: "bind", local, region }, variables: [variable(local, of)] };
+  return { pattern: { tag: "bind", local, region }, variables: [variable(local, type)] };
 }
 
-/** Alternatives without names, or, for pairs, two that bind one name on either side. */
-function randomUnion(random: RandomSource, of: Type, depth: number): GeneratedPattern {
-  if (of.tag === "pair" && sameType(of.left, of.right)) {
-    const binding = bindPattern(random, of.left);
+/** Generates a union whose alternatives bind no names or, for a pair, bind one name in either position. */
+function randomUnion(random: RandomSource, type: Type, depth: number): GeneratedPattern {
+  if (type.tag === "pair" && sameType(type.left, type.right)) {
+    const binding = bindPattern(random, type.left);
     const sides = [
       [binding.pattern, wildcard],
       [wildcard, binding.pattern],
@@ -50,13 +50,17 @@ function randomUnion(random: RandomSource, of: Type, depth: number): GeneratedPa
     return { pattern: { tag: "union", alternatives: sides, region }, variables: binding.variables };
   }
   const alternatives = Array.from({ length: 2 }, () =>
-    withoutNames(randomPattern(random, of, depth - 1).pattern),
+    withoutNames(randomPattern(random, type, depth - 1).pattern),
   );
   return { pattern: { tag: "union", alternatives, region }, variables: [] };
 }
 
-function randomStructuralPattern(random: RandomSource, of: Type, depth: number): GeneratedPattern {
-  switch (of.tag) {
+function randomStructuralPattern(
+  random: RandomSource,
+  type: Type,
+  depth: number,
+): GeneratedPattern {
+  switch (type.tag) {
     case "int":
       return { pattern: intLiteral(random), variables: [] };
     case "bool":
@@ -66,16 +70,16 @@ function randomStructuralPattern(random: RandomSource, of: Type, depth: number):
     case "text":
       return textPattern(random);
     case "list":
-      return listPattern(random, of, depth);
+      return listPattern(random, type, depth);
     case "option": {
-      if (random.below(3) === 0) return { pattern: constructorPattern("None"), variables: [] };
-      const { pattern, variables } = randomPattern(random, of.of, depth - 1);
+      if (random.nextInt(3) === 0) return { pattern: constructorPattern("None"), variables: [] };
+      const { pattern, variables } = randomPattern(random, type.of, depth - 1);
       return { pattern: constructorPattern("Some", pattern), variables };
     }
     case "pair": {
       const [left, right] = [
-        randomPattern(random, of.left, depth - 1),
-        randomPattern(random, of.right, depth - 1),
+        randomPattern(random, type.left, depth - 1),
+        randomPattern(random, type.right, depth - 1),
       ];
       return {
         pattern: constructorPattern("Tuple2", left.pattern, right.pattern),
@@ -83,7 +87,7 @@ function randomStructuralPattern(random: RandomSource, of: Type, depth: number):
       };
     }
     case "fn":
-      return bindPattern(random, of);
+      return bindPattern(random, type);
   }
 }
 
@@ -94,10 +98,10 @@ function listPattern(
 ): GeneratedPattern {
   const items: CoreListItem[] = [];
   const variables: Variable[] = [];
-  for (let count = random.below(6); count > 0; count -= 1) {
+  for (let count = random.nextInt(6); count > 0; count -= 1) {
     const last = items.at(-1);
-    if (last?.tag !== "glob" && !wouldMakeGlobsAdjacent(items) && random.below(2) === 0) {
-      const local = random.below(2) === 0 ? random.newLocal() : undefined;
+    if (last?.tag !== "glob" && !wouldMakeGlobsAdjacent(items) && random.nextInt(2) === 0) {
+      const local = random.nextInt(2) === 0 ? random.newLocal() : undefined;
       items.push({ tag: "glob", local, region });
       if (local !== undefined) variables.push(variable(local, list));
     } else {
@@ -112,13 +116,13 @@ function listPattern(
 function textPattern(random: RandomSource): GeneratedPattern {
   const parts: CoreStringPart[] = [];
   const variables: Variable[] = [];
-  for (let count = random.below(5); count > 0; count -= 1) {
+  for (let count = random.nextInt(5); count > 0; count -= 1) {
     const isAfterGlob = parts.at(-1)?.tag === "glob";
     const tag = isAfterGlob ? "text" : random.pick(["text", "glob", "char"] as const);
     if (tag === "text") {
       parts.push({ tag, text: random.pick(["a", "b", "👋", "ab"]) });
     } else {
-      const local = random.below(2) === 0 ? random.newLocal() : undefined;
+      const local = random.nextInt(2) === 0 ? random.newLocal() : undefined;
       parts.push({ tag, local, region });
       if (local !== undefined) variables.push(variable(local, text));
     }

@@ -14,7 +14,7 @@ import {
 } from "./random-core.testing.ts";
 import { randomConstruction, randomExpr, randomMatch } from "./random-expr.testing.ts";
 
-/** Random programs in core. Each choice follows the types, so that all of them are well typed. */
+/** Generates random programs as core trees. Every choice is guided by types, so all programs are well typed. */
 
 export const randomPackage = "Test/Random";
 
@@ -32,9 +32,9 @@ function buildProgram(tape: readonly number[]): CheckedPackage {
   let variables: readonly Variable[] = [];
   const define = (name: string, type: Type, value: Expr): void => {
     values.push(topLevel(name, value));
-    const mention: Expr = { tag: "global", package: randomPackage, name, written: name, region };
-    variables = [...variables, { type, mention }];
-    random.forgetLocals();
+    const reference: Expr = { tag: "global", package: randomPackage, name, written: name, region };
+    variables = [...variables, { type, reference }];
+    random.resetLocalIds();
   };
   for (let at = 0; at < 3; at += 1) {
     const type = shortFunctionType(random);
@@ -72,7 +72,7 @@ function buildProgram(tape: readonly number[]): CheckedPackage {
 }
 
 function shortFunctionType(random: RandomSource): Type {
-  const params = Array.from({ length: 1 + random.below(4) }, () => randomType(random, 1));
+  const params = Array.from({ length: 1 + random.nextInt(4) }, () => randomType(random, 1));
   const result = random.pick([int, int, bool, text, { tag: "list", of: int }] as const);
   return { tag: "fn", params, result };
 }

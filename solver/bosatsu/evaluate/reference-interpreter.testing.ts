@@ -25,11 +25,11 @@ export function interpretNaively(
   packages: readonly CheckedPackage[],
   externals: Externals,
 ): (packageName: string, name: string) => Value {
-  const known = new Map<string, Value>();
+  const cache = new Map<string, Value>();
   const global: Context["global"] = (packageName, name) => {
     const key = `${packageName}::${name}`;
-    const value = known.get(key) ?? topLevel(packageName, name);
-    known.set(key, value);
+    const value = cache.get(key) ?? topLevel(packageName, name);
+    cache.set(key, value);
     return value;
   };
   const constructors = packages
@@ -45,8 +45,8 @@ export function interpretNaively(
   function topLevel(packageName: string, name: string): Value {
     const external = externals.get(packageName)?.get(name);
     if (external?.tag === "plain") return external.value;
-    const home = packages.find(({ resolved }) => resolved.name === packageName);
-    const declared = home?.resolved.values.find((each) => each.name === name);
+    const owner = packages.find(({ resolved }) => resolved.name === packageName);
+    const declared = owner?.resolved.values.find((each) => each.name === name);
     if (declared?.tag !== "value") throw new Error(`no value ${packageName}::${name}`);
     return evaluateExpr(declared.value, new Map(), context);
   }
@@ -65,7 +65,7 @@ type Context = {
 };
 
 function evaluateExpr(expr: Expr, env: Env, context: Context): Value {
-  const of = (inner: Expr) => evaluateExpr(inner, env, context);
+  const evaluateChild = (inner: Expr) => evaluateExpr(inner, env, context);
   switch (expr.tag) {
     case "local":
       return requireDefined(env.get(expr.id));
@@ -86,7 +86,7 @@ function evaluateExpr(expr: Expr, env: Env, context: Context): Value {
         return evaluateExpr(expr.body, new Map([...env, ...inner]), context);
       };
     case "apply":
-      return asFn(of(expr.fn))(...expr.args.map(of));
+      return asFn(evaluateChild(expr.fn))(...expr.args.map(evaluateChild));
     case "block": {
       const inner = new Map(env);
       for (const { local, value } of expr.bindings) {
@@ -97,15 +97,15 @@ function evaluateExpr(expr: Expr, env: Env, context: Context): Value {
     case "list":
       return toList(
         expr.items.flatMap(({ tag, value }) =>
-          tag === "item" ? [of(value)] : listToArray(of(value)),
+          tag === "item" ? [evaluateChild(value)] : listToArray(evaluateChild(value)),
         ),
       );
     case "match":
-      return evaluateMatch(expr.branches, of(expr.scrutinee), { env, context });
+      return evaluateMatch(expr.branches, evaluateChild(expr.scrutinee), { env, context });
     case "annotate":
-      return of(expr.value);
+      return evaluateChild(expr.value);
     case "generic":
-      return of(expr.body);
+      return evaluateChild(expr.body);
   }
 }
 
@@ -118,35 +118,35 @@ function evaluateMatch(
 ): Value {
   const { context } = matchContext;
   for (const { pattern, guard, body } of branches) {
-    const env = first(branchFits(pattern, guard, value, matchContext));
+    const env = first(matchBranch(pattern, guard, value, matchContext));
     if (env !== undefined) return evaluateExpr(body, env, context);
   }
   throw new Error("no branch fits");
 }
 
 /** With a guard, every match is tried. A search has one match for each length of its first glob. */
-function* branchFits(
+function* matchBranch(
   pattern: CorePattern,
   guard: Guard | undefined,
   value: Value,
   matchContext: MatchContext,
 ): Generator<Env> {
   if (pattern.tag === "union") {
-    for (const each of pattern.alternatives) yield* branchFits(each, guard, value, matchContext);
+    for (const each of pattern.alternatives) yield* matchBranch(each, guard, value, matchContext);
     return;
   }
-  const ways = guard === undefined ? undefined : searchPattern(pattern, value, matchContext);
-  for (const env of ways ?? fits(pattern, value, matchContext)) {
-    yield* guarded(guard, { ...matchContext, env });
+  const matches = guard === undefined ? undefined : searchPattern(pattern, value, matchContext);
+  for (const env of matches ?? matchPattern(pattern, value, matchContext)) {
+    yield* applyGuard(guard, { ...matchContext, env });
   }
 }
 
-function* guarded(guard: Guard | undefined, matchContext: MatchContext): Generator<Env> {
+function* applyGuard(guard: Guard | undefined, matchContext: MatchContext): Generator<Env> {
   const { env, context } = matchContext;
   if (guard === undefined) yield env;
   else if (guard.tag === "matches") {
     const value = evaluateExpr(guard.value, env, context);
-    yield* branchFits(guard.pattern, guard.guard, value, matchContext);
+    yield* matchBranch(guard.pattern, guard.guard, value, matchContext);
   } else if (evaluateExpr(guard.condition, env, context) === true) yield env;
 }
 
@@ -155,10 +155,10 @@ function searchPattern(
   value: Value,
   matchContext: MatchContext,
 ): Env[] | undefined {
-  const [items, values] = sequence(pattern, value, matchContext);
+  const [items, values] = toSequence(pattern, value, matchContext);
   const [glob, ...rest] = items;
   if (glob?.glob !== true || !rest.some((each) => each.glob)) return undefined;
-  // What takes any one item may stand before a glob without a name: then an item comes first.
+  // In a list, `*_, _` is equivalent to `_, *_`. That starts with an item, so it is not a search.
   if (glob.local === undefined && rest[0]?.isAny === true && pattern.tag === "list")
     return undefined;
   return values.flatMap((_, size) => {
@@ -166,12 +166,16 @@ function searchPattern(
       ...matchContext,
       env: withBinding(matchContext.env, glob.local, glob.join(values.slice(0, size))),
     };
-    return first(fitParts(rest, values.slice(size), after)) ?? [];
+    return first(matchParts(rest, values.slice(size), after)) ?? [];
   });
 }
 
-/** Every way to fit: each alternative of a union, but of a sequence with globs only the first. */
-function* fits(pattern: CorePattern, value: Value, matchContext: MatchContext): Generator<Env> {
+/** Yields every match. Each alternative of a union is tried, but a sequence with globs yields only its first match. */
+function* matchPattern(
+  pattern: CorePattern,
+  value: Value,
+  matchContext: MatchContext,
+): Generator<Env> {
   const { env, context } = matchContext;
   switch (pattern.tag) {
     case "wildcard":
@@ -188,41 +192,41 @@ function* fits(pattern: CorePattern, value: Value, matchContext: MatchContext): 
       if (typeName === "Bool" ? value !== (index === 1) : !isData(value) || value[0] !== index)
         break;
       const fields = isData(value) ? value.slice(1) : [];
-      yield* fitParts(pattern.args.map(itemPart), fields, matchContext);
+      yield* matchParts(pattern.args.map(itemPart), fields, matchContext);
       break;
     }
     case "list":
     case "string":
-      yield* sequenceFits(pattern, value, matchContext);
+      yield* matchSequence(pattern, value, matchContext);
       break;
     case "as":
-      yield* fits(pattern.pattern, value, {
+      yield* matchPattern(pattern.pattern, value, {
         ...matchContext,
         env: withBinding(env, pattern.local, value),
       });
       break;
     case "union":
-      for (const each of pattern.alternatives) yield* fits(each, value, matchContext);
+      for (const each of pattern.alternatives) yield* matchPattern(each, value, matchContext);
       break;
     case "annotated":
-      yield* fits(pattern.pattern, value, matchContext);
+      yield* matchPattern(pattern.pattern, value, matchContext);
       break;
   }
 }
 
-function* sequenceFits(
+function* matchSequence(
   pattern: CorePattern,
   value: Value,
   matchContext: MatchContext,
 ): Generator<Env> {
-  const [parts, values] = sequence(pattern, value, matchContext);
-  const ways = fitParts(parts, values, matchContext);
+  const [parts, values] = toSequence(pattern, value, matchContext);
+  const matches = matchParts(parts, values, matchContext);
   const glob = parts.findIndex((part) => part.glob);
   if (glob === -1 || glob === parts.length - 1) {
-    yield* ways;
+    yield* matches;
   } else {
-    const way = first(ways);
-    if (way !== undefined) yield way;
+    const firstMatch = first(matches);
+    if (firstMatch !== undefined) yield firstMatch;
   }
 }
 
@@ -231,10 +235,10 @@ type SequencePart = {
   readonly isAny: boolean;
   readonly local: Local | undefined;
   readonly join: (values: readonly Value[]) => Value;
-  readonly fits: (value: Value, matchContext: MatchContext) => Generator<Env>;
+  readonly match: (value: Value, matchContext: MatchContext) => Generator<Env>;
 };
 
-function* fitParts(
+function* matchParts(
   parts: readonly SequencePart[],
   values: readonly Value[],
   matchContext: MatchContext,
@@ -246,29 +250,36 @@ function* fitParts(
   } else if (part.glob) {
     for (let size = 0; size <= values.length; size += 1) {
       const env = withBinding(matchContext.env, part.local, part.join(values.slice(0, size)));
-      yield* fitParts(rest, values.slice(size), { ...matchContext, env });
+      yield* matchParts(rest, values.slice(size), { ...matchContext, env });
     }
   } else if (value !== undefined) {
-    for (const env of part.fits(value, matchContext))
-      yield* fitParts(rest, others, { ...matchContext, env });
+    for (const env of part.match(value, matchContext))
+      yield* matchParts(rest, others, { ...matchContext, env });
   }
 }
 
-/** A list or a text as its items or characters, and the pattern as what each part does with them. */
-function sequence(
+/** Splits a list or string into its items or characters, and the pattern into the parts that match them. */
+function toSequence(
   pattern: CorePattern,
   value: Value,
   matchContext: MatchContext,
 ): [SequencePart[], Value[]] {
   if (pattern.tag === "list") return [pattern.items.map(listPart), listToArray(value)];
   if (pattern.tag === "string") return [pattern.parts.flatMap(textParts), [...String(value)]];
-  return pattern.tag === "annotated" ? sequence(pattern.pattern, value, matchContext) : [[], []];
+  return pattern.tag === "annotated" ? toSequence(pattern.pattern, value, matchContext) : [[], []];
 }
 
 function itemPart(pattern: CorePattern): SequencePart {
   const isAny = pattern.tag === "wildcard";
-  const way: SequencePart["fits"] = (value, matchContext) => fits(pattern, value, matchContext);
-  return { glob: false, isAny, local: undefined, join: (values) => toList(values), fits: way };
+  const matchItem: SequencePart["match"] = (value, matchContext) =>
+    matchPattern(pattern, value, matchContext);
+  return {
+    glob: false,
+    isAny,
+    local: undefined,
+    join: (values) => toList(values),
+    match: matchItem,
+  };
 }
 
 function listPart(item: CoreListItem): SequencePart {
@@ -280,7 +291,7 @@ function textParts(part: CoreStringPart): SequencePart[] {
   if (part.tag !== "text") return [{ ...anyPart(part.local), glob: part.tag === "glob" }];
   return [...part.text].map((character) => ({
     ...anyPart(undefined),
-    fits: function* (value, { env }) {
+    match: function* (value, { env }) {
       if (value === character) yield env;
     },
   }));
@@ -292,7 +303,7 @@ function anyPart(local: Local | undefined): SequencePart {
     isAny: local === undefined,
     local,
     join: (values) => values.join(""),
-    fits: function* (value, { env }) {
+    match: function* (value, { env }) {
       yield withBinding(env, local, value);
     },
   };

@@ -3,8 +3,8 @@ import { run } from "../run.testing.ts";
 import type { External, Externals, Resumption, Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
 
-/** Calls a function as many times as it has a further argument, each time with the last result. */
-function* onto(fn: Value | undefined, ...rest: readonly Value[]): Resumption {
+/** Calls `fn` once per remaining argument, starting from the first of them and passing each result to the next call. */
+function* applyRepeatedly(fn: Value | undefined, ...rest: readonly Value[]): Resumption {
   const [start, ...more] = rest;
   if (fn === undefined || start === undefined) throw new Error("two arguments");
   let result = start;
@@ -16,8 +16,8 @@ const externals: Externals = new Map([
   [
     "Test/Run",
     new Map<string, External>([
-      ["once", { tag: "resumable", start: onto }],
-      ["twice", { tag: "resumable", start: onto }],
+      ["once", { tag: "resumable", start: applyRepeatedly }],
+      ["twice", { tag: "resumable", start: applyRepeatedly }],
     ]),
   ],
 ]);
@@ -38,16 +38,19 @@ def depth(n: Int) -> Int:
 deep = depth(50_000)
 `;
 
-describe.each([false, true])("with the machine's stack from the start: %s", (deep) => {
-  const running = run(body, { externals, deep });
+describe.each([false, true])(
+  "resumable host functions (fallback interpreter from the start: %s)",
+  (deep) => {
+    const program = run(body, { externals, deep });
 
-  test("a resumable host function receives the results of the calls that it yields", () => {
-    expect(running.text("called")).toBe("18");
-    expect(running.text("applied")).toBe("7");
-    expect(running.text("nested")).toBe("16");
-  });
+    test("a resumable host function receives the results of the calls that it yields", () => {
+      expect(program.text("called")).toBe("18");
+      expect(program.text("applied")).toBe("7");
+      expect(program.text("nested")).toBe("16");
+    });
 
-  test("calls through a host function can nest deeper than JavaScript's stack", () => {
-    expect(running.text("deep")).toBe("50000");
-  });
-});
+    test("calls through a host function can nest deeper than JavaScript's stack", () => {
+      expect(program.text("deep")).toBe("50000");
+    });
+  },
+);

@@ -27,7 +27,7 @@ v = [here(1), [here(n) for n in [2, 3]] matches [_, *_], spot, again(4), again(5
       "*[here(n) for n in [2, 3]]",
     );
     const locations: SourceLocation[] = [];
-    const note = (external: (location: SourceLocation) => Value): External => ({
+    const createLocatedExternal = (external: (location: SourceLocation) => Value): External => ({
       tag: "located",
       at: (location) => {
         locations.push(location);
@@ -35,17 +35,17 @@ v = [here(1), [here(n) for n in [2, 3]] matches [_, *_], spot, again(4), again(5
       },
     });
     const externals = toExternals({
-      here: note(
+      here: createLocatedExternal(
         ({ region }) =>
           (n: Value) =>
             `${String(n)}@${region.start}`,
       ),
-      spot: note(({ path, region }) => `${path}:${region.start}-${region.end}`),
+      spot: createLocatedExternal(({ path, region }) => `${path}:${region.start}-${region.end}`),
     });
-    const running = run(body, { externals });
+    const program = run(body, { externals });
     const text = `package Test/Run\n\n${body}\n`;
     const index = (part: string) => text.indexOf(part);
-    expect(listToArray(running.value("v"))).toEqual([
+    expect(listToArray(program.value("v"))).toEqual([
       `1@${index("here(1)")}`,
       `2@${index("here(n)")}`,
       `3@${index("here(n)")}`,
@@ -61,8 +61,8 @@ v = [here(1), [here(n) for n in [2, 3]] matches [_, *_], spot, again(4), again(5
   test("a host function receives its arguments, and its result is used", () => {
     const body = "external def pick(n: Int) -> (Int, Int) -> Int\n\nv = pick(2)(5, 7)";
     const pick = (n: Value) => (_: Value, second: Value) => [0, n, second] as const;
-    const running = run(body, { externals: toExternals({ pick: { tag: "plain", value: pick } }) });
-    expect(running.value("v")).toEqual([0, 2, 7]);
+    const program = run(body, { externals: toExternals({ pick: { tag: "plain", value: pick } }) });
+    expect(program.value("v")).toEqual([0, 2, 7]);
   });
 });
 
@@ -74,9 +74,9 @@ describe("top-level values", () => {
   test("a top-level value is evaluated on first use, and only once", () => {
     const lines: string[] = [];
     const body = 'a = trace("a", 1)\n\nb = trace("b", add(a, a))\n\nc = trace("c", 9)';
-    const running = run(body, { trace: (line) => lines.push(line) });
+    const program = run(body, { trace: (line) => lines.push(line) });
     expect(lines).toEqual([]);
-    expect([running.value("b"), running.value("b"), running.value("a")]).toEqual([2, 2, 1]);
+    expect([program.value("b"), program.value("b"), program.value("a")]).toEqual([2, 2, 1]);
     expect(lines).toEqual(["a: 1", "b: 2"]);
   });
 
@@ -173,21 +173,21 @@ const deepRows = [
 ] as const;
 
 describe("deep recursion", () => {
-  const running = run(
+  const program = run(
     [deepBody, ...deepRows.map(([row], index) => `v${index} = ${row}`)].join("\n\n"),
   );
 
   test.for(deepRows.map(([row, expected], index) => ({ row, expected, at: index })))(
     "$row -> $expected",
     ({ expected, at: index }) => {
-      expect(running.text(`v${index}`)).toBe(expected);
+      expect(program.text(`v${index}`)).toBe(expected);
     },
   );
 
   test("a function called by the host can recurse deeply", () => {
-    const sumTo = asFn(running.value("sum_to"));
-    expect(running.evaluation.call(sumTo, 100000)).toBe(5000050000);
-    expect(running.evaluation.call(sumTo, 3)).toBe(6);
+    const sumTo = asFn(program.value("sum_to"));
+    expect(program.evaluation.call(sumTo, 100000)).toBe(5000050000);
+    expect(program.evaluation.call(sumTo, 3)).toBe(6);
   });
 
   test("a deeply nested value can be formatted", () => {
@@ -207,8 +207,8 @@ describe("deep recursion", () => {
   test("a loop uses a single JavaScript stack frame", () => {
     // The machine's stack cannot overflow, so a result from the evaluator would prove nothing. The function is
     // therefore called directly.
-    expect(asFn(running.value("count"))(1000000)).toBe(0);
-    expect(() => asFn(running.value("sum_to"))(1000000)).toThrow(RangeError);
+    expect(asFn(program.value("count"))(1000000)).toBe(0);
+    expect(() => asFn(program.value("sum_to"))(1000000)).toThrow(RangeError);
   });
 });
 
@@ -219,9 +219,9 @@ describe("large programs and limits", () => {
       (index) => `  x${index} = ${index === 0 ? "0" : `x${index - 1}.add(1)`}`,
     );
     const body = `xs = [${numbers.join(", ")}]\n\ndef f():\n${bindings.join("\n")}\n  x9999\n\nv = f()`;
-    const running = run(body);
-    expect(listToArray(running.value("xs"))).toEqual(numbers);
-    expect(running.value("v")).toBe(9999);
+    const program = run(body);
+    expect(listToArray(program.value("xs"))).toEqual(numbers);
+    expect(program.value("v")).toBe(9999);
   });
 
   test("evaluates a chain of 10,000 top-level values", () => {
@@ -232,21 +232,21 @@ describe("large programs and limits", () => {
   });
 
   test("exceeding the call depth limit is reported", () => {
-    const running = run(`${deepBody}\n\nv = sum_to(200000)`, { tasksMax: 100_000 });
+    const program = run(`${deepBody}\n\nv = sum_to(200000)`, { tasksMax: 100_000 });
     const message = "calls are nested more than 100000 deep";
-    expect(() => running.value("v")).toThrow(new EvaluationLimit(message));
+    expect(() => program.value("v")).toThrow(new EvaluationLimit(message));
   });
 
   test.for([false, true])("the step limit is the same on either stack (deep: %s)", (deep) => {
     const body = `${deepBody}\n\nv = sum_to(9)\n\nw = count(9)\n\nfar = sum_to(50000)`;
-    // Ten calls each; and a host's calls count as well.
+    // `v` and `w` take ten calls each. Calls made by the host count as well.
     const message = "the program takes more than 9 steps";
-    const short = run(body, { deep, stepsMax: 9 });
-    expect(() => short.value("v")).toThrow(new EvaluationLimit(message));
-    expect(() => short.value("w")).toThrow(new EvaluationLimit(message));
-    const enough = run(body, { deep, stepsMax: 10 });
-    expect([enough.value("v"), enough.value("w")]).toEqual([45, 0]);
-    expect(enough.evaluation.call(asFn(enough.value("sum_to")), 9)).toBe(45);
+    const belowLimit = run(body, { deep, stepsMax: 9 });
+    expect(() => belowLimit.value("v")).toThrow(new EvaluationLimit(message));
+    expect(() => belowLimit.value("w")).toThrow(new EvaluationLimit(message));
+    const atLimit = run(body, { deep, stepsMax: 10 });
+    expect([atLimit.value("v"), atLimit.value("w")]).toEqual([45, 0]);
+    expect(atLimit.evaluation.call(asFn(atLimit.value("sum_to")), 9)).toBe(45);
     expect(run(body, { deep, stepsMax: 50_001 }).value("far")).toBe(1250025000);
     expect(() => run(body, { deep, stepsMax: 50_000 }).value("far")).toThrow(EvaluationLimit);
   });
@@ -257,10 +257,10 @@ describe("large programs and limits", () => {
       pollCount += 1;
       return pollCount === 3;
     };
-    const running = run(`${deepBody}\n\nv = count(1000000)`, { deep, cancelled });
-    expect(() => running.value("v")).toThrow(new EvaluationLimit("the run was cancelled"));
+    const program = run(`${deepBody}\n\nv = count(1000000)`, { deep, cancelled });
+    expect(() => program.value("v")).toThrow(new EvaluationLimit("the run was cancelled"));
     expect(pollCount).toBe(3);
-    expect(running.value("v")).toBe(0);
+    expect(program.value("v")).toBe(0);
   });
 
   test("a host function can request values during a run at any depth", () => {
@@ -276,22 +276,22 @@ def square(n: Int) -> Int: n.mul(n)
 
 v = down(50000)`;
     const ask: External = { tag: "plain", value: (n) => host.ask(n ?? 0) };
-    const running = run(body, { externals: toExternals({ ask }) });
-    const square = asFn(running.value("square"));
-    host.ask = (n) => running.evaluation.call(square, n);
-    expect(running.value("v")).toBe((50000 * 50001 * 100001) / 6);
+    const program = run(body, { externals: toExternals({ ask }) });
+    const square = asFn(program.value("square"));
+    host.ask = (n) => program.evaluation.call(square, n);
+    expect(program.value("v")).toBe((50000 * 50001 * 100001) / 6);
   });
 
   test("a host function that recurses forever raises a limit error", () => {
     const forever = (n: Value): Value => forever(n);
-    const running = run("external def f(n: Int) -> Int\n\nv = f(1)", {
+    const program = run("external def f(n: Int) -> Int\n\nv = f(1)", {
       externals: toExternals({ f: { tag: "plain", value: (n) => forever(n ?? 0) } }),
     });
-    expect(() => running.value("v")).toThrow(EvaluationLimit);
+    expect(() => program.value("v")).toThrow(EvaluationLimit);
   });
 
   test("an oversized number raises a limit error instead of crashing", () => {
-    const running = run("v = shift_left_Int(1, 1000000000000)");
-    expect(() => running.value("v")).toThrow(EvaluationLimit);
+    const program = run("v = shift_left_Int(1, 1000000000000)");
+    expect(() => program.value("v")).toThrow(EvaluationLimit);
   });
 });

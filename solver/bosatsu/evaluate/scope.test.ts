@@ -3,8 +3,11 @@ import { capturedCode, constantCode, slotCode } from "./code.ts";
 import { getLeaf } from "./operand.ts";
 import { bind, bindTo, createFunctionScope, enterInlined, localCode } from "./scope.ts";
 
-/** Locals 0 and 1 of the function around, of which 1 is a constant, and 2 of the function itself. */
-function twoScopes() {
+/**
+ * Returns a nested scope. Locals 0 and 1 belong to the enclosing function, where 1 is a constant. Local 2 belongs to
+ * the inner function.
+ */
+function createNestedScope() {
   const outer = createFunctionScope(undefined, 1);
   bind(outer, 0);
   bindTo(outer, 1, constantCode("outer"));
@@ -14,14 +17,14 @@ function twoScopes() {
 }
 
 test("a variable resolves to a slot, a constant, or a capture from the enclosing function", () => {
-  const scope = twoScopes();
+  const scope = createNestedScope();
   expect(getLeaf(localCode(scope, 2))).toEqual(getLeaf(slotCode(0)));
   expect(getLeaf(localCode(scope, 1))).toEqual({ from: "constant", value: "outer" });
   expect(getLeaf(localCode(scope, 0))).toEqual(getLeaf(capturedCode(0)));
 });
 
 test("an inlined body's local ids do not collide with the caller's, and are dropped afterwards", () => {
-  const scope = twoScopes();
+  const scope = createNestedScope();
   const leave = enterInlined(scope);
   bindTo(scope, 0, constantCode("inlined"));
   bindTo(scope, 1, slotCode(7));

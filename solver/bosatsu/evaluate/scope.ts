@@ -4,18 +4,18 @@ import { getLeaf } from "./operand.ts";
 
 /** Where the variables of the function that is being translated live. */
 export type FunctionScope = {
-  /** The function around this one. */
+  /** The scope of the enclosing function. */
   readonly parent: FunctionScope | undefined;
   readonly lambda: Lambda;
   slots: Map<LocalId, number>;
-  /** Variables that are always the same: parameters of inlined functions. */
+  /** Variables bound to a constant, which are parameters of inlined functions. */
   constants: Map<LocalId, Code>;
   /** The function's own name when it is a local def that calls itself. */
   self: LocalId | undefined;
   readonly captured: Map<LocalId, number>;
   /** The next free slot. Slots of a branch or block are free again after it. */
   depth: number;
-  /** Above every slot that has been in use since the last branch of a match began. */
+  /** One past the highest slot used since the last branch of a match began. */
   top: number;
 };
 
@@ -55,11 +55,11 @@ const untranslated: Code = {
 
 /** Allocates a variable's slot. Alternatives of a pattern share their variables. */
 export function bind(scope: FunctionScope, id: LocalId): number {
-  const known = scope.slots.get(id);
-  if (known !== undefined) return known;
+  const existing = scope.slots.get(id);
+  if (existing !== undefined) return existing;
   const slot = scope.depth;
   scope.depth += 1;
-  use(scope, scope.depth);
+  reserveSlots(scope, scope.depth);
   scope.slots.set(id, slot);
   return slot;
 }
@@ -85,7 +85,7 @@ export function enterInlined(scope: FunctionScope): () => void {
   return () => Object.assign(scope, { slots, constants, self, depth });
 }
 
-function use(scope: FunctionScope, end: number): void {
+function reserveSlots(scope: FunctionScope, end: number): void {
   scope.top = Math.max(scope.top, end);
   scope.lambda.frameSize = Math.max(scope.lambda.frameSize, end);
 }
@@ -96,7 +96,7 @@ export function createSlotAllocator(scope: FunctionScope, start: number): () => 
   return () => {
     const slot = next;
     next += 1;
-    use(scope, next);
+    reserveSlots(scope, next);
     return slot;
   };
 }
@@ -109,9 +109,13 @@ export function localCode(scope: FunctionScope, id: LocalId): Code {
 
 /** Returns the constant that a variable is bound to here or further out. It need not be captured. */
 function findConstant(scope: FunctionScope, id: LocalId): Code | undefined {
-  for (let at: FunctionScope | undefined = scope; at !== undefined; at = at.parent) {
-    if (at.slots.has(id) || at.self === id) return undefined;
-    const constant = at.constants.get(id);
+  for (
+    let current: FunctionScope | undefined = scope;
+    current !== undefined;
+    current = current.parent
+  ) {
+    if (current.slots.has(id) || current.self === id) return undefined;
+    const constant = current.constants.get(id);
     if (constant !== undefined) return constant;
   }
   return undefined;
@@ -119,8 +123,8 @@ function findConstant(scope: FunctionScope, id: LocalId): Code | undefined {
 
 /** Returns an outer variable's index among the captured values, adding it on first use. */
 export function capture(scope: FunctionScope, id: LocalId): number {
-  const known = scope.captured.get(id);
-  if (known !== undefined) return known;
+  const existing = scope.captured.get(id);
+  if (existing !== undefined) return existing;
   const { captures } = scope.lambda;
   captures.push(resolveCapture(scope, id));
   const index = captures.length - 1;

@@ -11,42 +11,48 @@ export type TestLine =
       readonly passed: boolean;
       readonly message: string;
       /** `undefined` unless positions were recorded. */
-      readonly place: AssertionLocation | undefined;
+      readonly location: AssertionLocation | undefined;
     };
 
 /** `passed` and `failed` count its assertions at any depth. */
 type Suite = { tag: "suite"; depth: number; name: string; passed: number; failed: number };
 
 export type FailedAssertion = {
-  /** The names of the suites around it, from the outside. */
+  /** The names of the enclosing suites, outermost first. */
   readonly suites: readonly string[];
   readonly message: string;
 };
 
 /** The index of the constructor `Assertion`. */
-const assertion = 0;
+const assertionIndex = 0;
 
 /** Flattens a `Test` value into lines, without recursion, since suites may nest deeply. */
 export function flattenTest(test: Value, locations?: AssertionTracker): readonly TestLine[] {
   const lines: TestLine[] = [];
   const suites: Suite[] = [];
-  const left: { readonly value: Value; readonly depth: number }[] = [{ value: test, depth: 0 }];
-  for (let next = left.pop(); next !== undefined; next = left.pop()) {
+  const stack: { readonly value: Value; readonly depth: number }[] = [{ value: test, depth: 0 }];
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     const { depth } = next;
     const data = asData(next.value);
     suites.length = depth;
-    if (data[0] === assertion) {
+    if (data[0] === assertionIndex) {
       const passed = getField(data, 1) === true;
       const message = String(getField(data, 2));
-      lines.push({ tag: "assertion", depth, passed, message, place: locations?.of(data) });
+      lines.push({
+        tag: "assertion",
+        depth,
+        passed,
+        message,
+        location: locations?.getLocation(data),
+      });
       for (const suite of suites) suite[passed ? "passed" : "failed"] += 1;
     } else {
       const name = String(getField(data, 1));
       const suite: Suite = { tag: "suite", depth, name, passed: 0, failed: 0 };
       lines.push(suite);
       suites.push(suite);
-      const inside = listToArray(getField(data, 2)).map((value) => ({ value, depth: depth + 1 }));
-      for (const each of inside.reverse()) left.push(each);
+      const children = listToArray(getField(data, 2)).map((value) => ({ value, depth: depth + 1 }));
+      for (const each of children.reverse()) stack.push(each);
     }
   }
   return lines;

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { codePointCount, compareText, findLastText, findText } from "./text.ts";
 
-// Pieces of text around the surrogates; halves of pairs stand alone or meet.
+// Strings of characters near the surrogate range. The halves of a surrogate pair may appear alone or together.
 const aText = fc
   .array(
     fc.constantFrom("a", "b", "\u{1f44b}", "\u{10000}", "\ue000", "\uffff", "\ud83d", "\udc4b"),
@@ -12,7 +12,7 @@ const aText = fc
   )
   .map((pieces) => pieces.join(""));
 
-function points(text: string): readonly number[] {
+function toCodePoints(text: string): readonly number[] {
   return [...text].map((character) => character.codePointAt(0) ?? -1);
 }
 
@@ -28,7 +28,9 @@ function compareLists(left: readonly number[], right: readonly number[]): number
 test("property: string order is the order of the code point lists", () => {
   fc.assert(
     fc.property(aText, aText, (left, right) => {
-      expect(compareText(left, right)).toEqual([compareLists(points(left), points(right))]);
+      expect(compareText(left, right)).toEqual([
+        compareLists(toCodePoints(left), toCodePoints(right)),
+      ]);
     }),
     { numRuns: 2000 },
   );

@@ -9,8 +9,8 @@ import type { TextParts, TextPiece } from "./pattern-text.ts";
 
 export type PatternContext = {
   readonly constructors: Constructors;
-  /** The slot of a name at its binding place. */
-  readonly slotOf: (local: Local) => number;
+  /** Returns the slot of a name that the pattern binds. */
+  readonly getSlot: (local: Local) => number;
 };
 
 export function toPattern(pattern: CorePattern, context: PatternContext): SlotPattern {
@@ -18,7 +18,7 @@ export function toPattern(pattern: CorePattern, context: PatternContext): SlotPa
     case "wildcard":
       return wildcardPattern;
     case "bind":
-      return { tag: "bind", slot: context.slotOf(pattern.local) };
+      return { tag: "bind", slot: context.getSlot(pattern.local) };
     case "literal":
       return literalPattern(pattern.literal);
     case "constructor": {
@@ -32,7 +32,7 @@ export function toPattern(pattern: CorePattern, context: PatternContext): SlotPa
     case "string":
       return { tag: "text", parts: textParts(pattern.parts, context) };
     case "as": {
-      const slot = context.slotOf(pattern.local);
+      const slot = context.getSlot(pattern.local);
       return { tag: "as", slot, pattern: toPattern(pattern.pattern, context) };
     }
     case "union": {
@@ -67,7 +67,7 @@ function listParts(
   for (const item of items) {
     const glob = globs.at(-1);
     if (item.tag === "glob") {
-      globs.push({ slot: item.local && context.slotOf(item.local), run: [] });
+      globs.push({ slot: item.local && context.getSlot(item.local), run: [] });
     } else if (
       item.pattern.tag === "wildcard" &&
       glob?.slot === undefined &&
@@ -82,7 +82,7 @@ function listParts(
   return { head, globs };
 }
 
-/** Longer ones are matched by a loop: as constructors they would nest as deep as they are long. */
+/** Longer list patterns are matched by a loop, because as constructor patterns they would nest one level per item. */
 const nestedItemsMax = 8;
 
 /** Turns a short `[a, b, *rest]` into nested constructor patterns, which decision trees can test. */
@@ -108,7 +108,7 @@ function textParts(parts: readonly CoreStringPart[], context: PatternContext): T
     if (part.tag === "text") {
       if (part.text !== "") (globs.at(-1)?.run ?? head).push(part);
     } else {
-      const slot = part.local && context.slotOf(part.local);
+      const slot = part.local && context.getSlot(part.local);
       if (part.tag === "glob") globs.push({ slot, run: [] });
       else (globs.at(-1)?.run ?? head).push({ tag: "char", slot });
     }

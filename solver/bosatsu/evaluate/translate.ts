@@ -5,7 +5,7 @@ import type { Literal } from "../tree/syntax.ts";
 import type { External, Value } from "../tree/value.ts";
 import { applyCode, applySelfCode } from "./apply.ts";
 import { blockCode } from "./block.ts";
-import { againCode, constructCode, constructorValue, externalCode, listCode } from "./call.ts";
+import { constructCode, constructorValue, externalCode, listCode, tailCallCode } from "./call.ts";
 import { functionCode as closureCode } from "./closure.ts";
 import { asFn, type Code, constantCode, type Run } from "./code.ts";
 import { type Constructors, getConstructor } from "./constructors.ts";
@@ -29,7 +29,7 @@ import { type DefName, findSelfCallArgs, type SelfCall } from "./self-call.ts";
 import { toPattern } from "./translate-pattern.ts";
 import type { ValueHooks } from "./value-hooks.ts";
 
-/** What a top-level name stands for. */
+/** The definition behind a top-level name. */
 export type Global =
   | { readonly tag: "value"; readonly code: Code; readonly inlined: () => Inlined | undefined }
   | { readonly tag: "external"; readonly external: CallableExternal };
@@ -37,18 +37,18 @@ export type Global =
 /** An inlinable function, with the context of the package that defines it. */
 export type Inlined = Inlinable & { readonly programContext: ProgramContext };
 
-/** A resumable external has been made a function by now. */
+/** An external that can be called directly. Resumable externals have already been wrapped as plain functions. */
 export type CallableExternal = Exclude<External, { readonly tag: "resumable" }>;
 
 /** What translation needs to know about the program around an expression. */
 export type ProgramContext = {
-  /** The source of the package. */
+  /** The path of the package's source file. */
   readonly path: string;
   readonly global: (ref: GlobalRef) => Global;
   readonly constructors: Constructors;
   /** Present when the steps of the program are counted. */
   readonly meter: StepMeter | undefined;
-  readonly notes: ValueHooks | undefined;
+  readonly hooks: ValueHooks | undefined;
 };
 
 export type Translation = { readonly code: Code; readonly frameSize: number };
@@ -67,7 +67,7 @@ export function translate(
     scope,
     programContext,
     tail: undefined,
-    budget: { left: inlinedMax },
+    budget: { remaining: inlinedMax },
   };
   const fn = withoutTypes(expr);
   const code =
@@ -81,10 +81,10 @@ export function translate(
 type TranslationContext = {
   readonly scope: FunctionScope;
   readonly programContext: ProgramContext;
-  /** `undefined` also where something is left to do after the expression. */
+  /** `undefined` if the expression is not in tail position, or not inside a def. */
   readonly tail: SelfCall | undefined;
   /** The remaining inlining budget of this top-level value, in expressions. */
-  readonly budget: { left: number };
+  readonly budget: { remaining: number };
 };
 
 function valueCode(expr: Expr, context: TranslationContext): Code {
@@ -122,24 +122,24 @@ function valueCode(expr: Expr, context: TranslationContext): Code {
 /** Returns the value of a constructor that is not called here. */
 function bareConstructorValue(
   { ref, region }: ExprOf<"constructor">,
-  { constructors, notes, path }: ProgramContext,
+  { constructors, hooks, path }: ProgramContext,
 ): Value {
   const { index, arity, isBool } = getConstructor(constructors, ref);
   if (isBool) return index === 1;
   const value = constructorValue(index, arity);
-  const note = notes?.constructed(ref, [], { path, region });
-  if (note === undefined || typeof value !== "function") return value;
-  return (...fields) => note(value(...fields));
+  const observe = hooks?.onConstruct(ref, [], { path, region });
+  if (observe === undefined || typeof value !== "function") return value;
+  return (...fields) => observe(value(...fields));
 }
 
 function itemCode(item: Expr, context: TranslationContext): Code {
-  const { notes, path } = context.programContext;
-  const code = valueCode(item, notTail(context));
-  const note = notes?.listed(item, { path, region: item.region });
-  return note === undefined ? code : externalCode(note, [code]);
+  const { hooks, path } = context.programContext;
+  const code = valueCode(item, toNonTailContext(context));
+  const observe = hooks?.onListItem(item, { path, region: item.region });
+  return observe === undefined ? code : externalCode(observe, [code]);
 }
 
-function notTail(context: TranslationContext): TranslationContext {
+function toNonTailContext(context: TranslationContext): TranslationContext {
   return { ...context, tail: undefined };
 }
 
@@ -160,7 +160,10 @@ function externalValue(
   return external.tag === "plain" ? external.value : external.at(location);
 }
 
-/** The function of a def: `outer` are the parameters of the groups around this one. */
+/**
+ * The def that a lambda belongs to. `outer` holds the parameters of its earlier parameter groups, and `groups` counts
+ * those groups.
+ */
 type Def = {
   readonly head: DefName;
   readonly outer: readonly LocalId[];
@@ -176,21 +179,22 @@ function lambdaCode(expr: Lambda, context: TranslationContext, def: Def | undefi
   const scope = createFunctionScope(context.scope, expr.params.length, self);
   const params = expr.params.map(({ local }) => local.id);
   const slots = params.map((id) => bind(scope, id));
-  const inside = { ...context, scope, tail: undefined };
-  if (def === undefined) return closureCode(scope.lambda, valueCode(expr.body, inside), meter);
+  const innerContext = { ...context, scope, tail: undefined };
+  if (def === undefined)
+    return closureCode(scope.lambda, valueCode(expr.body, innerContext), meter);
   const groups = def.groups + 1;
   const next = withoutTypes(expr.body);
   if (next.tag === "lambda") {
     const outer = [...def.outer, ...params];
-    const inner = lambdaCode(next, inside, { head: def.head, outer, groups });
+    const inner = lambdaCode(next, innerContext, { head: def.head, outer, groups });
     return closureCode(scope.lambda, inner, meter);
   }
   const outerSlots = def.outer.map((id) => bindOuter(scope, id));
   const tail = { head: def.head, groups, slots: [...outerSlots, ...slots] };
-  return closureCode(scope.lambda, valueCode(expr.body, { ...inside, tail }), meter);
+  return closureCode(scope.lambda, valueCode(expr.body, { ...innerContext, tail }), meter);
 }
 
-/** A parameter of an outer group becomes a variable, so that a call of the whole def can set it. */
+/** Copies a parameter of an outer group into a slot, so that a self call with all groups can overwrite it. */
 function bindOuter(scope: FunctionScope, id: LocalId): number {
   const index = capture(scope, id);
   const slot = bind(scope, id);
@@ -209,15 +213,18 @@ function callCode(expr: Apply, context: TranslationContext): Code {
   return code;
 }
 
-/** Goes down the first arguments of a chain such as `a.f().g()` and back up without a deep stack. */
+/**
+ * Translates a chain such as `a.f().g()` in a loop over the first arguments, so that a long chain cannot overflow the
+ * stack.
+ */
 function chainCode(expr: Apply, context: TranslationContext): Code {
   const { scope, tail } = context;
   const selfArgs = tail && findSelfCallArgs(expr, tail);
-  const inside = notTail(context);
+  const innerContext = toNonTailContext(context);
   if (tail !== undefined && selfArgs !== undefined) {
     scope.lambda.loops = true;
-    const parts = selfArgs.map((arg) => valueCode(arg, inside));
-    return againCode(scope.lambda, tail.slots, parts);
+    const parts = selfArgs.map((arg) => valueCode(arg, innerContext));
+    return tailCallCode(scope.lambda, tail.slots, parts);
   }
   const outer: Apply[] = [];
   let call = expr;
@@ -226,16 +233,21 @@ function chainCode(expr: Apply, context: TranslationContext): Code {
     call = first;
   }
   const [first, ...rest] = call.args;
-  const innermost = translateCall(call, first ? [valueCode(first, inside)] : [], rest, inside);
+  const innermost = translateCall(
+    call,
+    first ? [valueCode(first, innerContext)] : [],
+    rest,
+    innerContext,
+  );
   return outer.reduceRight(
-    (code, each) => translateCall(each, [code], each.args.slice(1), inside),
+    (code, each) => translateCall(each, [code], each.args.slice(1), innerContext),
     innermost,
   );
 }
 
 /** Translates a call whose first argument has been translated. */
 function translateCall(
-  { fn: callee, args: written, region }: Apply,
+  { fn: callee, args: argExprs, region }: Apply,
   first: readonly Code[],
   rest: readonly Expr[],
   context: TranslationContext,
@@ -245,9 +257,9 @@ function translateCall(
   const fn = withoutTypes(callee);
   if (fn.tag === "constructor") {
     const construction = constructCode(getConstructor(programContext.constructors, fn.ref), args);
-    const { notes, path } = programContext;
-    const note = notes?.constructed(fn.ref, written, { path, region });
-    return note === undefined ? construction : externalCode(note, [construction]);
+    const { hooks, path } = programContext;
+    const observe = hooks?.onConstruct(fn.ref, argExprs, { path, region });
+    return observe === undefined ? construction : externalCode(observe, [construction]);
   }
   if (fn.tag === "global") {
     const global = programContext.global(fn);
@@ -272,7 +284,7 @@ function canInline(
 ): boolean {
   return (
     lambda.params.length === args.length &&
-    size <= budget.left &&
+    size <= budget.remaining &&
     scope.top + args.length <= slotsMax
   );
 }
@@ -286,12 +298,12 @@ function inlinedCode(
   args: readonly Code[],
   { scope, budget }: TranslationContext,
 ): Code {
-  budget.left -= size;
+  budget.remaining -= size;
   const leave = enterInlined(scope);
   scope.depth = scope.top;
-  const steps = lambda.params.flatMap(({ local }, context) => {
-    const value = args[context];
-    if (value === undefined) throw new Error(`argument ${context} of an inlined call is missing`);
+  const steps = lambda.params.flatMap(({ local }, index) => {
+    const value = args[index];
+    if (value === undefined) throw new Error(`argument ${index} of an inlined call is missing`);
     return bindTo(scope, local.id, value) ? [] : [{ slot: bind(scope, local.id), value }];
   });
   if (programContext.meter !== undefined) {
@@ -305,7 +317,7 @@ function inlinedCode(
   return steps.length === 0 ? body : blockCode(steps, body);
 }
 
-/** Counts the step that the call would have been. */
+/** Returns code that counts one step for an inlined call, as the real call would have. */
 function countingCode({ step }: StepMeter): Code {
   const run: Run = () => {
     step();
@@ -322,7 +334,7 @@ function translateBlock(
   const { scope } = context;
   const { depth } = scope;
   const steps = bindings.map((binding) => {
-    const value = bindingCode(binding, notTail(context));
+    const value = bindingCode(binding, toNonTailContext(context));
     return { slot: bind(scope, binding.local.id), value };
   });
   const result = valueCode(body, context);
@@ -343,17 +355,17 @@ function bindingCode({ value, recursive, local }: Binding, context: TranslationC
  */
 function translateMatch(expr: ExprOf<"match">, context: TranslationContext): Code {
   const { scope } = context;
-  const { top: before } = scope;
+  const { top: previousTop } = scope;
   scope.top = scope.depth;
-  const scrutinee = valueCode(expr.scrutinee, notTail(context));
-  let free = scope.top;
-  scope.top = Math.max(before, scope.top);
+  const scrutinee = valueCode(expr.scrutinee, toNonTailContext(context));
+  let firstFreeSlot = scope.top;
+  scope.top = Math.max(previousTop, scope.top);
   const branches = expr.branches.map((branch) => {
     const { top, ...source } = translateBranch(branch, context);
-    free = Math.max(free, top);
+    firstFreeSlot = Math.max(firstFreeSlot, top);
     return source;
   });
-  return matchCode(scrutinee, branches, createSlotAllocator(scope, free));
+  return matchCode(scrutinee, branches, createSlotAllocator(scope, firstFreeSlot));
 }
 
 function translateBranch(
@@ -364,7 +376,7 @@ function translateBranch(
   const { depth, top } = scope;
   scope.top = depth;
   const pattern = translatePattern(branch.pattern, context);
-  const guard = branch.guard && guardCode(branch.guard, notTail(context));
+  const guard = branch.guard && guardCode(branch.guard, toNonTailContext(context));
   const used = scope.top;
   const body = valueCode(branch.body, context);
   scope.depth = depth;
@@ -376,11 +388,11 @@ function translatePattern(
   pattern: CoreBranch["pattern"],
   { scope, programContext }: TranslationContext,
 ): SlotPattern {
-  const slotOf = ({ id }: { readonly id: LocalId }) => bind(scope, id);
-  return toPattern(pattern, { constructors: programContext.constructors, slotOf });
+  const getSlot = ({ id }: { readonly id: LocalId }) => bind(scope, id);
+  return toPattern(pattern, { constructors: programContext.constructors, getSlot });
 }
 
-/** The names that a `matches` binds keep their slots for the branch's body. */
+/** Translates a guard. Names bound by a `matches` guard keep their slots, so that the branch's body can use them. */
 function guardCode(guard: Guard, context: TranslationContext): Code {
   if (guard.tag === "condition") return valueCode(guard.condition, context);
   const value = valueCode(guard.value, context);

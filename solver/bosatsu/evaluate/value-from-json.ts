@@ -20,7 +20,7 @@ export type DecodedValue = Result<Value, readonly JsonProblem[]>;
  */
 export function valueFromJson(json: JsonTree, type: Type, types: ValueTypes): DecodedValue {
   const problems: JsonProblem[] = [];
-  const value = decode(json, type, { types, problems, above: undefined, step: "" });
+  const value = decode(json, type, { types, problems, parent: undefined, step: "" });
   return value === undefined || problems.length > 0
     ? { ok: false, error: problems }
     : { ok: true, value };
@@ -28,19 +28,19 @@ export function valueFromJson(json: JsonTree, type: Type, types: ValueTypes): De
 
 type DecodeContext = {
   readonly types: ValueTypes;
-  /** Filled on the way. */
+  /** Collects the problems found during decoding. */
   readonly problems: JsonProblem[];
   /** The parent. The pointer is built only when there is a problem. */
-  readonly above: DecodeContext | undefined;
+  readonly parent: DecodeContext | undefined;
   readonly step: string | number;
 };
 
 function descend(context: DecodeContext, step: string | number): DecodeContext {
-  return { types: context.types, problems: context.problems, above: context, step };
+  return { types: context.types, problems: context.problems, parent: context, step };
 }
 
-function getPointer({ above, step }: DecodeContext): string {
-  return above === undefined ? "" : appendPointer(getPointer(above), step);
+function getPointer({ parent, step }: DecodeContext): string {
+  return parent === undefined ? "" : appendPointer(getPointer(parent), step);
 }
 
 /** Decodes one value, or returns `undefined` after reporting a problem. */
@@ -158,7 +158,10 @@ function decodeTuple(
   return items && [0, ...items];
 }
 
-/** Decodes `null` or the value; where the value may be `null` itself, an array of none or one. */
+/**
+ * Decodes an Option from `null` or the bare value. A nested Option is an array of zero or one items instead, because
+ * its content may itself be `null`.
+ */
 function decodeOption(json: JsonTree, item: Type, context: DecodeContext): Value | undefined {
   if (getTypeShape(item, context.types).tag !== "Option") {
     if (json === null) return none;
@@ -192,10 +195,10 @@ function decodeDict(
       : reportMismatch(childContext, "a string key", name);
     if (value !== undefined) entries.push([name, value]);
   }
-  return entries.length === json.size ? context.types.dictOf(entries) : undefined;
+  return entries.length === json.size ? context.types.createDict(entries) : undefined;
 }
 
-/** Decodes a struct from an object of its fields. Any other constructor is named; see `valueToJson`. */
+/** Decodes a struct from an object of its fields. An enum's JSON also names the constructor; see `valueToJson`. */
 function decodeData(
   json: JsonTree,
   { name, constructors }: Extract<TypeShape, { tag: "data" }>,
@@ -205,19 +208,19 @@ function decodeData(
   if (only !== undefined && constructors.length === 1 && only.name === name) {
     return decodeFields(json, only, 0, context);
   }
-  const named = findConstructor(json);
-  const index = constructors.findIndex((variant) => variant.name === named?.name);
+  const constructorJson = findConstructor(json);
+  const index = constructors.findIndex((variant) => variant.name === constructorJson?.name);
   const variant = constructors[index];
-  if (named === undefined || variant === undefined) {
-    const choice = constructors.map(describeJsonForm).join(", ");
-    return reportMismatch(context, `a constructor of ${name} (${choice})`, json);
+  if (constructorJson === undefined || variant === undefined) {
+    const expectedForms = constructors.map(describeJsonForm).join(", ");
+    return reportMismatch(context, `a constructor of ${name} (${expectedForms})`, json);
   }
-  if (variant.fields.length === 0 && named.fields === undefined) return [index];
-  if (variant.fields.length === 0 || named.fields === undefined) {
+  if (variant.fields.length === 0 && constructorJson.fields === undefined) return [index];
+  if (variant.fields.length === 0 || constructorJson.fields === undefined) {
     return reportMismatch(context, describeJsonForm(variant), json);
   }
   const childContext = descend(context, variant.name);
-  return decodeFields(named.fields, variant, index, childContext);
+  return decodeFields(constructorJson.fields, variant, index, childContext);
 }
 
 function findConstructor(
@@ -251,7 +254,7 @@ function decodeFields(
     const childContext = descend(context, field.name);
     const item = json.get(field.name);
     const value =
-      item === undefined ? context.types.defaultOf(field) : decode(item, field.type, childContext);
+      item === undefined ? context.types.getDefault(field) : decode(item, field.type, childContext);
     if (value !== undefined) values.push(value);
     else if (item === undefined) {
       report(childContext, "missing field", `the field ${field.name} of ${name} is missing`);

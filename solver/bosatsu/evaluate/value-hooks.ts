@@ -8,11 +8,11 @@ import type { Fn } from "../tree/value.ts";
  */
 export type ValueHooks = {
   /** Called for each use of a constructor; `args` is empty where it is passed as a function. */
-  readonly constructed: (
+  readonly onConstruct: (
     ref: ConstructorRef,
     args: readonly Expr[],
     location: SourceLocation,
   ) => Fn | undefined;
   /** Called for each item of a list literal. */
-  readonly listed: (item: Expr, location: SourceLocation) => Fn | undefined;
+  readonly onListItem: (item: Expr, location: SourceLocation) => Fn | undefined;
 };

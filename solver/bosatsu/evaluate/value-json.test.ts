@@ -7,7 +7,7 @@ import { valueFromJson } from "./value-from-json.ts";
 import { valueToJson } from "./value-json.ts";
 import { formatValueLiteral } from "./value-text.ts";
 
-/** A value named after its type, so that a row can ask for the type by that name. */
+/** Declares one sample value per type, so that a test row can select a type by the value's name. */
 const declarations = `
 struct Transfer(source: String, target: String, amount: Int)
 
@@ -56,23 +56,26 @@ function = (x: Int) -> x
 any = Any(1)
 `;
 
-const running = run(declarations);
+const sampleProgram = run(declarations);
 
-function tree(text: string): JsonTree {
-  const read = readExactJson(text);
-  if (!read.ok) throw new Error(`${text}: ${read.error.message}`);
-  return read.value;
+function parseJsonTree(text: string): JsonTree {
+  const parsed = readExactJson(text);
+  if (!parsed.ok) throw new Error(`${text}: ${parsed.error.message}`);
+  return parsed.value;
 }
 
-/** The value as a literal, or the problems. */
-function decoded(name: string, json: JsonTree): string {
-  const type = running.type(name);
-  const result = valueFromJson(json, type, running.types);
-  if (result.ok) return formatValueLiteral(result.value, type, running.types);
+/** Decodes JSON as the type of the named sample. Returns the value as a literal, or the formatted problems. */
+function decodeToLiteral(name: string, json: JsonTree): string {
+  const type = sampleProgram.type(name);
+  const result = valueFromJson(json, type, sampleProgram.types);
+  if (result.ok) return formatValueLiteral(result.value, type, sampleProgram.types);
   return result.error.map((each) => `${each.code} ${each.pointer}: ${each.message}`).join("; ");
 }
 
-/** Both the value that the JSON is read as and, from that value, the JSON without its white space. */
+/**
+ * Rows of sample name, JSON and Bosatsu literal. The JSON decodes to the literal, and encodes back to the same JSON
+ * apart from white space.
+ */
 const forms = [
   ["int", '"12"', "12"],
   ["int", '"-9007199254740993"', "-9007199254740993"],
@@ -102,14 +105,21 @@ const forms = [
 ] as const;
 
 describe("JSON forms of values", () => {
-  test.for(forms)("%s %s is %s", ([name, json, literal]) => {
-    expect(decoded(name, tree(json))).toBe(literal);
-    const result = valueFromJson(tree(json), running.type(name), running.types);
-    if (!result.ok) throw new Error("seen above");
-    const back = valueToJson(result.value, running.type(name), running.types);
-    if (!back.ok) throw new Error(back.error.message);
-    expect(tree(back.value)).toEqual(tree(json));
-  });
+  test.for(forms)(
+    "as type %s, the JSON %s decodes to %s and encodes back",
+    ([name, json, literal]) => {
+      expect(decodeToLiteral(name, parseJsonTree(json))).toBe(literal);
+      const result = valueFromJson(
+        parseJsonTree(json),
+        sampleProgram.type(name),
+        sampleProgram.types,
+      );
+      if (!result.ok) throw new Error("decoding failed");
+      const reencoded = valueToJson(result.value, sampleProgram.type(name), sampleProgram.types);
+      if (!reencoded.ok) throw new Error(reencoded.error.message);
+      expect(parseJsonTree(reencoded.value)).toEqual(parseJsonTree(json));
+    },
+  );
 
   test.for([
     ["int", "12", "12"],
@@ -117,8 +127,8 @@ describe("JSON forms of values", () => {
     ["float", "3", "3.0"],
     ["dict", '{"b":1,"a":"2"}', '{"a": 2, "b": 1}'],
     ["transfer", '{"amount":1,"target":"B","source":"A"}', 'Transfer("A", "B", 1)'],
-  ] as const)("%s reads %s too", ([name, json, literal]) => {
-    expect(decoded(name, tree(json))).toBe(literal);
+  ] as const)("as type %s, the non-canonical JSON %s is also accepted", ([name, json, literal]) => {
+    expect(decodeToLiteral(name, parseJsonTree(json))).toBe(literal);
   });
 
   test("the JSON text has one line per field or item", () => {
@@ -150,7 +160,7 @@ describe("JSON forms of values", () => {
   test("a dictionary with non-string keys is encoded as pairs in key order", () => {
     const program = run("v = empty_Dict(Order(cmp_Int)).add_key(10, 1).add_key(9, 2)");
     const encoded = valueToJson(program.value("v"), program.type("v"), program.types);
-    expect(encoded.ok && tree(encoded.value)).toEqual([
+    expect(encoded.ok && parseJsonTree(encoded.value)).toEqual([
       ["9", "2"],
       ["10", "1"],
     ]);
@@ -169,14 +179,14 @@ describe("JSON forms of values", () => {
   });
 });
 
-const digits = "an integer, as a number or a decimal string";
+const intDescription = "an integer, as a number or a decimal string";
 
 describe("decoding errors", () => {
   test.for([
-    ["int", "1.5", `wrong type : expected ${digits}, found a non-integer number`],
-    ["int", '"01"', `wrong type : expected ${digits}, found "01"`],
-    ["int", '"+1"', `wrong type : expected ${digits}, found "+1"`],
-    ["int", "null", `wrong type : expected ${digits}, found null`],
+    ["int", "1.5", `wrong type : expected ${intDescription}, found a non-integer number`],
+    ["int", '"01"', `wrong type : expected ${intDescription}, found "01"`],
+    ["int", '"+1"', `wrong type : expected ${intDescription}, found "+1"`],
+    ["int", "null", `wrong type : expected ${intDescription}, found null`],
     ["string", '"\\ud83d"', 'wrong type : expected a string, found "\\ud83d"'],
     ["char", '"ab"', 'wrong type : expected a string of one character, found "ab"'],
     ["pair", '["1"]', "wrong type : expected an array of 2, found one of 1"],
@@ -195,7 +205,7 @@ describe("decoding errors", () => {
     [
       "shapes",
       '["Point",{"Circle":{"radius":true}}]',
-      `wrong type /1/Circle/radius: expected ${digits}, found true`,
+      `wrong type /1/Circle/radius: expected ${intDescription}, found true`,
     ],
     [
       "transfer",
@@ -210,15 +220,15 @@ describe("decoding errors", () => {
     [
       "transfer",
       '{"source":1,"target":"B","amount":true}',
-      `wrong type /source: expected a string, found an integer; wrong type /amount: expected ${digits}, found true`,
+      `wrong type /source: expected a string, found an integer; wrong type /amount: expected ${intDescription}, found true`,
     ],
     ["dict", "[]", "wrong type : expected an object, found an array"],
-    ["dict", '{"k":null}', `wrong type /k: expected ${digits}, found null`],
+    ["dict", '{"k":null}', `wrong type /k: expected ${intDescription}, found null`],
     ["by_int", "{}", "no JSON form : a Dict is read from JSON only when its keys are Strings"],
     ["function", "1", "no JSON form : cannot represent a function in JSON"],
     ["any", '{"value":1}', "no JSON form /value: cannot represent b in JSON"],
-  ] as const)("%s from %s: %s", ([name, json, problems]) => {
-    expect(decoded(name, tree(json))).toBe(problems);
+  ] as const)("decoding as type %s rejects %s with: %s", ([name, json, problems]) => {
+    expect(decodeToLiteral(name, parseJsonTree(json))).toBe(problems);
   });
 });
 
@@ -227,13 +237,13 @@ test("property: arbitrary string keys, numbers and strings round-trip through JS
   fc.assert(
     fc.property(fc.array(fc.tuple(text, fc.bigInt()), { maxLength: 8 }), (entries) => {
       const json = new Map(entries);
-      const type = running.type("dict");
-      const result = valueFromJson(json, type, running.types);
+      const type = sampleProgram.type("dict");
+      const result = valueFromJson(json, type, sampleProgram.types);
       if (!result.ok) throw new Error(JSON.stringify(result.error));
-      const back = valueToJson(result.value, type, running.types);
-      if (!back.ok) throw new Error(back.error.message);
+      const reencoded = valueToJson(result.value, type, sampleProgram.types);
+      if (!reencoded.ok) throw new Error(reencoded.error.message);
       const expected = new Map([...json].map(([key, value]) => [key, String(value)]));
-      expect(tree(back.value)).toEqual(expected);
+      expect(parseJsonTree(reencoded.value)).toEqual(expected);
     }),
   );
 });

@@ -48,7 +48,7 @@ type EncodeItem = {
   readonly indent: string;
 };
 
-type Types = ValueTypes & { readonly ints: "text" | "numbers" };
+type EncodeContext = ValueTypes & { readonly ints: "text" | "numbers" };
 
 type Pieces = readonly (string | EncodeItem)[];
 
@@ -61,7 +61,7 @@ function createUnrepresentableProblem({ pointer }: EncodeItem, shape: TypeShape)
   };
 }
 
-function encode(part: EncodeItem, shape: TypeShape, types: Types): Pieces | undefined {
+function encode(part: EncodeItem, shape: TypeShape, types: EncodeContext): Pieces | undefined {
   const { value } = part;
   switch (shape.tag) {
     case "Int":
@@ -73,39 +73,39 @@ function encode(part: EncodeItem, shape: TypeShape, types: Types): Pieces | unde
     case "Bool":
       return [JSON.stringify(value)];
     case "List":
-      return array(
+      return encodeArray(
         part,
         listToArray(value).map((item) => ({ value: item, type: shape.item })),
       );
     case "tuple": {
       const data = asData(value);
       const items = shape.items.map((type, at) => ({ value: getField(data, at + 1), type }));
-      return array(part, items);
+      return encodeArray(part, items);
     }
     case "Option":
-      return optionPieces(part, shape.item, types);
+      return encodeOption(part, shape.item, types);
     case "Dict":
-      return dictPieces(part, shape, types);
+      return encodeDict(part, shape, types);
     case "data":
-      return dataPieces(part, shape);
+      return encodeData(part, shape);
     default:
       return undefined;
   }
 }
 
-type Typed = { readonly value: Value; readonly type: Type };
+type TypedValue = { readonly value: Value; readonly type: Type };
 
-function array(part: EncodeItem, items: readonly Typed[]): Pieces {
+function encodeArray(part: EncodeItem, items: readonly TypedValue[]): Pieces {
   const indent = `${part.indent}  `;
   const lines = items.map(
     (item, at): Pieces => [{ ...item, pointer: appendPointer(part.pointer, at), indent }],
   );
-  return container("[]", lines, part.indent);
+  return encodeContainer("[]", lines, part.indent);
 }
 
-function object(
+function encodeObject(
   { pointer, indent: outer }: EncodeItem,
-  fields: readonly (Typed & { readonly name: string })[],
+  fields: readonly (TypedValue & { readonly name: string })[],
 ): Pieces {
   const indent = `${outer}  `;
   const lines = fields.map(
@@ -114,43 +114,43 @@ function object(
       { value, type, pointer: appendPointer(pointer, name), indent },
     ],
   );
-  return container("{}", lines, outer);
+  return encodeContainer("{}", lines, outer);
 }
 
-function container(brackets: "[]" | "{}", lines: readonly Pieces[], indent: string): Pieces {
+function encodeContainer(brackets: "[]" | "{}", lines: readonly Pieces[], indent: string): Pieces {
   if (lines.length === 0) return [brackets];
   const inner = lines.flatMap((line, at) => [`${at === 0 ? "" : ","}${indent}  `, ...line]);
   return [brackets.charAt(0), ...inner, `${indent}${brackets.charAt(1)}`];
 }
 
-function optionPieces(part: EncodeItem, item: Type, types: ValueTypes): Pieces {
+function encodeOption(part: EncodeItem, item: Type, types: ValueTypes): Pieces {
   const data = asData(part.value);
   const isNested = getTypeShape(item, types).tag === "Option";
   if (data[0] === 0) return [isNested ? "[]" : "null"];
   const inner = { value: getField(data, 1), type: item };
-  return isNested ? array(part, [inner]) : [{ ...part, ...inner }];
+  return isNested ? encodeArray(part, [inner]) : [{ ...part, ...inner }];
 }
 
-function dictPieces(
+function encodeDict(
   part: EncodeItem,
   { key, value: inner }: Extract<TypeShape, { tag: "Dict" }>,
   types: ValueTypes,
 ): Pieces {
-  const entries = types.entriesOf(part.value);
+  const entries = types.getEntries(part.value);
   if (getTypeShape(key, types).tag === "String") {
-    return object(
+    return encodeObject(
       part,
       entries.map(([name, value]) => ({ name: String(name), value, type: inner })),
     );
   }
   const pair = tupleType([key, inner]);
-  return array(
+  return encodeArray(
     part,
     entries.map(([name, value]) => ({ value: [0, name, value], type: pair })),
   );
 }
 
-function dataPieces(
+function encodeData(
   part: EncodeItem,
   { name, constructors }: Extract<TypeShape, { tag: "data" }>,
 ): Pieces {
@@ -158,21 +158,21 @@ function dataPieces(
   const variant = constructors[data[0]];
   if (variant === undefined) throw new Error(`${name} has no constructor ${data[0]}`);
   if (constructors.length === 1 && variant.name === name)
-    return object(part, getTypedFields(part, variant));
+    return encodeObject(part, getTypedFields(part, variant));
   if (variant.fields.length === 0) return [JSON.stringify(variant.name)];
   const indent = `${part.indent}  `;
-  const inside = { ...part, pointer: appendPointer(part.pointer, variant.name), indent };
+  const variantItem = { ...part, pointer: appendPointer(part.pointer, variant.name), indent };
   const line = [
     `${JSON.stringify(variant.name)}: `,
-    ...object(inside, getTypedFields(part, variant)),
+    ...encodeObject(variantItem, getTypedFields(part, variant)),
   ];
-  return container("{}", [line], part.indent);
+  return encodeContainer("{}", [line], part.indent);
 }
 
 function getTypedFields(
   { value }: EncodeItem,
   { fields }: Variant,
-): readonly (Typed & { name: string })[] {
+): readonly (TypedValue & { name: string })[] {
   const data = asData(value);
   return fields.map(({ name, type }, at) => ({ name, type, value: getField(data, at + 1) }));
 }

@@ -18,7 +18,7 @@ struct Fix[f: +* -> *](held: f[Int])
 pairs: Pairs[Int] = [(1, 2)]
 `;
 
-// What is written twice reads back as itself.
+// Each of these literals evaluates to a value that is formatted as the same text.
 const literals = [
   "0",
   "-9007199254740993",
@@ -53,7 +53,7 @@ const literals = [
   'Assertion(True, "m")',
 ] as const;
 
-const others = [
+const nonRoundTripRows = [
   ["x -> add(x, 1)", "<function>"],
   ["Any(1, int_to_String)", "Any(<b>, <function>)"],
   ["pairs", "[(1, 2)]"],
@@ -65,7 +65,7 @@ const others = [
   ["0x1F", "31"],
 ] as const;
 
-const rows = [...literals.map((literal) => [literal, literal] as const), ...others];
+const rows = [...literals.map((literal) => [literal, literal] as const), ...nonRoundTripRows];
 const formatted = evaluateExpressions(
   declarations,
   rows.map(([expression]) => expression),

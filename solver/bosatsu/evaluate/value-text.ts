@@ -5,21 +5,20 @@ import { asData, getField, listToArray } from "./data.ts";
 import { getTypeShape, type TypeShape, type ValueTypes, type Variant } from "./value-types.ts";
 
 /**
- * Formats a value as a Bosatsu literal of its type, constructors with positional fields. What has no
- * literal stands in angle brackets: `<function>`, `<IO>` for a host's value, `<a>` where the type is
- * unknown.
+ * Formats a value as a Bosatsu literal of its type. Constructors use positional fields. A value without a literal form
+ * appears in angle brackets: `<function>`, `<IO>` for a host value, or `<a>` if the type is unknown.
  */
 export function formatValueLiteral(value: Value, type: Type, types: ValueTypes): string {
-  return assemble<Typed>({ value, type }, (part) =>
-    pieces(part.value, getTypeShape(part.type, types), types),
+  return assemble<TypedValue>({ value, type }, (part) =>
+    expandValue(part.value, getTypeShape(part.type, types), types),
   );
 }
 
-type Typed = { readonly value: Value; readonly type: Type };
+type TypedValue = { readonly value: Value; readonly type: Type };
 
-type Piece = string | Typed;
+type Piece = string | TypedValue;
 
-function pieces(value: Value, shape: TypeShape, types: ValueTypes): readonly Piece[] {
+function expandValue(value: Value, shape: TypeShape, types: ValueTypes): readonly Piece[] {
   switch (shape.tag) {
     case "Int":
       return [String(value)];
@@ -38,7 +37,7 @@ function pieces(value: Value, shape: TypeShape, types: ValueTypes): readonly Pie
         "]",
       );
     case "tuple":
-      return tuplePieces(value, shape.items);
+      return expandTuple(value, shape.items);
     case "Option": {
       const data = asData(value);
       if (data[0] === 0) return ["None"];
@@ -46,7 +45,7 @@ function pieces(value: Value, shape: TypeShape, types: ValueTypes): readonly Pie
     }
     case "Dict": {
       const entries = types
-        .entriesOf(value)
+        .getEntries(value)
         .map(([key, inner]): Piece[] => [
           { value: key, type: shape.key },
           ": ",
@@ -55,7 +54,7 @@ function pieces(value: Value, shape: TypeShape, types: ValueTypes): readonly Pie
       return wrapItems("{", entries, "}");
     }
     case "data":
-      return dataPieces(value, shape.constructors);
+      return expandData(value, shape.constructors);
     case "function":
       return ["<function>"];
     case "external":
@@ -68,13 +67,13 @@ function wrapItems(open: string, items: readonly (readonly Piece[])[], close: st
   return [open, ...items.flatMap((item, at) => (at === 0 ? item : [", ", ...item])), close];
 }
 
-function tuplePieces(value: Value, items: readonly Type[]): readonly Piece[] {
+function expandTuple(value: Value, items: readonly Type[]): readonly Piece[] {
   const data = asData(value);
   const parts = items.map((type, at): Piece[] => [{ value: getField(data, at + 1), type }]);
   return wrapItems("(", parts, items.length === 1 ? ",)" : ")");
 }
 
-function dataPieces(value: Value, constructors: readonly Variant[]): readonly Piece[] {
+function expandData(value: Value, constructors: readonly Variant[]): readonly Piece[] {
   const data = asData(value);
   const variant = constructors[data[0]];
   if (variant === undefined) throw new Error(`a type of ${constructors.length} has no ${data[0]}`);
@@ -101,7 +100,7 @@ const shortEscapes: ReadonlyMap<string, string> = new Map([
   ["\\", "\\\\"],
 ]);
 
-/** Escapes the quote, what begins an interpolation, and what does not print. */
+/** Quotes a text, escaping the quote character, the start of an interpolation, and unprintable characters. */
 function quoteText(text: string, quote: string): string {
   const inner = text.replaceAll(/[\\"']|\$(?=\.?\{)|[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/gu, (special) => {
     if (special === "$" || special === quote) return `\\${special}`;

@@ -6,20 +6,20 @@ import type { Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
 import { asData, getField, listToArray } from "./data.ts";
 import type { Evaluation } from "./evaluate.ts";
-import { gatherDict } from "./native-dict.ts";
+import { createDictBuilder } from "./native-dict.ts";
 
 /** The structure of a type. Values carry no types at run time, so printing and decoding follow this. */
 export type TypeShape =
   | { readonly tag: "Int" | "Float64" | "String" | "Char" | "Bool" }
   | { readonly tag: "List" | "Option"; readonly item: Type }
-  /** No items is Unit. */
+  /** A tuple with no items is Unit. */
   | { readonly tag: "tuple"; readonly items: readonly Type[] }
   | { readonly tag: "Dict"; readonly key: Type; readonly value: Type }
   | { readonly tag: "data"; readonly name: string; readonly constructors: readonly Variant[] }
   | { readonly tag: "function" }
   /** A host's type, by its name. */
   | { readonly tag: "external"; readonly name: string }
-  /** The value of a type variable: nothing can be said of it. */
+  /** A type variable, whose values have no known structure. */
   | { readonly tag: "variable"; readonly name: string };
 
 export type Variant = {
@@ -34,14 +34,14 @@ export type Variant = {
 /** The types of a program, and the helpers for decoding and formatting dictionaries. */
 export type ValueTypes = {
   readonly declaration: (packageName: string, name: string) => TypeDeclaration | undefined;
-  /** Key and value of each entry, in the order of the keys. */
-  readonly entriesOf: (dict: Value) => readonly (readonly [Value, Value])[];
-  /** A dictionary with String keys. The last of equal keys wins. */
-  readonly dictOf: (entries: Iterable<readonly [string, Value]>) => Value;
+  /** Returns the key and value of each entry, in key order. */
+  readonly getEntries: (dict: Value) => readonly (readonly [Value, Value])[];
+  /** Builds a dictionary with String keys. For duplicate keys, the last entry wins. */
+  readonly createDict: (entries: Iterable<readonly [string, Value]>) => Value;
   /** Returns a builder for a large dictionary, which rejects duplicate keys. */
-  readonly gatherDict: () => ReturnType<typeof gatherDict>;
+  readonly createDictBuilder: () => ReturnType<typeof createDictBuilder>;
   /** Returns a field's default value, if it has one. */
-  readonly defaultOf: (field: Variant["fields"][number]) => Value | undefined;
+  readonly getDefault: (field: Variant["fields"][number]) => Value | undefined;
   readonly shapes: WeakMap<Type, TypeShape>;
 };
 
@@ -59,14 +59,15 @@ export function createValueTypes(
     evaluation.call(asFn(evaluation.value(predef, name)), ...args);
   return {
     declaration: (packageName, name) => declarations.get(packageName)?.get(name),
-    entriesOf: (dict) => listToArray(call("items", dict)).map(toEntry),
-    dictOf: (entries) => {
+    getEntries: (dict) => listToArray(call("items", dict)).map(toEntry),
+    createDict: (entries) => {
       let dict = call("empty_Dict", evaluation.value(predef, "string_Order"));
       for (const [key, value] of entries) dict = call("add_key", dict, key, value);
       return dict;
     },
-    gatherDict: () => gatherDict(call("empty_Dict", evaluation.value(predef, "string_Order"))),
-    defaultOf: ({ default: from }) => from && evaluation.value(from.package, from.name),
+    createDictBuilder: () =>
+      createDictBuilder(call("empty_Dict", evaluation.value(predef, "string_Order"))),
+    getDefault: ({ default: from }) => from && evaluation.value(from.package, from.name),
     shapes: new WeakMap(),
   };
 }
@@ -77,14 +78,14 @@ function toEntry(pair: Value): readonly [Value, Value] {
 }
 
 export function getTypeShape(type: Type, types: ValueTypes): TypeShape {
-  const known = types.shapes.get(type);
-  if (known !== undefined) return known;
-  const shape = newShape(type, types);
+  const cached = types.shapes.get(type);
+  if (cached !== undefined) return cached;
+  const shape = computeShape(type, types);
   types.shapes.set(type, shape);
   return shape;
 }
 
-function newShape(type: Type, types: ValueTypes): TypeShape {
+function computeShape(type: Type, types: ValueTypes): TypeShape {
   if (type.tag === "forall" || type.tag === "exists") return getTypeShape(type.body, types);
   if (type.tag === "meta" && type.meta.solution !== undefined) {
     return getTypeShape(type.meta.solution, types);
@@ -94,16 +95,16 @@ function newShape(type: Type, types: ValueTypes): TypeShape {
     return { tag: "variable", name: "name" in head ? head.name : "?" };
   }
   if (head.package === predef) {
-    const shape = predefShape(head.name, args);
+    const shape = getPredefShape(head.name, args);
     if (shape !== undefined) return shape;
   }
   const declaration = types.declaration(head.package, head.name);
   return declaration === undefined
     ? { tag: "external", name: head.name }
-    : declaredShape(declaration, args, types);
+    : getDeclaredShape(declaration, args, types);
 }
 
-function predefShape(name: string, args: readonly Type[]): TypeShape | undefined {
+function getPredefShape(name: string, args: readonly Type[]): TypeShape | undefined {
   const [first, second] = args;
   switch (name) {
     case "Int":
@@ -125,7 +126,7 @@ function predefShape(name: string, args: readonly Type[]): TypeShape | undefined
   }
 }
 
-function declaredShape(
+function getDeclaredShape(
   { name, params, body }: TypeDeclaration,
   args: readonly Type[],
   types: ValueTypes,
@@ -149,7 +150,8 @@ function declaredShape(
 }
 
 /**
- * Substitutes type arguments into a constructor's fields. Its existentials have other names, and stay.
+ * Substitutes type arguments into a constructor's fields. Its existential variables have distinct names, so they are
+ * left unchanged.
  */
 function instantiateVariant(
   { name, fields }: ConstructorDeclaration,

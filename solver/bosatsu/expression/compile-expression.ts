@@ -34,19 +34,22 @@ export function compileExpression(
   sources: readonly Source[],
   expression: string,
 ): Result<CompiledExpression, readonly string[]> {
-  const around = normalizeSource(sources.at(-1) ?? emptySource);
-  const others = sources.slice(0, -1);
-  const name = pickUnusedName(around.text);
-  const written = expression.includes("\n") ? `(\n${expression}\n)` : expression;
-  let { text } = around;
+  const hostSource = normalizeSource(sources.at(-1) ?? emptySource);
+  const otherSources = sources.slice(0, -1);
+  const name = pickUnusedName(hostSource.text);
+  const wrappedExpression = expression.includes("\n") ? `(\n${expression}\n)` : expression;
+  let { text } = hostSource;
   for (;;) {
     const start = `${text.trimEnd()}\n`;
-    const extendedSource = { path: around.path, text: `${start}${name} = ${written}\n` };
-    const compilation = compile([...others, extendedSource], { lints: "warn" });
+    const extendedSource = {
+      path: hostSource.path,
+      text: `${start}${name} = ${wrappedExpression}\n`,
+    };
+    const compilation = compile([...otherSources, extendedSource], { lints: "warn" });
     const from = start.length + name.length + " = ".length;
     const errors = compilation.problems.filter((problem) => !isLint(problem));
     if (errors.length === 0)
-      return { ok: true, value: lookUp(compilation, extendedSource.path, name) };
+      return { ok: true, value: getCompiledExpression(compilation, extendedSource.path, name) };
     const missing = errors.flatMap(
       (problem) => findMissingImport(compilation, problem, from) ?? [],
     );
@@ -64,21 +67,25 @@ function pickUnusedName(text: string): string {
   return name;
 }
 
-function lookUp({ packages }: Compilation, path: string, written: string): CompiledExpression {
-  const found = packages.find(({ resolved }) => resolved.path === path);
-  const value = found?.resolved.values.findLast(
-    (it) => it.tag === "value" && it.written === written,
+function getCompiledExpression(
+  { packages }: Compilation,
+  path: string,
+  bindingName: string,
+): CompiledExpression {
+  const checkedPackage = packages.find(({ resolved }) => resolved.path === path);
+  const value = checkedPackage?.resolved.values.findLast(
+    (it) => it.tag === "value" && it.written === bindingName,
   );
-  const type = value && found?.valueTypes.get(value.name);
-  if (found === undefined || value === undefined || type === undefined) {
-    throw new Error(`${written} was compiled without a value`);
+  const type = value && checkedPackage?.valueTypes.get(value.name);
+  if (checkedPackage === undefined || value === undefined || type === undefined) {
+    throw new Error(`${bindingName} was compiled without a value`);
   }
-  return { package: found, packages, name: value.name, type };
+  return { package: checkedPackage, packages, name: value.name, type };
 }
 
 type Export = { readonly name: string; readonly from: string };
 
-/** Returns the import that an unknown name of the expression lacks, where only one package exports it. */
+/** Returns the import that would resolve an unknown name in the expression, if exactly one package exports that name. */
 function findMissingImport(
   { packages }: Compilation,
   problem: Problem,
@@ -94,10 +101,10 @@ function findMissingImport(
 }
 
 function findExporters(name: string, packages: readonly CheckedPackage[]): readonly string[] {
-  const known = new Map(packages.map((it) => [it.resolved.name, it]));
+  const packagesByName = new Map(packages.map((it) => [it.resolved.name, it]));
   for (const each of libraryNames())
-    if (!known.has(each)) known.set(each, loadLibraryPackage(each));
-  return [...known].flatMap(([owner, { resolved }]) => {
+    if (!packagesByName.has(each)) packagesByName.set(each, loadLibraryPackage(each));
+  return [...packagesByName].flatMap(([owner, { resolved }]) => {
     const { values, constructors } = getPackageExports(resolved);
     return values.has(name) || constructors.has(name) ? [owner] : [];
   });
@@ -115,12 +122,12 @@ function renderErrors(
       return renderProblem(problem, texts.get(problem.path) ?? "");
     }
     const { start, end } = problem.region;
-    const moved = {
+    const relocatedProblem = {
       ...problem,
       path: expressionPath,
       region: { start: start - from, end: end - from },
     };
-    const message = renderProblem(moved, text.slice(from));
+    const message = renderProblem(relocatedProblem, text.slice(from));
     if (problem.code !== "VarNotInScope") return message;
     const exporters = findExporters(problem.name, packages);
     if (exporters.length < 2) return message;

@@ -6,49 +6,57 @@ import { handleReplLine, type ReplSession } from "./session.ts";
 function runLines(...lines: readonly string[]): readonly string[] {
   let session: ReplSession = { sources: [emptySource], pendingInput: "" };
   return lines.map((line) => {
-    const answer = handleReplLine(session, line, () => {});
+    const response = handleReplLine(session, line, () => {});
     session =
-      answer.session.sources.length === 0
+      response.session.sources.length === 0
         ? { sources: [emptySource], pendingInput: "" }
-        : answer.session;
-    return answer.text?.trim() ?? answer.error?.split("\n")[0] ?? "";
+        : response.session;
+    return response.text?.trim() ?? response.error?.split("\n")[0] ?? "";
   });
 }
 
 test.each([
   [
-    "values with their types",
+    "prints each value with its type",
     ["add(1, 2)", "'a'", "[1, 2]"],
     ["3: Int", '"a": String', "[1, 2]: List[Int]"],
   ],
   [
-    "definitions are kept, and may be given anew",
+    "keeps definitions, and allows redefining them",
     ["x = 1", "x.add(1)", "x = 5", "x"],
     ["", "2: Int", "", "5: Int"],
   ],
   [
-    "a definition over several lines",
+    "accepts a definition that spans several lines",
     ["def f(n: Int) -> Int:", "  m = n.add(1)", "  m", "", "f(2)"],
     ["", "", "", "", "3: Int"],
   ],
-  ["a type", [":type x -> x"], ["forall a. a -> a"]],
+  [":type prints the type of an expression", [":type x -> x"], ["forall a. a -> a"]],
   [
-    "an import",
+    "makes imported names available",
     ["from Bosatsu/Json import render_Json, JInt", "render_Json(JInt(1))"],
     ["", '"1": String'],
   ],
   [
-    "a faulty definition is not kept",
+    "discards a definition that has an error",
     ["x = nope", "x"],
     ["expression:2:5: VarNotInScope", "expression:1:1: VarNotInScope"],
   ],
   [
-    "what was defined is forgotten",
+    ":forget removes all definitions",
     ["x = 1", ":forget", "x"],
     ["", "", "expression:1:1: VarNotInScope"],
   ],
-  ["a function has no text", ["x -> x"], [expect.stringContaining("forall a. a -> a")]],
-  ["an unknown word", [":help"], ["Unknown command. Use :type EXPRESSION, :forget or :quit."]],
+  [
+    "prints the type of a function value",
+    ["x -> x"],
+    [expect.stringContaining("forall a. a -> a")],
+  ],
+  [
+    "reports an unknown command",
+    [":help"],
+    ["Unknown command. Use :type EXPRESSION, :forget or :quit."],
+  ],
 ])("%s", (_, lines, responses) => {
   expect(runLines(...lines)).toEqual(responses);
 });

@@ -28,22 +28,28 @@ export function handleReplLine(
 ): ReplResponse {
   const { sources, pendingInput } = session;
   const input = pendingInput === "" ? line : `${pendingInput}\n${line}`;
-  const done: ReplSession = { sources, pendingInput: "" };
-  if (input.trim() === "") return { session: done };
+  const idleSession: ReplSession = { sources, pendingInput: "" };
+  if (input.trim() === "") return { session: idleSession };
   if (input.trim() === ":forget") return { session: { sources: [], pendingInput: "" } };
-  const [, typed] = /^:type\s+([\s\S]+)$/.exec(input.trim()) ?? [];
-  if (typed === undefined && input.startsWith(":")) {
-    return { session: done, error: "Unknown command. Use :type EXPRESSION, :forget or :quit.\n" };
+  const [, typeQuery] = /^:type\s+([\s\S]+)$/.exec(input.trim()) ?? [];
+  if (typeQuery === undefined && input.startsWith(":")) {
+    return {
+      session: idleSession,
+      error: "Unknown command. Use :type EXPRESSION, :forget or :quit.\n",
+    };
   }
-  // A line that opens a block goes on until an empty one.
+  // Input that opens a block continues until an empty line.
   if (line.trim() !== "" && (pendingInput !== "" || /[:([{=]$|->$|\\$/.test(line.trimEnd()))) {
     return { session: { sources, pendingInput: input } };
   }
-  if (typed !== undefined) return { session: done, ...describeType(sources, typed) };
-  const defined = define(sources, input);
-  if (defined !== undefined) return { ...defined, session: { ...done, ...defined.session } };
+  if (typeQuery !== undefined) return { session: idleSession, ...describeType(sources, typeQuery) };
+  const definitionResult = addDefinition(sources, input);
+  if (definitionResult !== undefined)
+    return { ...definitionResult, session: { ...idleSession, ...definitionResult.session } };
   const result = evaluateExpression(sources, input.trim(), trace);
-  return result.ok ? { session: done, text: result.value } : { session: done, error: result.error };
+  return result.ok
+    ? { session: idleSession, text: result.value }
+    : { session: idleSession, error: result.error };
 }
 
 function describeType(
@@ -56,11 +62,11 @@ function describeType(
   return { text: `${formatType(compiledExpression.value.type)}\n` };
 }
 
-const definition =
+const definitionPattern =
   /^(?:def|struct|enum|type|external|operator)\s|^[a-z]\w*(?:\s*:[^=]*)?\s*=(?![-/%*+<>!$&^|?~.=])|^\([^=]*\)\s*=(?!=)/;
 
-/** Adds a definition or an import to the last source; undefined where the text is neither. */
-function define(
+/** Adds a definition or an import to the last source. Returns `undefined` if the input is neither. */
+function addDefinition(
   sources: readonly Source[],
   input: string,
 ): (Omit<ReplResponse, "session"> & { readonly session: Partial<ReplSession> }) | undefined {
@@ -68,17 +74,17 @@ function define(
   if (last === undefined) return undefined;
   const { text } = normalizeSource(last);
   const [, from, names] = /^from\s+([\w/]+)\s+import\s+(.+)$/.exec(input.trim()) ?? [];
-  let added = `${text.trimEnd()}\n${input.trimEnd()}\n`;
+  let updatedText = `${text.trimEnd()}\n${input.trimEnd()}\n`;
   if (from !== undefined && names !== undefined) {
     const edit = createImportEdit(text, { name: names, from });
-    added = text.slice(0, edit.at) + edit.text + text.slice(edit.at);
-  } else if (!definition.test(input)) {
+    updatedText = text.slice(0, edit.at) + edit.text + text.slice(edit.at);
+  } else if (!definitionPattern.test(input)) {
     return undefined;
   }
-  const changed = [...sources.slice(0, -1), { path: last.path, text: added }];
-  const { problems, texts } = compile(changed, { lints: "warn" });
+  const updatedSources = [...sources.slice(0, -1), { path: last.path, text: updatedText }];
+  const { problems, texts } = compile(updatedSources, { lints: "warn" });
   const errors = problems.filter((problem) => !isLint(problem));
-  if (errors.length === 0) return { session: { sources: changed } };
+  if (errors.length === 0) return { session: { sources: updatedSources } };
   const errorText = errors.map((it) => `${renderProblem(it, texts.get(it.path) ?? "")}\n`).join("");
   return { session: {}, error: errorText };
 }

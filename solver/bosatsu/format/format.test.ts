@@ -10,40 +10,48 @@ function formatText(text: string): string {
   return result.value;
 }
 
-const texts = `x = 'a  =b \${ f( 1 ) }  # no'\ny = "\n   z"`;
+const stringLiterals = `x = 'a  =b \${ f( 1 ) }  # no'\ny = "\n   z"`;
 
 describe("formatting rules", () => {
   const rows: readonly (readonly [title: string, written: string, styled: string])[] = [
-    ["spaces around signs", "x=1\nf  =  y->y", "x = 1\nf = y -> y"],
+    ["puts one space around = and ->", "x=1\nf  =  y->y", "x = 1\nf = y -> y"],
     [
-      "spaces after commas and colons",
+      "puts a space after commas and colons, but not before",
       "def f( a:Int ,b : Int )->Int:a",
       "def f(a: Int, b: Int) -> Int: a",
     ],
     [
-      "room in records only",
+      "pads the braces of records, but not of dictionaries",
       "a = P{x:1}\nb = { 'k':1 }\nc = {}",
       "a = P { x: 1 }\nb = {'k': 1}\nc = {}",
     ],
     [
-      "two spaces a level",
+      "indents by two spaces per level",
       "def f(x):\n\tmatch x:\n\t\tcase _: 1",
       "def f(x):\n  match x:\n    case _: 1",
     ],
-    ["brackets over lines", "x = f(\n      1,\n      2,\n      )", "x = f(\n  1,\n  2,\n)"],
-    ["no two blank lines, none at the ends", "\n\nx = 1\n\n\n\ny = 2\n\n", "x = 1\n\ny = 2"],
-    ["no space at the end of a line", "x = 1  \n# a  \ny = 2", "x = 1\n# a\ny = 2"],
     [
-      "comments go with what they stand above",
+      "indents the contents of multi-line brackets",
+      "x = f(\n      1,\n      2,\n      )",
+      "x = f(\n  1,\n  2,\n)",
+    ],
+    [
+      "collapses repeated blank lines, and removes them at the start and end",
+      "\n\nx = 1\n\n\n\ny = 2\n\n",
+      "x = 1\n\ny = 2",
+    ],
+    ["removes trailing spaces", "x = 1  \n# a  \ny = 2", "x = 1\n# a\ny = 2"],
+    [
+      "indents a comment like the code below it",
       "def f(x):\n    # why\n    x\n# next\ny = 1",
       "def f(x):\n  # why\n  x\n# next\ny = 1",
     ],
     [
-      "a comment may end a block",
+      "keeps a comment at the end of a block inside that block",
       "def f(x):\n    x\n    # done\ny = 1",
       "def f(x):\n  x\n  # done\ny = 1",
     ],
-    ["texts stay as they are", texts, texts],
+    ["leaves string literals unchanged", stringLiterals, stringLiterals],
   ];
   test.each(rows)("%s", (_, input, expected) => {
     expect(formatText(`package A\n\n${input}`)).toBe(`package A\n\n${expected}\n`);

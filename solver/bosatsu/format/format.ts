@@ -15,22 +15,22 @@ export type FormatResult = Result<string, readonly Problem[]>;
  * the problems of a source that does not parse.
  */
 export function format(source: Source): FormatResult {
-  const plain = normalizeSource(source);
-  const before = parse(plain);
+  const normalized = normalizeSource(source);
+  const before = parse(normalized);
   if (!before.ok) return { ok: false, error: before.problems };
-  const text = formatText(plain.text);
-  if (text === plain.text) return { ok: true, value: text };
-  const after = parse({ path: plain.path, text });
+  const text = formatText(normalized.text);
+  if (text === normalized.text) return { ok: true, value: text };
+  const after = parse({ path: normalized.path, text });
   const isSame = after.ok && serializeTree(after.product) === serializeTree(before.product);
-  return { ok: true, value: isSame ? text : plain.text };
+  return { ok: true, value: isSame ? text : normalized.text };
 }
 
 function formatText(text: string): string {
   const lines = tokenizeLines(text);
   const levels = computeIndentLevels(lines);
   return lines
-    .map(({ tokens, apart }, at) => {
-      return `${apart ? "\n" : ""}${"  ".repeat(levels[at] ?? 0)}${joinTokens(tokens)}\n`;
+    .map(({ tokens, hasBlankLineAbove }, at) => {
+      return `${hasBlankLineAbove ? "\n" : ""}${"  ".repeat(levels[at] ?? 0)}${joinTokens(tokens)}\n`;
     })
     .join("");
 }

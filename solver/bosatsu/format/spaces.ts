@@ -4,20 +4,20 @@ import type { FormatToken } from "./tokens.ts";
 export function joinTokens(tokens: readonly FormatToken[]): string {
   let text = "";
   const braces: boolean[] = [];
-  for (const [index, piece] of tokens.entries()) {
-    const before = tokens[index - 1];
-    if (piece.text === "{") braces.push(isRecord(before));
+  for (const [index, token] of tokens.entries()) {
+    const previous = tokens[index - 1];
+    if (token.text === "{") braces.push(isRecord(previous));
     const isPadded = braces.at(-1) ?? false;
-    if (before !== undefined && needsSpace(before, piece, isPadded)) text += " ";
-    text += piece.text;
-    if (piece.text === "}") braces.pop();
+    if (previous !== undefined && needsSpace(previous, token, isPadded)) text += " ";
+    text += token.text;
+    if (token.text === "}") braces.pop();
   }
   return text;
 }
 
 /** Detects a record: `Point { x: 1 }` has spaces inside its braces, and a dictionary `{"x": 1}` has none. */
-function isRecord(before: FormatToken | undefined): boolean {
-  return before !== undefined && /^[A-Z]/.test(before.text);
+function isRecord(previous: FormatToken | undefined): boolean {
+  return previous !== undefined && /^[A-Z]/.test(previous.text);
 }
 
 function needsSpace(left: FormatToken, right: FormatToken, isPadded: boolean): boolean {
@@ -27,10 +27,10 @@ function needsSpace(left: FormatToken, right: FormatToken, isPadded: boolean): b
   if (left.tag === "open" || right.tag === "close") return false;
   if (right.tag === "comma" || right.tag === "colon") return false;
   if (left.tag === "comma" || left.tag === "colon") return true;
-  if (isArrow(left) || isArrow(right)) return true;
+  if (isArrowOrEquals(left) || isArrowOrEquals(right)) return true;
   return right.spaced;
 }
 
-function isArrow({ text }: FormatToken): boolean {
+function isArrowOrEquals({ text }: FormatToken): boolean {
   return text === "=" || text === "->" || text === "<-";
 }

@@ -5,7 +5,7 @@
 export type FormatToken = {
   readonly tag: "word" | "operator" | "open" | "close" | "comma" | "colon" | "text" | "comment";
   readonly text: string;
-  /** Whether white space stands before it on its line. */
+  /** Whether white space precedes the token on its line. */
   readonly spaced: boolean;
 };
 
@@ -13,8 +13,8 @@ export type FormatToken = {
 export type TokenLine = {
   readonly indent: number;
   readonly tokens: readonly FormatToken[];
-  /** Whether a blank line stands above. */
-  readonly apart: boolean;
+  /** Whether a blank line precedes this line. */
+  readonly hasBlankLineAbove: boolean;
 };
 
 const tabWidth = 8;
@@ -22,28 +22,29 @@ const tabWidth = 8;
 /** Splits a source into lines of tokens. The source must parse. */
 export function tokenizeLines(text: string): readonly TokenLine[] {
   const lines: TokenLine[] = [];
-  let apart = false;
-  let at = 0;
-  while (at < text.length) {
-    const start = at;
-    while (text[at] === " " || text[at] === "\t") at += 1;
-    const indent = getIndentWidth(text.slice(start, at));
+  let hasBlankLineAbove = false;
+  let offset = 0;
+  while (offset < text.length) {
+    const start = offset;
+    while (text[offset] === " " || text[offset] === "\t") offset += 1;
+    const indent = getIndentWidth(text.slice(start, offset));
     const tokens: FormatToken[] = [];
     let spaced = false;
-    while (at < text.length && text[at] !== "\n") {
-      const end = findTokenEnd(text, at);
-      const raw = text.slice(at, end);
+    while (offset < text.length && text[offset] !== "\n") {
+      const end = findTokenEnd(text, offset);
+      const raw = text.slice(offset, end);
       if (raw.trim() === "") {
         spaced = true;
       } else {
         tokens.push({ tag: classifyToken(raw), text: trimTrailingSpace(raw), spaced });
         spaced = false;
       }
-      at = end;
+      offset = end;
     }
-    at += 1;
-    if (tokens.length > 0) lines.push({ indent, tokens, apart: apart && lines.length > 0 });
-    apart = tokens.length === 0;
+    offset += 1;
+    if (tokens.length > 0)
+      lines.push({ indent, tokens, hasBlankLineAbove: hasBlankLineAbove && lines.length > 0 });
+    hasBlankLineAbove = tokens.length === 0;
   }
   return lines;
 }
@@ -64,49 +65,50 @@ const space = /[ \t\r\f\v]+/y;
 const word = /\.?[\p{L}\p{N}_]+(?:\/[A-Z]\w*)*/uy;
 const operator = /[-/%*+<>!$&^|?~.=]+|∞/uy;
 
-function findTokenEnd(text: string, at: number): number {
-  const character = text.charAt(at);
+function findTokenEnd(text: string, offset: number): number {
+  const character = text.charAt(offset);
   if (character === "#") {
-    const end = text.indexOf("\n", at);
+    const end = text.indexOf("\n", offset);
     return end === -1 ? text.length : end;
   }
-  if (character === '"' || character === "'") return textEnd(text, at);
-  if (/^\.["']/.test(text.slice(at, at + 2))) return textEnd(text, at + 1);
-  if (character === "`") return text.indexOf("`", at + 1) + 1 || text.length;
+  if (character === '"' || character === "'") return findStringEnd(text, offset);
+  if (/^\.["']/.test(text.slice(offset, offset + 2))) return findStringEnd(text, offset + 1);
+  if (character === "`") return text.indexOf("`", offset + 1) + 1 || text.length;
   for (const pattern of [space, word, operator]) {
-    pattern.lastIndex = at;
+    pattern.lastIndex = offset;
     if (pattern.test(text)) return pattern.lastIndex;
   }
-  return at + 1;
+  return offset + 1;
 }
 
 /** Returns the offset after a string literal, whose interpolations may hold further strings. */
-function textEnd(text: string, start: number): number {
+function findStringEnd(text: string, start: number): number {
   const quote = text.charAt(start);
-  let at = start + 1;
-  while (at < text.length && text[at] !== quote) {
-    if (text[at] === "\\") at += 2;
-    else if (/^\$\.?\{/.test(text.slice(at, at + 3))) at = bracesEnd(text, text.indexOf("{", at));
-    else at += 1;
+  let offset = start + 1;
+  while (offset < text.length && text[offset] !== quote) {
+    if (text[offset] === "\\") offset += 2;
+    else if (/^\$\.?\{/.test(text.slice(offset, offset + 3)))
+      offset = findBracesEnd(text, text.indexOf("{", offset));
+    else offset += 1;
   }
-  return at + 1;
+  return offset + 1;
 }
 
-function bracesEnd(text: string, start: number): number {
+function findBracesEnd(text: string, start: number): number {
   let depth = 0;
-  let at = start;
-  while (at < text.length) {
-    const character = text.charAt(at);
+  let offset = start;
+  while (offset < text.length) {
+    const character = text.charAt(offset);
     if (character === '"' || character === "'") {
-      at = textEnd(text, at);
+      offset = findStringEnd(text, offset);
       continue;
     }
     if (character === "{") depth += 1;
     if (character === "}") depth -= 1;
-    at += 1;
-    if (depth === 0) return at;
+    offset += 1;
+    if (depth === 0) return offset;
   }
-  return at;
+  return offset;
 }
 
 function classifyToken(raw: string): FormatToken["tag"] {

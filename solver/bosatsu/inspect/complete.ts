@@ -11,9 +11,9 @@ import { predef } from "../tree/type.ts";
 export type Completion = {
   readonly name: string;
   readonly kind: "value" | "constructor" | "type" | "local" | "keyword";
-  /** Its type; empty for a type, a word of the language and a local name. */
+  /** The formatted type. Empty for types, keywords and local names. */
   readonly type: string;
-  /** The package to import it from, where it is not known in the file yet; else null. */
+  /** The package to import the name from, or null if it is already in scope. */
   readonly from: string | null;
 };
 
@@ -28,56 +28,59 @@ export function findCompletions(
   compilation: Compilation,
   { path, text, offset }: { readonly path: string; readonly text: string; readonly offset: number },
 ): { readonly replaces: Region; readonly items: readonly Completion[] } {
-  const start = wordStart(text, offset);
+  const start = findWordStart(text, offset);
   const word = text.slice(start, offset);
-  const found = new Map<string, Completion>();
-  for (const item of candidates(compilation, path, text.slice(0, start))) {
+  const completions = new Map<string, Completion>();
+  for (const item of listCandidates(compilation, path, text.slice(0, start))) {
     const key = `${item.name} ${item.from ?? ""}`;
-    const isKnown = found.has(`${item.name} `);
-    if (item.name.startsWith(word) && !isKnown && !found.has(key)) found.set(key, item);
+    const isInScope = completions.has(`${item.name} `);
+    if (item.name.startsWith(word) && !isInScope && !completions.has(key))
+      completions.set(key, item);
   }
-  return { replaces: { start, end: offset }, items: [...found.values()] };
+  return { replaces: { start, end: offset }, items: [...completions.values()] };
 }
 
-function wordStart(text: string, offset: number): number {
+function findWordStart(text: string, offset: number): number {
   let start = offset;
   while (start > 0 && /\w/.test(text.charAt(start - 1))) start -= 1;
   return start;
 }
 
-function* candidates(compilation: Compilation, path: string, before: string): Iterable<Completion> {
-  yield* localNames(before);
-  const own = compilation.typed.get(path)?.checked;
+function* listCandidates(
+  compilation: Compilation,
+  path: string,
+  before: string,
+): Iterable<Completion> {
+  yield* listLocalNames(before);
+  const currentPackage = compilation.typed.get(path)?.checked;
   const packages = new Map(compilation.packages.map((it) => [it.resolved.name, it]));
-  if (own !== undefined) {
-    yield* defined(own);
-    yield* imported(own, packages);
+  if (currentPackage !== undefined) {
+    yield* listDefinedNames(currentPackage);
+    yield* listImportedNames(currentPackage, packages);
   }
-  yield* exported(packages.get(predef) ?? loadLibraryPackage(predef), null);
+  yield* listExportedNames(packages.get(predef) ?? loadLibraryPackage(predef), null);
   for (const name of keywords) yield { name, kind: "keyword", type: "", from: null };
   const others = new Set([...packages.keys(), ...libraryNames()]);
   for (const name of others) {
-    if (name === own?.resolved.name || name === predef) continue;
-    yield* exported(packages.get(name) ?? loadLibraryPackage(name), name);
+    if (name === currentPackage?.resolved.name || name === predef) continue;
+    yield* listExportedNames(packages.get(name) ?? loadLibraryPackage(name), name);
   }
 }
 
-function* imported(
+function* listImportedNames(
   { resolved }: CheckedPackage,
   packages: ReadonlyMap<string, CheckedPackage>,
 ): Iterable<Completion> {
   for (const { package: owner, name, local } of resolved.imports) {
     const from = packages.get(owner);
     if (from === undefined) continue;
-    for (const it of exported(from, null)) if (it.name === name) yield { ...it, name: local };
+    for (const it of listExportedNames(from, null))
+      if (it.name === name) yield { ...it, name: local };
   }
 }
 
-/**
- * Yields words between the last line at the left edge and the offset: parameters and bindings are among
- * them.
- */
-function* localNames(before: string): Iterable<Completion> {
+/** Yields likely parameters and bindings, by scanning the text from the last unindented line up to the cursor. */
+function* listLocalNames(before: string): Iterable<Completion> {
   const lines = before.split("\n");
   const first = lines.findLastIndex((line) => /^[a-z]/.test(line));
   const names = lines
@@ -89,7 +92,7 @@ function* localNames(before: string): Iterable<Completion> {
   }
 }
 
-function* defined({ resolved, valueTypes }: CheckedPackage): Iterable<Completion> {
+function* listDefinedNames({ resolved, valueTypes }: CheckedPackage): Iterable<Completion> {
   for (const value of resolved.values) {
     const name = value.tag === "value" ? value.written : value.name;
     const type = valueTypes.get(value.name);
@@ -105,7 +108,7 @@ function* defined({ resolved, valueTypes }: CheckedPackage): Iterable<Completion
   }
 }
 
-function* exported(
+function* listExportedNames(
   { resolved, valueTypes }: CheckedPackage,
   from: string | null,
 ): Iterable<Completion> {
@@ -128,7 +131,7 @@ function* exported(
   }
 }
 
-/** Returns where to insert which text, so that a name of a package is imported. */
+/** Returns the text to insert, and its offset, to import a name from a package. */
 export function createImportEdit(
   text: string,
   { name, from }: { readonly name: string; readonly from: string },
@@ -138,11 +141,17 @@ export function createImportEdit(
     text,
   );
   if (line !== null) {
-    const written = line[0].trimEnd();
-    return { at: line.index + written.length, text: `${written.endsWith(",") ? "" : ","} ${name}` };
+    const importText = line[0].trimEnd();
+    return {
+      at: line.index + importText.length,
+      text: `${importText.endsWith(",") ? "" : ","} ${name}`,
+    };
   }
-  const lists = new RegExp(`^from[ \\t]+${escaped}[ \\t]+import[ \\t]+\\(`, "m").exec(text);
-  if (lists !== null) return { at: lists.index + lists[0].length, text: `${name}, ` };
+  const parenthesizedImport = new RegExp(`^from[ \\t]+${escaped}[ \\t]+import[ \\t]+\\(`, "m").exec(
+    text,
+  );
+  if (parenthesizedImport !== null)
+    return { at: parenthesizedImport.index + parenthesizedImport[0].length, text: `${name}, ` };
   const imports = [...text.matchAll(/^from[ \t]+[\w/]+[ \t]+import\b[^\n]*\n/gm)];
   const first = imports[0];
   if (first !== undefined) return { at: first.index, text: `from ${from} import ${name}\n` };

@@ -18,10 +18,10 @@ export type Alias = {
  * only rename a type or consist only of functions and tuples, which would match unrelated types.
  */
 export function foldAliases(type: Type, aliases: readonly Alias[]): Type {
-  const telling = aliases
-    .filter(({ type: expansion }) => getTypeSize(expansion) > 1 && namesType(expansion))
+  const usefulAliases = aliases
+    .filter(({ type: expansion }) => getTypeSize(expansion) > 1 && mentionsNamedType(expansion))
     .toSorted((one, other) => getTypeSize(other.type) - getTypeSize(one.type));
-  return telling.length === 0 ? type : foldRecursively(type, telling);
+  return usefulAliases.length === 0 ? type : foldRecursively(type, usefulAliases);
 }
 
 function foldRecursively(type: Type, aliases: readonly Alias[]): Type {
@@ -34,8 +34,8 @@ function foldRecursively(type: Type, aliases: readonly Alias[]): Type {
   return mapParts(prune(type), (part) => foldRecursively(part, aliases));
 }
 
-/** Returns whether a type stands in it that is neither a function nor a tuple. */
-function namesType(type: Type): boolean {
+/** Returns whether the type mentions a type constant other than a function, a tuple or Unit. */
+function mentionsNamedType(type: Type): boolean {
   return collectConstants(type).some(
     (it) => it.package !== predef || !/^(?:Fn|Tuple)\d+$|^Unit$/.test(it.name),
   );
@@ -48,62 +48,68 @@ function getTypeSize(type: Type): number {
 }
 
 /**
- * Returns the arguments at which the alias is this type; a parameter that it does not mention cannot be
- * known.
+ * Returns the type arguments for which the alias expands to `type`. Returns `undefined` if there are none, or if the
+ * expansion omits a parameter, which then cannot be inferred.
  */
 function matchAlias({ params, type: expansion }: Alias, type: Type): readonly Type[] | undefined {
-  const found = new Map<string, Type>();
-  if (!fits({ params: new Set(params), found, bound: new Map() }, expansion, type))
+  const typeArguments = new Map<string, Type>();
+  if (
+    !matchesExpansion({ params: new Set(params), typeArguments, bound: new Map() }, expansion, type)
+  )
     return undefined;
-  const args = params.flatMap((name) => found.get(name) ?? []);
+  const args = params.flatMap((name) => typeArguments.get(name) ?? []);
   return args.length === params.length ? args : undefined;
 }
 
-/** `bound` leads from the names that a quantifier of the alias binds to those of the type. */
-type Matching = {
+/** `bound` maps each variable bound by a quantifier in the alias to the corresponding variable in the matched type. */
+type AliasMatchState = {
   readonly params: ReadonlySet<string>;
-  readonly found: Map<string, Type>;
+  readonly typeArguments: Map<string, Type>;
   readonly bound: ReadonlyMap<string, string>;
 };
 
-function fits(matching: Matching, expansion: Type, actual: Type): boolean {
+function matchesExpansion(state: AliasMatchState, expansion: Type, actual: Type): boolean {
   const type = prune(actual);
   switch (expansion.tag) {
     case "variable":
-      return fitsVariable(matching, expansion.name, type);
+      return matchesVariable(state, expansion.name, type);
 
     case "apply":
       return (
         type.tag === "apply" &&
-        fits(matching, expansion.fn, type.fn) &&
-        fits(matching, expansion.argument, type.argument)
+        matchesExpansion(state, expansion.fn, type.fn) &&
+        matchesExpansion(state, expansion.argument, type.argument)
       );
     case "forall":
     case "exists":
-      return fitsQuantified(matching, expansion, type);
+      return matchesQuantified(state, expansion, type);
     default:
       return sameType(expansion, type);
   }
 }
 
-function fitsVariable({ params, found, bound }: Matching, name: string, type: Type): boolean {
+function matchesVariable(
+  { params, typeArguments, bound }: AliasMatchState,
+  name: string,
+  type: Type,
+): boolean {
   const other = bound.get(name);
   if (other !== undefined) return type.tag === "variable" && type.name === other;
   if (!params.has(name)) return false;
   const free = freeVariables(type);
   if ([...bound.values()].some((inner) => free.has(inner))) return false;
-  const known = found.get(name);
-  if (known === undefined) found.set(name, type);
-  return known === undefined || sameType(known, type);
+  const existing = typeArguments.get(name);
+  if (existing === undefined) typeArguments.set(name, type);
+  return existing === undefined || sameType(existing, type);
 }
 
-function fitsQuantified(matching: Matching, expansion: Quantified, type: Type): boolean {
+function matchesQuantified(state: AliasMatchState, expansion: Quantified, type: Type): boolean {
   if (type.tag !== expansion.tag || type.vars.length !== expansion.vars.length) return false;
-  const bound = new Map(matching.bound);
+  const bound = new Map(state.bound);
   for (const [index, { name }] of expansion.vars.entries()) {
     bound.set(name, type.vars[index]?.name ?? name);
   }
-  return fits({ ...matching, bound }, expansion.body, type.body);
+  return matchesExpansion({ ...state, bound }, expansion.body, type.body);
 }
 
 /** Returns a declaration as an alias under the given name, or nothing if it declares no alias. */

@@ -8,8 +8,8 @@ const sourceWithLint = {
 };
 
 test("an inspection is plain data, and reflects the sources that were passed", () => {
-  const found = inspectSources([validSource, sourceWithLint], "b.bosatsu", 38);
-  expect(found).toEqual({
+  const inspection = inspectSources([validSource, sourceWithLint], "b.bosatsu", 38);
+  expect(inspection).toEqual({
     kind: "value",
     name: "x",
     region: { start: 38, end: 39 },
@@ -18,7 +18,7 @@ test("an inspection is plain data, and reflects the sources that were passed", (
     expanded: null,
     definition: { path: "a.bosatsu", region: { start: 19, end: 20 } },
   });
-  expect(structuredClone(found)).toEqual(found);
+  expect(structuredClone(inspection)).toEqual(inspection);
   const changed = { path: "a.bosatsu", text: "package A\nexport x\nx = 'text'\n" };
   expect(inspectSources([changed, sourceWithLint], "b.bosatsu", 38)?.type).toBe("String");
   expect(inspectSources([validSource, sourceWithLint], "c.bosatsu", 38)).toBeUndefined();

@@ -2,7 +2,7 @@ import { type Compilation, compile } from "../compile.ts";
 import type { Source } from "../tree/source.ts";
 import { type Inspection, inspect } from "./inspect.ts";
 
-/** Returns the name at an offset of a source and its type; `undefined` where nothing is known. */
+/** Returns the name at an offset of a source, with its type, or `undefined` if there is no information. */
 export function inspectSources(
   sources: readonly Source[],
   path: string,
@@ -11,22 +11,24 @@ export function inspectSources(
   return inspect(compileCached(sources), path, offset);
 }
 
-let last: { readonly sources: readonly Source[]; readonly compilation: Compilation } | undefined;
+let lastCompilation:
+  | { readonly sources: readonly Source[]; readonly compilation: Compilation }
+  | undefined;
 
 /** Compiles the sources, and caches the last compilation, since an editor asks many times. */
 export function compileCached(sources: readonly Source[]): Compilation {
-  if (last === undefined || !sameTexts(last.sources, sources)) {
-    last = {
+  if (lastCompilation === undefined || !areSameSources(lastCompilation.sources, sources)) {
+    lastCompilation = {
       sources: sources.map((source) => ({ ...source })),
       compilation: compile(sources, { lints: "warn" }),
     };
   }
-  return last.compilation;
+  return lastCompilation.compilation;
 }
 
-function sameTexts(some: readonly Source[], others: readonly Source[]): boolean {
+function areSameSources(left: readonly Source[], right: readonly Source[]): boolean {
   return (
-    some.length === others.length &&
-    some.every((it, at) => it.path === others[at]?.path && it.text === others[at]?.text)
+    left.length === right.length &&
+    left.every((it, at) => it.path === right[at]?.path && it.text === right[at]?.text)
   );
 }

@@ -9,7 +9,7 @@ import { inspect } from "./inspect.ts";
 const texts = librarySources.map(({ text }) => text.replace(/^package .*$/m, "package Own/Copy"));
 
 /** A text with a span removed or moved, as happens during typing. */
-const unfinished = fc
+const editedText = fc
   .record({
     text: fc.constantFrom(...texts),
     from: fc.integer({ min: 0, max: 999 }),
@@ -17,29 +17,31 @@ const unfinished = fc
     instead: fc.constantFrom("", "x", "(", "Some(", " = ", "match x:", "\n", '"', "{"),
     cursor: fc.integer({ min: 0, max: 999 }),
   })
-  .map(({ text, from, length, instead, cursor }) => {
+  .map(({ text, from, length, instead: replacement, cursor }) => {
     const start = Math.floor((from * text.length) / 1000);
-    const broken = text.slice(0, start) + instead + text.slice(start + length);
+    const broken = text.slice(0, start) + replacement + text.slice(start + length);
     return { text: broken, near: start, offset: Math.floor((cursor * broken.length) / 1000) };
   });
 
 test("property: inspecting a broken text never throws, and returns regions inside the text", () => {
   let resultCount = 0;
   assertProperty(
-    fc.property(unfinished, ({ text, near, offset }) => {
+    fc.property(editedText, ({ text, near: editOffset, offset }) => {
       const compilation = compile([{ path: "a", text }]);
       for (const { region } of getDiagnostics(compilation)) {
         expect(region.start).toBeLessThanOrEqual(region.end);
         expect(region.end).toBeLessThanOrEqual(text.length);
       }
-      for (const at of [offset, near]) {
-        const found = inspect(compilation, "a", at);
-        if (found === undefined) continue;
+      for (const at of [offset, editOffset]) {
+        const inspection = inspect(compilation, "a", at);
+        if (inspection === undefined) continue;
         resultCount += 1;
-        expect(found.region.start).toBeLessThanOrEqual(at);
-        expect(found.region.end).toBeGreaterThanOrEqual(at);
-        if (found.name !== "")
-          expect(text.slice(found.region.start, found.region.end)).toContain(found.name);
+        expect(inspection.region.start).toBeLessThanOrEqual(at);
+        expect(inspection.region.end).toBeGreaterThanOrEqual(at);
+        if (inspection.name !== "")
+          expect(text.slice(inspection.region.start, inspection.region.end)).toContain(
+            inspection.name,
+          );
       }
     }),
     { numRuns: 60, reached: () => expect(resultCount).toBeGreaterThan(5) },

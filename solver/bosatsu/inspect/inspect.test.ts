@@ -5,7 +5,10 @@ import { inspect } from "./inspect.ts";
 
 const cursor = "‸";
 
-/** The name at the cursor: kind, name and type, then the type here and without aliases if they differ. */
+/**
+ * Describes the name at the cursor mark: its kind, name and type, then its type at this use and its type without
+ * aliases if those differ, and its definition.
+ */
 function inspectAtCursor(marked: string, ...others: readonly string[]): string | undefined {
   const offset = marked.indexOf(cursor);
   const text = `package Main\n${marked.replace(cursor, "")}`;
@@ -14,9 +17,9 @@ function inspectAtCursor(marked: string, ...others: readonly string[]): string |
     text: each,
   }));
   const compilation = compile(sources);
-  const found = inspect(compilation, "0.bosatsu", offset + "package Main\n".length);
-  if (found === undefined) return undefined;
-  const { kind, name, type, here, expanded, definition } = found;
+  const inspection = inspect(compilation, "0.bosatsu", offset + "package Main\n".length);
+  if (inspection === undefined) return undefined;
+  const { kind, name, type, here, expanded, definition } = inspection;
   return [
     `${kind} ${name}: ${type}`,
     ...(here === null ? [] : [`here ${here}`]),
@@ -31,111 +34,143 @@ function formatLocation({ texts }: Compilation, { path, region }: SourceLocation
   return `${path}:${getLineAndColumn(texts.get(path) ?? "", region.start).line}`;
 }
 
-describe("names", () => {
+describe("inspecting names", () => {
   test.for([
-    ["a value", "x = 1\ny = ‸x", "value x: Int; from 0.bosatsu:2"],
-    ["its definition", "‸x = 1", "value x: Int; from 0.bosatsu:2"],
-    ["the end of a name", "x = 1\ny = (x‸)", "value x: Int; from 0.bosatsu:2"],
-    ["the later of two", "x = 1\nx = Some(x)\ny = ‸x", "value x: Option[Int]; from 0.bosatsu:3"],
-    ["a def", "def ‸id(a): a", "value id: forall a. a -> a; from 0.bosatsu:2"],
+    ["resolves a use of a top-level value", "x = 1\ny = ‸x", "value x: Int; from 0.bosatsu:2"],
+    ["resolves a value at its definition", "‸x = 1", "value x: Int; from 0.bosatsu:2"],
     [
-      "a polymorphic value where it is used",
+      "resolves a name with the cursor at its end",
+      "x = 1\ny = (x‸)",
+      "value x: Int; from 0.bosatsu:2",
+    ],
+    [
+      "resolves a redefined name to the later definition",
+      "x = 1\nx = Some(x)\ny = ‸x",
+      "value x: Option[Int]; from 0.bosatsu:3",
+    ],
+    ["resolves the name of a def", "def ‸id(a): a", "value id: forall a. a -> a; from 0.bosatsu:2"],
+    [
+      "shows the instantiated type of a polymorphic value at its use",
       "def id(a): a\ny = ‸id(1)",
       "value id: forall a. a -> a; here Int -> Int; from 0.bosatsu:2",
     ],
-    ["a parameter", "def f(‸n): n.add(1)", "local n: Int; from 0.bosatsu:2"],
-    ["its use", "def f(n):\n  ‸n.add(1)", "local n: Int; from 0.bosatsu:2"],
-    ["a local value", "x = (\n  a = 'b'\n  ‸a)", "local a: String; from 0.bosatsu:3"],
+    ["resolves a parameter", "def f(‸n): n.add(1)", "local n: Int; from 0.bosatsu:2"],
+    ["resolves a use of a parameter", "def f(n):\n  ‸n.add(1)", "local n: Int; from 0.bosatsu:2"],
+    ["resolves a local value", "x = (\n  a = 'b'\n  ‸a)", "local a: String; from 0.bosatsu:3"],
     [
-      "a local def",
+      "resolves a local def",
       "x = (\n  def g(y): y\n  ‸g(1))",
       "local g: forall a. a -> a; here Int -> Int; from 0.bosatsu:3",
     ],
-    ["an operator", "operator + = add\nx = 1 ‸+ 2", "value +: (Int, Int) -> Int; from 0.bosatsu:2"],
     [
-      "the library",
+      "resolves an operator",
+      "operator + = add\nx = 1 ‸+ 2",
+      "value +: (Int, Int) -> Int; from 0.bosatsu:2",
+    ],
+    [
+      "resolves a library function",
       "x = [1].‸map_List(i -> Some(i))",
       "value map_List: forall a, b. (List[a], a -> b) -> List[b]; here (List[Int], Int -> Option[Int]) -> List[Option[Int]]; from library/predef.bosatsu",
     ],
-    ["a comprehension", "x = [‸i for i in [1, 2]]", "local i: Int; from 0.bosatsu:2"],
-    ["a literal", "x = ‸12", "expression : Int"],
-    ["a list", "x = ‸['a']", "expression : List[String]"],
-    ["a comment", "x = 1 # ‸x", undefined],
-    ["a keyword", "‸def f(x): x", undefined],
+    [
+      "resolves the variable of a comprehension",
+      "x = [‸i for i in [1, 2]]",
+      "local i: Int; from 0.bosatsu:2",
+    ],
+    ["shows the type of a literal", "x = ‸12", "expression : Int"],
+    ["shows the type of a list", "x = ‸['a']", "expression : List[String]"],
+    ["finds nothing in a comment", "x = 1 # ‸x", undefined],
+    ["finds nothing on a keyword", "‸def f(x): x", undefined],
   ] as const)("%s", ([, text, expected]) => {
     expect(inspectAtCursor(text)).toBe(expected);
   });
 });
 
-describe("patterns", () => {
+describe("inspecting patterns", () => {
   const types = "struct Pair[a](left: a, right: Int)\nenum Opt: No, Yes(it: Int)\n";
   test.for([
-    ["a name", "def f(p):\n  Pair(‸l, _) = p\n  (l, 1)", "local l: a; from 0.bosatsu:5"],
     [
-      "in one alternative",
+      "resolves a name bound by a pattern",
+      "def f(p):\n  Pair(‸l, _) = p\n  (l, 1)",
+      "local l: a; from 0.bosatsu:5",
+    ],
+    [
+      "resolves a name bound in a match case",
       "def f(p):\n  match p:\n    case Yes(‸n): n\n    case No: 0",
       "local n: Int; from 0.bosatsu:6",
     ],
     [
-      "of a second alternative",
+      "resolves a name in the second alternative of a union",
       "def f(p):\n  (n, 0) | (_, ‸n) = p\n  n",
       "local n: Int; from 0.bosatsu:5",
     ],
-    ["of a whole", "def f([h, *t] as ‸all): all", "local all: List[a]; from 0.bosatsu:4"],
-    ["of the rest", "def f([_, *‸t] | t): t", "local t: List[a]; from 0.bosatsu:4"],
     [
-      "in a string",
+      "resolves a name bound by `as`",
+      "def f([h, *t] as ‸all): all",
+      "local all: List[a]; from 0.bosatsu:4",
+    ],
+    [
+      "resolves a name bound to the rest of a list",
+      "def f([_, *‸t] | t): t",
+      "local t: List[a]; from 0.bosatsu:4",
+    ],
+    [
+      "resolves a name bound in a string pattern",
       `def f(s):\n  match s:\n    case "a\${‸t}$.{c}": (t, c)\n    case _: ("", .'a')`,
       "local t: String; from 0.bosatsu:6",
     ],
     [
-      "in a guard",
+      "resolves a name bound in a guard",
       "def f(o):\n  match 1:\n    case _ if o matches Yes(‸n): n\n    case _: 0",
       "local n: Int; from 0.bosatsu:6",
     ],
     [
-      "a constructor",
+      "resolves a constructor",
       "def f(‸Pair(_, r)): r",
       "constructor Pair: forall a. (a, Int) -> Pair[a]; here Pair[a]; from 0.bosatsu:2",
     ],
-    ["nothing", "def f(Yes(‸_) | No): 1", "pattern : Int"],
+    ["shows the type of a wildcard", "def f(Yes(‸_) | No): 1", "pattern : Int"],
   ] as const)("%s", ([, text, expected]) => {
     expect(inspectAtCursor(types + text)).toBe(expected);
   });
 });
 
-describe("records", () => {
+describe("inspecting records", () => {
   const types = "struct Pair[a](left: a, right: Int = 2)\n";
   test.for([
-    ["a declared field", "struct P(‸x: Int)", "field x: Int; from 0.bosatsu:3"],
+    ["resolves a field at its declaration", "struct P(‸x: Int)", "field x: Int; from 0.bosatsu:3"],
     [
-      "a declared constructor",
+      "resolves a constructor at its declaration",
       "enum E[a]: A, ‸B(x: a)",
       "constructor B: forall a. a -> E[a]; from 0.bosatsu:3",
     ],
     [
-      "a field that is given",
+      "resolves a field name in a record literal",
       "x = Pair { ‸left: 'a' }",
       "field left: a; here String; from 0.bosatsu:2",
     ],
-    ["its value", "v = 'a'\nx = Pair { left: ‸v }", "value v: String; from 0.bosatsu:3"],
     [
-      "a field that is updated",
+      "resolves a field's value in a record literal",
+      "v = 'a'\nx = Pair { left: ‸v }",
+      "value v: String; from 0.bosatsu:3",
+    ],
+    [
+      "resolves a field name in a record update",
       "p = Pair('a', 1)\nx = Pair { ‸right: 3, ..p }",
       "field right: Int; from 0.bosatsu:2",
     ],
     [
-      "what it is updated from",
+      "resolves the base record of an update",
       "p = Pair('a', 1)\nx = Pair { right: 3, ..‸p }",
       "value p: Pair[String]; from 0.bosatsu:3",
     ],
     [
-      "a field that is taken",
+      "resolves a field name in a record pattern",
       "def f(Pair { ‸left: l, ... }): l.add(1)",
       "field left: a; here Int; from 0.bosatsu:2",
     ],
     [
-      "a name for both",
+      "resolves a shorthand field in a pattern as a local",
       "def f(Pair { ‸left, ... }): left.add(1)",
       "local left: Int; from 0.bosatsu:3",
     ],
@@ -144,56 +179,72 @@ describe("records", () => {
   });
 });
 
-describe("aliases", () => {
+describe("inspecting types with aliases", () => {
   const types = "type Named[a] = List[(String, a)]\ntype Two[a] = (a, a) -> a\ntype Number = Int\n";
   test.for([
     [
-      "a type that has one",
+      "shows the alias in an annotated type",
       "def ‸f(x: Named[Int]): x",
       "value f: Named[Int] -> Named[Int]; is List[(String, Int)] -> List[(String, Int)]; from 0.bosatsu:5",
     ],
     [
-      "an inferred one",
+      "shows the alias in an inferred type",
       "‸x = [('a', [('b', 1)])]",
       "value x: Named[Named[Int]]; is List[(String, List[(String, Int)])]; from 0.bosatsu:5",
     ],
-    ["one that names no type", "‸x = add", "value x: (Int, Int) -> Int; from 0.bosatsu:5"],
-    ["one that renames a type", "‸x = 1", "value x: Int; from 0.bosatsu:5"],
+    [
+      "skips an alias that consists only of functions and tuples",
+      "‸x = add",
+      "value x: (Int, Int) -> Int; from 0.bosatsu:5",
+    ],
+    ["skips an alias that only renames a type", "‸x = 1", "value x: Int; from 0.bosatsu:5"],
   ] as const)("%s", ([, text, expected]) => {
     expect(inspectAtCursor(types + text)).toBe(expected);
   });
 });
 
-describe("files with errors", () => {
+describe("inspecting files with errors", () => {
   test.for([
-    ["a type error elsewhere", "x = 1.add('a')\n‸y = 2", "value y: Int; from 0.bosatsu:3"],
     [
-      "a type error in the same value",
+      "resolves a name despite a type error in another value",
+      "x = 1.add('a')\n‸y = 2",
+      "value y: Int; from 0.bosatsu:3",
+    ],
+    [
+      "resolves a name despite a type error in the same value",
       "def f(a):\n  b = add(‸a, 1)\n  b.and_Bool(True)",
       "local a: Int; from 0.bosatsu:2",
     ],
     [
-      "what cannot be inferred",
+      "shows a fully general type for a local that cannot be inferred",
       "def f(a):\n  ‸g = nope(a)\n  (g, 1)",
       "local g: forall a. a; from 0.bosatsu:3",
     ],
     [
-      "an unknown name in the same value",
+      "resolves a name despite an unknown name in the same value",
       "def f(a):\n  b = (nope, add(‸a, 1))\n  b",
       "local a: Int; from 0.bosatsu:2",
     ],
     [
-      "an unknown constructor",
+      "resolves a name despite an unknown constructor",
       "def f(a):\n  b = (Nope(1), add(‸a, 1))\n  b",
       "local a: Int; from 0.bosatsu:2",
     ],
     [
-      "a value of which nothing is known",
+      "shows a fully general type for a value defined by an unknown name",
       "x = nope\ny = ‸x",
       "value x: forall a. a; from 0.bosatsu:2",
     ],
-    ["text that is no statement", "x = = 1\n‸y = 2", "value y: Int; from 0.bosatsu:3"],
-    ["a lint", "def f(x):\n  unused = ‸x\n  1", "local x: a; from 0.bosatsu:2"],
+    [
+      "resolves a name despite a syntax error in another statement",
+      "x = = 1\n‸y = 2",
+      "value y: Int; from 0.bosatsu:3",
+    ],
+    [
+      "resolves a name despite a lint",
+      "def f(x):\n  unused = ‸x\n  1",
+      "local x: a; from 0.bosatsu:2",
+    ],
   ] as const)("%s", ([, text, expected]) => {
     expect(inspectAtCursor(text)).toBe(expected);
   });

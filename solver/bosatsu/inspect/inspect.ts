@@ -10,46 +10,47 @@ import type { Occurrence, OccurrenceKind } from "./occurrence.ts";
 import { syntaxOccurrences } from "./syntax-occurrences.ts";
 import { typeOccurrences } from "./type-occurrences.ts";
 
-/** What an editor can say about the name at an offset. Plain data. */
+/** Hover information for the name at an offset. It is plain data. */
 export type Inspection = {
   readonly kind: OccurrenceKind;
   /** Empty for a literal, a list or a pattern without a name. */
   readonly name: string;
   /** The inspected region, in UTF-16 offsets. */
   readonly region: Region;
-  /** The type as one would write it, with the aliases that the file knows; `_` for what is open. */
+  /** The type in source syntax, using the aliases that are in scope. `_` marks a part that was not inferred. */
   readonly type: string;
-  /** The type at this use, where it says more than `type`; else null. */
+  /** The type at this use if it is more specific than `type`, otherwise null. */
   readonly here: string | null;
-  /** `type` without aliases, where it has any; else null. */
+  /** `type` with its aliases expanded, or null if it has none. */
   readonly expanded: string | null;
-  /** Where the name is defined: in this file, in another one or in the library; null when nowhere. */
+  /** The location of the definition, in any source or in the library. Null if there is none. */
   readonly definition: SourceLocation | null;
 };
 
 /**
- * Returns the name at an offset of a file, with the type that was inferred. Where the file has errors,
- * what could be inferred around them is known all the same. `undefined` where there is nothing to say.
+ * Returns the name at an offset of a file, with its inferred type, or `undefined` if there is no information. In a
+ * file with errors, the types that could still be inferred are available.
  */
 export function inspect(
   compilation: Compilation,
   path: string,
   offset: number,
 ): Inspection | undefined {
-  const focus = getInspectedFile(compilation, path);
-  if (focus === undefined) return undefined;
+  const inspected = getInspectedFile(compilation, path);
+  if (inspected === undefined) return undefined;
   let best: Occurrence | undefined;
-  for (const source of [coreOccurrences(focus), syntaxOccurrences(focus)]) {
+  for (const source of [coreOccurrences(inspected), syntaxOccurrences(inspected)]) {
     for (const each of source) if (isBetter(each, best, offset)) best = each;
   }
-  return best?.type && toInspection(best, best.type, getAliases(focus));
+  return best?.type && toInspection(best, best.type, getAliases(inspected));
 }
 
-/** Yields every name in a file, with what it means; nothing where the file could not be read at all. */
+/** Yields every name in a file, with its type and definition. Yields nothing if the file could not be parsed at all. */
 export function* findOccurrences(compilation: Compilation, path: string): Iterable<Occurrence> {
-  const focus = getInspectedFile(compilation, path);
-  if (focus === undefined) return;
-  for (const source of [coreOccurrences, syntaxOccurrences, typeOccurrences]) yield* source(focus);
+  const inspected = getInspectedFile(compilation, path);
+  if (inspected === undefined) return;
+  for (const source of [coreOccurrences, syntaxOccurrences, typeOccurrences])
+    yield* source(inspected);
 }
 
 function getInspectedFile(
@@ -59,16 +60,16 @@ function getInspectedFile(
   const file = typed.get(path);
   const text = texts.get(path);
   if (file === undefined || text === undefined) return undefined;
-  const known = [...packages, file.checked].map((it) => [it.resolved.name, it] as const);
-  return { file, text, packages: new Map(known), texts };
+  const packageEntries = [...packages, file.checked].map((it) => [it.resolved.name, it] as const);
+  return { file, text, packages: new Map(packageEntries), texts };
 }
 
 function isBetter(each: Occurrence, best: Occurrence | undefined, offset: number): boolean {
   const { region, type } = each;
   if (type === undefined || offset < region.start || offset > region.end) return false;
   if (best === undefined) return true;
-  const others = rank(best, offset);
-  const difference = rank(each, offset).map((own, at) => own - (others[at] ?? 0));
+  const bestRank = rankOccurrence(best, offset);
+  const difference = rankOccurrence(each, offset).map((own, at) => own - (bestRank[at] ?? 0));
   return (difference.find((it) => it !== 0) ?? 0) > 0;
 }
 
@@ -76,30 +77,33 @@ function isBetter(each: Occurrence, best: Occurrence | undefined, offset: number
  * Ranks an occurrence. Prefers, in order: one that does not end at the cursor, the narrowest, a named
  * one, a typed use.
  */
-function rank({ region, name, here }: Occurrence, offset: number): readonly number[] {
+function rankOccurrence(
+  { region, name, typeAtUse }: Occurrence,
+  offset: number,
+): readonly number[] {
   return [
     Number(offset < region.end),
     region.start - region.end,
     Number(name !== ""),
-    Number(here !== undefined),
+    Number(typeAtUse !== undefined),
   ];
 }
 
 function toInspection(
-  { kind, name, region, here, definition }: Occurrence,
+  { kind, name, region, typeAtUse, definition }: Occurrence,
   type: Type,
   aliases: readonly Alias[],
 ): Inspection {
-  const written = (it: Type): string => formatType(foldAliases(it, aliases));
-  const text = written(type);
+  const formatWithAliases = (it: Type): string => formatType(foldAliases(it, aliases));
+  const text = formatWithAliases(type);
   const expanded = formatType(type);
-  const used = here === undefined ? text : written(here);
+  const useText = typeAtUse === undefined ? text : formatWithAliases(typeAtUse);
   return {
     kind,
     name,
     region,
     type: text,
-    here: used === text ? null : used,
+    here: useText === text ? null : useText,
     expanded: expanded === text ? null : expanded,
     definition: definition() ?? null,
   };

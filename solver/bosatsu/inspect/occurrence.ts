@@ -3,7 +3,7 @@ import type { FieldDeclaration, Local } from "../tree/core.ts";
 import type { Region, SourceLocation } from "../tree/source.ts";
 import type { Type } from "../tree/type.ts";
 import type { DeclaredConstructor, InspectedFile } from "./definitions.ts";
-import { findTopLevel, getDeclarationLocation, writtenName } from "./definitions.ts";
+import { findTopLevel, getDeclarationLocation, getSourceName } from "./definitions.ts";
 
 /** `expression` and `pattern` have no name: a literal, a list or `_`. */
 export type OccurrenceKind =
@@ -21,52 +21,60 @@ export type Occurrence = {
   /** Empty when there is none. */
   readonly name: string;
   readonly region: Region;
-  /** As defined, where it could be found. */
+  /** The type at the definition, if known. */
   readonly type: Type | undefined;
-  /** As used here, where that is known. */
-  readonly here: Type | undefined;
+  /** The type at this use, if known. */
+  readonly typeAtUse: Type | undefined;
   /** Lazy, so that a library package is loaded only when needed. */
   readonly definition: () => SourceLocation | undefined;
 };
 
-/** Where a name stands, and its type there. */
-export type Use = { readonly region: Region; readonly here?: Type | undefined };
+/** The region of one use of a name, and its type at that use. */
+export type NameUse = { readonly region: Region; readonly typeAtUse?: Type | undefined };
 
 type Global = { readonly package: string; readonly name: string; readonly written: string };
 
-export function globalUse(focus: InspectedFile, ref: Global, { region, here }: Use): Occurrence {
+export function createGlobalOccurrence(
+  inspected: InspectedFile,
+  ref: Global,
+  { region, typeAtUse }: NameUse,
+): Occurrence {
   return {
     kind: "value",
     name: ref.written,
     region,
-    type: focus.packages.get(ref.package)?.valueTypes.get(ref.name) ?? here,
-    here,
+    type: inspected.packages.get(ref.package)?.valueTypes.get(ref.name) ?? typeAtUse,
+    typeAtUse,
     definition: () => {
-      const value = findTopLevel(focus, ref);
-      const name = value && writtenName(value);
+      const value = findTopLevel(inspected, ref);
+      const name = value && getSourceName(value);
       if (value === undefined || name === undefined) return undefined;
-      return getDeclarationLocation(focus, ref.package, { region: value.region, name });
+      return getDeclarationLocation(inspected, ref.package, { region: value.region, name });
     },
   };
 }
 
-export function localUse(focus: InspectedFile, local: Local, { region, here }: Use): Occurrence {
-  const { checked } = focus.file;
+export function createLocalOccurrence(
+  inspected: InspectedFile,
+  local: Local,
+  { region, typeAtUse }: NameUse,
+): Occurrence {
+  const { checked } = inspected.file;
   const definition: SourceLocation = { path: checked.resolved.path, region: local.region };
   return {
     kind: "local",
     name: local.name,
     region,
-    type: checked.localTypes.get(local.id) ?? here,
-    here,
+    type: checked.localTypes.get(local.id) ?? typeAtUse,
+    typeAtUse,
     definition: () => definition,
   };
 }
 
-export function constructorUse(
-  focus: InspectedFile,
+export function createConstructorOccurrence(
+  inspected: InspectedFile,
   declared: DeclaredConstructor,
-  { region, here }: Use,
+  { region, typeAtUse }: NameUse,
 ): Occurrence {
   const { name, package: owner } = declared.variant;
   return {
@@ -74,22 +82,26 @@ export function constructorUse(
     name,
     region,
     type: buildSignature(declared.kinded, declared.variant).type,
-    here,
-    definition: () => getDeclarationLocation(focus, owner, declared.variant),
+    typeAtUse,
+    definition: () => getDeclarationLocation(inspected, owner, declared.variant),
   };
 }
 
-/** The type of a field is written with the variables of what declares it. */
-export function fieldUse(
-  focus: InspectedFile,
+/** Creates the occurrence of a field. Its type is expressed in the type variables of the declaring type. */
+export function createFieldOccurrence(
+  inspected: InspectedFile,
   { variant }: DeclaredConstructor,
   field: FieldDeclaration,
-  { region, here }: Use,
+  { region, typeAtUse }: NameUse,
 ): Occurrence {
-  const definition = () => getDeclarationLocation(focus, variant.package, field);
-  return { kind: "field", name: field.name, region, type: field.type, here, definition };
+  const definition = () => getDeclarationLocation(inspected, variant.package, field);
+  return { kind: "field", name: field.name, region, type: field.type, typeAtUse, definition };
 }
 
-export function nameless(kind: "expression" | "pattern", region: Region, type: Type): Occurrence {
-  return { kind, name: "", region, type, here: undefined, definition: () => undefined };
+export function createUnnamedOccurrence(
+  kind: "expression" | "pattern",
+  region: Region,
+  type: Type,
+): Occurrence {
+  return { kind, name: "", region, type, typeAtUse: undefined, definition: () => undefined };
 }

@@ -8,56 +8,70 @@ import type { Type } from "../tree/type.ts";
 import type { InspectedFile } from "./definitions.ts";
 import { findConstructorByName, findConstructorByRef, findNameRegion } from "./definitions.ts";
 import type { Occurrence } from "./occurrence.ts";
-import { constructorUse, fieldUse, globalUse } from "./occurrence.ts";
+import {
+  createConstructorOccurrence,
+  createFieldOccurrence,
+  createGlobalOccurrence,
+} from "./occurrence.ts";
 
 /**
  * Yields the occurrences that the core tree cannot locate: the header, declarations, fields, and
  * constructors in patterns.
  */
-export function* syntaxOccurrences(focus: InspectedFile): Iterable<Occurrence> {
-  yield* imported(focus);
-  yield* exported(focus);
-  yield* declared(focus);
-  const typeAt = typesByRegion(focus);
-  for (const { tag, node } of walkSyntax(focus.file.syntax.statements)) {
-    if (tag === "pattern" && node.tag === "constructor") yield* constructed(focus, node, typeAt);
-    if (tag === "expression" && node.tag === "record") yield* constructed(focus, node, typeAt);
+export function* syntaxOccurrences(inspected: InspectedFile): Iterable<Occurrence> {
+  yield* findInImports(inspected);
+  yield* findInExports(inspected);
+  yield* findInDeclarations(inspected);
+  const typeAt = createTypeLookup(inspected);
+  for (const { tag, node } of walkSyntax(inspected.file.syntax.statements)) {
+    if (tag === "pattern" && node.tag === "constructor")
+      yield* findInConstruction(inspected, node, typeAt);
+    if (tag === "expression" && node.tag === "record")
+      yield* findInConstruction(inspected, node, typeAt);
   }
 }
 
-function* imported(focus: InspectedFile): Iterable<Occurrence> {
-  for (const { package: owner, name, upper, region } of focus.file.checked.resolved.imports) {
+function* findInImports(inspected: InspectedFile): Iterable<Occurrence> {
+  for (const { package: owner, name, upper, region } of inspected.file.checked.resolved.imports) {
     if (upper) {
-      const found = findConstructorByRef(focus, { package: owner, name });
-      if (found !== undefined) yield constructorUse(focus, found, { region });
+      const target = findConstructorByRef(inspected, { package: owner, name });
+      if (target !== undefined) yield createConstructorOccurrence(inspected, target, { region });
       continue;
     }
-    const exports = focus.packages.get(owner)?.resolved.exports ?? [];
-    const found = exports.find((it) => it.tag === "value" && it.name === name);
-    if (found?.tag !== "value") continue;
-    yield globalUse(focus, { package: owner, name: found.global, written: name }, { region });
+    const exports = inspected.packages.get(owner)?.resolved.exports ?? [];
+    const target = exports.find((it) => it.tag === "value" && it.name === name);
+    if (target?.tag !== "value") continue;
+    yield createGlobalOccurrence(
+      inspected,
+      { package: owner, name: target.global, written: name },
+      { region },
+    );
   }
 }
 
-function* exported(focus: InspectedFile): Iterable<Occurrence> {
-  const { name: owner, exports } = focus.file.checked.resolved;
+function* findInExports(inspected: InspectedFile): Iterable<Occurrence> {
+  const { name: owner, exports } = inspected.file.checked.resolved;
   for (const it of exports) {
     if (it.tag !== "value") continue;
     const { global, name, region } = it;
-    yield globalUse(focus, { package: owner, name: global, written: name }, { region });
+    yield createGlobalOccurrence(
+      inspected,
+      { package: owner, name: global, written: name },
+      { region },
+    );
   }
 }
 
 /** Yields constructors and their fields, where they are declared. */
-function* declared(focus: InspectedFile): Iterable<Occurrence> {
-  const { checked } = focus.file;
+function* findInDeclarations(inspected: InspectedFile): Iterable<Occurrence> {
+  const { checked } = inspected.file;
   for (const kinded of checked.types.values()) {
     for (const variant of getVariants(kinded.declaration)) {
-      const region = findNameRegion(focus.text, variant.region, variant.name);
-      yield constructorUse(focus, { kinded, variant }, { region });
+      const region = findNameRegion(inspected.text, variant.region, variant.name);
+      yield createConstructorOccurrence(inspected, { kinded, variant }, { region });
       for (const field of variant.fields) {
-        const name = findNameRegion(focus.text, field.region, field.name);
-        yield fieldUse(focus, { kinded, variant }, field, { region: name });
+        const name = findNameRegion(inspected.text, field.region, field.name);
+        yield createFieldOccurrence(inspected, { kinded, variant }, field, { region: name });
       }
     }
   }
@@ -65,44 +79,50 @@ function* declared(focus: InspectedFile): Iterable<Occurrence> {
 
 type TypeAt = (region: Region) => Type | undefined;
 
-type Constructed =
+type ConstructionNode =
   | Extract<Pattern, { readonly tag: "constructor" }>
   | Extract<Expression, { readonly tag: "record" }>;
 
 /** Yields the field names of a record or a constructor pattern, and the pattern's constructor. */
-function* constructed(
-  focus: InspectedFile,
-  node: Constructed,
+function* findInConstruction(
+  inspected: InspectedFile,
+  node: ConstructionNode,
   typeAt: TypeAt,
 ): Iterable<Occurrence> {
   const { text, region } = node.constructor;
-  const found = findConstructorByName(focus, text);
-  if (found === undefined) return;
+  const target = findConstructorByName(inspected, text);
+  if (target === undefined) return;
   if (node.tag === "constructor")
-    yield constructorUse(focus, found, { region, here: typeAt(node.region) });
+    yield createConstructorOccurrence(inspected, target, {
+      region,
+      typeAtUse: typeAt(node.region),
+    });
   const args = node.tag === "record" ? node : node.args;
   for (const writtenField of "fields" in args ? args.fields : []) {
-    const field = found.variant.fields.find(({ name }) => name === writtenField.name.text);
-    const here = typeAt(
+    const field = target.variant.fields.find(({ name }) => name === writtenField.name.text);
+    const typeAtUse = typeAt(
       ("value" in writtenField ? writtenField.value : writtenField.pattern).region,
     );
     if (field !== undefined)
-      yield fieldUse(focus, found, field, { region: writtenField.name.region, here });
+      yield createFieldOccurrence(inspected, target, field, {
+        region: writtenField.name.region,
+        typeAtUse,
+      });
   }
 }
 
 /** Returns a lookup of the type of the outermost expression or pattern with a given region. */
-function typesByRegion({ file: { checked } }: InspectedFile): TypeAt {
+function createTypeLookup({ file: { checked } }: InspectedFile): TypeAt {
   const types = new Map<string, Type>();
-  const note = (node: Expr | CorePattern, type: Type | undefined): void => {
+  const recordType = (node: Expr | CorePattern, type: Type | undefined): void => {
     const key = toRegionKey(node.region);
     if (type !== undefined && !types.has(key)) types.set(key, type);
   };
   for (const value of checked.resolved.values) {
     if (value.tag === "external") continue;
-    for (const expr of listExpressions(value.value)) note(expr, checked.exprTypes.get(expr));
+    for (const expr of listExpressions(value.value)) recordType(expr, checked.exprTypes.get(expr));
   }
-  for (const [pattern, type] of checked.patternTypes) note(pattern, type);
+  for (const [pattern, type] of checked.patternTypes) recordType(pattern, type);
   return (region) => types.get(toRegionKey(region));
 }
 

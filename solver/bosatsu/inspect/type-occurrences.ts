@@ -5,27 +5,35 @@ import { findNameRegion, getDeclarationLocation } from "./definitions.ts";
 import type { Occurrence } from "./occurrence.ts";
 
 /** Yields the names of types: where they are declared, imported, exported and written in other types. */
-export function* typeOccurrences(focus: InspectedFile): Iterable<Occurrence> {
-  const { syntax, checked } = focus.file;
+export function* typeOccurrences(inspected: InspectedFile): Iterable<Occurrence> {
+  const { syntax, checked } = inspected.file;
   const { resolved } = checked;
   for (const { name, region } of resolved.types) {
-    yield typeUse(
-      focus,
+    yield createTypeOccurrence(
+      inspected,
       { package: resolved.name, name },
-      findNameRegion(focus.text, region, name),
+      findNameRegion(inspected.text, region, name),
     );
   }
   for (const { package: owner, name, upper, region } of resolved.imports) {
     if (upper)
-      yield typeUse(focus, { package: owner, name }, findNameRegion(focus.text, region, name));
+      yield createTypeOccurrence(
+        inspected,
+        { package: owner, name },
+        findNameRegion(inspected.text, region, name),
+      );
   }
   for (const item of syntax.exports?.items ?? []) {
     if (item.tag !== "type") continue;
-    yield typeUse(focus, { package: resolved.name, name: item.name.text }, item.name.region);
+    yield createTypeOccurrence(
+      inspected,
+      { package: resolved.name, name: item.name.text },
+      item.name.region,
+    );
   }
   for (const { tag, node } of walkSyntax(syntax.statements)) {
     if (tag === "type" && node.tag === "constant") {
-      yield typeUse(focus, ownerOf(focus, node.name), node.region);
+      yield createTypeOccurrence(inspected, resolveTypeName(inspected, node.name), node.region);
     }
   }
 }
@@ -33,22 +41,22 @@ export function* typeOccurrences(focus: InspectedFile): Iterable<Occurrence> {
 type TypeName = { readonly package: string; readonly name: string };
 
 /** Looks up a type in the file, then in its imports, then in Predef. */
-function ownerOf({ file }: InspectedFile, name: string): TypeName {
+function resolveTypeName({ file }: InspectedFile, name: string): TypeName {
   const { resolved } = file.checked;
   if (resolved.types.some((it) => it.name === name)) return { package: resolved.name, name };
   const imported = resolved.imports.find((it) => it.upper && it.local === name);
   return imported ?? { package: predef, name };
 }
 
-function typeUse(
-  focus: InspectedFile,
+function createTypeOccurrence(
+  inspected: InspectedFile,
   { package: owner, name }: TypeName,
   region: Occurrence["region"],
 ): Occurrence {
   const definition = () => {
-    const types = focus.packages.get(owner)?.resolved.types ?? [];
+    const types = inspected.packages.get(owner)?.resolved.types ?? [];
     const declared = types.find((it) => it.name === name);
-    return declared && getDeclarationLocation(focus, owner, declared);
+    return declared && getDeclarationLocation(inspected, owner, declared);
   };
-  return { kind: "type", name, region, type: undefined, here: undefined, definition };
+  return { kind: "type", name, region, type: undefined, typeAtUse: undefined, definition };
 }

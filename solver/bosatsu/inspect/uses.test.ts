@@ -30,8 +30,8 @@ const sources = [
 ];
 const compilation = compile(sources, { lints: "warn" });
 
-/** Where the name that stands after the mark is defined and used, as file:line:column. */
-function usesFrom(path: string, before: string): readonly string[] {
+/** Lists the definition and uses of the name that follows the text `before`, as `file line:column name`. */
+function listUses(path: string, before: string): readonly string[] {
   const text = compilation.texts.get(path) ?? "";
   const definition = findDefinitionAt(compilation, path, text.indexOf(before) + before.length);
   if (definition === undefined) return [];
@@ -46,7 +46,7 @@ function usesFrom(path: string, before: string): readonly string[] {
 
 test.each([
   [
-    "a struct: its type and its constructor are one name",
+    "finds the uses of a struct both as a type and as a constructor",
     "till.bosatsu",
     "List[",
     [
@@ -60,36 +60,41 @@ test.each([
     ],
   ],
   [
-    "a value that an import gave another name",
+    "finds the uses of a value that an import renames",
     "shop.bosatsu",
     "def ",
     ["shop 2:16 price_of", "shop 9:5 price_of", "till 2:24 price_of", "till 5:49 price"],
   ],
-  ["a parameter", "till.bosatsu", "(free, (", ["till 5:27 sum", "till 5:41 sum"]],
-  ["a field", "till.bosatsu", '"tea", ', ["shop 5:27 price", "till 7:40 price"]],
+  ["finds the uses of a parameter", "till.bosatsu", "(free, (", ["till 5:27 sum", "till 5:41 sum"]],
+  ["finds the uses of a field", "till.bosatsu", '"tea", ', ["shop 5:27 price", "till 7:40 price"]],
 ])("%s", (_, path, before, uses) => {
-  expect(usesFrom(path, before)).toEqual(uses);
+  expect(listUses(path, before)).toEqual(uses);
 });
 
 test("completions are sorted nearest first, and name the package to import from", () => {
   const text = `${till}\nlater = it\nmore = rend`;
-  const at = (end: string) =>
+  const completeAfter = (end: string) =>
     findCompletions(compilation, {
       path: "till.bosatsu",
       text,
       offset: text.indexOf(end) + end.length,
     });
-  const near = at("later = it").items;
-  expect(near.slice(0, 1)).toEqual([
+  const nearestItems = completeAfter("later = it").items;
+  expect(nearestItems.slice(0, 1)).toEqual([
     { name: "items", kind: "value", type: expect.stringContaining("Dict"), from: null },
   ]);
-  expect(at("more = rend").items).toContainEqual({
+  expect(completeAfter("more = rend").items).toContainEqual({
     name: "render_Json",
     kind: "value",
     type: "Json -> String",
     from: "Bosatsu/Json",
   });
-  expect(at("(sum, it").items[0]).toEqual({ name: "items", kind: "local", type: "", from: null });
+  expect(completeAfter("(sum, it").items[0]).toEqual({
+    name: "items",
+    kind: "local",
+    type: "",
+    from: null,
+  });
 });
 
 test.each([
@@ -98,6 +103,6 @@ test.each([
   ["package A\nfrom P/Q import (\n  x,\n)\n", "package A\nfrom P/Q import (y, \n  x,\n)\n"],
   ["package A\nfrom B import x\n", "package A\nfrom P/Q import y\nfrom B import x\n"],
 ])("an import is added to %j", (before, after) => {
-  const { at, text } = createImportEdit(before, { name: "y", from: "P/Q" });
-  expect(before.slice(0, at) + text + before.slice(at)).toBe(after);
+  const { at: completeAfter, text } = createImportEdit(before, { name: "y", from: "P/Q" });
+  expect(before.slice(0, completeAfter) + text + before.slice(completeAfter)).toBe(after);
 });

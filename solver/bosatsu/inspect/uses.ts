@@ -8,15 +8,15 @@ export function findDefinitionAt(
   path: string,
   offset: number,
 ): SourceLocation | undefined {
-  let best: { readonly region: Region; readonly place: SourceLocation } | undefined;
+  let best: { readonly region: Region; readonly location: SourceLocation } | undefined;
   for (const { name, region, definition } of findOccurrences(compilation, path)) {
     if (name === "" || offset < region.start || offset > region.end) continue;
-    // Where two names meet, the one that begins here is meant.
+    // At the boundary between two names, prefer the one that starts at the offset.
     if (best !== undefined && best.region.start >= region.start) continue;
     const location = definition();
-    if (location !== undefined) best = { region, place: location };
+    if (location !== undefined) best = { region, location };
   }
-  return best?.place;
+  return best?.location;
 }
 
 /**
@@ -27,16 +27,16 @@ export function findUses(
   compilation: Compilation,
   location: SourceLocation,
 ): readonly (SourceLocation & { text: string })[] {
-  const found = new Map<string, SourceLocation & { text: string }>();
+  const uses = new Map<string, SourceLocation & { text: string }>();
   for (const path of compilation.typed.keys()) {
     const text = compilation.texts.get(path) ?? "";
     for (const { name, region, definition } of findOccurrences(compilation, path)) {
       if (name === "" || !isSameLocation(definition(), location)) continue;
       const sourceText = text.slice(region.start, region.end);
-      found.set(`${path}:${region.start}`, { path, region, text: sourceText });
+      uses.set(`${path}:${region.start}`, { path, region, text: sourceText });
     }
   }
-  return [...found.values()].sort(compareLocations);
+  return [...uses.values()].sort(compareLocations);
 }
 
 function isSameLocation(one: SourceLocation | undefined, other: SourceLocation): boolean {

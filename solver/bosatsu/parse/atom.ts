@@ -5,10 +5,10 @@ import {
   afterSpaces,
   atKeyword,
   type Cursor,
+  defaultMode,
   fail,
   isSpace,
   type ParseMode,
-  plainMode,
   regionFrom,
   skipBlank,
   startsWith,
@@ -41,7 +41,7 @@ function readStringExpression(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
   const parts = readString(cursor, (tag): InterpolationPart => {
     skipBlank(cursor);
-    const value = cursor.rules.expression(cursor, plainMode(mode.indent));
+    const value = cursor.rules.expression(cursor, defaultMode(mode.indent));
     skipBlank(cursor);
     return { tag, value };
   });
@@ -61,20 +61,20 @@ function readWord(cursor: Cursor, mode: ParseMode): Expression {
     }
     return { tag: "constructor", name: upper.text, region: upper.region };
   }
-  rejectGluedKeyword(cursor);
+  rejectKeywordWithoutSpace(cursor);
   const name = isKeywordAt(cursor.text, cursor.at) ? undefined : takeValueName(cursor);
   if (name !== undefined) return { tag: "name", name: name.text, region: name.region };
-  return fail(cursor, "an expression", { hint: atomHint(cursor) });
+  return fail(cursor, "an expression", { hint: findAtomHint(cursor) });
 }
 
-/** `loop` is a word like any other unless something to loop over follows. */
+/** Returns whether `loop` is a keyword here. It is an ordinary name unless an expression to loop over follows. */
 function atLoop(cursor: Cursor): boolean {
   if (!atKeyword(cursor, "loop")) return false;
   return cursor.text[afterSpaces(cursor.text, cursor.at + "loop".length)] !== "=";
 }
 
-/** `if(a): b` would be a call of a function `if` with an annotation. */
-function rejectGluedKeyword(cursor: Cursor): void {
+/** Rejects a keyword followed directly by `(`, since `if(a): b` would parse as an annotated call of a function `if`. */
+function rejectKeywordWithoutSpace(cursor: Cursor): void {
   const word = lowerAt(cursor.text, cursor.at);
   if (word !== "if" && word !== "match" && word !== "recur" && word !== "elif") return;
   const line = /^[a-z]+\(.*\)[ \t]*:/.exec(cursor.text.slice(cursor.at).split("\n", 1)[0] ?? "");
@@ -85,7 +85,7 @@ function rejectGluedKeyword(cursor: Cursor): void {
   });
 }
 
-function atomHint(cursor: Cursor): string | undefined {
+function findAtomHint(cursor: Cursor): string | undefined {
   const { text, at } = cursor;
   if (/^-[a-zA-Z(`]/.test(text.slice(at, at + 2))) {
     return "Unary minus applies only to number literals. Use `0.sub(x)` to negate a value.";

@@ -3,17 +3,17 @@ import {
   afterSpaces,
   atKeyword,
   type Cursor,
+  defaultMode,
   expect,
   fail,
-  insideOpenEnded,
   type ParseMode,
-  plainMode,
   regionFrom,
   skipBlank,
   skipSpaces,
   startsWith,
   takeSeparator,
   takeWord,
+  withinOpenEndedConstruct,
 } from "./cursor.ts";
 import { type Brackets, readItems } from "./items.ts";
 import {
@@ -32,8 +32,8 @@ import { readBindPattern } from "./pattern.ts";
 import { readDefParameters, readType } from "./type-ref.ts";
 
 /**
- * Parses bindings and defs at one indent, and the value they lead to. Without any it is just that
- * value.
+ * Parses the bindings and defs at one indent, followed by the block's result. If there are none, returns the result
+ * expression alone.
  */
 export function readBlockStatements(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
@@ -44,8 +44,8 @@ export function readBlockStatements(cursor: Cursor, mode: ParseMode): Expression
     if (statement === undefined) break;
     statements.push(statement);
     // A block that begins on its opener's line continues at the opener's indent, usually by mistake.
-    const blamed = beginsLine(cursor.text, start) ? statementStart : start;
-    moveToNextStatement(cursor, mode.indent, blamed);
+    const errorOffset = beginsLine(cursor.text, start) ? statementStart : start;
+    moveToNextStatement(cursor, mode.indent, errorOffset);
   }
   const result = cursor.rules.expression(cursor, mode);
   if (statements.length === 0) return result;
@@ -64,18 +64,18 @@ function readBlockStatement(cursor: Cursor, mode: ParseMode): BlockStatement | u
   return { tag, ...readBinding(cursor, mode.indent, operator) };
 }
 
-/** Moves to the next line of a block, which must exist. Otherwise fails at `blamed`. */
-function moveToNextStatement(cursor: Cursor, indent: string, blamed: number): void {
+/** Moves to the next line of a block. Fails at `errorOffset` if there is none. */
+function moveToNextStatement(cursor: Cursor, indent: string, errorOffset: number): void {
   if (!atLineEnd(cursor)) {
-    if (/[)\]}]/.test(cursor.text.charAt(cursor.at))) failWithoutValue(cursor, blamed);
+    if (/[)\]}]/.test(cursor.text.charAt(cursor.at))) failWithoutValue(cursor, errorOffset);
     fail(cursor, "the end of the line");
   }
   const line = nextCodeLine(cursor.text, cursor.at);
   if (line !== undefined && isDeeper(line.indent, indent)) failIndent(cursor, line);
-  const ends = line?.indent !== indent || /[)\]}]/.test(cursor.text.charAt(line.at));
-  if (ends) {
+  const isBlockEnd = line?.indent !== indent || /[)\]}]/.test(cursor.text.charAt(line.at));
+  if (isBlockEnd) {
     rejectMixedIndent(cursor, line, indent);
-    failWithoutValue(cursor, blamed);
+    failWithoutValue(cursor, errorOffset);
   }
   moveToLine(cursor, line, indent);
 }
@@ -88,18 +88,18 @@ function failWithoutValue(cursor: Cursor, at: number): never {
   });
 }
 
-/** Parses `p = e` or `p <- e`, which has been seen ahead. */
+/** Parses `p = e` or `p <- e`, after lookahead has found the operator. */
 export function readBinding(
   cursor: Cursor,
   indent: string,
   operator: "=" | "<-",
 ): { readonly pattern: Pattern; readonly value: Expression; readonly region: Def["region"] } {
   const start = cursor.at;
-  return insideOpenEnded(cursor, "the binding", () => {
+  return withinOpenEndedConstruct(cursor, "the binding", () => {
     const pattern = readBindPattern(cursor);
     skipSpaces(cursor);
     expect(cursor, operator);
-    const value = readValue(cursor, plainMode(indent));
+    const value = readValue(cursor, defaultMode(indent));
     return { pattern, value, region: regionFrom(cursor, start) };
   });
 }
@@ -109,7 +109,7 @@ const parameters: Brackets = { open: "(", close: ")", construct: "the parameters
 /** Parses a `def`, starting at the keyword. */
 export function readDef(cursor: Cursor, indent: string): Def {
   const start = cursor.at;
-  return insideOpenEnded(cursor, "the `def`", () => {
+  return withinOpenEndedConstruct(cursor, "the `def`", () => {
     takeWord(cursor, "def");
     const name = expectValueName(cursor, "the name of the function");
     const typeParameters = readDefParameters(cursor);
@@ -117,12 +117,12 @@ export function readDef(cursor: Cursor, indent: string): Def {
     const result = readResult(cursor);
     skipSpaces(cursor);
     expect(cursor, ":", "Add `:` between the signature of a `def` and its body.");
-    const body = readBlock(cursor, plainMode(indent), "the body of the `def`");
+    const body = readBlock(cursor, defaultMode(indent), "the body of the `def`");
     return { name, typeParameters, groups, result, body, region: regionFrom(cursor, start) };
   });
 }
 
-/** Parses one group of parameters or more; each makes one function. */
+/** Parses one or more parameter groups. Each group becomes one curried function. */
 function readGroups(cursor: Cursor): readonly (readonly Pattern[])[] {
   const groups: (readonly Pattern[])[] = [];
   if (!startsWith(cursor, "(")) {

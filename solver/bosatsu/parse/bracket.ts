@@ -3,18 +3,18 @@ import {
   afterBlank,
   afterSpaces,
   type Cursor,
+  defaultMode,
   expect,
   fail,
   headMode,
-  inside,
   isSpace,
   type ParseMode,
-  plainMode,
   regionFrom,
   skipBlank,
   skipSpaces,
   startsWith,
   take,
+  withinConstruct,
 } from "./cursor.ts";
 import { readComma, readItemsTo } from "./items.ts";
 import type { Keyword } from "./keyword.ts";
@@ -24,19 +24,19 @@ import { expectValueName } from "./name.ts";
 import { standsAlone } from "./operator.ts";
 import { readBindPattern } from "./pattern.ts";
 
-/** Parses `( ... )`: a tuple, a block, or an expression, which then leaves no node of its own. */
+/** Parses `( ... )`: a tuple, a block, or a grouped expression. Parentheses that only group produce no node. */
 export function readParens(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
-  return inside(cursor, "the parentheses", () => {
+  return withinConstruct(cursor, "the parentheses", () => {
     cursor.at += 1;
     const indent = readParensIndent(cursor, mode.indent);
     if (statementAhead(cursor)) {
-      const block = cursor.rules.block(cursor, plainMode(indent.block));
+      const block = cursor.rules.block(cursor, defaultMode(indent.block));
       skipBlank(cursor);
       expect(cursor, ")");
       return block;
     }
-    const itemMode = plainMode(indent.item);
+    const itemMode = defaultMode(indent.item);
     const { items, trailing } = readItemsTo(cursor, ")", () =>
       cursor.rules.expression(cursor, itemMode),
     );
@@ -47,8 +47,8 @@ export function readParens(cursor: Cursor, mode: ParseMode): Expression {
 }
 
 /**
- * Moves to what the parentheses hold. A block in them has the indent of its first line, whatever it
- * is; lines inside an expression go on from the indent around the parentheses where they can.
+ * Moves to the contents of the parentheses, and returns the indents to use there. A block takes the indent of its
+ * first line, whatever that is. An expression keeps the enclosing indent if its first line starts with it.
  */
 function readParensIndent(
   cursor: Cursor,
@@ -70,7 +70,7 @@ function statementAhead(cursor: Cursor): boolean {
 /** Parses `[a, *b]` or `[e for p in source if condition]`. */
 export function readList(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
-  return inside(cursor, "the list", () => {
+  return withinConstruct(cursor, "the list", () => {
     cursor.at += 1;
     skipBlank(cursor);
     const items: ListItem[] = [];
@@ -91,13 +91,13 @@ export function readList(cursor: Cursor, mode: ParseMode): Expression {
 
 function readListItem(cursor: Cursor, mode: ParseMode): ListItem {
   const tag = take(cursor, "*") ? "splice" : "item";
-  return { tag, value: cursor.rules.expression(cursor, plainMode(mode.indent)) };
+  return { tag, value: cursor.rules.expression(cursor, defaultMode(mode.indent)) };
 }
 
 /** Parses `{k: v, ...}` or `{k: v for p in source if condition}`. */
 export function readDict(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
-  return inside(cursor, "the dict", () => {
+  return withinConstruct(cursor, "the dict", () => {
     cursor.at += 1;
     skipBlank(cursor);
     const entries: { key: Expression; value: Expression }[] = [];
@@ -125,7 +125,7 @@ function readEntry(
   return { key, value: cursor.rules.expression(cursor, headMode(mode.indent)) };
 }
 
-/** Returns whether `for` stands here after white space. */
+/** Returns whether white space and then `for` follow the cursor. */
 function forFollows(cursor: Cursor): boolean {
   const at = afterBlank(cursor.text, cursor.at);
   return at > cursor.at && isWordAt(cursor.text, at, "for");
@@ -143,9 +143,9 @@ type ComprehensionTail = {
 
 function readComprehension(cursor: Cursor, mode: ParseMode, close: "]" | "}"): ComprehensionTail {
   skipBlank(cursor);
-  return inside(cursor, "the `for`", () => {
+  return withinConstruct(cursor, "the `for`", () => {
     // A ternary here would take the `if` of the comprehension.
-    const sourceMode: ParseMode = { ...plainMode(mode.indent), ternary: "absent" };
+    const sourceMode: ParseMode = { ...defaultMode(mode.indent), ternary: "absent" };
     cursor.at += "for".length;
     skipBlank(cursor);
     const pattern = readBindPattern(cursor);
@@ -174,10 +174,10 @@ function comprehensionHint(cursor: Cursor): string | undefined {
   return "Put parentheses around a conditional inside a comprehension's `for` or `if`.";
 }
 
-/** Parses `Money { cents: 5, currency, ..base }`; the cursor is behind the constructor's name. */
+/** Parses `Money { cents: 5, currency, ..base }`. The cursor is just after the constructor's name. */
 export function readRecord(cursor: Cursor, mode: ParseMode, name: Name): Expression {
   const { start } = name.region;
-  return inside(cursor, `the fields of \`${name.text}\``, () => {
+  return withinConstruct(cursor, `the fields of \`${name.text}\``, () => {
     cursor.at = afterSpaces(cursor.text, cursor.at) + 1;
     skipBlank(cursor);
     const fields: { name: Name; value: Expression }[] = [];

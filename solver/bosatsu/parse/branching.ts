@@ -2,18 +2,18 @@ import type { Branch, Expression, Pattern } from "../tree/syntax.ts";
 import {
   afterSpaces,
   type Cursor,
+  defaultMode,
   expect,
   fail,
   headMode,
-  insideOpenEnded,
   isSpace,
   type ParseMode,
-  plainMode,
   regionFrom,
   skipSpaces,
   startsWith,
   takeKeyword,
   takeWord,
+  withinOpenEndedConstruct,
 } from "./cursor.ts";
 import { findLikelyHint } from "./hint.ts";
 import { type Brackets, readItems } from "./items.ts";
@@ -24,29 +24,29 @@ import {
   moveToLine,
   nextCodeLine,
   readBlock,
-  readOpened,
+  readBody,
 } from "./layout.ts";
 import { parametersAhead } from "./look-ahead.ts";
 import { readBindPattern, readMatchPattern } from "./pattern.ts";
 
 type Condition = { readonly condition: Expression; readonly body: Expression };
 
-/** Parses `if` with its `elif`s and the `else`, which is never missing. */
+/** Parses an `if` with its `elif` branches and its required `else`. */
 export function readIf(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
-  return insideOpenEnded(cursor, "the `if`", () => {
+  return withinOpenEndedConstruct(cursor, "the `if`", () => {
     takeKeyword(cursor, "if");
     const branches: Condition[] = [readCondition(cursor, mode, "if")];
-    // The lines of `elif` and `else` may stand deeper than the block, all at the same indent.
+    // `elif` and `else` may be indented deeper than the enclosing block, but must all share one indent.
     let indent = moveToAlternative(cursor, start, (line) => line.startsWith(mode.indent));
     while (takeKeyword(cursor, "elif")) {
-      branches.push(readCondition(cursor, plainMode(indent), "elif"));
-      const same = indent;
-      indent = moveToAlternative(cursor, start, (line) => line === same);
+      branches.push(readCondition(cursor, defaultMode(indent), "elif"));
+      const previousIndent = indent;
+      indent = moveToAlternative(cursor, start, (line) => line === previousIndent);
     }
     cursor.at += "else".length;
     readColon(cursor, "else");
-    const otherwise = readBlock(cursor, plainMode(indent), "the value for `else`");
+    const otherwise = readBlock(cursor, defaultMode(indent), "the value for `else`");
     return { tag: "if", branches, otherwise, region: regionFrom(cursor, start) };
   });
 }
@@ -56,7 +56,7 @@ function readCondition(cursor: Cursor, mode: ParseMode, word: string): Condition
   readColon(cursor, word);
   return {
     condition,
-    body: readBlock(cursor, plainMode(mode.indent), `the value for \`${word}\``),
+    body: readBlock(cursor, defaultMode(mode.indent), `the value for \`${word}\``),
   };
 }
 
@@ -67,11 +67,11 @@ function readColon(cursor: Cursor, word: string): void {
   expect(cursor, ":", findLikelyHint(cursor.text, cursor.at) ?? hint);
 }
 
-/** Goes to the line of the next `elif` or `else` and gives its indent. The `if` began at `start`. */
+/** Moves to the line of the next `elif` or `else`, and returns its indent. `start` is the offset of the `if`. */
 function moveToAlternative(
   cursor: Cursor,
   start: number,
-  fits: (indent: string) => boolean,
+  acceptsIndent: (indent: string) => boolean,
 ): string {
   if (!atLineEnd(cursor)) fail(cursor, "the end of the line, then `else`");
   const line = nextCodeLine(cursor.text, cursor.at);
@@ -84,7 +84,7 @@ function moveToAlternative(
       hint: "An `if` is an expression, so it requires an `else:` branch.",
     });
   }
-  if (!fits(line.indent)) {
+  if (!acceptsIndent(line.indent)) {
     fail(cursor, "`elif` and `else` at the same indentation as their `if`", {
       at: line.at,
       found: "different indentation",
@@ -101,11 +101,11 @@ export function readMatch(
   kind: "match" | "recur" | "loop",
 ): Expression {
   const start = cursor.at;
-  return insideOpenEnded(cursor, `the \`${kind}\``, () => {
+  return withinOpenEndedConstruct(cursor, `the \`${kind}\``, () => {
     takeKeyword(cursor, kind);
     const scrutinee = cursor.rules.expression(cursor, headMode(mode.indent));
     readColon(cursor, kind);
-    const branches = readOpened(cursor, plainMode(mode.indent), "`case`", (inner) =>
+    const branches = readBody(cursor, defaultMode(mode.indent), "`case`", (inner) =>
       readBranches(cursor, inner),
     );
     return { tag: "match", kind, scrutinee, branches, region: regionFrom(cursor, start) };
@@ -135,7 +135,7 @@ function moveToNextCase(cursor: Cursor, indent: string): boolean {
 
 function readBranch(cursor: Cursor, mode: ParseMode): Branch {
   const start = cursor.at;
-  return insideOpenEnded(cursor, "the `case`", () => {
+  return withinOpenEndedConstruct(cursor, "the `case`", () => {
     if (!takeWord(cursor, "case")) {
       fail(cursor, "`case`", {
         hint: "Each branch of a `match` is written `case pattern: value`.",
@@ -145,7 +145,7 @@ function readBranch(cursor: Cursor, mode: ParseMode): Branch {
     const guard = readGuard(cursor, mode);
     skipSpaces(cursor);
     expect(cursor, ":", "Add `:` between the pattern of a `case` and its value.");
-    const body = readBlock(cursor, plainMode(mode.indent), "the value for this `case`");
+    const body = readBlock(cursor, defaultMode(mode.indent), "the value for this `case`");
     return { pattern, guard, body, region: regionFrom(cursor, start) };
   });
 }
@@ -162,11 +162,11 @@ const parameters: Brackets = { open: "(", close: ")", construct: "the parameters
 /** Parses `x -> e` or `(x, y) -> e`. */
 export function readLambda(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
-  return insideOpenEnded(cursor, "the lambda", () => {
+  return withinOpenEndedConstruct(cursor, "the lambda", () => {
     const params = readLambdaParameters(cursor);
     skipSpaces(cursor);
     expect(cursor, "->");
-    const bodyMode: ParseMode = { ...plainMode(mode.indent), annotation: mode.annotation };
+    const bodyMode: ParseMode = { ...defaultMode(mode.indent), annotation: mode.annotation };
     const body = readBlock(cursor, bodyMode, "the body of the lambda");
     return { tag: "lambda", params, body, region: regionFrom(cursor, start) };
   });

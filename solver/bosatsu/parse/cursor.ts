@@ -12,15 +12,15 @@ import type { Keyword } from "./keyword.ts";
 export type Cursor = {
   readonly text: string;
   at: number;
-  /** Constructs begun and not ended, outermost first. */
+  /** The constructs that are still being parsed, outermost first. */
   readonly open: Construct[];
-  /** The innermost construct among those that ended last; its end may have come too early. */
+  /** The innermost of the most recently finished constructs. An error just after it may mean that it ended too early. */
   closed: (Construct & { readonly end: number }) | undefined;
-  /** The last string that ran over a line end: often a forgotten quote further up. */
+  /** The last string that spanned several lines, which often indicates a missing closing quote. */
   longString: Region | undefined;
-  /** Where a bracket or a string that begins at an offset ends, or -1; see look-ahead.ts. */
+  /** Caches the end of the bracket or string at each start offset, or -1 if it is unterminated. See look-ahead.ts. */
   readonly ends: Map<number, number>;
-  /** Where a pattern that begins at an offset would end, or -1; see look-ahead.ts. */
+  /** Caches the end of the pattern at each start offset, or -1 if there is none. See look-ahead.ts. */
   readonly patternEnds: Map<number, number>;
   readonly rules: Rules;
 };
@@ -30,26 +30,26 @@ type Construct = { readonly construct: string; readonly start: number };
 /** The two recursive entry points of the grammar, passed here to avoid an import cycle. */
 type Rules = {
   readonly expression: (cursor: Cursor, mode: ParseMode) => Expression;
-  /** A block whose first statement begins at the cursor, at the indent of the mode. */
+  /** Parses a block whose first statement starts at the cursor, at the mode's indent. */
   readonly block: (cursor: Cursor, mode: ParseMode) => Expression;
 };
 
-/** How an expression is read at some place. */
+/** The context-dependent rules for parsing an expression. */
 export type ParseMode = {
   /** The exact white space that begins each line of the current block. */
   readonly indent: string;
   /** False where a `:` after the expression opens a block or ends a key. */
   readonly annotation: boolean;
   /**
-   * `a if c else b`: "absent" leaves a following `if` to the comprehension around, "refused" is the
-   * inside of another one.
+   * How to treat `a if c else b`. "absent" leaves a following `if` to the enclosing comprehension. "refused" reports
+   * an error, because the expression is already inside a ternary.
    */
   readonly ternary: "allowed" | "absent" | "refused";
   /** Whether `e matches p if g else f` may take the `else`. */
   readonly matchesElse: boolean;
 };
 
-export function plainMode(indent: string): ParseMode {
+export function defaultMode(indent: string): ParseMode {
   return { indent, annotation: true, ternary: "allowed", matchesElse: true };
 }
 
@@ -76,23 +76,30 @@ export function createCursor(text: string, rules: Rules): Cursor {
  */
 const nestingMax = 250;
 
-/** Reads a construct: a failure on the way names it and says where it began. */
-export function inside<Result>(cursor: Cursor, construct: string, read: () => Result): Result {
+/** Parses a construct with `read`. A syntax error inside it reports the construct's name and start. */
+export function withinConstruct<Result>(
+  cursor: Cursor,
+  construct: string,
+  read: () => Result,
+): Result {
   return enclose(cursor, { construct, start: cursor.at }, read);
 }
 
-/** Like `inside`, for what no bracket ends: a failure just after it still belongs to it. */
-export function insideOpenEnded<Result>(
+/**
+ * Works like `withinConstruct`, for a construct without a closing bracket. An error just after it is still attributed
+ * to it.
+ */
+export function withinOpenEndedConstruct<Result>(
   cursor: Cursor,
   construct: string,
   read: () => Result,
 ): Result {
   const opened = { construct, start: cursor.at };
-  const product = enclose(cursor, opened, read);
+  const result = enclose(cursor, opened, read);
   if (cursor.closed === undefined || cursor.closed.end < cursor.at) {
     cursor.closed = { ...opened, end: cursor.at };
   }
-  return product;
+  return result;
 }
 
 function enclose<Result>(cursor: Cursor, construct: Construct, read: () => Result): Result {
@@ -103,12 +110,15 @@ function enclose<Result>(cursor: Cursor, construct: Construct, read: () => Resul
     });
   }
   cursor.open.push(construct);
-  const product = read();
+  const result = read();
   cursor.open.pop();
-  return product;
+  return result;
 }
 
-/** Thrown by `fail`, caught in recovery.ts only: it carries one problem up to the next statement. */
+/**
+ * Carries one syntax error from `fail` to recovery.ts, the only place that catches it, which resumes at the next
+ * statement.
+ */
 export class ParseAbort extends Error {
   readonly problem: ParseProblem & { readonly region: Region };
 
@@ -119,28 +129,31 @@ export class ParseAbort extends Error {
 }
 
 type FailureDetails = {
-  /** Where, when it is not at the cursor. */
+  /** The offset of the error. Defaults to the cursor. */
   readonly at?: number;
   readonly found?: string;
   readonly hint?: string | undefined;
 };
 
-/** Abandons the current statement. A hint that the text makes certain takes precedence over the given one. */
+/**
+ * Abandons the current statement with a syntax error. A hint from `findCertainHint` takes precedence over
+ * `details.hint`.
+ */
 export function fail(cursor: Cursor, expected: string, details: FailureDetails = {}): never {
   const at = details.at ?? cursor.at;
-  const there = describeTokenAt(cursor.text, at);
+  const token = describeTokenAt(cursor.text, at);
   throw new ParseAbort({
     code: "ParseFailure",
     expected,
-    found: details.found ?? there.found,
+    found: details.found ?? token.found,
     inside: findConstruct(cursor, at),
     hint:
       findCertainHint(cursor.text, at) ??
-      templateHint(cursor) ??
+      findTemplateHint(cursor) ??
       details.hint ??
       findLikelyHint(cursor.text, at) ??
-      quoteHint(cursor, at),
-    region: { start: at, end: there.end },
+      findQuoteHint(cursor, at),
+    region: { start: at, end: token.end },
   });
 }
 
@@ -163,13 +176,13 @@ function findConstruct(cursor: Cursor, at: number): ParseProblem["inside"] {
 }
 
 /** Returns a hint for `${{`, which usually comes from another template language. */
-function templateHint(cursor: Cursor): string | undefined {
+function findTemplateHint(cursor: Cursor): string | undefined {
   const isTemplate = cursor.open.some(({ start }) => cursor.text.startsWith("${{", start));
   return isTemplate ? "A plain `$` before a brace in a string is written `\\$`." : undefined;
 }
 
-/** An unclosed quote swallows text up to the next quote, and the failure comes there. */
-function quoteHint(cursor: Cursor, at: number): string | undefined {
+/** Returns a hint about a missing quote. An unclosed string extends to the next quote, so the error appears only there. */
+function findQuoteHint(cursor: Cursor, at: number): string | undefined {
   const { longString, text } = cursor;
   if (longString === undefined || longString.end > at) return undefined;
   if (text.slice(longString.end, at).includes("\n")) return undefined;
@@ -181,7 +194,7 @@ export function startsWith(cursor: Cursor, token: string): boolean {
   return cursor.text.startsWith(token, cursor.at);
 }
 
-/** Moves over the token if it stands here. */
+/** Consumes the token if it is next, and returns whether it was. */
 export function take(cursor: Cursor, token: string): boolean {
   if (!startsWith(cursor, token)) return false;
   cursor.at += token.length;
@@ -204,7 +217,7 @@ export function regionFrom(cursor: Cursor, start: number): Region {
   return { start, end: cursor.at };
 }
 
-/** Returns whether the word stands here and spaces follow it. */
+/** Returns whether the word is at the cursor and followed by a space or tab. */
 export function atKeyword(cursor: Cursor, word: Keyword): boolean {
   return startsWith(cursor, word) && isSpace(cursor.text[cursor.at + word.length]);
 }
@@ -220,7 +233,7 @@ export function atWord(cursor: Cursor, word: Keyword): boolean {
   return startsWith(cursor, word) && (isSpace(next) || next === "\n" || next === undefined);
 }
 
-/** Moves over the word, if it stands here, and over spaces. */
+/** Consumes the word and the spaces after it, if the word is next. */
 export function takeWord(cursor: Cursor, word: Keyword): boolean {
   if (!atWord(cursor, word)) return false;
   cursor.at = afterSpaces(cursor.text, cursor.at + word.length);
@@ -241,10 +254,7 @@ export function skipSpaces(cursor: Cursor): void {
   cursor.at = afterSpaces(cursor.text, cursor.at);
 }
 
-/**
- * Returns the offset after white space, line ends and comments: what may stand between the items of a
- * bracket.
- */
+/** Returns the offset after any white space, line breaks and comments, all of which may appear between bracketed items. */
 export function afterBlank(text: string, at: number): number {
   let end = at;
   for (;;) {

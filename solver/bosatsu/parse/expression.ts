@@ -7,18 +7,18 @@ import { readAtom } from "./atom.ts";
 import {
   afterSpaces,
   type Cursor,
+  defaultMode,
   expect,
   fail,
-  inside,
   isSpace,
   type ParseMode,
-  plainMode,
   regionFrom,
   skipBlank,
   skipSpaces,
   startsWith,
   take,
   takeKeyword,
+  withinConstruct,
 } from "./cursor.ts";
 import { type Brackets, readItems } from "./items.ts";
 import type { Keyword } from "./keyword.ts";
@@ -27,12 +27,12 @@ import { operatorAt, reduceChain } from "./operator.ts";
 import { readMatchPattern } from "./pattern.ts";
 import { readAnnotation } from "./type-ref.ts";
 
-/** Parses an expression without the bindings of a block: what may stand on the right of `=`. */
+/** Parses an expression as it may appear on the right of `=`, which excludes the bindings of a block. */
 export function readExpression(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
-  const plain = readOperations(cursor, mode);
-  if (mode.ternary === "absent") return plain;
-  const value = readMatchesElse(cursor, mode, plain, start);
+  const operations = readOperations(cursor, mode);
+  if (mode.ternary === "absent") return operations;
+  const value = readMatchesElse(cursor, mode, operations, start);
   return readTernary(cursor, mode, value, start);
 }
 
@@ -45,9 +45,9 @@ function readMatchesElse(
 ): Expression {
   const isBare = condition.tag === "matches" && condition.region.start === start;
   if (!isBare || condition.guard === undefined || !mode.matchesElse) return condition;
-  if (!spacesThenKeyword(cursor, "else")) return condition;
+  if (!keywordFollowsSpace(cursor, "else")) return condition;
   skipSpaces(cursor);
-  const otherwise = inside(cursor, "the `else`", () => {
+  const otherwise = withinConstruct(cursor, "the `else`", () => {
     takeKeyword(cursor, "else");
     return readExpression(cursor, { ...mode, ternary: "allowed", matchesElse: true });
   });
@@ -56,7 +56,7 @@ function readMatchesElse(
 }
 
 function readTernary(cursor: Cursor, mode: ParseMode, then: Expression, start: number): Expression {
-  if (!spacesThenKeyword(cursor, "if")) return then;
+  if (!keywordFollowsSpace(cursor, "if")) return then;
   skipSpaces(cursor);
   if (mode.ternary === "refused") {
     fail(cursor, "parentheses around the nested conditional", {
@@ -64,10 +64,10 @@ function readTernary(cursor: Cursor, mode: ParseMode, then: Expression, start: n
     });
   }
   const inner: ParseMode = { ...mode, ternary: "refused" };
-  return inside(cursor, "the `... if ... else ...`", () => {
+  return withinConstruct(cursor, "the `... if ... else ...`", () => {
     takeKeyword(cursor, "if");
     const condition = readExpression(cursor, { ...inner, matchesElse: false });
-    if (!spacesThenKeyword(cursor, "else")) failWithoutElse(cursor);
+    if (!keywordFollowsSpace(cursor, "else")) failWithoutElse(cursor);
     skipSpaces(cursor);
     takeKeyword(cursor, "else");
     const otherwise = readExpression(cursor, { ...inner, matchesElse: true });
@@ -83,12 +83,12 @@ function failWithoutElse(cursor: Cursor): never {
   return fail(cursor, "`else` on the same line", { hint });
 }
 
-/** Returns whether spaces, the word and spaces stand here. Does not move. */
-function spacesThenKeyword(cursor: Cursor, word: Keyword): boolean {
-  return isSpace(cursor.text[cursor.at]) && spacesMayPrecede(cursor, word);
+/** Returns whether the word comes next, with spaces on both sides. Does not move the cursor. */
+function keywordFollowsSpace(cursor: Cursor, word: Keyword): boolean {
+  return isSpace(cursor.text[cursor.at]) && keywordFollows(cursor, word);
 }
 
-/** An operand with the place it takes, its own parentheses included. */
+/** An operand with its source range, including any parentheses around it. */
 type Operand = { readonly value: Expression; readonly start: number; readonly end: number };
 
 function readOperations(cursor: Cursor, mode: ParseMode): Expression {
@@ -147,10 +147,10 @@ function readMatches(
   start: number,
 ): Expression {
   let value = first;
-  while (spacesMayPrecede(cursor, "matches")) {
+  while (keywordFollows(cursor, "matches")) {
     skipSpaces(cursor);
     const matched = value;
-    value = inside(cursor, "the `matches`", () => {
+    value = withinConstruct(cursor, "the `matches`", () => {
       takeKeyword(cursor, "matches");
       const pattern = readMatchPattern(cursor);
       const guard = readMatchesGuard(cursor, mode);
@@ -160,13 +160,13 @@ function readMatches(
   return value;
 }
 
-function spacesMayPrecede(cursor: Cursor, word: string): boolean {
+function keywordFollows(cursor: Cursor, word: string): boolean {
   const at = afterSpaces(cursor.text, cursor.at);
   return cursor.text.startsWith(word, at) && isSpace(cursor.text[at + word.length]);
 }
 
 function readMatchesGuard(cursor: Cursor, mode: ParseMode): Expression | undefined {
-  if (!spacesThenKeyword(cursor, "if")) return undefined;
+  if (!keywordFollowsSpace(cursor, "if")) return undefined;
   skipSpaces(cursor);
   takeKeyword(cursor, "if");
   return readExpression(cursor, { ...mode, ternary: "allowed", matchesElse: false });
@@ -180,7 +180,7 @@ function readAnnotated(cursor: Cursor, mode: ParseMode): Expression {
   return { tag: "annotated", value, type, region: regionFrom(cursor, start) };
 }
 
-/** Parses an atom and the calls behind it. */
+/** Parses an atom and the calls that follow it. */
 function readApplied(cursor: Cursor, mode: ParseMode): Expression {
   const start = cursor.at;
   let value = readAtom(cursor, mode);
@@ -213,15 +213,15 @@ function readCall(cursor: Cursor, mode: ParseMode, fn: Expression, start: number
 const callArguments: Brackets = { open: "(", close: ")", construct: "the arguments" };
 
 function readArguments(cursor: Cursor, mode: ParseMode): readonly Expression[] {
-  const argumentMode = plainMode(mode.indent);
+  const argumentMode = defaultMode(mode.indent);
   return readItems(cursor, callArguments, () => readExpression(cursor, argumentMode)).items;
 }
 
-/** Moves over `\` and the line ends after it when a method must follow. */
+/** Returns whether a method call follows. Skips a `\` line continuation, after which a method call is required. */
 function methodFollows(cursor: Cursor): boolean {
-  const slash = afterSpaces(cursor.text, cursor.at);
-  if (cursor.text[slash] === "\\") {
-    const end = afterSpaces(cursor.text, slash + 1);
+  const backslash = afterSpaces(cursor.text, cursor.at);
+  if (cursor.text[backslash] === "\\") {
+    const end = afterSpaces(cursor.text, backslash + 1);
     if (cursor.text[end] !== "\n") return false;
     cursor.at = end;
     while (/\s/.test(cursor.text.charAt(cursor.at))) cursor.at += 1;
@@ -267,10 +267,10 @@ function readMethodName(cursor: Cursor): Expression {
 }
 
 function readFunction(cursor: Cursor, mode: ParseMode): Expression {
-  return inside(cursor, "the function in parentheses", () => {
+  return withinConstruct(cursor, "the function in parentheses", () => {
     expect(cursor, "(");
     skipBlank(cursor);
-    const fn = readExpression(cursor, plainMode(mode.indent));
+    const fn = readExpression(cursor, defaultMode(mode.indent));
     skipBlank(cursor);
     expect(cursor, ")");
     return fn;

@@ -1,9 +1,9 @@
 /** A hint for a syntax error that comes from the habits of another language. */
 
 type Habit = {
-  /** The line up to the failure. */
+  /** Matches the line up to the error. */
   readonly before: RegExp;
-  /** What stands there. */
+  /** Matches the text at the error. */
   readonly here?: RegExp;
   readonly hint: string;
 };

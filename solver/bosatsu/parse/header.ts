@@ -3,7 +3,6 @@ import {
   atWord,
   type Cursor,
   fail,
-  inside,
   isSpace,
   lineEnd,
   regionFrom,
@@ -12,6 +11,7 @@ import {
   take,
   takeKeyword,
   takeWord,
+  withinConstruct,
 } from "./cursor.ts";
 import { type Brackets, readItems } from "./items.ts";
 import type { Keyword } from "./keyword.ts";
@@ -38,19 +38,19 @@ export function importAhead(cursor: Cursor): boolean {
 /** Parses `from Shop/Money import Money, add_money as add`. */
 export function readImport(cursor: Cursor): Import {
   const start = cursor.at;
-  return inside(cursor, "the import", () => {
+  return withinConstruct(cursor, "the import", () => {
     takeWord(cursor, "from");
     const name = expectPackageName(cursor);
     skipSpaces(cursor);
     if (!takeWord(cursor, "import")) fail(cursor, "`import` and the names to import");
-    const items = readLineItems(cursor, imported, readImportItem);
+    const items = readLineItems(cursor, importBrackets, readImportItem);
     const region = regionFrom(cursor, start);
     endHeaderLine(cursor);
     return { package: name, items, region };
   });
 }
 
-const imported: Brackets = {
+const importBrackets: Brackets = {
   open: "(",
   close: ")",
   construct: "the imported names",
@@ -85,16 +85,16 @@ export function readExport(cursor: Cursor): {
   readonly region: Import["region"];
 } {
   const start = cursor.at;
-  return inside(cursor, "the export", () => {
+  return withinConstruct(cursor, "the export", () => {
     takeWord(cursor, "export");
-    const items = readLineItems(cursor, exported, readExportItem);
+    const items = readLineItems(cursor, exportBrackets, readExportItem);
     const region = regionFrom(cursor, start);
     endHeaderLine(cursor);
     return { items, region };
   });
 }
 
-const exported: Brackets = {
+const exportBrackets: Brackets = {
   open: "(",
   close: ")",
   construct: "the exported names",
@@ -115,18 +115,18 @@ export function exposesAhead(cursor: Cursor): boolean {
 /** Parses `exposes Shop/Money`, or `exposes ()` for none. */
 export function readExposes(cursor: Cursor): Exposes {
   const start = cursor.at;
-  return inside(cursor, "the `exposes` line", () => {
+  return withinConstruct(cursor, "the `exposes` line", () => {
     takeWord(cursor, "exposes");
-    const packages = readLineItems(cursor, exposed, expectPackageName);
+    const packages = readLineItems(cursor, exposesBrackets, expectPackageName);
     const region = regionFrom(cursor, start);
     endHeaderLine(cursor);
     return { packages, region };
   });
 }
 
-const exposed: Brackets = { open: "(", close: ")", construct: "the exposed packages" };
+const exposesBrackets: Brackets = { open: "(", close: ")", construct: "the exposed packages" };
 
-/** These words are ordinary names too: `export = 3` is a binding. */
+/** Returns whether a header keyword starts here. These words are also valid names: `export = 3` is a binding. */
 function atHeaderWord(cursor: Cursor, word: Keyword): boolean {
   return atWord(cursor, word) && bindingAhead(cursor) === undefined;
 }

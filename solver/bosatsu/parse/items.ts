@@ -1,32 +1,40 @@
 import { getLineAndColumn } from "../tree/source.ts";
-import { type Cursor, expect, fail, inside, skipBlank, startsWith, take } from "./cursor.ts";
+import {
+  type Cursor,
+  expect,
+  fail,
+  skipBlank,
+  startsWith,
+  take,
+  withinConstruct,
+} from "./cursor.ts";
 
 export type Brackets = {
   readonly open: "(" | "[" | "{";
   readonly close: ")" | "]" | "}";
-  /** What the brackets hold together, for messages. */
+  /** The name of the bracketed construct, for error messages. */
   readonly construct: string;
-  /** Names the item that must be there at least once. */
+  /** If set, at least one item is required, and this describes it in the error message. */
   readonly required?: string;
   readonly emptyHint?: string;
 };
 
 export type Items<Item> = {
   readonly items: readonly Item[];
-  /** A comma after the last one. */
+  /** Whether a comma follows the last item. */
   readonly trailing: boolean;
 };
 
 /**
- * Parses items between brackets, separated by commas, one of which may follow the last. Lines may end
- * and comments may stand anywhere between.
+ * Parses comma-separated items between brackets. A trailing comma is allowed, as are line breaks and comments between
+ * items.
  */
 export function readItems<Item>(
   cursor: Cursor,
   { open, close, construct, required, emptyHint }: Brackets,
   readItem: (cursor: Cursor) => Item,
 ): Items<Item> {
-  return inside(cursor, construct, () => {
+  return withinConstruct(cursor, construct, () => {
     expect(cursor, open);
     skipBlank(cursor);
     if (required !== undefined && startsWith(cursor, close))
@@ -35,7 +43,7 @@ export function readItems<Item>(
   });
 }
 
-/** Parses the rest of such a list, from an item or the closing bracket on. */
+/** Parses the rest of a bracketed list, starting at an item or at the closing bracket. */
 export function readItemsTo<Item>(
   cursor: Cursor,
   close: string,
@@ -64,7 +72,10 @@ export function readComma(cursor: Cursor, close: string): boolean {
   return comma;
 }
 
-/** A statement at the left edge, below the bracket's line, shows that the bracket was forgotten. */
+/**
+ * Returns a hint about a missing bracket or comma. An unindented statement below the opening bracket suggests that the
+ * bracket was not closed.
+ */
 function unclosedHint(cursor: Cursor, close: string): string | undefined {
   const { text, at, open } = cursor;
   const bracket = open.at(-1);

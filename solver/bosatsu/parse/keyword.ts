@@ -1,6 +1,6 @@
 /** The keywords, shared by the parser and the highlighter. */
 
-/** Never a variable when a space follows. */
+/** Words that are never parsed as a variable when a space follows. */
 export const reservedWords = [
   "def",
   "elif",
@@ -15,7 +15,7 @@ export const reservedWords = [
   "struct",
 ] as const;
 
-/** They mean something in one place each, and are names everywhere else. */
+/** Words that are keywords in one position each, and ordinary names everywhere else. */
 export const contextualWords = [
   "as",
   "case",

@@ -2,19 +2,19 @@
 import {
   afterSpaces,
   type Cursor,
+  defaultMode,
   fail,
   lineEnd,
   type ParseMode,
-  plainMode,
   skipSpaces,
 } from "./cursor.ts";
 import { findLikelyHint } from "./hint.ts";
 
 type CodeLine = {
   readonly indent: string;
-  /** Of the first character after the indent. */
+  /** The offset of the first character after the indent. */
   readonly at: number;
-  /** Own-line comments passed on the way: the first of each group of lines. */
+  /** The comment lines skipped before this line. Only the first of each consecutive group is listed. */
   readonly comments: readonly { readonly indent: string; readonly at: number }[];
 };
 
@@ -26,17 +26,17 @@ export function nextCodeLine(text: string, from: number): CodeLine | undefined {
 /** Returns the first line of code at or after `lineStart`. */
 export function codeLineFrom(text: string, lineStart: number): CodeLine | undefined {
   const comments: { indent: string; at: number }[] = [];
-  let grouped = false;
+  let isInCommentGroup = false;
   for (let start = lineStart; start < text.length; start = lineEnd(text, start) + 1) {
     const at = afterSpaces(text, start);
     const indent = text.slice(start, at);
     if (text[at] === "#") {
-      if (!grouped) comments.push({ indent, at });
-      grouped = true;
+      if (!isInCommentGroup) comments.push({ indent, at });
+      isInCommentGroup = true;
     } else if (at === text.length) {
       return undefined;
     } else if (text[at] === "\n") {
-      grouped = false;
+      isInCommentGroup = false;
     } else {
       return { indent, at, comments };
     }
@@ -55,12 +55,12 @@ export function expectLineEnd(cursor: Cursor): void {
   if (!atLineEnd(cursor)) fail(cursor, "the end of the line");
 }
 
-/** Goes to the next line of a block. A comment in its midst must be indented as the block is. */
+/** Moves to the next line of a block. Comments before that line must be indented at least as far as the block. */
 export function moveToLine(cursor: Cursor, line: CodeLine, indent: string): void {
-  const stray = line.comments.find((comment) => !comment.indent.startsWith(indent));
-  if (stray !== undefined) {
+  const misindentedComment = line.comments.find((comment) => !comment.indent.startsWith(indent));
+  if (misindentedComment !== undefined) {
     fail(cursor, "this comment at the indentation of its block", {
-      at: stray.at,
+      at: misindentedComment.at,
       found: "less indentation",
       hint: "Indent the comment like the lines of the block.",
     });
@@ -69,21 +69,21 @@ export function moveToLine(cursor: Cursor, line: CodeLine, indent: string): void
 }
 
 /**
- * Reads what a `:`, `=`, `<-` or `->` opens: the rest of the line, at the same indent, or deeper
- * lines, whose white space becomes the indent.
+ * Parses the body after a `:`, `=`, `<-` or `->`. The body is either the rest of the line, at the current indent, or
+ * the deeper lines below, which set a new indent.
  */
-export function readOpened<Result>(
+export function readBody<Result>(
   cursor: Cursor,
   mode: ParseMode,
-  what: string,
+  description: string,
   read: (mode: ParseMode, onOwnLines: boolean) => Result,
 ): Result {
   if (!atLineEnd(cursor)) return read(mode, false);
   const line = nextCodeLine(cursor.text, cursor.at);
-  if (line === undefined) return fail(cursor, what);
+  if (line === undefined) return fail(cursor, description);
   if (!isDeeper(line.indent, mode.indent)) {
     rejectMixedIndent(cursor, line, mode.indent);
-    return fail(cursor, `${what}, indented`, {
+    return fail(cursor, `${description}, indented`, {
       at: line.at,
       found: describeShallowLine(cursor, line, mode.indent),
     });
@@ -94,10 +94,10 @@ export function readOpened<Result>(
 
 function describeShallowLine(cursor: Cursor, line: CodeLine, indent: string): string {
   const word = /^[_a-zA-Z0-9]+/.exec(cursor.text.slice(line.at, lineEnd(cursor.text, line.at)));
-  const what = word === null ? "a line" : `\`${word[0]}\``;
+  const description = word === null ? "a line" : `\`${word[0]}\``;
   return line.indent === indent
-    ? `${what} at the same indentation`
-    : `${what} at a different indentation`;
+    ? `${description} at the same indentation`
+    : `${description} at a different indentation`;
 }
 
 export function isDeeper(indent: string, outer: string): boolean {
@@ -113,27 +113,27 @@ export function rejectMixedIndent(
   if (line === undefined || line.indent === "" || indent === "") return;
   if (line.indent.startsWith(indent) || indent.startsWith(line.indent)) return;
   const name = (it: string | undefined): string => (it === "\t" ? "a tab" : "a space");
-  let same = 0;
-  while (line.indent[same] === indent[same]) same += 1;
-  fail(cursor, `the same whitespace as the lines above, ${name(indent[same])}`, {
-    at: line.at - line.indent.length + same,
-    found: name(line.indent[same]),
+  let commonLength = 0;
+  while (line.indent[commonLength] === indent[commonLength]) commonLength += 1;
+  fail(cursor, `the same whitespace as the lines above, ${name(indent[commonLength])}`, {
+    at: line.at - line.indent.length + commonLength,
+    found: name(line.indent[commonLength]),
     hint: "A tab never equals spaces in indentation. Use one or the other consistently.",
   });
 }
 
 /** Parses the block after a `:` or `->`. */
-export function readBlock(cursor: Cursor, mode: ParseMode, what: string) {
-  return readOpened(cursor, mode, what, (inner, onOwnLines) => {
+export function readBlock(cursor: Cursor, mode: ParseMode, description: string) {
+  return readBody(cursor, mode, description, (inner, onOwnLines) => {
     const block = cursor.rules.block(cursor, inner);
     if (onOwnLines) rejectMoreLines(cursor, inner.indent);
     return block;
   });
 }
 
-/** Parses the value of a binding: an expression, which may stand deeper on the next line. */
+/** Parses the value of a binding: an expression, on the same line or indented on the next. */
 export function readValue(cursor: Cursor, mode: ParseMode) {
-  return readOpened(cursor, plainMode(mode.indent), "an expression", (inner, onOwnLines) => {
+  return readBody(cursor, defaultMode(mode.indent), "an expression", (inner, onOwnLines) => {
     const value = cursor.rules.expression(cursor, inner);
     if (onOwnLines) rejectMoreLines(cursor, inner.indent);
     return value;

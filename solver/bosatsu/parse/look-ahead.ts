@@ -29,7 +29,8 @@ export function parametersAhead(cursor: Cursor): boolean {
 }
 
 /**
- * Recognizes a `|` between patterns, and not the beginning of an operator. A signed number may follow.
+ * Returns whether a `|` here separates patterns, rather than starting an operator. A signed number may follow it
+ * directly.
  */
 export function isUnionBar(text: string, at: number): boolean {
   if (text[at] !== "|") return false;
@@ -38,8 +39,8 @@ export function isUnionBar(text: string, at: number): boolean {
 }
 
 function patternEnd(cursor: Cursor, start: number): number {
-  const known = cursor.patternEnds.get(start);
-  if (known !== undefined) return known;
+  const cachedEnd = cursor.patternEnds.get(start);
+  if (cachedEnd !== undefined) return cachedEnd;
   const { text } = cursor;
   const starts: number[] = [];
   let end = -1;
@@ -143,17 +144,17 @@ type Scan = {
   readonly stack: OpenBracket[];
 };
 
-/** Returns the offset after the bracket or string that begins here, or -1 when it does not end well. */
+/** Returns the offset after the bracket or string that starts here, or -1 if it is unterminated or mismatched. */
 function bracketEnd(cursor: Cursor, start: number): number {
-  const known = cursor.ends.get(start);
-  if (known !== undefined) return known;
+  const cachedEnd = cursor.ends.get(start);
+  if (cachedEnd !== undefined) return cachedEnd;
   const scan: Scan = { text: cursor.text, ends: cursor.ends, stack: [] };
   let at = start;
   do {
     const close = scan.stack.at(-1)?.close;
     at = close === "'" || close === '"' ? stepInString(scan, at, close) : stepInCode(scan, at);
   } while (at !== -1 && scan.stack.length > 0);
-  // Where one bracket does not end, none of those around it does.
+  // If one bracket is unterminated, so are all the brackets around it.
   for (const open of scan.stack) scan.ends.set(open.start, -1);
   return at;
 }
@@ -163,9 +164,9 @@ function stepInString(scan: Scan, at: number, close: string): number {
   const character = text[at];
   if (character === undefined) return -1;
   if (character === "\\") return at + 2;
-  if (character === close) return closed(scan, at + 1);
-  if (text.startsWith("${", at)) return opened(scan, at + 1, "}");
-  if (text.startsWith("$.{", at)) return opened(scan, at + 2, "}");
+  if (character === close) return popBracket(scan, at + 1);
+  if (text.startsWith("${", at)) return pushBracket(scan, at + 1, "}");
+  if (text.startsWith("$.{", at)) return pushBracket(scan, at + 2, "}");
   return at + 1;
 }
 
@@ -173,21 +174,21 @@ function stepInCode(scan: Scan, at: number): number {
   const character = scan.text[at];
   if (character === undefined) return -1;
   const close = closers.get(character);
-  if (close !== undefined) return scan.ends.get(at) ?? opened(scan, at, close);
+  if (close !== undefined) return scan.ends.get(at) ?? pushBracket(scan, at, close);
   if (character === ")" || character === "]" || character === "}") {
-    return scan.stack.at(-1)?.close === character ? closed(scan, at + 1) : -1;
+    return scan.stack.at(-1)?.close === character ? popBracket(scan, at + 1) : -1;
   }
   if (character === "#") return lineEnd(scan.text, at);
   if (character === "`") return valueNameEnd(scan.text, at);
   return at + 1;
 }
 
-function opened(scan: Scan, start: number, close: string): number {
+function pushBracket(scan: Scan, start: number, close: string): number {
   scan.stack.push({ start, close });
   return start + 1;
 }
 
-function closed(scan: Scan, end: number): number {
+function popBracket(scan: Scan, end: number): number {
   const open = scan.stack.pop();
   if (open !== undefined) scan.ends.set(open.start, end);
   return end;

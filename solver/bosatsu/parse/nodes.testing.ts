@@ -3,18 +3,18 @@ import type { Region } from "../tree/source.ts";
 type Node = {
   readonly tag: string | undefined;
   readonly region: Region;
-  /** The regions of what it consists of. */
+  /** The regions of the node's children. */
   readonly parts: readonly Region[];
 };
 
-/** Everything in a tree that has a region, parents before their parts. */
+/** Returns every node of a tree that has a region, parents before their children. */
 export function collectNodes(tree: unknown): readonly Node[] {
   const nodes: Node[] = [];
   collect(tree, [], nodes);
   return nodes;
 }
 
-/** Adds what is found to `nodes`, and the outermost regions to `siblings`. */
+/** Appends the nodes under `value` to `nodes`, and the regions of the outermost ones to `siblings`. */
 function collect(value: unknown, siblings: Region[], nodes: Node[]): void {
   if (typeof value !== "object" || value === null) return;
   const region = getRegion(value);
@@ -37,7 +37,7 @@ function getRegion(value: object): Region | undefined {
   return isRegion ? { start: Number(region.start), end: Number(region.end) } : undefined;
 }
 
-/** The tree without its regions: what two ways of writing the same thing have in common. */
+/** Returns the tree without its regions, so that trees from differently formatted sources can be compared. */
 export function withoutRegions(tree: unknown): unknown {
   if (Array.isArray(tree)) return tree.map(withoutRegions);
   if (typeof tree !== "object" || tree === null) return tree;

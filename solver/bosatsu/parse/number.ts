@@ -2,7 +2,7 @@ import type { Literal } from "../tree/syntax.ts";
 
 const digits = "[0-9]+(?:_[0-9]+)*";
 const exponent = `[eE][+-]?${digits}`;
-/** After a bare trailing dot no method may begin: `5.add(1)` is a call on the whole number. */
+/** A trailing dot is not part of the number if a method follows: `5.add(1)` calls `add` on the integer 5. */
 const fraction = `\\.(?:${digits}(?:${exponent})?|${exponent}|(?![a-z\`(]))`;
 const float = new RegExp(
   `\\.NaN|[+-]?(?:\u221E|\\.${digits}(?:${exponent})?|${digits}(?:${fraction}|${exponent}))`,
@@ -19,7 +19,10 @@ export function numberAt(
   float.lastIndex = at;
   const asFloat = float.exec(text)?.[0];
   if (asFloat !== undefined) {
-    return { literal: { tag: "float", value: floatValue(asFloat) }, end: at + asFloat.length };
+    return {
+      literal: { tag: "float", value: parseFloatLiteral(asFloat) },
+      end: at + asFloat.length,
+    };
   }
   int.lastIndex = at;
   const [asInt, sign, magnitude] = int.exec(text) ?? [];
@@ -28,10 +31,10 @@ export function numberAt(
   return { literal: { tag: "int", value: sign === "-" ? -value : value }, end: at + asInt.length };
 }
 
-function floatValue(written: string): number {
-  if (written === ".NaN") return Number.NaN;
-  if (written.endsWith("\u221E")) {
-    return written.startsWith("-") ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
+function parseFloatLiteral(literalText: string): number {
+  if (literalText === ".NaN") return Number.NaN;
+  if (literalText.endsWith("\u221E")) {
+    return literalText.startsWith("-") ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
   }
-  return Number(written.replaceAll("_", ""));
+  return Number(literalText.replaceAll("_", ""));
 }

@@ -12,19 +12,22 @@ const token = fc
 
 type Step = { readonly operator: { readonly token: string }; readonly operand: string };
 
-/** The definition, word for word: look at the first two operators of the list and start again. */
+/**
+ * Reduces a chain exactly as the language defines it: combines around one of the first two operators, then starts
+ * again.
+ */
 function reduceNaively(first: string, rest: readonly Step[]): string {
-  const [one, two, ...others] = rest;
+  const [one, two, ...rightRanks] = rest;
   if (one === undefined) return first;
-  if (two === undefined) return joined(first, one.operator, one.operand);
+  if (two === undefined) return parenthesize(first, one.operator, one.operand);
   if (isTighter(two.operator.token, one.operator.token)) {
-    const operand = joined(one.operand, two.operator, two.operand);
-    return reduceNaively(first, [{ operator: one.operator, operand }, ...others]);
+    const operand = parenthesize(one.operand, two.operator, two.operand);
+    return reduceNaively(first, [{ operator: one.operator, operand }, ...rightRanks]);
   }
-  return reduceNaively(joined(first, one.operator, one.operand), [two, ...others]);
+  return reduceNaively(parenthesize(first, one.operator, one.operand), [two, ...rightRanks]);
 }
 
-function joined(left: string, operator: { readonly token: string }, right: string): string {
+function parenthesize(left: string, operator: { readonly token: string }, right: string): string {
   return `(${left} ${operator.token} ${right})`;
 }
 
@@ -35,7 +38,7 @@ test("property: reducing an operator chain agrees with the step-by-step definiti
   );
   fc.assert(
     fc.property(steps, (rest) => {
-      expect(reduceChain("x", rest, joined)).toBe(reduceNaively("x", rest));
+      expect(reduceChain("x", rest, parenthesize)).toBe(reduceNaively("x", rest));
     }),
   );
 });
@@ -44,11 +47,11 @@ test("property: precedence is decided by the first differing character, and a lo
   const rank = (text: string): readonly number[] => [...text].map((it) => order.indexOf(it));
   fc.assert(
     fc.property(token, token, (left, right) => {
-      const [ranks, others] = [rank(left), rank(right)];
-      const at = ranks.findIndex((it, index) => it !== others[index]);
-      const decided =
-        at === -1 ? false : (ranks[at] ?? 0) < (others[at] ?? Number.POSITIVE_INFINITY);
-      expect(isTighter(left, right)).toBe(decided);
+      const [ranks, rightRanks] = [rank(left), rank(right)];
+      const at = ranks.findIndex((it, index) => it !== rightRanks[index]);
+      const expected =
+        at === -1 ? false : (ranks[at] ?? 0) < (rightRanks[at] ?? Number.POSITIVE_INFINITY);
+      expect(isTighter(left, right)).toBe(expected);
     }),
   );
 });

@@ -1,4 +1,7 @@
-/** Tightest first: the first character in which two operators differ decides. */
+/**
+ * The operator characters, from tightest to loosest binding. The first character in which two operators differ decides
+ * their precedence.
+ */
 const characters = "./%*-+<>!$&^|?~=";
 
 export function isOperatorCharacter(character: string | undefined): boolean {
@@ -17,14 +20,12 @@ export function operatorAt(text: string, at: number): string | undefined {
   return reserved.includes(token) ? undefined : token;
 }
 
-/** Returns whether the token stands here as itself and not as the beginning of an operator. */
+/** Returns whether the token is at the offset and is not just the start of a longer operator. */
 export function standsAlone(text: string, at: number, token: "=" | "<-" | "->"): boolean {
   return text.startsWith(token, at) && !isOperatorCharacter(text[at + token.length]);
 }
 
-/**
- * Returns whether `left` binds tighter than `right`. A longer operator is tighter than its own beginning.
- */
+/** Returns whether `left` binds tighter than `right`. An operator binds tighter than any prefix of itself. */
 export function isTighter(left: string, right: string): boolean {
   const shared = Math.min(left.length, right.length);
   for (let index = 0; index < shared; index += 1) {

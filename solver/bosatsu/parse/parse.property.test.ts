@@ -26,10 +26,10 @@ test("property: every node has a non-empty region inside its parent's region", (
       const phase = parse({ path: syntax.path, text: printPackage(syntax) });
       const nodes = phase.ok ? collectNodes(phase.product) : [];
       const empty = nodes.filter(({ region }) => region.start >= region.end);
-      const leaking = nodes.filter(({ region, parts }) =>
+      const outsideParent = nodes.filter(({ region, parts }) =>
         parts.some((part) => part.start < region.start || part.end > region.end),
       );
-      expect({ empty, leaking }).toEqual({ empty: [], leaking: [] });
+      expect({ empty, leaking: outsideParent }).toEqual({ empty: [], leaking: [] });
     }),
   );
 });
@@ -43,10 +43,10 @@ test("property: parsing any text returns a tree or a problem inside the text, an
     ..."if elif else match recur loop case matches for in as forall operator".split(" "),
   );
   const gap = fc.constantFrom("", " ", "\n", "\n  ", "\n    ", "\n\t");
-  const soup = fc.array(fc.tuple(gap, word)).map((parts) => parts.flat().join(""));
+  const randomTokens = fc.array(fc.tuple(gap, word)).map((parts) => parts.flat().join(""));
   fc.assert(
-    fc.property(soup, fc.boolean(), (text, headed) => {
-      const source = { path: "soup.bosatsu", text: headed ? `package A\nx = ${text}` : text };
+    fc.property(randomTokens, fc.boolean(), (text, hasHeader) => {
+      const source = { path: "soup.bosatsu", text: hasHeader ? `package A\nx = ${text}` : text };
       const phase = parse(source);
       expect(phase.ok).toBe(phase.problems.length === 0);
       for (const { region } of phase.problems) {

@@ -3,7 +3,10 @@ import { describe, expect, test } from "vitest";
 import { parse } from "./parse.ts";
 import { packageText, statementText } from "./tree-text.testing.ts";
 
-/** Rows of source and tree. A row that begins with `x = ` shows the value alone. */
+/**
+ * Defines one test per row of source and expected tree. For a source that starts with `x = `, the tree covers only the
+ * value.
+ */
 function describeTrees(
   title: string,
   rows: readonly (readonly [source: string, tree: string])[],
@@ -106,7 +109,8 @@ describeTrees("operators", [
   ["x = a * b ** c", "(* a (** b c))"],
   ["x = a < b <= c", "(< a (<= b c))"],
   ["x = a | b & c", "(| a (& b c))"],
-  // A tighter operator two steps on stays outside.
+  // Unlike in standard precedence parsing, a tighter operator takes the whole operand accumulated since the last
+  // looser one.
   ["x = 20 == 2 + 3 * 4", "(== 20 (* (+ 2 3) 4))"],
   ["x = 1 + 2 * 3 ** 4", "(+ 1 (** (* 2 3) 4))"],
   ["x = a ~ b * c + d", "(~ a (+ (* b c) d))"],
@@ -272,7 +276,7 @@ describeTrees("blocks", [
   ["x = (\n      a = 1\n      a\n  )", "(block (= a 1) a)"],
   ["x = (\n  # first\n\n  a = 1\n  # second\n\n  a\n)", "(block (= a 1) a)"],
   ["x = (\n  def f(y): y\n  f(1)\n)", "(block (def f(y) y) (f 1))"],
-  // Inside an expression the indent around the parentheses counts, where it can.
+  // An expression in parentheses keeps the enclosing indent where possible.
   ["x = (\n      f(y ->\n   z)\n)", "(f (-> (y) z))"],
   [
     "def f(a):\n    b = (\n  match a:\n    case C: 1\n )\n    b",
@@ -346,7 +350,7 @@ describeTrees("defs", [
   ["def f(M(a, _), [b, *_]): a", "(def f(M(a _) [b *_]) a)"],
 ]);
 
-describeTrees("types declared", [
+describeTrees("type declarations", [
   ["struct A", "(struct A)"],
   ["struct A(b, c: Int)", "(struct A b (c: Int))"],
   ["struct A(\n  b: Int = 3, # three\n  c = f(b),\n)", "(struct A (b: Int = 3) (c = (f b)))"],

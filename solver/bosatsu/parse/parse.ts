@@ -27,24 +27,26 @@ export const sourceLengthMax = 2 ** 20;
  */
 export function parse(source: Source): PhaseResult<PackageSyntax> {
   const { path, text } = source;
-  if (text.length > sourceLengthMax) return { ok: false, problems: [tooLong(source)] };
+  if (text.length > sourceLengthMax) return { ok: false, problems: [createTooLongProblem(source)] };
   const cursor = createCursor(text, { expression: readExpression, block: readBlockStatements });
   const problems: Problem[] = [];
   const read = <Result>(readOne: (cursor: Cursor) => Result): Result | undefined =>
     readWithRecovery(cursor, path, problems, () => readOne(cursor));
 
-  toFirstLine(cursor);
+  moveToFirstLine(cursor);
   const firstLine = cursor.at;
   const name = read(readPackageLine);
-  // Without a package line the first line is something else, worth reading.
+  // If the package line is missing, parse the first line again as an import or a statement.
   if (name === undefined && /^(?!package)[a-z]/.test(text.slice(firstLine))) cursor.at = firstLine;
   const imports: Import[] = [];
-  while (moveToStatement(cursor, read) && importAhead(cursor)) push(imports, read(readImport));
+  while (moveToStatement(cursor, read) && importAhead(cursor))
+    pushIfDefined(imports, read(readImport));
   const exports = exportAhead(cursor) ? read(readExport) : undefined;
   const exposes: Exposes[] = [];
-  while (moveToStatement(cursor, read) && exposesAhead(cursor)) push(exposes, read(readExposes));
+  while (moveToStatement(cursor, read) && exposesAhead(cursor))
+    pushIfDefined(exposes, read(readExposes));
   const statements: Statement[] = [];
-  while (moveToStatement(cursor, read)) push(statements, read(readStatement));
+  while (moveToStatement(cursor, read)) pushIfDefined(statements, read(readStatement));
 
   if (name === undefined) return { ok: false, problems };
   const product = { path, name, imports, exports, exposes, statements };
@@ -52,7 +54,7 @@ export function parse(source: Source): PhaseResult<PackageSyntax> {
   return { ok: true, product, problems: [] };
 }
 
-function tooLong({ path, text }: Source): Problem {
+function createTooLongProblem({ path, text }: Source): Problem {
   return {
     code: "ParseFailure",
     expected: `a file of at most ${sourceLengthMax} characters`,
@@ -64,24 +66,24 @@ function tooLong({ path, text }: Source): Problem {
   };
 }
 
-function push<Item>(items: Item[], item: Item | undefined): void {
+function pushIfDefined<Item>(items: Item[], item: Item | undefined): void {
   if (item !== undefined) items.push(item);
 }
 
-function toFirstLine(cursor: Cursor): void {
+function moveToFirstLine(cursor: Cursor): void {
   cursor.at = codeLineFrom(cursor.text, 0)?.at ?? cursor.text.length;
 }
 
-type Read = <Result>(readOne: (cursor: Cursor) => Result) => Result | undefined;
+type RecoveringReader = <Result>(readOne: (cursor: Cursor) => Result) => Result | undefined;
 
 /** Moves to the next top-level statement, and returns whether there is one. */
-function moveToStatement(cursor: Cursor, read: Read): boolean {
+function moveToStatement(cursor: Cursor, read: RecoveringReader): boolean {
   for (;;) {
     if (cursor.at === 0 || cursor.text[cursor.at - 1] === "\n") {
       // Recovery has stopped at the start of a line.
-      const here = codeLineFrom(cursor.text, cursor.at);
-      cursor.at = here?.at ?? cursor.text.length;
-      if (here?.indent === "") return true;
+      const currentLine = codeLineFrom(cursor.text, cursor.at);
+      cursor.at = currentLine?.at ?? cursor.text.length;
+      if (currentLine?.indent === "") return true;
     }
     const line = nextCodeLine(cursor.text, cursor.at);
     if (line === undefined) return false;

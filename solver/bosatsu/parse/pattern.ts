@@ -11,7 +11,6 @@ import {
   type Cursor,
   expect,
   fail,
-  inside,
   isSpace,
   regionFrom,
   skipBlank,
@@ -19,6 +18,7 @@ import {
   startsWith,
   take,
   takeSeparator,
+  withinConstruct,
 } from "./cursor.ts";
 import { type Brackets, readComma, readItems } from "./items.ts";
 import { plainString, readLiteral } from "./literal.ts";
@@ -44,10 +44,11 @@ export function readBindPattern(cursor: Cursor): Pattern {
 }
 
 /**
- * Parses a pattern after `case` or `matches`: alternatives, but no annotation, since `:` ends the head.
+ * Parses a pattern after `case` or `matches`. It may have alternatives but no type annotation, because a `:` there
+ * starts the body.
  */
 export function readMatchPattern(cursor: Cursor): Pattern {
-  return inside(cursor, "the pattern", () => {
+  return withinConstruct(cursor, "the pattern", () => {
     const start = cursor.at;
     const first = readNamed(cursor);
     const alternatives = [first];
@@ -177,7 +178,7 @@ function readPartial<Item>(
   { open, close, construct }: Brackets,
   readItem: (cursor: Cursor) => Item,
 ): { readonly items: readonly Item[]; readonly rest: boolean } {
-  return inside(cursor, construct, () => {
+  return withinConstruct(cursor, construct, () => {
     const items: Item[] = [];
     expect(cursor, open);
     skipBlank(cursor);

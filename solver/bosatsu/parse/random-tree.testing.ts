@@ -60,8 +60,8 @@ function oneOf<Item>(choose: Choose, ...items: readonly [Item, ...Item[]]): Item
   return items[choose(items.length)] ?? items[0];
 }
 
-function list<Item>(choose: Choose, least: number, item: () => Item): readonly Item[] {
-  return Array.from({ length: least + choose(3) }, item);
+function list<Item>(choose: Choose, minLength: number, item: () => Item): readonly Item[] {
+  return Array.from({ length: minLength + choose(3) }, item);
 }
 
 function maybe<Item>(choose: Choose, item: () => Item): Item | undefined {
@@ -182,12 +182,12 @@ function variance(choose: Choose): Variance {
   return oneOf(choose, "invariant", "co", "contra", "phantom");
 }
 
-/** Of a def, a `forall` or an `exists`. */
+/** Generates a type parameter of a def, a `forall` or an `exists`. */
 function plainParameter(choose: Choose): TypeParameter {
   return { name: lowerName(choose), variance: undefined, kind: maybe(choose, () => kind(choose)) };
 }
 
-/** Of a declared type: it has a variance exactly when it has a kind. */
+/** Generates a parameter of a declared type, which has a variance exactly when it has a kind. */
 function declaredParameter(choose: Choose): TypeParameter {
   const name = lowerName(choose);
   if (choose(2) === 0) return { name, variance: undefined, kind: undefined };
@@ -235,7 +235,7 @@ function pattern(choose: Choose): Pattern {
       const name = () => maybe(choose, () => valueName(choose));
       return {
         tag: "string",
-        parts: pieces(choose, () => ({ tag: tag(), name: name(), region })),
+        parts: stringParts(choose, () => ({ tag: tag(), name: name(), region })),
         region,
       };
     }
@@ -264,8 +264,11 @@ function listPatternItem(choose: Choose): ListPatternItem {
   return { tag: "glob", name: maybe(choose, () => valueName(choose)), region };
 }
 
-/** Texts and holes in turn, since two texts side by side are one. At least one hole. */
-function pieces<Hole>(choose: Choose, hole: () => Hole) {
+/**
+ * Generates alternating text parts and interpolations, with at least one interpolation. Adjacent text parts would
+ * parse as one.
+ */
+function stringParts<Hole>(choose: Choose, hole: () => Hole) {
   const textPart = () => maybe(choose, () => ({ tag: "text" as const, text: text(choose) }));
   const pairs = list(choose, 1, () => [textPart(), hole()]);
   return [...pairs.flat(), textPart()].filter((part) => part !== undefined);
@@ -280,8 +283,8 @@ function expression(choose: Choose): Expression {
   return variant < 15 ? collection(choose, variant) : branching(choose, variant);
 }
 
-function expressions(choose: Choose, least: number): readonly Expression[] {
-  return list(choose, least, () => expression(choose));
+function expressions(choose: Choose, minLength: number): readonly Expression[] {
+  return list(choose, minLength, () => expression(choose));
 }
 
 function leaf(choose: Choose): Expression {
@@ -332,7 +335,7 @@ function collection(choose: Choose, variant: number): Expression {
     default: {
       const tag = () => oneOf(choose, "string" as const, "char" as const);
       const hole = () => ({ tag: tag(), value: expression(choose) });
-      return { tag: "interpolation", parts: pieces(choose, hole), region };
+      return { tag: "interpolation", parts: stringParts(choose, hole), region };
     }
   }
 }
@@ -397,7 +400,7 @@ function conditional(choose: Choose): Expression {
       return { tag: "matches", value: first, pattern: pattern(choose), guard, region };
     }
     case 2: {
-      // `e matches p if g else f`, which has no value of its own for when it is true.
+      // Generates `e matches p if g else f`, a ternary without a `then` expression.
       const [tested, otherwise] = [pattern(choose), expression(choose)];
       const condition = {
         tag: "matches",
@@ -417,7 +420,7 @@ function conditional(choose: Choose): Expression {
 
 function block(choose: Choose): Expression {
   const result = expression(choose);
-  // A block at the end of a block is the same block.
+  // A block whose result is another block would parse as a single block.
   if (choose(2) === 0 || result.tag === "block") return result;
   return {
     tag: "block",
@@ -487,14 +490,14 @@ function fields(choose: Choose): readonly Field[] {
 
 /** Only an external function can list type parameters. */
 function externalValue(choose: Choose): Statement {
-  const written = type(choose);
+  const valueType = type(choose);
   const parameters = list(choose, 0, () => plainParameter(choose));
-  const listed = written.tag === "function" && parameters.length > 0;
+  const hasTypeParameters = valueType.tag === "function" && parameters.length > 0;
   return {
     tag: "external-value",
     name: valueName(choose),
-    typeParameters: listed ? parameters : undefined,
-    type: written,
+    typeParameters: hasTypeParameters ? parameters : undefined,
+    type: valueType,
     region,
   };
 }

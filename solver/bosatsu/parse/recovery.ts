@@ -14,14 +14,14 @@ export function readWithRecovery<Result>(
   const start = cursor.at;
   try {
     return read();
-  } catch (stop) {
-    if (!(stop instanceof ParseAbort)) throw stop;
-    problems.push({ ...stop.problem, path });
+  } catch (error) {
+    if (!(error instanceof ParseAbort)) throw error;
+    problems.push({ ...error.problem, path });
     cursor.open.length = 0;
     cursor.closed = undefined;
     cursor.longString = undefined;
-    const failedAt = stop.problem.region.start;
-    // Where one line ends in CR LF, all do, and saying it once is enough.
+    const failedAt = error.problem.region.start;
+    // If one line ends in CR LF, all do, so report it once and skip the rest of the file.
     cursor.at =
       cursor.text[failedAt] === "\r"
         ? cursor.text.length
@@ -30,7 +30,7 @@ export function readWithRecovery<Result>(
   }
 }
 
-/** Returns the first line at the left edge, from the offset on, that looks like a new statement. */
+/** Returns the offset of the first unindented line, at or after `from`, that looks like a new statement. */
 function findNextStatement(text: string, from: number): number {
   const start = /^(?!(?:case|elif|else)\b)[a-zA-Z_([`"']/gm;
   start.lastIndex = from;

@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { collectNodes } from "./nodes.testing.ts";
 import { parse } from "./parse.ts";
 
-/** What the nodes of one tag cover, in the order of the tree. */
-function covered(source: string, tag: string): readonly string[] {
+/** Returns the source text of each node with the given tag, in tree order. */
+function getNodeTexts(source: string, tag: string): readonly string[] {
   const text = `package Test\n${source}\n`;
   const phase = parse({ path: "test.bosatsu", text });
   if (!phase.ok) return phase.problems.map((problem) => JSON.stringify(problem));
@@ -64,7 +64,7 @@ const rows: readonly (readonly [source: string, tag: string, ...covered: readonl
 describe("regions", () => {
   for (const [source, tag, ...expected] of rows) {
     test(`${tag} in ${source}`, () => {
-      expect(covered(source, tag)).toEqual(expected);
+      expect(getNodeTexts(source, tag)).toEqual(expected);
     });
   }
 });

@@ -54,15 +54,15 @@ function statement(it: Statement): string {
     case "def":
       return def(it.def, "");
     case "struct":
-      return `struct ${it.name.text}${declared(it.typeParameters)}${fields(it.fields)}`;
+      return `struct ${it.name.text}${typeParameterList(it.typeParameters)}${fields(it.fields)}`;
     case "enum": {
       const variants = it.variants.map(variant).join("\n  ");
-      return `enum ${it.name.text}${declared(it.typeParameters)}:\n  ${variants}`;
+      return `enum ${it.name.text}${typeParameterList(it.typeParameters)}:\n  ${variants}`;
     }
     case "alias":
-      return `type ${it.name.text}${declared(it.typeParameters)} = ${type(it.type)}`;
+      return `type ${it.name.text}${typeParameterList(it.typeParameters)} = ${type(it.type)}`;
     case "external-struct":
-      return `external struct ${it.name.text}${declared(orNothing(it.typeParameters))}`;
+      return `external struct ${it.name.text}${typeParameterList(undefinedIfEmpty(it.typeParameters))}`;
     case "external-value":
       return externalValue(it);
   }
@@ -70,27 +70,25 @@ function statement(it: Statement): string {
 
 function externalValue(it: Extract<Statement, { tag: "external-value" }>): string {
   const name = valueName(it.name.text);
-  const { typeParameters, type: printExpression } = it;
-  if (printExpression.tag !== "function") return `external ${name}: ${type(printExpression)}`;
-  const params = printExpression.params
-    .map((param, index) => `p${index}: ${type(param)}`)
-    .join(", ");
-  return `external def ${name}${declared(typeParameters)}(${params}) -> ${type(printExpression.result)}`;
+  const { typeParameters, type: valueType } = it;
+  if (valueType.tag !== "function") return `external ${name}: ${type(valueType)}`;
+  const params = valueType.params.map((param, index) => `p${index}: ${type(param)}`).join(", ");
+  return `external def ${name}${typeParameterList(typeParameters)}(${params}) -> ${type(valueType.result)}`;
 }
 
-function orNothing<Item>(items: readonly Item[]): readonly Item[] | undefined {
+function undefinedIfEmpty<Item>(items: readonly Item[]): readonly Item[] | undefined {
   return items.length === 0 ? undefined : items;
 }
 
-function declared(parameters: readonly TypeParameter[] | undefined): string {
+function typeParameterList(parameters: readonly TypeParameter[] | undefined): string {
   return parameters === undefined ? "" : `[${parameters.map(parameter).join(", ")}]`;
 }
 
-function parameter({ name, variance, kind: printExpression }: TypeParameter): string {
-  if (printExpression === undefined) return name.text;
-  // With a sign of its own an arrow needs parentheses: the sign would go to its argument.
-  const own = variance === "invariant" || variance === undefined ? "" : sign(variance);
-  return `${name.text}: ${own === "" ? kind(printExpression) : own + kindAtom(printExpression)}`;
+function parameter({ name, variance, kind: parameterKind }: TypeParameter): string {
+  if (parameterKind === undefined) return name.text;
+  // An arrow kind with its own variance sign needs parentheses, or the sign would apply to the arrow's argument.
+  const variancePrefix = variance === "invariant" || variance === undefined ? "" : sign(variance);
+  return `${name.text}: ${variancePrefix === "" ? kind(parameterKind) : variancePrefix + kindAtom(parameterKind)}`;
 }
 
 function sign(variance: Variance): string {
@@ -111,23 +109,23 @@ function fields(items: readonly Field[]): string {
 }
 
 function field(it: Field): string {
-  const printExpression = it.type === undefined ? "" : `: ${type(it.type)}`;
-  const start = valueName(it.name.text) + printExpression;
+  const annotation = it.type === undefined ? "" : `: ${type(it.type)}`;
+  const start = valueName(it.name.text) + annotation;
   return it.default === undefined ? start : `${start} = ${value(it.default, "", "any")}`;
 }
 
 function variant(it: Variant): string {
-  return it.name.text + declared(it.typeParameters) + fields(it.fields);
+  return it.name.text + typeParameterList(it.typeParameters) + fields(it.fields);
 }
 
 function def(it: Def, indent: string): string {
   const groups = it.groups.map((group) => `(${group.map(bindPattern).join(", ")})`).join("");
   const result = it.result === undefined ? "" : ` -> ${type(it.result)}`;
-  const head = `def ${valueName(it.name.text)}${declared(it.typeParameters)}${groups}${result}:`;
+  const head = `def ${valueName(it.name.text)}${typeParameterList(it.typeParameters)}${groups}${result}:`;
   return head + body(it.body, indent);
 }
 
-/** A block on lines of its own. */
+/** Prints a block on its own indented lines. */
 function body(it: Expression, indent: string): string {
   const inner = `${indent}  `;
   return `\n${inner}${statements(it, inner)}`;
@@ -159,7 +157,7 @@ function type(it: TypeRef): string {
   return `${params} -> ${type(it.result)}`;
 }
 
-/** Alone before an arrow a tuple would be several parameters. */
+/** Prints a single parameter type. A tuple needs extra parentheses, or it would parse as several parameters. */
 function parameterType(it: TypeRef): string {
   return it.tag === "tuple" && it.items.length > 0 ? `(${type(it)})` : typeAtom(it);
 }
@@ -186,7 +184,7 @@ function parenthesised(items: readonly string[]): string {
 
 // Patterns
 
-/** Where an annotation may stand bare. */
+/** Prints a pattern in a position where a type annotation needs no parentheses. */
 function bindPattern(it: Pattern): string {
   if (it.tag !== "annotated") return matchPattern(it);
   const inner =
@@ -237,9 +235,9 @@ function constructorPattern(it: Extract<Pattern, { tag: "constructor" }>): strin
   const rest = args.rest ? ["..."] : [];
   if (args.style === "record") {
     const items = args.fields.map(({ name: label, pattern }) => {
-      const printExpression = valueName(label.text);
+      const fieldName = valueName(label.text);
       const isPun = pattern.tag === "name" && pattern.name === label.text;
-      return isPun ? printExpression : `${printExpression}: ${bindPattern(pattern)}`;
+      return isPun ? fieldName : `${fieldName}: ${bindPattern(pattern)}`;
     });
     return `${name} { ${[...items, ...rest].join(", ")} }`;
   }
@@ -288,7 +286,7 @@ function float(it: number): string {
 
 // Expressions
 
-/** How tight a form must be to stand without parentheses. */
+/** Precedence levels, loosest first. A form needs parentheses in a position that is tighter than its own level. */
 type SyntaxPosition = "any" | "plain" | "operand" | "matched" | "annotatable" | "applied";
 
 const positions: readonly SyntaxPosition[] = [
@@ -330,7 +328,7 @@ function getSyntaxPosition(it: Expression): SyntaxPosition {
 function printExpression(it: Expression, indent: string): string {
   switch (it.tag) {
     case "name":
-      // In backticks, since a `.` after an operator would belong to it.
+      // An operator name goes in backticks, because a following `.` would otherwise become part of it.
       return operatorAt(it.name, 0) === it.name ? `\`${escaped(it.name)}\`` : valueName(it.name);
     case "constructor":
       return it.name;
@@ -379,12 +377,12 @@ function apply(it: Extract<Expression, { tag: "apply" }>, indent: string): strin
   }
   if (style === "method" && first !== undefined) {
     const called = fn.tag === "name" ? valueName(fn.name) : `(${value(fn, indent, "any")})`;
-    return `${value(first, indent, "applied")}.${called}(${listed(args.slice(1), indent)})`;
+    return `${value(first, indent, "applied")}.${called}(${argumentList(args.slice(1), indent)})`;
   }
-  return `${value(fn, indent, "applied")}(${emptyParens ? "" : listed(args, indent)})`;
+  return `${value(fn, indent, "applied")}(${emptyParens ? "" : argumentList(args, indent)})`;
 }
 
-function listed(items: readonly Expression[], indent: string): string {
+function argumentList(items: readonly Expression[], indent: string): string {
   return items.map((item) => value(item, indent, "any")).join(", ");
 }
 
@@ -439,10 +437,10 @@ function collection(it: Collection, indent: string): string {
 }
 
 function keyValue(
-  { key, value: held }: { readonly key: Expression; readonly value: Expression },
+  { key, value: fieldValue }: { readonly key: Expression; readonly value: Expression },
   indent: string,
 ): string {
-  return `${value(key, indent, "annotatable")}: ${value(held, indent, "annotatable")}`;
+  return `${value(key, indent, "annotatable")}: ${value(fieldValue, indent, "annotatable")}`;
 }
 
 function comprehension(
@@ -454,10 +452,10 @@ function comprehension(
 }
 
 function record(it: Extract<Collection, { tag: "record" }>, indent: string): string {
-  const items = it.fields.map(({ name, value: held }) => {
-    const isPun = held.tag === "name" && held.name === name.text;
+  const items = it.fields.map(({ name, value: fieldValue }) => {
+    const isPun = fieldValue.tag === "name" && fieldValue.name === name.text;
     const label = valueName(name.text);
-    return isPun ? label : `${label}: ${value(held, indent, "annotatable")}`;
+    return isPun ? label : `${label}: ${value(fieldValue, indent, "annotatable")}`;
   });
   const base = it.base === undefined ? [] : [`.. ${value(it.base, indent, "annotatable")}`];
   return `${it.constructor.text} { ${[...items, ...base].join(", ")} }`;

@@ -5,9 +5,9 @@ import {
   atKeyword,
   atWord,
   type Cursor,
+  defaultMode,
   fail,
   lineEnd,
-  plainMode,
   startsWith,
 } from "./cursor.ts";
 import { expectLineEnd } from "./layout.ts";
@@ -16,7 +16,7 @@ import { lowerAt, upperAt } from "./name.ts";
 import { standsAlone } from "./operator.ts";
 import { readAlias, readEnum, readExternal, readStruct } from "./type-declaration.ts";
 
-/** Parses a statement at the left edge, up to the end of its line. */
+/** Parses a top-level statement, up to the end of its line. */
 export function readStatement(cursor: Cursor): Statement {
   const statement = readKeywordStatement(cursor) ?? readTopBinding(cursor);
   expectLineEnd(cursor);
@@ -61,8 +61,9 @@ function failStatement(cursor: Cursor): never {
   if (hint !== undefined || !/[a-zA-Z0-9([{"'`.+-]/.test(cursor.text.charAt(start))) {
     fail(cursor, "a statement", { hint });
   }
-  // It may be meant as an expression or a function: a failure inside it is nearer to the cause.
-  cursor.rules.expression(cursor, plainMode(""));
+  // The text may be meant as an expression or a function. Parse it as one, since an error inside it is closer to the
+  // cause.
+  cursor.rules.expression(cursor, defaultMode(""));
   const end = afterSpaces(cursor.text, cursor.at);
   if (standsAlone(cursor.text, end, "=")) {
     fail(cursor, "a statement", {

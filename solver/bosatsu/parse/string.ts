@@ -1,16 +1,16 @@
-import { type Cursor, expect, fail, inside, take } from "./cursor.ts";
+import { type Cursor, expect, fail, take, withinConstruct } from "./cursor.ts";
 
-/** A stretch of text, or what stands in `${...}` ("string") or `$.{...}` ("char"). Text is never empty. */
+/** A non-empty run of text, or an interpolation (a hole): `${...}` for a "string", `$.{...}` for a "char". */
 type StringPiece<Hole> = { readonly tag: "text"; readonly text: string } | Hole;
 
-/** Reads a string with its holes; the cursor is at the quote. Line ends may stand in it as they are. */
+/** Parses a string with its interpolations, starting at the opening quote. The string may contain literal line breaks. */
 export function readString<Hole>(
   cursor: Cursor,
   readHole: (kind: "string" | "char") => Hole,
 ): readonly StringPiece<Hole>[] {
   const start = cursor.at;
   const quote = cursor.text.charAt(start);
-  const pieces = inside(cursor, "the string", () => {
+  const pieces = withinConstruct(cursor, "the string", () => {
     cursor.at += 1;
     return readPieces(cursor, quote, readHole);
   });
@@ -38,7 +38,7 @@ function readPieces<Hole>(
       endText();
       return pieces;
     }
-    if (cursor.at >= cursor.text.length) unterminated(cursor, start, quote);
+    if (cursor.at >= cursor.text.length) failUnterminated(cursor, start, quote);
     if (hole === undefined) {
       text += readCharacter(cursor);
     } else {
@@ -58,7 +58,7 @@ function readClosedHole<Hole>(
   kind: "string" | "char",
   readHole: (kind: "string" | "char") => Hole,
 ): Hole {
-  return inside(cursor, "the braces in the string", () => {
+  return withinConstruct(cursor, "the braces in the string", () => {
     cursor.at += kind === "string" ? 2 : 3;
     const hole = readHole(kind);
     expect(cursor, "}", "A plain `$` before a brace in a string is written `\\$`.");
@@ -66,7 +66,7 @@ function readClosedHole<Hole>(
   });
 }
 
-function unterminated(cursor: Cursor, start: number, quote: string): never {
+function failUnterminated(cursor: Cursor, start: number, quote: string): never {
   return fail(cursor, `the closing \`${quote}\` of this string`, {
     at: start,
     found: "the end of the file",
@@ -122,7 +122,7 @@ const namedEscapes: ReadonlyMap<string, string> = new Map([
   ["\n", ""],
 ]);
 
-/** Parses one code point as it is, or what an escape stands for. */
+/** Parses one code point, either literal or escaped. */
 function readCharacter(cursor: Cursor): string {
   const codePoint = cursor.text.codePointAt(cursor.at);
   if (codePoint === undefined) return fail(cursor, "a character");
@@ -142,16 +142,16 @@ function readCharacter(cursor: Cursor): string {
 function readNumericEscape(cursor: Cursor): string {
   const numeric = /\\(?:o([0-7]{2})|x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8}))/y;
   numeric.lastIndex = cursor.at;
-  const [whole, octal, ...hexadecimal] = numeric.exec(cursor.text) ?? [];
+  const [escapeText, octal, ...hexadecimal] = numeric.exec(cursor.text) ?? [];
   const hex = hexadecimal.find((it) => it !== undefined);
   const codePoint =
     octal === undefined ? Number.parseInt(hex ?? "", 16) : Number.parseInt(octal, 8);
-  if (whole === undefined || codePoint > 0x10ffff) {
+  if (escapeText === undefined || codePoint > 0x10ffff) {
     return fail(cursor, "a valid escape sequence", {
       found: `\`${cursor.text.slice(cursor.at, cursor.at + 2)}\``,
       hint: "Valid escapes are `\\n`, `\\t`, `\\\\`, `\\\"`, `\\'`, `\\$`, `\\a`, `\\b`, `\\f`, `\\r`, `\\v`, `\\oNN`, `\\xNN`, `\\uNNNN` and `\\UNNNNNNNN` up to 10FFFF.",
     });
   }
-  cursor.at += whole.length;
+  cursor.at += escapeText.length;
   return String.fromCodePoint(codePoint);
 }

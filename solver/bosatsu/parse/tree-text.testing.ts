@@ -1,4 +1,4 @@
-/** Syntax trees as short s-expressions, so that a test says on one line what it expects. */
+/** Prints syntax trees as short s-expressions, so that a test's expectation fits on one line. */
 import type {
   BlockStatement,
   Branch,
@@ -48,15 +48,15 @@ export function statementText(statement: Statement): string {
     case "def":
       return defText(statement.def);
     case "struct":
-      return list("struct", declared(statement), ...statement.fields.map(fieldText));
+      return list("struct", declarationHeadText(statement), ...statement.fields.map(fieldText));
     case "enum":
-      return list("enum", declared(statement), ...statement.variants.map(variantText));
+      return list("enum", declarationHeadText(statement), ...statement.variants.map(variantText));
     case "alias":
-      return list("type", declared(statement), typeText(statement.type));
+      return list("type", declarationHeadText(statement), typeText(statement.type));
     case "external-struct":
-      return list("external-struct", declared(statement));
+      return list("external-struct", declarationHeadText(statement));
     case "external-value":
-      return list("external", declared(statement), typeText(statement.type));
+      return list("external", declarationHeadText(statement), typeText(statement.type));
   }
 }
 
@@ -64,7 +64,7 @@ function list(...parts: readonly string[]): string {
   return `(${parts.filter((part) => part !== "").join(" ")})`;
 }
 
-function declared(it: {
+function declarationHeadText(it: {
   readonly name: { readonly text: string };
   readonly typeParameters: readonly TypeParameter[] | undefined;
 }): string {
@@ -90,14 +90,14 @@ function fieldText(field: Field): string {
 }
 
 function variantText(variant: Variant): string {
-  const name = declared(variant);
+  const name = declarationHeadText(variant);
   return variant.fields.length === 0 ? name : list(name, ...variant.fields.map(fieldText));
 }
 
 function defText(def: Def): string {
   const groups = def.groups.map((group) => `(${group.map(patternText).join(" ")})`).join("");
   const result = def.result === undefined ? "" : `-> ${typeText(def.result)}`;
-  return list("def", `${declared(def)}${groups}`, result, expressionText(def.body));
+  return list("def", `${declarationHeadText(def)}${groups}`, result, expressionText(def.body));
 }
 
 function typeText(type: TypeRef): string {

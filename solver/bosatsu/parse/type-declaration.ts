@@ -2,12 +2,11 @@ import type { Field, Name, Statement, TypeRef, Variant } from "../tree/syntax.ts
 import {
   atKeyword,
   type Cursor,
+  defaultMode,
   expect,
   fail,
-  insideOpenEnded,
   lineEnd,
   type ParseMode,
-  plainMode,
   regionFrom,
   skipBlank,
   skipSpaces,
@@ -15,9 +14,10 @@ import {
   take,
   takeKeyword,
   takeWord,
+  withinOpenEndedConstruct,
 } from "./cursor.ts";
 import { type Brackets, readItems } from "./items.ts";
-import { moveToLine, nextCodeLine, readOpened } from "./layout.ts";
+import { moveToLine, nextCodeLine, readBody } from "./layout.ts";
 import { expectUpperName, expectValueName } from "./name.ts";
 import { standsAlone } from "./operator.ts";
 import { readAnnotation, readDeclaredParameters, readDefParameters, readType } from "./type-ref.ts";
@@ -33,7 +33,7 @@ const fieldBrackets: Brackets = {
 /** Parses a `struct`, starting at the keyword. */
 export function readStruct(cursor: Cursor): Statement {
   const start = cursor.at;
-  return insideOpenEnded(cursor, "the `struct`", () => {
+  return withinOpenEndedConstruct(cursor, "the `struct`", () => {
     takeWord(cursor, "struct");
     const name = expectUpperName(cursor, "the name of the type");
     const typeParameters = readDeclaredParameters(cursor);
@@ -59,20 +59,20 @@ function readField(cursor: Cursor): Field {
   }
   cursor.at += 1;
   skipSpaces(cursor);
-  const value = cursor.rules.expression(cursor, plainMode(""));
+  const value = cursor.rules.expression(cursor, defaultMode(""));
   return { name, type, default: value, region: regionFrom(cursor, start) };
 }
 
 /** Parses an `enum`, starting at the keyword. */
 export function readEnum(cursor: Cursor): Statement {
   const start = cursor.at;
-  return insideOpenEnded(cursor, "the `enum`", () => {
+  return withinOpenEndedConstruct(cursor, "the `enum`", () => {
     takeWord(cursor, "enum");
     const name = expectUpperName(cursor, "the name of the type");
     const typeParameters = readDeclaredParameters(cursor);
     skipSpaces(cursor);
     expect(cursor, ":", "Add `:` between the name of an `enum` and its variants.");
-    const variants = readOpened(cursor, plainMode(""), "a variant", (mode) =>
+    const variants = readBody(cursor, defaultMode(""), "a variant", (mode) =>
       readVariants(cursor, mode),
     );
     const region = { start, end: variants.at(-1)?.region.end ?? cursor.at };
@@ -80,10 +80,7 @@ export function readEnum(cursor: Cursor): Statement {
   });
 }
 
-/**
- * Parses variants with commas or line ends between them. Only after the last may a comment end the
- * line.
- */
+/** Parses variants separated by commas or line breaks. A trailing comment is allowed only after the last variant. */
 function readVariants(cursor: Cursor, mode: ParseMode): readonly Variant[] {
   const variants: Variant[] = [];
   do {
@@ -101,12 +98,12 @@ function moveToNextVariant(cursor: Cursor, indent: string): boolean {
   if (comma && /[A-Za-z]/.test(cursor.text.charAt(end))) return true;
   if (end < cursor.text.length && cursor.text[end] !== "\n") return false;
   const line = nextCodeLine(cursor.text, end);
-  // At the left edge only a comma says that the next line still belongs to this enum.
-  const goesOn = line !== undefined && line.indent === indent && (comma || indent !== "");
-  if (isComment && goesOn) fail(cursor, "the end of the line");
-  if (goesOn) moveToLine(cursor, line, indent);
+  // An unindented line continues the enum only after a comma.
+  const continues = line !== undefined && line.indent === indent && (comma || indent !== "");
+  if (isComment && continues) fail(cursor, "the end of the line");
+  if (continues) moveToLine(cursor, line, indent);
   else cursor.at = end;
-  return goesOn;
+  return continues;
 }
 
 function readVariant(cursor: Cursor): Variant {
@@ -120,7 +117,7 @@ function readVariant(cursor: Cursor): Variant {
 /** Parses `type Name[a] = Type`. */
 export function readAlias(cursor: Cursor): Statement {
   const start = cursor.at;
-  return insideOpenEnded(cursor, "the `type`", () => {
+  return withinOpenEndedConstruct(cursor, "the `type`", () => {
     takeKeyword(cursor, "type");
     const name = expectUpperName(cursor, "the name of the type");
     const typeParameters = readDeclaredParameters(cursor);
@@ -142,7 +139,7 @@ const parameterBrackets: Brackets = {
 /** Parses an `external`, starting at the keyword. */
 export function readExternal(cursor: Cursor): Statement {
   const start = cursor.at;
-  return insideOpenEnded(cursor, "the `external`", () => {
+  return withinOpenEndedConstruct(cursor, "the `external`", () => {
     takeWord(cursor, "external");
     if (takeKeyword(cursor, "struct")) {
       const name = expectUpperName(cursor, "the name of the type");
@@ -161,7 +158,7 @@ export function readExternal(cursor: Cursor): Statement {
   });
 }
 
-/** The host supplies the body, so every type must be written. */
+/** Parses an `external def`. It has no body to infer from, so every type must be annotated. */
 function readExternalDef(cursor: Cursor, start: number): Statement {
   takeKeyword(cursor, "def");
   const name = expectValueName(cursor, "the name of the function");

@@ -7,7 +7,6 @@ import {
   type Cursor,
   expect,
   fail,
-  inside,
   regionFrom,
   skipBlank,
   skipSpaces,
@@ -15,6 +14,7 @@ import {
   take,
   takeKeyword,
   takeSeparator,
+  withinConstruct,
 } from "./cursor.ts";
 import { type Brackets, readItems } from "./items.ts";
 import { expectLowerName, lowerAt, upperAt } from "./name.ts";
@@ -60,7 +60,7 @@ export function readType(cursor: Cursor): TypeRef {
 
 type TypeStep = {
   readonly type: TypeRef;
-  /** What the type means before an arrow: `(a, b) ->` has two parameters. */
+  /** The parameters that this type denotes before an arrow: `(a, b) ->` has two. */
   readonly params: readonly TypeRef[];
   readonly start: number;
   readonly end: number;
@@ -91,7 +91,7 @@ function readQuantified(cursor: Cursor): TypeRef | undefined {
   const start = cursor.at;
   const tag = (["forall", "exists"] as const).find((word) => atKeyword(cursor, word));
   if (tag === undefined) return undefined;
-  return inside(cursor, `the \`${tag}\` type`, () => {
+  return withinConstruct(cursor, `the \`${tag}\` type`, () => {
     takeKeyword(cursor, tag);
     const vars: TypeParameter[] = [];
     do {
@@ -140,32 +140,35 @@ export function readDefParameters(cursor: Cursor): readonly TypeParameter[] | un
   return readParameters(cursor, readPlainKind);
 }
 
-type OwnKind = Pick<TypeParameter, "variance" | "kind">;
+type ParameterKind = Pick<TypeParameter, "variance" | "kind">;
 
 function readParameters(
   cursor: Cursor,
-  readKind: (cursor: Cursor) => OwnKind,
+  readKind: (cursor: Cursor) => ParameterKind,
 ): readonly TypeParameter[] | undefined {
   if (!startsWith(cursor, "[")) return undefined;
   const readOne = (): TypeParameter => readTypeParameter(cursor, readKind);
   return readItems(cursor, typeParameters, readOne).items;
 }
 
-function readTypeParameter(cursor: Cursor, readKind: (cursor: Cursor) => OwnKind): TypeParameter {
+function readTypeParameter(
+  cursor: Cursor,
+  readKind: (cursor: Cursor) => ParameterKind,
+): TypeParameter {
   const name = expectLowerName(cursor, "a type variable");
   if (takeSeparator(cursor, ":")) return { name, ...readKind(cursor) };
   return { name, variance: undefined, kind: undefined };
 }
 
-function readPlainKind(cursor: Cursor): OwnKind {
+function readPlainKind(cursor: Cursor): ParameterKind {
   return { variance: undefined, kind: readKind(cursor) };
 }
 
 /**
- * The kind of a declared parameter may have a variance of its own: `+*`. Before an arrow a sign
- * belongs to the arrow's argument, and the parameter is invariant.
+ * Parses the kind of a declared type's parameter, which may have its own variance, as in `+*`. If an arrow follows,
+ * the sign belongs to the arrow's argument and the parameter is invariant.
  */
-function readParameterKind(cursor: Cursor): OwnKind {
+function readParameterKind(cursor: Cursor): ParameterKind {
   const sign = takeVariance(cursor);
   const kind = readKindAtom(cursor);
   const arrow = readKindArrow(cursor, sign ?? "invariant", kind);
@@ -175,7 +178,7 @@ function readParameterKind(cursor: Cursor): OwnKind {
 }
 
 function readKind(cursor: Cursor): Kind {
-  return inside(cursor, "the kind", () => {
+  return withinConstruct(cursor, "the kind", () => {
     const sign = takeVariance(cursor);
     const kind = readKindAtom(cursor);
     const arrow = readKindArrow(cursor, sign ?? "invariant", kind);
@@ -209,7 +212,7 @@ function takeVariance(cursor: Cursor): Variance | undefined {
   return take(cursor, "\u{1F47B}") ? "phantom" : undefined;
 }
 
-/** Parses `: Type` after spaces, if a colon stands there. */
+/** Parses an optional `: Type`, which may be preceded by spaces. */
 export function readAnnotation(cursor: Cursor): TypeRef | undefined {
   return takeSeparator(cursor, ":", afterSpaces) ? readType(cursor) : undefined;
 }

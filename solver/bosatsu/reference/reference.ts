@@ -17,7 +17,7 @@ export type PackageReference = {
 
 type DescribedType = {
   readonly name: string;
-  /** As it is declared, with as much as the package exports. */
+  /** The declaration in source syntax. Constructors appear only if the package exports them. */
   readonly declaration: string;
   readonly about: string;
 };
@@ -25,7 +25,7 @@ type DescribedType = {
 type DescribedValue = {
   readonly name: string;
   readonly type: string;
-  /** Names of the parameters, where it is a `def`. */
+  /** The parameter names, if the value is a `def`. */
   readonly parameters: readonly string[];
   readonly about: string;
 };
@@ -37,7 +37,7 @@ export function buildReference(
 ): PackageReference {
   const { exports, types, values } = resolved;
   const aliases = types.flatMap((type) => toAlias(type, type.name));
-  const described = exports.flatMap((item) => {
+  const describedValues = exports.flatMap((item) => {
     if (item.tag !== "value") return [];
     const value = values.find((it) => it.name === item.global);
     const type = valueTypes.get(item.global);
@@ -62,17 +62,21 @@ export function buildReference(
       const declaration = formatDeclaration(type, item.constructors, text);
       return [{ name: type.name, declaration, about: getCommentAbove(text, type.region) }];
     }),
-    values: described
+    values: describedValues
       .toSorted((one, other) => one.start - other.start)
       .map(({ start: _, ...value }) => value),
   };
 }
 
-function formatDeclaration(type: TypeDeclaration, isOpen: boolean, text: string): string {
+function formatDeclaration(
+  type: TypeDeclaration,
+  exportsConstructors: boolean,
+  text: string,
+): string {
   const { name, params, body, region } = type;
   const head = `${name}${params.length === 0 ? "" : `[${params.map((it) => it.name).join(", ")}]`}`;
   if (body.tag === "alias") return `type ${head} = ${formatType(body.type)}`;
-  if (body.tag === "external" || !isOpen) return `type ${head}`;
+  if (body.tag === "external" || !exportsConstructors) return `type ${head}`;
   const isStruct = text.startsWith("struct", region.start);
   if (isStruct) return `struct ${head}${formatFields(body.constructors[0])}`;
   return `enum ${head}:\n${body.constructors.map((it) => `  ${it.name}${formatFields(it)}`).join("\n")}`;
@@ -80,10 +84,10 @@ function formatDeclaration(type: TypeDeclaration, isOpen: boolean, text: string)
 
 function formatFields(declared: ConstructorDeclaration | undefined): string {
   const fields = declared?.fields ?? [];
-  const own = declared?.existentials.map((it) => it.name) ?? [];
-  const hidden = own.length === 0 ? "" : `[${own.join(", ")}]`;
-  const written = fields.map(({ name, type }) => `${name}: ${formatType(type)}`);
-  return fields.length === 0 ? hidden : `${hidden}(${written.join(", ")})`;
+  const existentialNames = declared?.existentials.map((it) => it.name) ?? [];
+  const existentialList = existentialNames.length === 0 ? "" : `[${existentialNames.join(", ")}]`;
+  const fieldTexts = fields.map(({ name, type }) => `${name}: ${formatType(type)}`);
+  return fields.length === 0 ? existentialList : `${existentialList}(${fieldTexts.join(", ")})`;
 }
 
 /** Returns the parameter names of a `def`'s first group, and skips other patterns. */
@@ -109,8 +113,9 @@ export function formatReference({ package: name, about, types, values }: Package
     ...formatSection(
       "Values",
       values.map(({ name: value, type, parameters, about: comment }) => {
-        const takes = parameters.length === 0 ? "" : `# ${value}(${parameters.join(", ")})\n`;
-        return formatEntry(`${takes}${value}: ${type}`, comment);
+        const parameterComment =
+          parameters.length === 0 ? "" : `# ${value}(${parameters.join(", ")})\n`;
+        return formatEntry(`${parameterComment}${value}: ${type}`, comment);
       }),
     ),
   ];

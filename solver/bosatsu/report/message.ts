@@ -26,7 +26,7 @@ export function createMessage(message: string, hint?: string): ProblemMessage {
   return { message, hint };
 }
 
-export function getLineNumber(text: string, { start }: Region): string {
+export function formatLineNumber(text: string, { start }: Region): string {
   return `line ${getLineAndColumn(text, start).line}`;
 }
 

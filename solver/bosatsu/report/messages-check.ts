@@ -2,7 +2,7 @@ import type { MatchOrigin } from "../tree/core.ts";
 import type { ProblemMessage } from "./message.ts";
 import {
   createMessage,
-  getLineNumber,
+  formatLineNumber,
   type MessageFormatters,
   type ProblemOf,
   quoteCode,
@@ -58,7 +58,7 @@ function describeMissingCases(problem: ProblemOf<"NonTotalMatch">): ProblemMessa
   }
   const others = more ? ", among others" : "";
   const message = `${subject} is not exhaustive: it does not cover ${formatNameList(missing, "or")}${others}.`;
-  return createMessage(message, guarded ? guardHint : hintFor(origin));
+  return createMessage(message, guarded ? guardHint : getExhaustivenessHint(origin));
 }
 
 const subjects: ReadonlyMap<MatchOrigin, string> = new Map([
@@ -74,7 +74,7 @@ const subjects: ReadonlyMap<MatchOrigin, string> = new Map([
 const guardHint =
   "Branches with guards do not count toward exhaustiveness. Add a branch without a guard.";
 
-function hintFor(origin: MatchOrigin): string {
+function getExhaustivenessHint(origin: MatchOrigin): string {
   if (origin === "match" || origin === "recur" || origin === "loop") {
     return "Add the missing branches, or a final `case _:` branch.";
   }
@@ -87,7 +87,7 @@ function describeAdjacentGlobs(
 ): ProblemMessage {
   const glob = of === "list" ? "`*`" : "`$" + "{}`";
   return createMessage(
-    `The ${of} pattern on ${getLineNumber(text, at)} has two adjacent ${glob} wildcards, so the split between them is ambiguous.`,
+    `The ${of} pattern on ${formatLineNumber(text, at)} has two adjacent ${glob} wildcards, so the split between them is ambiguous.`,
     "Merge them, or put a fixed part between them.",
   );
 }
@@ -113,7 +113,7 @@ function describeExposesMismatch({
   const missing = causes.map(
     ({ package: name, exports }) => `types from \`${name}\` appear in ${formatNameList(exports)}`,
   );
-  const needless =
+  const unneeded =
     extra.length === 0
       ? []
       : [`no type from ${formatNameList(extra, "or")} appears in the exports`];
@@ -122,7 +122,7 @@ function describeExposesMismatch({
     required.length === 0 && missing.length === 0
       ? "Remove the `exposes` line."
       : `Write \`exposes ${line}\` below the exports.`;
-  const description = [...missing, ...needless].join(", and ");
+  const description = [...missing, ...unneeded].join(", and ");
   return createMessage(`${description.charAt(0).toUpperCase()}${description.slice(1)}.`, hint);
 }
 
@@ -153,9 +153,9 @@ function describeShadowing(
   text: string,
 ): ProblemMessage {
   const { name, previous, current } = problem;
-  const spell = createTypeFormatter([previous.type, current]);
+  const format = createTypeFormatter([previous.type, current]);
   return createMessage(
-    `\`${name}\` is rebound with type ${quoteCode(spell(current))}, but has type ${quoteCode(spell(previous.type))} on ${getLineNumber(text, previous.region)}. Within a function, a name cannot change its type.`,
+    `\`${name}\` is rebound with type ${quoteCode(format(current))}, but has type ${quoteCode(format(previous.type))} on ${formatLineNumber(text, previous.region)}. Within a function, a name cannot change its type.`,
     "Use a different name for the new value.",
   );
 }

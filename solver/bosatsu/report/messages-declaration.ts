@@ -1,11 +1,11 @@
-import { createMessage, getLineNumber, type MessageFormatters } from "./message.ts";
+import { createMessage, formatLineNumber, type MessageFormatters } from "./message.ts";
 import { formatCount, formatNameList } from "./suggest.ts";
 
 /** The messages about invalid declarations. */
 export const declarationMessages = {
   Duplication: ({ what, name, again }, text) =>
     createMessage(
-      `The ${what} \`${name}\` is defined again on ${getLineNumber(text, again)}.`,
+      `The ${what} \`${name}\` is defined again on ${formatLineNumber(text, again)}.`,
       what === "field" ? "Rename one of them." : "Only non-external values can be redefined.",
     ),
   ExtDefShadow: ({ name }) =>

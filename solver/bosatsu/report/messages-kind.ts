@@ -12,13 +12,13 @@ export const kindMessages = {
   KindMismatch: (problem) =>
     createMessage(
       `Expected a type of kind \`${formatKind(problem.expected)}\`, but ${formatWithKind(problem.type, problem.actual)}.`,
-      kindHint(problem),
+      getKindHint(problem),
     ),
   KindInvalidApply: ({ fn, argument, expected, actual }) => {
-    const spell = createTypeFormatter([fn, argument]);
+    const format = createTypeFormatter([fn, argument]);
     return createMessage(
-      `\`${spell(fn)}\` expects a type of kind \`${formatKind(expected)}\`, but \`${spell(argument)}\` has kind \`${formatKind(actual)}\`.`,
-      kindHint({ type: argument, actual, expected }),
+      `\`${format(fn)}\` expects a type of kind \`${formatKind(expected)}\`, but \`${format(argument)}\` has kind \`${formatKind(actual)}\`.`,
+      getKindHint({ type: argument, actual, expected }),
     );
   },
   KindCannotTyApply: ({ fn }) =>
@@ -26,8 +26,8 @@ export const kindMessages = {
   KindExpectedType: ({ type, kind }) => {
     const more = unapply(type).args.length > 0 ? "more " : "";
     return createMessage(
-      `\`${formatType(type)}\` is not a value type: it needs ${formatCount(arity(kind), `${more}type argument`)}.`,
-      example(type, kind),
+      `\`${formatType(type)}\` is not a value type: it needs ${formatCount(getArity(kind), `${more}type argument`)}.`,
+      formatExample(type, kind),
     );
   },
   KindInferenceError: ({ typeName, fault: error }) => describeDeclarationError(typeName, error),
@@ -37,24 +37,25 @@ function formatWithKind(type: Type, kind: Kind): string {
   return `\`${formatType(type)}\` has kind \`${formatKind(kind)}\``;
 }
 
-function arity(kind: Kind): number {
-  return kind.tag === "star" ? 0 : 1 + arity(kind.result);
+function getArity(kind: Kind): number {
+  return kind.tag === "star" ? 0 : 1 + getArity(kind.result);
 }
 
 /** Returns the type with `Int` for each argument that it lacks. */
-function example(type: Type, kind: Kind): string {
-  const missing = Array.from({ length: arity(kind) }, () => intType);
+function formatExample(type: Type, kind: Kind): string {
+  const missing = Array.from({ length: getArity(kind) }, () => intType);
   return `For example \`${formatType(applyType(type, ...missing))}\`.`;
 }
 
 type KindClash = { readonly type: Type; readonly actual: Kind; readonly expected: Kind };
 
-function kindHint({ type, actual, expected }: KindClash): string | undefined {
-  if (expected.tag === "star") return actual.tag === "arrow" ? example(type, actual) : undefined;
+function getKindHint({ type, actual, expected }: KindClash): string | undefined {
+  if (expected.tag === "star")
+    return actual.tag === "arrow" ? formatExample(type, actual) : undefined;
   if (actual.tag === "star") {
     return "Use a type constructor that takes an argument, such as `List` or `Option`.";
   }
-  if (arity(actual) !== arity(expected)) return undefined;
+  if (getArity(actual) !== getArity(expected)) return undefined;
   return "Check the variance: `+` is covariant, `-` is contravariant, and no sign is invariant.";
 }
 
@@ -73,12 +74,12 @@ function describeDeclarationError(name: string, error: DeclarationError): Proble
     case "kind":
       return createMessage(
         `\`${name}\` requires a type of kind \`${formatKind(error.expected)}\`, but ${formatWithKind(error.type, error.actual)}.`,
-        kindHint(error),
+        getKindHint(error),
       );
     case "shape":
       return createMessage(
         `In \`${name}\`, ${formatWithKind(error.type, error.actual)}, but a type of kind \`${formatKind(error.expected)}\` is needed.`,
-        shapeHint(error),
+        getShapeHint(error),
       );
     case "argument":
       return createMessage(
@@ -91,10 +92,10 @@ function describeDeclarationError(name: string, error: DeclarationError): Proble
   }
 }
 
-/** Shapes say nothing of variance. */
-function shapeHint(error: KindClash): string | undefined {
-  const bothTake = error.actual.tag === "arrow" && error.expected.tag === "arrow";
-  return bothTake ? undefined : kindHint(error);
+/** Returns the hint for a shape mismatch. Shapes have no variances, so the variance hint does not apply. */
+function getShapeHint(error: KindClash): string | undefined {
+  const bothTakeArguments = error.actual.tag === "arrow" && error.expected.tag === "arrow";
+  return bothTakeArguments ? undefined : getKindHint(error);
 }
 
 function describePosition(variance: Variance): string {

@@ -2,7 +2,7 @@ import type { ExpectationReason, FormPart, TypeDetail, TypeProblem } from "../tr
 import type { Type } from "../tree/type.ts";
 import type { ProblemMessage } from "./message.ts";
 import { quoteCode } from "./message.ts";
-import { mismatchHint } from "./mismatch-hint.ts";
+import { getMismatchHint } from "./mismatch-hint.ts";
 import { formatCount } from "./suggest.ts";
 import { createTypeFormatter } from "./type-text.ts";
 
@@ -16,26 +16,29 @@ export function describeMismatch({ actual, expected, because, detail }: Mismatch
     ...(detail === undefined ? [] : [detail.actual, detail.expected]),
   ]);
   const types = { actual: quoteCode(format(actual)), expected: quoteCode(format(expected)) };
-  const mainMessage = because.from === "branch" ? branchText(because, types) : text(because, types);
+  const mainMessage =
+    because.from === "branch"
+      ? formatBranchMismatch(because, types)
+      : formatMismatch(because, types);
   return {
-    message: `${mainMessage}${detailText(detail, format)}`,
-    hint: mismatchHint(actual, expected, because),
+    message: `${mainMessage}${formatDetail(detail, format)}`,
+    hint: getMismatchHint(actual, expected, because),
   };
 }
 
 /** The types as text in backticks. */
-type Texts = { readonly actual: string; readonly expected: string };
+type QuotedTypes = { readonly actual: string; readonly expected: string };
 
-function text(
+function formatMismatch(
   because: Exclude<ExpectationReason, { readonly from: "branch" }>,
-  types: Texts,
+  types: QuotedTypes,
 ): string {
   const { actual, expected } = types;
   switch (because.from) {
     case "annotation":
       return `Expected ${expected} because of the type annotation, but found ${actual}.`;
     case "argument":
-      return `${argumentName(because)} must have type ${expected}, but found ${actual}.`;
+      return `${formatArgumentName(because)} must have type ${expected}, but found ${actual}.`;
     case "form":
       return `${formParts[because.part]} must have type ${expected}, but found ${actual}.`;
     case "other-branch":
@@ -72,7 +75,7 @@ const formParts: Readonly<Record<FormPart, string>> = {
   element: "An element of this comprehension",
 };
 
-function argumentName({
+function formatArgumentName({
   of,
   index,
   count,
@@ -81,21 +84,21 @@ function argumentName({
   return `${which} of ${of === undefined ? "this call" : quoteCode(of)}`;
 }
 
-function branchText(
+function formatBranchMismatch(
   { origin, why: because }: Extract<ExpectationReason, { readonly from: "branch" }>,
-  { actual, expected }: Texts,
+  { actual, expected }: QuotedTypes,
 ): string {
   const keyword = origin === "if" || origin === "if-matches" ? "if" : "match";
-  return `This branch has type ${actual}, but the \`${keyword}\` must have type ${expected}${reason(because)}.`;
+  return `This branch has type ${actual}, but the \`${keyword}\` must have type ${expected}${formatReasonSuffix(because)}.`;
 }
 
-/** Continues a sentence about what a match has to be. */
-function reason(because: ExpectationReason): string {
+/** Returns the end of the sentence that explains why a match must have its type. */
+function formatReasonSuffix(because: ExpectationReason): string {
   switch (because.from) {
     case "annotation":
       return " because of its annotation";
     case "argument":
-      return `, as ${lowerFirst(argumentName(because))}`;
+      return `, as ${lowerFirst(formatArgumentName(because))}`;
     case "form":
       return `, as ${lowerFirst(formParts[because.part])}`;
     case "condition":
@@ -115,7 +118,7 @@ function lowerFirst(text: string): string {
   return text.slice(0, 1).toLowerCase() + text.slice(1);
 }
 
-function detailText(detail: TypeDetail | undefined, format: (type: Type) => string): string {
+function formatDetail(detail: TypeDetail | undefined, format: (type: Type) => string): string {
   if (detail === undefined) return "";
   return ` The mismatch is between ${quoteCode(format(detail.actual))} and ${quoteCode(format(detail.expected))}.`;
 }

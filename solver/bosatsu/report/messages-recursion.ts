@@ -1,6 +1,11 @@
 import type { TargetComparison } from "../tree/problem-check.ts";
 import type { ProblemMessage } from "./message.ts";
-import { createMessage, getLineNumber, type MessageFormatters, type ProblemOf } from "./message.ts";
+import {
+  createMessage,
+  formatLineNumber,
+  type MessageFormatters,
+  type ProblemOf,
+} from "./message.ts";
 import { formatCount, formatNameList } from "./suggest.ts";
 
 /** The messages about recursion that may not terminate. */
@@ -20,7 +25,7 @@ export const recursionMessages = {
   IntRecursionObligationFailed: describeIntObligation,
   LoopRequiresTailRecursion: ({ def, call }, text) =>
     createMessage(
-      `A \`loop\` requires tail recursion, but the call to \`${def}\` on ${getLineNumber(text, call)} is not a tail call.`,
+      `A \`loop\` requires tail recursion, but the call to \`${def}\` on ${formatLineNumber(text, call)} is not a tail call.`,
       "Pass the result in an accumulator parameter, or use `recur`.",
     ),
   NoRecursiveCall: ({ form }) =>
@@ -34,12 +39,12 @@ export const recursionMessages = {
   RecurNotOnArg: ({ form, target, def, params }) =>
     createMessage(
       `\`${form}\` must match on a parameter, but \`${target}\` is not a parameter of \`${def}\`.`,
-      paramsHint(params),
+      getParamsHint(params),
     ),
   RecurTargetInvalid: ({ form, def, params }) =>
     createMessage(
       `\`${form}\` must match on a parameter of \`${def}\` or a tuple of its parameters, not on an expression.`,
-      paramsHint(params),
+      getParamsHint(params),
     ),
   RecurTargetDuplicate: ({ target, form }) =>
     createMessage(
@@ -76,7 +81,7 @@ function describeInvalidRecursion({
   }
 }
 
-function paramsHint(params: readonly string[]): string {
+function getParamsHint(params: readonly string[]): string {
   return params.length === 0
     ? "Give the parameter a name."
     : `Match on ${formatNameList(params, "or")}.`;
@@ -102,7 +107,7 @@ function describeUnexpectedRecur({
   }
 }
 
-// What has to get smaller
+// Arguments that do not decrease
 
 function describeNotLexicographic({
   def,
@@ -146,26 +151,33 @@ function describeIntObligation(problem: ProblemOf<"IntRecursionObligationFailed"
     );
   }
   const argument = problem.argument === "" ? "the same value" : `\`${problem.argument}\``;
-  const message = `\`${def}\` calls itself with ${argument} for \`${target}\`, but ${needed}${example(problem)}.`;
-  const known = problem.argument === "" ? "" : formatKnownFacts(problem.known);
-  return createMessage(`${message}${known}`, intHint(problem));
+  const message = `\`${def}\` calls itself with ${argument} for \`${target}\`, but ${needed}${formatCounterexample(problem)}.`;
+  const factsText = problem.argument === "" ? "" : formatKnownFacts(problem.known);
+  return createMessage(`${message}${factsText}`, getIntHint(problem));
 }
 
-function example({ fails, counterexample }: ProblemOf<"IntRecursionObligationFailed">): string {
+function formatCounterexample({
+  fails,
+  counterexample,
+}: ProblemOf<"IntRecursionObligationFailed">): string {
   const what = fails === "negative" ? "negative" : "not smaller";
   const values = counterexample.map(({ name, value }) => `\`${name}\` = ${value}`);
   if (fails === undefined || values.length === 0) return "";
   return `. With ${values.join(", ")}, it is ${what}`;
 }
 
-function formatKnownFacts(known: readonly string[]): string {
-  return known.length === 0
+function formatKnownFacts(facts: readonly string[]): string {
+  return facts.length === 0
     ? " No conditions constrain it here."
-    : ` Known conditions: ${formatNameList(known)}.`;
+    : ` Known conditions: ${formatNameList(facts)}.`;
 }
 
 /** Suggests the guard or the argument that would make an Int decrease. */
-function intHint({ target, argument, fails }: ProblemOf<"IntRecursionObligationFailed">): string {
+function getIntHint({
+  target,
+  argument,
+  fails,
+}: ProblemOf<"IntRecursionObligationFailed">): string {
   const [, name, step] = /^(\w+) - (\d+)$/.exec(argument) ?? [];
   if (fails === "negative" && name === target && step !== undefined) {
     const limit = BigInt(step) - 1n;

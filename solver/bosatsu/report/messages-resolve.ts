@@ -1,5 +1,10 @@
 import type { ProblemMessage } from "./message.ts";
-import { createMessage, getLineNumber, type MessageFormatters, type ProblemOf } from "./message.ts";
+import {
+  createMessage,
+  formatLineNumber,
+  type MessageFormatters,
+  type ProblemOf,
+} from "./message.ts";
 import { getForeignNameHint, getForeignTypeName } from "./other-languages.ts";
 import { didYouMean, formatCount, formatNameList } from "./suggest.ts";
 
@@ -31,10 +36,10 @@ export const resolveMessages = {
     ),
   MoreProblems: describeOmitted,
   MoreLints: describeOmitted,
-  UnknownImportName: unknownImportName,
+  UnknownImportName: describeUnknownImportName,
   DuplicatedImport: ({ name }) =>
     createMessage(`\`${name}\` is imported twice.`, "Remove one import, or rename it with `as`."),
-  UnknownExport: unknownExport,
+  UnknownExport: describeUnknownExport,
   DuplicateExposes: () =>
     createMessage("A package can have only one `exposes` line.", "List all packages on one line."),
   VarNotInScope: ({ name, suggestions }) =>
@@ -43,12 +48,12 @@ export const resolveMessages = {
       getForeignNameHint(name) ?? didYouMean(suggestions),
     ),
   UsedBeforeDefined: describeUseBeforeDefinition,
-  UnknownConstructor: unknownConstructor,
+  UnknownConstructor: describeUnknownConstructor,
   UnknownTypeName: (problem, text) =>
     problem.later === undefined
-      ? createMessage(`Cannot find type \`${problem.name}\`.`, typeHint(problem))
+      ? createMessage(`Cannot find type \`${problem.name}\`.`, getTypeHint(problem))
       : createMessage(
-          `The type \`${problem.name}\` is used before it is declared on ${getLineNumber(text, problem.later)}.`,
+          `The type \`${problem.name}\` is used before it is declared on ${formatLineNumber(text, problem.later)}.`,
           "A type can refer only to itself and to types declared above it.",
         ),
   PatternShadow: ({ names }) =>
@@ -132,7 +137,7 @@ function describeOmitted({ count }: { readonly count: number }): ProblemMessage 
   );
 }
 
-function unknownImportName(problem: ProblemOf<"UnknownImportName">): ProblemMessage {
+function describeUnknownImportName(problem: ProblemOf<"UnknownImportName">): ProblemMessage {
   const { package: owner, name, hidden, suggestions, exported } = problem;
   if (!hidden) {
     const hint = [didYouMean(suggestions), formatExportsHint(exported)].filter(
@@ -158,7 +163,7 @@ function formatExportsHint(names: readonly string[]): string | undefined {
   return `It exports ${names.slice(0, listedMax).join(", ")}${more}.`;
 }
 
-function unknownExport({
+function describeUnknownExport({
   name,
   upper,
   imported,
@@ -177,42 +182,42 @@ function unknownExport({
   );
 }
 
-function typeHint({ name, suggestions }: ProblemOf<"UnknownTypeName">): string | undefined {
-  const meant = getForeignTypeName(name);
-  return didYouMean(meant === undefined ? suggestions : [meant]);
+function getTypeHint({ name, suggestions }: ProblemOf<"UnknownTypeName">): string | undefined {
+  const intendedName = getForeignTypeName(name);
+  return didYouMean(intendedName === undefined ? suggestions : [intendedName]);
 }
 
 function describeUseBeforeDefinition(
   problem: ProblemOf<"UsedBeforeDefined">,
   text: string,
 ): ProblemMessage {
-  const { name, later, own, circle } = problem;
-  if (own) {
+  const { name, later, own: isSelfReference, circle: mutualCaller } = problem;
+  if (isSelfReference) {
     return createMessage(
       `\`${name}\` is used in its own definition.`,
       "Only a `def` can refer to itself.",
     );
   }
-  if (circle !== undefined) {
+  if (mutualCaller !== undefined) {
     return createMessage(
-      `\`${circle}\` uses \`${name}\`, which is defined on ${getLineNumber(text, later)} and uses \`${circle}\`. Mutual recursion is not supported.`,
+      `\`${mutualCaller}\` uses \`${name}\`, which is defined on ${formatLineNumber(text, later)} and uses \`${mutualCaller}\`. Mutual recursion is not supported.`,
       "Merge them into one recursive `def`, with a parameter that selects the case.",
     );
   }
   return createMessage(
-    `\`${name}\` is used before its definition on ${getLineNumber(text, later)}.`,
+    `\`${name}\` is used before its definition on ${formatLineNumber(text, later)}.`,
     "Move that definition above this one.",
   );
 }
 
-function unknownConstructor(
+function describeUnknownConstructor(
   problem: ProblemOf<"UnknownConstructor">,
   text: string,
 ): ProblemMessage {
   const { name, later, opaque, suggestions } = problem;
   if (later !== undefined) {
     return createMessage(
-      `The constructor \`${name}\` is used before its type is declared on ${getLineNumber(text, later)}.`,
+      `The constructor \`${name}\` is used before its type is declared on ${formatLineNumber(text, later)}.`,
       "Move that declaration above this one.",
     );
   }

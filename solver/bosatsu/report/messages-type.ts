@@ -21,9 +21,9 @@ export const typeMessages = {
     ),
   NotPolymorphicEnough: describeNotPolymorphic,
   SubsumptionCheckFailure: ({ actual, expected, variable }) => {
-    const spell = createTypeFormatter([actual, expected]);
+    const format = createTypeFormatter([actual, expected]);
     return createMessage(
-      `The type \`${spell(actual)}\` is not general enough for \`${spell(expected)}\`: it must work for every \`${variable}\`.`,
+      `The type \`${format(actual)}\` is not general enough for \`${format(expected)}\`: it must work for every \`${variable}\`.`,
     );
   },
   HiddenTypeEscapes: ({ variable }) =>
@@ -32,9 +32,9 @@ export const typeMessages = {
       "The result of the match must not depend on this type. Use the value inside the branch, or wrap it again with `exists`.",
     ),
   UnexpectedMeta: ({ part, whole }) => {
-    const spell = createTypeFormatter([part, whole]);
+    const format = createTypeFormatter([part, whole]);
     return createMessage(
-      `Cannot construct an infinite type: \`${spell(part)}\` would have to equal \`${spell(whole)}\`.`,
+      `Cannot construct an infinite type: \`${format(part)}\` would have to equal \`${format(whole)}\`.`,
       asFunction(whole) === undefined
         ? "Only a named type can be recursive. Declare a `struct` or an `enum`, or use the same type throughout."
         : "A function cannot take itself as an argument. A parameter that is used at several types needs an annotation, such as `(f: forall a. a -> a)`.",
@@ -52,32 +52,31 @@ export const typeMessages = {
 function describeNotPolymorphic({
   expected,
   variable,
-  known,
+  known: forcedType,
 }: ProblemOf<"NotPolymorphicEnough">): ProblemMessage {
-  const needed = `This expression must have type \`${formatType(expected)}\`, so it must work for every \`${variable}\``;
-  if (known === undefined) {
-    return createMessage(`${needed}, but it depends on a type from an enclosing scope.`);
+  const requirement = `This expression must have type \`${formatType(expected)}\`, so it must work for every \`${variable}\``;
+  if (forcedType === undefined) {
+    return createMessage(`${requirement}, but it depends on a type from an enclosing scope.`);
   }
-  const isVariable = known.tag === "skolem";
-  const found = isVariable ? "the same as another type variable" : `\`${formatType(known)}\``;
+  const isVariable = forcedType.tag === "skolem";
+  const forcedTypeText = isVariable
+    ? "the same as another type variable"
+    : `\`${formatType(forcedType)}\``;
   if (isErrorOfProg(expected, variable)) {
     return createMessage(
-      `This program can fail with an error of type ${found}, but it must have type \`${formatType(expected)}\`. All errors must be handled here, because no caller can handle them.`,
+      `This program can fail with an error of type ${forcedTypeText}, but it must have type \`${formatType(expected)}\`. All errors must be handled here, because no caller can handle them.`,
       "Handle the error with `program.recover(error -> ...)`. For an `IOError`, `show_error(program, 1)` from `Bosatsu/IO/Std` prints it and returns 1.",
     );
   }
   return createMessage(
-    `${needed}, but it works only when \`${variable}\` is ${found}.`,
+    `${requirement}, but it works only when \`${variable}\` is ${forcedTypeText}.`,
     isVariable
       ? undefined
-      : `If that is intended, replace \`${variable}\` with \`${formatType(known)}\`.`,
+      : `If that is intended, replace \`${variable}\` with \`${formatType(forcedType)}\`.`,
   );
 }
 
-/**
- * Returns whether this is a `Prog`, or gives one when it is called, whose errors have the variable as
- * their type.
- */
+/** Returns whether the type is a `Prog`, or a function that returns one, whose error type is `variable`. */
 function isErrorOfProg(type: Type, variable: string): boolean {
   const inner = type.tag === "forall" ? type.body : asFunction(type)?.result;
   if (inner !== undefined) return isErrorOfProg(inner, variable);

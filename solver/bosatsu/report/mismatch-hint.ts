@@ -4,21 +4,21 @@ import { asFunction, isSameConstant, predef, unapply } from "../tree/type.ts";
 import { getForeignTypeName } from "./other-languages.ts";
 
 /** Suggests a fix for a type mismatch. */
-export function mismatchHint(
+export function getMismatchHint(
   actual: Type,
   expected: Type,
   because: ExpectationReason,
 ): string | undefined {
   return (
-    conversionHint(actual, expected, because) ??
-    optionHint(actual, expected, because) ??
-    callHint(actual, expected) ??
-    variableHint(actual, expected) ??
+    getConversionHint(actual, expected, because) ??
+    getOptionHint(actual, expected, because) ??
+    getCallHint(actual, expected) ??
+    getVariableHint(actual, expected) ??
     getReasonHint(because)
   );
 }
 
-/** Hints by the names of the actual and the expected type. */
+/** Conversion hints, keyed by the names of the actual and the expected type. */
 const conversions: ReadonlyMap<string, string> = new Map([
   ["Int String", "Convert it with `int_to_String`."],
   ["String Int", "Parse it with `string_to_Int`, which returns an `Option[Int]`."],
@@ -34,31 +34,39 @@ const conversions: ReadonlyMap<string, string> = new Map([
   ],
 ]);
 
-function conversionHint(
+function getConversionHint(
   actual: Type,
   expected: Type,
   because: ExpectationReason,
 ): string | undefined {
   if (isPattern(because)) return undefined;
-  return conversions.get(`${basicName(actual)} ${basicName(expected)}`);
+  return conversions.get(`${getPredefName(actual)} ${getPredefName(expected)}`);
 }
 
-/** In a pattern nothing can be converted. */
+/** Returns whether the mismatch is in a pattern, where no conversion can be applied. */
 function isPattern({ from }: ExpectationReason): boolean {
   return from === "pattern" || from === "pattern-annotation" || from === "alternative";
 }
 
-function basicName(type: Type): string {
+function getPredefName(type: Type): string {
   return type.tag === "constant" && type.package === predef ? type.name : "";
 }
 
-function optionHint(actual: Type, expected: Type, because: ExpectationReason): string | undefined {
+function getOptionHint(
+  actual: Type,
+  expected: Type,
+  because: ExpectationReason,
+): string | undefined {
   const actualItem = getItemType("Option", actual);
   const expectedItem = getItemType("Option", expected);
-  if (actualItem !== undefined && expectedItem === undefined && looksAlike(actualItem, expected)) {
+  if (
+    actualItem !== undefined &&
+    expectedItem === undefined &&
+    haveSameHead(actualItem, expected)
+  ) {
     return "The value is an `Option`. Use `match` to handle `Some(x)` and `None`.";
   }
-  if (!isPattern(because) && expectedItem !== undefined && looksAlike(actual, expectedItem)) {
+  if (!isPattern(because) && expectedItem !== undefined && haveSameHead(actual, expectedItem)) {
     return "Wrap it with `Some(...)`.";
   }
   return undefined;
@@ -66,31 +74,31 @@ function optionHint(actual: Type, expected: Type, because: ExpectationReason): s
 
 function getItemType(name: string, type: Type): Type | undefined {
   const { head, args } = unapply(type);
-  return basicName(head) === name ? args[0] : undefined;
+  return getPredefName(head) === name ? args[0] : undefined;
 }
 
 /** Returns whether two types have the same head. */
-function looksAlike(one: Type, other: Type): boolean {
+function haveSameHead(one: Type, other: Type): boolean {
   const left = unapply(one).head;
   const right = unapply(other).head;
   if (left.tag === "skolem") return right.tag === "skolem" && left.id === right.id;
   return isSameConstant(left, right);
 }
 
-function callHint(actual: Type, expected: Type): string | undefined {
+function getCallHint(actual: Type, expected: Type): string | undefined {
   const fn = asFunction(actual.tag === "forall" ? actual.body : actual);
   if (fn === undefined || asFunction(expected) !== undefined) return undefined;
-  if (!looksAlike(fn.result, expected)) return undefined;
+  if (!haveSameHead(fn.result, expected)) return undefined;
   return `This function returns the expected type. Call it with its ${fn.params.length === 1 ? "argument" : `${fn.params.length} arguments`}.`;
 }
 
 /** Explains why a rigid type variable fits no other type. */
-function variableHint(actual: Type, expected: Type): string | undefined {
+function getVariableHint(actual: Type, expected: Type): string | undefined {
   const variable = [expected, actual].find((it) => it.tag === "skolem");
   if (variable?.tag !== "skolem") return undefined;
-  const meant = getForeignTypeName(variable.name);
-  if (meant !== undefined) {
-    return `\`${variable.name}\` starts with a lowercase letter, so it is a type variable. Did you mean \`${meant}\`?`;
+  const intendedName = getForeignTypeName(variable.name);
+  if (intendedName !== undefined) {
+    return `\`${variable.name}\` starts with a lowercase letter, so it is a type variable. Did you mean \`${intendedName}\`?`;
   }
   if (!variable.existential) {
     return `\`${variable.name}\` is a type variable: the caller can choose any type for it.`;

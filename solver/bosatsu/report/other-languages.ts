@@ -6,7 +6,7 @@ export function getForeignNameHint(name: string): string | undefined {
   return operatorHints.get(name) ?? nameHints.get(name);
 }
 
-/** Returns the type that is meant by a name of other languages, such as `boolean`, or a small `int`. */
+/** Returns the Bosatsu type for a type name from another language, such as `boolean` or lowercase `int`. */
 export function getForeignTypeName(name: string): string | undefined {
   return types.get(name.toLowerCase());
 }
@@ -31,12 +31,12 @@ const types: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Builds the hint for an operator: what to write instead, and how to define it. */
-const operatorHint = (written: string, instead: string, fn: string) =>
-  `Write ${instead}. Or define the operator: \`operator ${written} = ${fn}\`.`;
+const operatorHint = (operator: string, replacement: string, fn: string) =>
+  `Write ${replacement}. Or define the operator: \`operator ${operator} = ${fn}\`.`;
 
-const comparisonHint = (written: string, pattern: string) =>
+const comparisonHint = (operator: string, pattern: string) =>
   operatorHint(
-    written,
+    operator,
     `\`cmp_Int(a, b) matches ${pattern}\`, or the same with \`cmp_String\` or \`cmp_Float64\``,
     `(a, b) -> cmp_Int(a, b) matches ${pattern}`,
   );

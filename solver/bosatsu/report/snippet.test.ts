@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { displayWidth } from "./display-width.ts";
 import { formatSnippet } from "./snippet.ts";
 
-describe("snippet", () => {
-  // The marked part stands between [ and ].
+describe("formatSnippet underlines the region marked with [ and ]", () => {
+  // Each row has a source with the region marked by [ and ], then the expected source line and caret line.
   const rows = [
     ["fee = [fea]", "1 | fee = fea", "  |       ^^^"],
     ["[fee] = fea\nx", "1 | fee = fea", "  | ^^^"],
@@ -12,7 +12,7 @@ describe("snippet", () => {
     ["日本 = [語]x", "1 | 日本 = 語x", "  |        ^^"],
     ["e\u0301 = [x]", "1 | e\u0301 = x", "  |     ^"],
     ["x = [🙂] y", "1 | x = 🙂 y", "  |     ^^"],
-    // A place behind the last character still has one caret.
+    // A position past the last character still gets one caret.
     ["x =[]", "1 | x =", "  |    ^"],
     ["x = [\n]", "1 | x =", "  |     ^"],
     ["x = [f(\n  1,\n)]\n", "1 | x = f(", "  |     ^^ to line 3"],

@@ -4,7 +4,10 @@ import { displayWidth } from "./display-width.ts";
 
 const tabStop = 4;
 
-/** How much of a line is shown before a region, of it, and after it, in UTF-16 code units. */
+/**
+ * The maximum length of each of the three parts of an excerpt (before, inside and after the region), in UTF-16 code
+ * units.
+ */
 const excerptLengthMax = 400;
 
 /**
@@ -14,31 +17,31 @@ const excerptLengthMax = 400;
 export function formatSnippet(text: string, region: Region): readonly string[] {
   const { line, column } = getLineAndColumn(text, region.start);
   const lineStart = region.start - (column - 1);
-  const lineEnd = endOfLine(text, lineStart);
-  const shownStart = Math.max(lineStart, region.start - excerptLengthMax);
+  const lineEnd = findLineEnd(text, lineStart);
+  const excerptStart = Math.max(lineStart, region.start - excerptLengthMax);
   const markedEnd = Math.min(region.end, lineEnd, region.start + excerptLengthMax);
-  const shownEnd = Math.min(lineEnd, markedEnd + excerptLengthMax);
-  const before = makeVisible(text.slice(shownStart, region.start), 0);
-  const shownBefore = shownStart > lineStart ? `… ${before}` : before;
-  const widthBefore = displayWidth(shownBefore);
+  const excerptEnd = Math.min(lineEnd, markedEnd + excerptLengthMax);
+  const before = makeVisible(text.slice(excerptStart, region.start), 0);
+  const prefix = excerptStart > lineStart ? `… ${before}` : before;
+  const widthBefore = displayWidth(prefix);
   const visibleText = makeVisible(text.slice(region.start, markedEnd), widthBefore);
   const gutter = `${line} | `;
-  const empty = `${" ".repeat(String(line).length)} | `;
+  const blankGutter = `${" ".repeat(String(line).length)} | `;
   const carets = "^".repeat(Math.max(1, displayWidth(visibleText.trimEnd())));
-  const last = getLineAndColumn(text, Math.max(region.start, region.end - 1)).line;
-  const more = last > line ? ` to line ${last}` : "";
+  const lastLine = getLineAndColumn(text, Math.max(region.start, region.end - 1)).line;
+  const continuationNote = lastLine > line ? ` to line ${lastLine}` : "";
   const after = makeVisible(
-    text.slice(markedEnd, shownEnd),
+    text.slice(markedEnd, excerptEnd),
     widthBefore + displayWidth(visibleText),
   );
-  const cut = shownEnd < lineEnd ? " …" : "";
+  const ellipsis = excerptEnd < lineEnd ? " …" : "";
   return [
-    `${gutter}${shownBefore}${visibleText}${after}${cut}`.trimEnd(),
-    `${empty}${" ".repeat(widthBefore)}${carets}${more}`,
+    `${gutter}${prefix}${visibleText}${after}${ellipsis}`.trimEnd(),
+    `${blankGutter}${" ".repeat(widthBefore)}${carets}${continuationNote}`,
   ];
 }
 
-function endOfLine(text: string, from: number): number {
+function findLineEnd(text: string, from: number): number {
   const end = text.indexOf("\n", from);
   return end === -1 ? text.length : end;
 }
@@ -48,9 +51,9 @@ function makeVisible(text: string, column: number): string {
   let visibleText = "";
   let width = column;
   for (const character of text) {
-    const sign = getReplacement(character, width);
-    visibleText += sign;
-    width += displayWidth(sign);
+    const replacement = getReplacement(character, width);
+    visibleText += replacement;
+    width += displayWidth(replacement);
   }
   return visibleText;
 }

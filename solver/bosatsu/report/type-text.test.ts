@@ -63,24 +63,44 @@ describe("type names within one message are unambiguous", () => {
   const identity = (type: Type): Type => functionType([type], type);
 
   const rows: readonly (readonly [string, readonly Type[], readonly string[]])[] = [
-    ["suffixes are dropped", [forall("b$7", identity(variable("b$7")))], ["forall b. b -> b"]],
-    ["nobody chose a name", [forall("$7", identity(variable("$7")))], ["forall a. a -> a"]],
-    ["one unknown", [applyType(constant("List"), meta(4))], ["List[_]"]],
-    ["two unknowns", [tupleType([meta(4), meta(9), meta(4)])], ["(_1, _2, _1)"]],
-    ["two variables of one name", [skolem("a", 1), skolem("a", 2)], ["a", "b"]],
-    ["one variable twice", [skolem("a", 1), identity(skolem("a", 1))], ["a", "a -> a"]],
     [
-      "a bound variable keeps clear of a free one",
+      "rename suffixes are dropped",
+      [forall("b$7", identity(variable("b$7")))],
+      ["forall b. b -> b"],
+    ],
+    [
+      "a generated variable is named with the first free letter",
+      [forall("$7", identity(variable("$7")))],
+      ["forall a. a -> a"],
+    ],
+    ["a single unknown type is printed as _", [applyType(constant("List"), meta(4))], ["List[_]"]],
+    [
+      "several unknown types are numbered",
+      [tupleType([meta(4), meta(9), meta(4)])],
+      ["(_1, _2, _1)"],
+    ],
+    [
+      "two variables with the same name get different names",
+      [skolem("a", 1), skolem("a", 2)],
+      ["a", "b"],
+    ],
+    [
+      "a variable has the same name in every type",
+      [skolem("a", 1), identity(skolem("a", 1))],
+      ["a", "a -> a"],
+    ],
+    [
+      "a bound variable is renamed if it clashes with a free one",
       [skolem("a", 1), forall("a", functionType([variable("a")], skolem("a", 1)))],
       ["a", "forall b. b -> a"],
     ],
     [
-      "an inner one of an outer one",
+      "an inner bound variable is named differently from an outer one",
       [forall("$1", functionType([variable("$1")], forall("$2", identity(variable("$2")))))],
       ["forall a. a -> forall b. b -> b"],
     ],
     [
-      "types of one name in two packages",
+      "types with the same name are qualified by package",
       [constant("Money", "Shop/A"), constant("Money", "Shop/B"), constant("Int")],
       ["Shop/A::Money", "Shop/B::Money", "Int"],
     ],

@@ -1,4 +1,4 @@
-import { availableName, stripRenameSuffix, tidyType } from "../tree/tidy-type.ts";
+import { findAvailableName, stripRenameSuffix, tidyType } from "../tree/tidy-type.ts";
 import type { BoundVariable, Type } from "../tree/type.ts";
 import { asFunction, predef, unapply } from "../tree/type.ts";
 import { collectLeaves, type TypeLeaf } from "../tree/type-leaves.ts";
@@ -10,8 +10,8 @@ export function formatType(type: Type): string {
 }
 
 /**
- * Writes types that appear in one message: the same variable has the same name in all of them, and
- * different ones have different names; a type's package is named where its name alone is not enough.
+ * Creates a formatter for the types in one message. A variable has the same name in all of them, and different
+ * variables have different names. A type is qualified by its package if its name is ambiguous.
  */
 export function createTypeFormatter(types: readonly Type[]): (type: Type) => string {
   const names = assignNames(types.flatMap(collectLeaves));
@@ -36,17 +36,17 @@ function assignNames(leaves: readonly TypeLeaf[]): ReadonlyMap<string, string> {
   const distinct = [...new Map(leaves.map((leaf) => [getLeafKey(leaf), leaf])).values()];
   const names = new Map<string, string>();
   const taken = new Set<string>();
-  const unknown = distinct.filter(({ tag }) => tag === "meta");
+  const metas = distinct.filter(({ tag }) => tag === "meta");
   for (const leaf of distinct) {
     if (leaf.tag === "constant") {
-      const twins = distinct.filter((it) => it.tag === "constant" && it.name === leaf.name);
-      names.set(getLeafKey(leaf), twins.length > 1 ? getLeafKey(leaf) : leaf.name);
+      const sameNamed = distinct.filter((it) => it.tag === "constant" && it.name === leaf.name);
+      names.set(getLeafKey(leaf), sameNamed.length > 1 ? getLeafKey(leaf) : leaf.name);
     } else if (leaf.tag !== "meta") {
-      const name = availableName(stripRenameSuffix(leaf.name), taken);
+      const name = findAvailableName(stripRenameSuffix(leaf.name), taken);
       names.set(getLeafKey(leaf), name);
       taken.add(name);
     } else {
-      names.set(getLeafKey(leaf), unknown.length > 1 ? `_${unknown.indexOf(leaf) + 1}` : "_");
+      names.set(getLeafKey(leaf), metas.length > 1 ? `_${metas.indexOf(leaf) + 1}` : "_");
     }
   }
   return names;
@@ -57,48 +57,48 @@ type Names = ReadonlyMap<string, string>;
 function formatWithNames(names: Names, type: Type): string {
   const fn = asFunction(type);
   if (fn !== undefined)
-    return `${paramsText(names, fn.params)} -> ${formatWithNames(names, fn.result)}`;
+    return `${formatParams(names, fn.params)} -> ${formatWithNames(names, fn.result)}`;
   switch (type.tag) {
     case "forall":
     case "exists":
-      return `${type.tag} ${type.vars.map(boundText).join(", ")}. ${formatWithNames(names, type.body)}`;
+      return `${type.tag} ${type.vars.map(formatBoundVariable).join(", ")}. ${formatWithNames(names, type.body)}`;
     case "apply":
-      return appliedText(names, type);
+      return formatApplied(names, type);
     case "constant":
-      return type.package === predef && type.name === "Unit" ? "()" : leafText(names, type);
+      return type.package === predef && type.name === "Unit" ? "()" : formatLeaf(names, type);
     case "variable":
     case "skolem":
     case "meta":
-      return leafText(names, type);
+      return formatLeaf(names, type);
   }
 }
 
-/** A bound variable has its own name; it was made different from the free ones. */
-function leafText(names: Names, type: TypeLeaf): string {
+/** Formats a leaf. A bound variable keeps its name, which `tidyType` has made distinct from the free ones. */
+function formatLeaf(names: Names, type: TypeLeaf): string {
   return names.get(getLeafKey(type)) ?? (type.tag === "variable" ? type.name : "_");
 }
 
-function boundText({ name, kind }: BoundVariable): string {
+function formatBoundVariable({ name, kind }: BoundVariable): string {
   return kind.tag === "star" ? name : `${name}: ${formatKind(kind)}`;
 }
 
-function paramsText(names: Names, params: readonly Type[]): string {
+function formatParams(names: Names, params: readonly Type[]): string {
   const [only] = params;
-  if (only !== undefined && params.length === 1) return paramText(names, only);
+  if (only !== undefined && params.length === 1) return formatSingleParam(names, only);
   return `(${params.map((param) => formatWithNames(names, param)).join(", ")})`;
 }
 
 /** A single parameter needs parentheses when its text would read as something else before `->`. */
-function paramText(names: Names, param: Type): string {
+function formatSingleParam(names: Names, param: Type): string {
   const text = formatWithNames(names, param);
-  const isTuple = param.tag === "apply" && tupleItems(param) !== undefined;
+  const isTuple = param.tag === "apply" && getTupleItems(param) !== undefined;
   const isArrow = asFunction(param) !== undefined;
   const isQuantified = param.tag === "forall" || param.tag === "exists";
   return isTuple || isArrow || isQuantified ? `(${text})` : text;
 }
 
-function appliedText(names: Names, type: Type): string {
-  const items = tupleItems(type);
+function formatApplied(names: Names, type: Type): string {
+  const items = getTupleItems(type);
   if (items !== undefined) {
     const inner = items.map((item) => formatWithNames(names, item)).join(", ");
     return items.length === 1 ? `(${inner},)` : `(${inner})`;
@@ -107,7 +107,7 @@ function appliedText(names: Names, type: Type): string {
   return `${formatWithNames(names, head)}[${args.map((argument) => formatWithNames(names, argument)).join(", ")}]`;
 }
 
-function tupleItems(type: Type): readonly Type[] | undefined {
+function getTupleItems(type: Type): readonly Type[] | undefined {
   const { head, args } = unapply(type);
   if (head.tag !== "constant" || head.package !== predef) return undefined;
   return head.name === `Tuple${args.length}` ? args : undefined;

@@ -4,7 +4,7 @@ import type { Type } from "../tree/type.ts";
 import type { ResolverScope } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 
-/** A written type, resolved. */
+/** A type annotation, with its syntax and its resolved type. */
 type Annotation = { readonly ref: TypeRef; readonly type: Type };
 
 /** Splits `pattern: Type` into the pattern and the resolved type. */
@@ -17,7 +17,7 @@ export function takeAnnotation(
   return { bare, annotation: { ref, type: resolveType(scope, ref) } };
 }
 
-export function annotated(value: Expr, annotation: Annotation | undefined): Expr {
+export function applyAnnotation(value: Expr, annotation: Annotation | undefined): Expr {
   if (annotation === undefined) return value;
   const { ref, type } = annotation;
   return { tag: "annotate", value, type, typeRegion: ref.region, region: value.region };

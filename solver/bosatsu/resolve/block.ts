@@ -1,16 +1,16 @@
 import type { Binding, CorePattern, Expr } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import type { BlockStatement } from "../tree/syntax.ts";
-import { annotated, takeAnnotation } from "./annotation.ts";
+import { applyAnnotation, takeAnnotation } from "./annotation.ts";
 import type { ExpressionOf, ResolveContext } from "./context.ts";
 import { span } from "./context.ts";
 import { resolveDefinition } from "./definition.ts";
 import type { BoundParameter } from "./lambda.ts";
-import { bindParameters, buildLambda, matchOne } from "./lambda.ts";
+import { bindParameters, buildLambda, buildSingleBranchMatch } from "./lambda.ts";
 import { resolvePattern } from "./pattern.ts";
-import { bind, freshLocal, scoped } from "./scope.ts";
+import { bind, freshLocal, withLocalScope } from "./scope.ts";
 
-/** One statement, waiting for the rest of its block. */
+/** A resolved statement that has not yet been joined with the rest of its block. */
 type Step =
   | { readonly tag: "binding"; readonly binding: Binding; readonly region: Region }
   | {
@@ -29,7 +29,7 @@ type Step =
 
 /** Resolves the statements of a block, in loops, so that a long block needs no deep stack. */
 export function resolveBlock(context: ResolveContext, block: ExpressionOf<"block">): Expr {
-  return scoped(context.scope, () => {
+  return withLocalScope(context.scope, () => {
     const steps = block.statements.map((statement) => resolveStatement(context, statement));
     return joinSteps(steps, context.expression(block.result), block.region);
   });
@@ -38,11 +38,11 @@ export function resolveBlock(context: ResolveContext, block: ExpressionOf<"block
 function resolveStatement(context: ResolveContext, statement: BlockStatement): Step {
   switch (statement.tag) {
     case "binding":
-      return bindingStep(context, statement);
+      return resolveBindingStep(context, statement);
     case "left-apply":
-      return leftApplyStep(context, statement);
+      return resolveLeftApplyStep(context, statement);
     case "def":
-      return defStep(context, statement);
+      return resolveDefStep(context, statement);
   }
 }
 
@@ -51,13 +51,13 @@ type StatementOf<Tag extends BlockStatement["tag"]> = Extract<
   { readonly tag: Tag }
 >;
 
-/** The value is resolved first: a binding never sees itself. */
-function bindingStep(context: ResolveContext, statement: StatementOf<"binding">): Step {
+/** Resolves a binding. The value is resolved first, so it cannot refer to the name being bound. */
+function resolveBindingStep(context: ResolveContext, statement: StatementOf<"binding">): Step {
   const { scope } = context;
   const { region } = statement;
   const resolved = context.expression(statement.value);
   const { bare, annotation } = takeAnnotation(scope, statement.pattern);
-  const value = annotated(resolved, annotation);
+  const value = applyAnnotation(resolved, annotation);
   if (bare.tag !== "name" && bare.tag !== "wildcard") {
     return { tag: "match", value, pattern: resolvePattern(scope, bare), region };
   }
@@ -74,7 +74,7 @@ function bindingStep(context: ResolveContext, statement: StatementOf<"binding">)
  * Desugars `p <- e`. The rest of the block becomes the last argument of `e`, or the only one if `e` is
  * not a call.
  */
-function leftApplyStep(context: ResolveContext, statement: StatementOf<"left-apply">): Step {
+function resolveLeftApplyStep(context: ResolveContext, statement: StatementOf<"left-apply">): Step {
   const { pattern, value, region } = statement;
   const resolved = context.expression(value);
   const appends = value.tag === "apply" && value.style !== "operator";
@@ -82,7 +82,7 @@ function leftApplyStep(context: ResolveContext, statement: StatementOf<"left-app
   return { tag: "left-apply", value: resolved, appends, params, region };
 }
 
-function defStep(context: ResolveContext, { def }: StatementOf<"def">): Step {
+function resolveDefStep(context: ResolveContext, { def }: StatementOf<"def">): Step {
   const { scope } = context;
   const { region } = def;
   const local = freshLocal(scope, def.name.text, def.name.region);
@@ -95,7 +95,7 @@ function defStep(context: ResolveContext, { def }: StatementOf<"def">): Step {
 function joinSteps(steps: readonly Step[], result: Expr, region: Region): Expr {
   let body = result;
   let bindings: Binding[] = [];
-  const close = (): Expr => {
+  const flushBindings = (): Expr => {
     const first = bindings.at(-1);
     if (first === undefined) return body;
     const closed = bindings.reverse();
@@ -104,19 +104,19 @@ function joinSteps(steps: readonly Step[], result: Expr, region: Region): Expr {
   };
   for (const step of steps.toReversed()) {
     if (step.tag === "binding") bindings.push(step.binding);
-    else body = surround(step, close(), region);
+    else body = wrapWithStep(step, flushBindings(), region);
   }
-  return close();
+  return flushBindings();
 }
 
-function surround(
+function wrapWithStep(
   step: Exclude<Step, { readonly tag: "binding" }>,
   rest: Expr,
   block: Region,
 ): Expr {
   const { region, value } = step;
   if (step.tag === "match") {
-    return matchOne(value, step.pattern, rest, { origin: "bind", region });
+    return buildSingleBranchMatch(value, step.pattern, rest, { origin: "bind", region });
   }
   const continuation = buildLambda(step.params, rest, {
     region: span(region, block),

@@ -1,10 +1,10 @@
 import type { Binding, Expr, Local } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import type { InterpolationPart, Pattern } from "../tree/syntax.ts";
-import { conditional } from "./condition.ts";
+import { resolveConditional } from "./condition.ts";
 import type { ExpressionOf, ResolveContext } from "./context.ts";
 import { span } from "./context.ts";
-import { lambda, localExpr } from "./lambda.ts";
+import { localExpr, resolveLambda } from "./lambda.ts";
 import { predefValue } from "./lookup.ts";
 import { freshLocal } from "./scope.ts";
 
@@ -50,27 +50,27 @@ export function resolveListComprehension(
   const source = context.expression(expression.source);
   const element = (): Expr => context.expression(expression.element);
   const items = (): Expr => (splice ? element() : singletonList(element()));
-  const single = !splice && condition === undefined;
-  const from = { region: span(pattern.region, region), origin: "for" } as const;
-  const fn = lambda(context, [pattern], from, () =>
-    single ? element() : filtered(context, expression, items, () => emptyList(region)),
+  const isPlainMap = !splice && condition === undefined;
+  const lambdaOrigin = { region: span(pattern.region, region), origin: "for" } as const;
+  const fn = resolveLambda(context, [pattern], lambdaOrigin, () =>
+    isPlainMap ? element() : applyFilter(context, expression, items, () => emptyList(region)),
   );
-  return call(single ? "map_List" : "flat_map_List", [source, fn], region);
+  return call(isPlainMap ? "map_List" : "flat_map_List", [source, fn], region);
 }
 
-function filtered(
+function applyFilter(
   context: ResolveContext,
   { condition }: ExpressionOf<"list-comprehension" | "dict-comprehension">,
   whenTrue: () => Expr,
   whenFalse: () => Expr,
 ): Expr {
   if (condition === undefined) return whenTrue();
-  return conditional(context, condition, condition.region, { whenTrue, whenFalse });
+  return resolveConditional(context, condition, condition.region, { whenTrue, whenFalse });
 }
 
 /**
- * Adds the entries from the last to the first, so that the first of two equal keys wins. A block of
- * bindings, since nested calls would be as deep as the dict is long.
+ * Desugars a dict literal. Entries are added from last to first, so the first of two equal keys wins. The result is a
+ * block of bindings, because nested calls would be as deep as the dict is long.
  */
 export function resolveDict(
   context: ResolveContext,
@@ -98,20 +98,27 @@ export function resolveDictComprehension(
   const { region, pattern } = expression;
   const source = context.expression(expression.source);
   const dict = freshLocal(context.scope, "_dict", region);
-  const soFar = (): Expr => localExpr(dict, region);
-  const added = (): Expr => {
+  const currentDict = (): Expr => localExpr(dict, region);
+  const addEntry = (): Expr => {
     const key = context.expression(expression.key);
     const value = context.expression(expression.value);
-    return call("add_key", [soFar(), key, value], span(key.region, value.region));
+    return call("add_key", [currentDict(), key, value], span(key.region, value.region));
   };
-  const step = foldStep(context, dict, pattern, () => filtered(context, expression, added, soFar));
+  const step = buildFoldStep(context, dict, pattern, () =>
+    applyFilter(context, expression, addEntry, currentDict),
+  );
   return call("foldl_List", [source, emptyDict(region), step], region);
 }
 
 /** Builds `(dict, item) -> body`, where the item's pattern is matched inside. */
-function foldStep(context: ResolveContext, dict: Local, pattern: Pattern, body: () => Expr): Expr {
-  const from = { region: span(pattern.region, dict.region), origin: "for" } as const;
-  const item = lambda(context, [pattern], from, body);
+function buildFoldStep(
+  context: ResolveContext,
+  dict: Local,
+  pattern: Pattern,
+  body: () => Expr,
+): Expr {
+  const lambdaOrigin = { region: span(pattern.region, dict.region), origin: "for" } as const;
+  const item = resolveLambda(context, [pattern], lambdaOrigin, body);
   if (item.tag !== "lambda") throw new Error(`a lambda became ${item.tag}`);
   return { ...item, params: [{ local: dict, type: undefined }, ...item.params] };
 }

@@ -5,57 +5,57 @@ import type { ExpressionOf, ResolveContext } from "./context.ts";
 import { span } from "./context.ts";
 import { predefConstructor, predefRef } from "./lookup.ts";
 import { resolvePattern } from "./pattern.ts";
-import { isVisiblyTotal, patternNames } from "./pattern-names.ts";
-import { report, scoped } from "./scope.ts";
+import { getPatternNames, isVisiblyTotal } from "./pattern-names.ts";
+import { report, withLocalScope } from "./scope.ts";
 
 // Desugars `if`, ternaries and `matches` to `match`.
 
-/** What follows from a condition; `whenTrue` is resolved with the names that the condition binds. */
+/** The branches of a conditional. `whenTrue` is resolved with the condition's bindings in scope. */
 type Outcomes = { readonly whenTrue: () => Expr; readonly whenFalse: () => Expr };
 
 /**
- * Resolves `if`, a ternary or a comprehension's condition. A whole `e matches p` is a match on `e`
- * itself.
+ * Resolves `if`, a ternary or a comprehension's condition. If the entire condition is `e matches p`, it becomes a
+ * match on `e`.
  */
-export function conditional(
+export function resolveConditional(
   context: ResolveContext,
   condition: Expression,
   region: Region,
   { whenTrue, whenFalse }: Outcomes,
 ): Expr {
-  const complete = upToElse(context, condition, region, whenTrue);
+  const complete = startConditional(context, condition, region, whenTrue);
   return complete(whenFalse());
 }
 
 /** A conditional that still lacks its `else`, so that a long chain can be built in a loop. */
-type UpToElse = (whenFalse: Expr) => Expr;
+type PendingConditional = (whenFalse: Expr) => Expr;
 
-function upToElse(
+function startConditional(
   context: ResolveContext,
   condition: Expression,
   region: Region,
   whenTrue: () => Expr,
-): UpToElse {
+): PendingConditional {
   if (condition.tag !== "matches") {
     const scrutinee = context.expression(condition);
     const then = whenTrue();
-    return (whenFalse) => onBool(scrutinee, then, whenFalse, region);
+    return (whenFalse) => buildBoolMatch(scrutinee, then, whenFalse, region);
   }
   if (condition.guard === undefined && isVisiblyTotal(condition.pattern)) {
     reportAlwaysTrue(context, condition);
   }
-  return matchUpToElse(context, condition, { origin: "if-matches", region }, whenTrue);
+  return startMatchesConditional(context, condition, { origin: "if-matches", region }, whenTrue);
 }
 
-function onBool(scrutinee: Expr, whenTrue: Expr, whenFalse: Expr, region: Region): Expr {
+function buildBoolMatch(scrutinee: Expr, whenTrue: Expr, whenFalse: Expr, region: Region): Expr {
   const branches = [
-    boolBranch("True", whenTrue, scrutinee),
-    boolBranch("False", whenFalse, scrutinee),
+    buildBoolBranch("True", whenTrue, scrutinee),
+    buildBoolBranch("False", whenFalse, scrutinee),
   ];
   return { tag: "match", origin: "if", scrutinee, branches, region };
 }
 
-function boolBranch(name: "True" | "False", body: Expr, scrutinee: Expr): CoreBranch {
+function buildBoolBranch(name: "True" | "False", body: Expr, scrutinee: Expr): CoreBranch {
   const { region } = scrutinee;
   const pattern: CorePattern = { tag: "constructor", ref: predefRef(name), args: [], region };
   return { pattern, guard: undefined, body, patternRegion: region, region: body.region };
@@ -63,14 +63,16 @@ function boolBranch(name: "True" | "False", body: Expr, scrutinee: Expr): CoreBr
 
 export function resolveIf(context: ResolveContext, expression: ExpressionOf<"if">): Expr {
   const branches = expression.branches.map(({ condition, body }, index) =>
-    upToElse(context, condition, regionFrom(expression, index), () => context.expression(body)),
+    startConditional(context, condition, getRegionFromBranch(expression, index), () =>
+      context.expression(body),
+    ),
   );
   const otherwise = context.expression(expression.otherwise);
   return branches.reduceRight((whenFalse, complete) => complete(whenFalse), otherwise);
 }
 
-/** Returns the `if` and what follows, or an `elif` from its condition on. */
-function regionFrom({ branches, region }: ExpressionOf<"if">, index: number): Region {
+/** Returns the region from branch `index` to the end of the `if`. An `elif` starts at its condition. */
+function getRegionFromBranch({ branches, region }: ExpressionOf<"if">, index: number): Region {
   const start = index === 0 ? region.start : branches[index]?.condition.region.start;
   return { start: start ?? region.start, end: region.end };
 }
@@ -79,13 +81,13 @@ function regionFrom({ branches, region }: ExpressionOf<"if">, index: number): Re
 export function resolveMatches(context: ResolveContext, expression: ExpressionOf<"matches">): Expr {
   const { scope } = context;
   const { pattern, guard, region } = expression;
-  const names = [...patternNames(pattern)];
+  const names = [...getPatternNames(pattern)];
   if (guard === undefined && isVisiblyTotal(pattern)) {
     reportAlwaysTrue(context, expression);
   } else if (guard === undefined && names.length > 0) {
     report(scope, region, { code: "MatchesPatternBinding", names });
   }
-  const complete = matchUpToElse(context, expression, { origin: "matches", region }, () =>
+  const complete = startMatchesConditional(context, expression, { origin: "matches", region }, () =>
     predefConstructor("True", region),
   );
   return complete(predefConstructor("False", region));
@@ -100,8 +102,8 @@ function reportAlwaysTrue(
 }
 
 /**
- * A guarded `matches` inside the guard of another needs parentheses, or one could not see where
- * which guard ends. Parentheses leave no node, but the outer one then ends behind the inner one.
+ * Reports a guarded `matches` without parentheses in the guard of another, where it is unclear which guard ends where.
+ * Parentheses leave no node, so they are detected by the outer expression ending after the inner one.
  */
 function reportNestedGuard(
   { scope }: ResolveContext,
@@ -114,15 +116,15 @@ function reportNestedGuard(
     report(scope, region, { code: "NestedGuardedMatchesInGuard" });
 }
 
-function matchUpToElse(
+function startMatchesConditional(
   context: ResolveContext,
   condition: ExpressionOf<"matches">,
   { origin, region }: { readonly origin: "matches" | "if-matches"; readonly region: Region },
   whenTrue: () => Expr,
-): UpToElse {
+): PendingConditional {
   const scrutinee = context.expression(condition.value);
   reportNestedGuard(context, condition);
-  const first = scoped(context.scope, (): CoreBranch => {
+  const first = withLocalScope(context.scope, (): CoreBranch => {
     const pattern = resolvePattern(context.scope, condition.pattern);
     const guard = condition.guard && resolveGuard(context, condition.guard);
     const body = whenTrue();
@@ -142,7 +144,7 @@ export function resolveMatch(context: ResolveContext, expression: ExpressionOf<"
   const { kind, branches, region } = expression;
   const scrutinee = context.expression(expression.scrutinee);
   const resolved = branches.map((branch) =>
-    scoped(scope, (): CoreBranch => {
+    withLocalScope(scope, (): CoreBranch => {
       const pattern = resolvePattern(scope, branch.pattern);
       const guard = branch.guard && resolveGuard(context, branch.guard);
       const body = context.expression(branch.body);
@@ -152,7 +154,10 @@ export function resolveMatch(context: ResolveContext, expression: ExpressionOf<"
   return { tag: "match", origin: kind, scrutinee, branches: resolved, region };
 }
 
-/** A whole `e matches p [if g]` binds the names of `p` for `g` and for the branch. */
+/**
+ * Resolves a guard. If the entire guard is `e matches p [if g]`, the names of `p` are in scope for `g` and for the
+ * branch.
+ */
 function resolveGuard(context: ResolveContext, guard: Expression): Guard {
   if (guard.tag !== "matches") return { tag: "condition", condition: context.expression(guard) };
   const value = context.expression(guard.value);

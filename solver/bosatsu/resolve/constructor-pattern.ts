@@ -1,13 +1,13 @@
 import type { ConstructorDeclaration, CorePattern } from "../tree/core.ts";
 import type { Pattern, PatternArguments } from "../tree/syntax.ts";
-import { constructorNamed } from "./lookup.ts";
-import { findSimilarNames } from "./near-names.ts";
+import { lookUpConstructor } from "./lookup.ts";
 import type { ResolverScope } from "./scope.ts";
 import { report } from "./scope.ts";
+import { findSimilarNames } from "./similar-names.ts";
 
 type ConstructorPattern = Extract<Pattern, { readonly tag: "constructor" }>;
 type Positional = Extract<PatternArguments, { readonly style: "positional" }>;
-type Record = Extract<PatternArguments, { readonly style: "record" }>;
+type RecordArguments = Extract<PatternArguments, { readonly style: "record" }>;
 
 /**
  * Resolves a constructor pattern and puts its arguments in field order. After an error, uses a
@@ -16,37 +16,37 @@ type Record = Extract<PatternArguments, { readonly style: "record" }>;
 export function resolveConstructorPattern(
   scope: ResolverScope,
   pattern: ConstructorPattern,
-  inside: (pattern: Pattern) => CorePattern,
+  resolveInner: (pattern: Pattern) => CorePattern,
 ): CorePattern {
   const { region, args } = pattern;
-  const meaning = constructorNamed(scope, pattern.constructor.text, pattern.constructor.region);
-  if (meaning === undefined) {
-    for (const part of argumentPatterns(args)) inside(part);
+  const entry = lookUpConstructor(scope, pattern.constructor.text, pattern.constructor.region);
+  if (entry === undefined) {
+    for (const part of getArgumentPatterns(args)) resolveInner(part);
     return { tag: "wildcard", region };
   }
-  const { variant } = meaning;
+  const { variant } = entry;
   const resolved =
     args.style === "positional"
-      ? positional({ scope, pattern, variant }, args, inside)
-      : byField({ scope, pattern, variant }, args, inside);
+      ? resolvePositionalArguments({ scope, pattern, variant }, args, resolveInner)
+      : resolveRecordArguments({ scope, pattern, variant }, args, resolveInner);
   const { package: owner, name } = variant;
   return { tag: "constructor", ref: { package: owner, name }, args: resolved, region };
 }
 
-function argumentPatterns(args: PatternArguments): readonly Pattern[] {
+function getArgumentPatterns(args: PatternArguments): readonly Pattern[] {
   return args.style === "positional" ? args.items : args.fields.map(({ pattern }) => pattern);
 }
 
-type Subject = {
+type PatternSite = {
   readonly scope: ResolverScope;
   readonly pattern: ConstructorPattern;
   readonly variant: ConstructorDeclaration;
 };
 
-function positional(
-  { scope, pattern, variant }: Subject,
+function resolvePositionalArguments(
+  { scope, pattern, variant }: PatternSite,
   args: Positional,
-  inside: (pattern: Pattern) => CorePattern,
+  resolveInner: (pattern: Pattern) => CorePattern,
 ): readonly CorePattern[] {
   const expected = variant.fields.length;
   const actual = args.items.length;
@@ -54,15 +54,15 @@ function positional(
     const problem = { constructor: variant.name, expected, actual } as const;
     report(scope, pattern.region, { code: "InvalidArgCount", ...problem });
   }
-  const supplied = args.items.map(inside);
+  const supplied = args.items.map(resolveInner);
   const { region } = pattern;
   return variant.fields.map((_, index) => supplied[index] ?? { tag: "wildcard", region });
 }
 
-function byField(
-  { scope, pattern, variant }: Subject,
-  args: Record,
-  inside: (pattern: Pattern) => CorePattern,
+function resolveRecordArguments(
+  { scope, pattern, variant }: PatternSite,
+  args: RecordArguments,
+  resolveInner: (pattern: Pattern) => CorePattern,
 ): readonly CorePattern[] {
   const supplied = new Map<string, CorePattern>();
   const names = variant.fields.map(({ name }) => name);
@@ -74,7 +74,7 @@ function byField(
     } else if (supplied.has(name.text)) {
       report(scope, name.region, { code: "PatternDuplicateField", ...subject });
     }
-    supplied.set(name.text, inside(part));
+    supplied.set(name.text, resolveInner(part));
   }
   const missing = names.filter((name) => !supplied.has(name));
   const misspelt = args.fields.some(({ name }) => !names.includes(name.text));

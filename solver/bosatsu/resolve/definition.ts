@@ -1,34 +1,34 @@
 import type { Expr } from "../tree/core.ts";
 import type { Def } from "../tree/syntax.ts";
 import type { BoundVariable } from "../tree/type.ts";
-import { annotated } from "./annotation.ts";
+import { applyAnnotation } from "./annotation.ts";
 import type { ResolveContext } from "./context.ts";
 import { bindParameters, buildLambda } from "./lambda.ts";
 import type { ResolverScope, VariableFrame } from "./scope.ts";
-import { report, scoped } from "./scope.ts";
+import { report, withLocalScope } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
-import { boundVariables, declareVariables, popFrame, pushFrame } from "./type-variables.ts";
+import { declareVariables, getBoundVariables, popFrame, pushFrame } from "./type-variables.ts";
 
 /** Desugars a def to a lambda. Its name must be in scope already. */
 export function resolveDefinition(context: ResolveContext, def: Def): Expr {
   const { scope } = context;
   const frame = pushFrame(scope, def.typeParameters === undefined);
   const repeated = declareVariables(scope, frame, def.typeParameters ?? []);
-  const value = scoped(scope, () => curried(context, def));
+  const value = withLocalScope(scope, () => buildCurriedLambda(context, def));
   popFrame(scope, frame);
   if (def.typeParameters !== undefined) reportUnusedVariables(scope, def, frame, repeated);
-  return quantified(boundVariables(frame), value);
+  return quantifyExpr(getBoundVariables(frame), value);
 }
 
 /** Builds one lambda for each parameter group. */
-function curried(context: ResolveContext, def: Def): Expr {
+function buildCurriedLambda(context: ResolveContext, def: Def): Expr {
   const { scope } = context;
   const groups = def.groups.map((group) => bindParameters(scope, group, def.region));
   const annotation = def.result && { ref: def.result, type: resolveType(scope, def.result) };
   startBody(scope);
-  const typed = annotated(context.expression(def.body), annotation);
-  const from = { region: def.region, origin: "parameter" } as const;
-  return groups.reduceRight((rest, params) => buildLambda(params, rest, from), typed);
+  const typed = applyAnnotation(context.expression(def.body), annotation);
+  const lambdaOrigin = { region: def.region, origin: "parameter" } as const;
+  return groups.reduceRight((rest, params) => buildLambda(params, rest, lambdaOrigin), typed);
 }
 
 /** Marks the end of a signature. Nested defs do not share type variables that first appear after it. */
@@ -50,6 +50,6 @@ export function reportUnusedVariables(
 }
 
 /** Quantifies variables over an expression, if there are any. */
-export function quantified(vars: readonly BoundVariable[], body: Expr): Expr {
+export function quantifyExpr(vars: readonly BoundVariable[], body: Expr): Expr {
   return vars.length === 0 ? body : { tag: "generic", vars, body, region: body.region };
 }

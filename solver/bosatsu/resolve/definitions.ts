@@ -1,10 +1,10 @@
 import type { Region } from "../tree/source.ts";
 import type { Name, PackageSyntax, Statement } from "../tree/syntax.ts";
-import { patternNames } from "./pattern-names.ts";
+import { getPatternNames } from "./pattern-names.ts";
 import type { Definitions, ResolverScope } from "./scope.ts";
 import { report } from "./scope.ts";
 
-type Defined = { readonly name: string; readonly region: Region };
+type DefinedName = { readonly name: string; readonly region: Region };
 
 /**
  * Collects the positions of all names that a package defines. Of duplicate types and constructors, the
@@ -15,11 +15,11 @@ export function collectDefinitions({ statements }: PackageSyntax): Definitions {
   const types = new Map<string, Region>();
   const constructors = new Map<string, Region>();
   for (const statement of statements) {
-    for (const name of valueNames(statement)) {
+    for (const name of getValueNames(statement)) {
       values.set(name, [...(values.get(name) ?? []), statement.region]);
     }
-    for (const { text } of typeNames(statement)) keepFirst(types, text, statement.region);
-    for (const { text } of constructorNames(statement)) {
+    for (const { text } of getTypeNames(statement)) keepFirst(types, text, statement.region);
+    for (const { text } of getConstructorNames(statement)) {
       keepFirst(constructors, text, statement.region);
     }
   }
@@ -33,29 +33,33 @@ function keepFirst(map: Map<string, Region>, name: string, region: Region): void
 /** Reports types, constructors, fields and externals that are defined twice. */
 export function reportDuplications(scope: ResolverScope, { statements }: PackageSyntax): void {
   const externals = statements.filter(({ tag }) => tag === "external-value");
-  reportDuplicate(scope, "type", within(statements, typeNames));
-  const first = statements.filter((it) =>
-    typeNames(it).every(({ text }) => scope.defined.types.get(text) === it.region),
+  reportDuplicate(scope, "type", collectDefinedNames(statements, getTypeNames));
+  const firstDeclarations = statements.filter((it) =>
+    getTypeNames(it).every(({ text }) => scope.defined.types.get(text) === it.region),
   );
-  reportDuplicate(scope, "constructor", within(first, constructorNames));
-  reportDuplicate(scope, "external", within(externals, valueNames));
+  reportDuplicate(
+    scope,
+    "constructor",
+    collectDefinedNames(firstDeclarations, getConstructorNames),
+  );
+  reportDuplicate(scope, "external", collectDefinedNames(externals, getValueNames));
   for (const statement of statements) {
     for (const { fields } of getVariants(statement)) {
       const named = fields.map(({ name, region }) => ({ name: name.text, region }));
       reportDuplicate(scope, "field", named);
     }
   }
-  const names = new Set(within(externals, valueNames).map(({ name }) => name));
+  const names = new Set(collectDefinedNames(externals, getValueNames).map(({ name }) => name));
   const others = statements.filter(({ tag }) => tag !== "external-value");
-  for (const { name, region } of within(others, valueNames)) {
+  for (const { name, region } of collectDefinedNames(others, getValueNames)) {
     if (names.has(name)) report(scope, region, { code: "ExtDefShadow", name });
   }
 }
 
-function within(
+function collectDefinedNames(
   statements: readonly Statement[],
   names: (statement: Statement) => Iterable<Name | string>,
-): readonly Defined[] {
+): readonly DefinedName[] {
   return statements.flatMap((statement) =>
     [...names(statement)].map((name) => ({
       name: typeof name === "string" ? name : name.text,
@@ -67,21 +71,21 @@ function within(
 function reportDuplicate(
   scope: ResolverScope,
   what: "type" | "constructor" | "external" | "field",
-  defined: readonly Defined[],
+  defined: readonly DefinedName[],
 ): void {
   const first = new Map<string, Region>();
   for (const { name, region } of defined) {
-    const before = first.get(name);
-    if (before === undefined) first.set(name, region);
-    else report(scope, before, { code: "Duplication", what, name, again: region });
+    const firstRegion = first.get(name);
+    if (firstRegion === undefined) first.set(name, region);
+    else report(scope, firstRegion, { code: "Duplication", what, name, again: region });
   }
 }
 
 /** Returns the values that a statement defines. */
-export function valueNames(statement: Statement): Iterable<string> {
+export function getValueNames(statement: Statement): Iterable<string> {
   switch (statement.tag) {
     case "binding":
-      return patternNames(statement.pattern);
+      return getPatternNames(statement.pattern);
     case "def":
       return [statement.def.name.text];
     case "external-value":
@@ -91,7 +95,7 @@ export function valueNames(statement: Statement): Iterable<string> {
   }
 }
 
-function typeNames(statement: Statement): readonly Name[] {
+function getTypeNames(statement: Statement): readonly Name[] {
   switch (statement.tag) {
     case "struct":
     case "enum":
@@ -103,7 +107,7 @@ function typeNames(statement: Statement): readonly Name[] {
   }
 }
 
-function constructorNames(statement: Statement): readonly Name[] {
+function getConstructorNames(statement: Statement): readonly Name[] {
   return getVariants(statement).map(({ name }) => name);
 }
 

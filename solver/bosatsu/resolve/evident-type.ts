@@ -4,28 +4,28 @@ import type { Type } from "../tree/type.ts";
 import { predef, stringType, tupleType, unitType } from "../tree/type.ts";
 
 /** Returns a pattern's type if it is known without inference. */
-export function evidentType(pattern: CorePattern): Type | undefined {
+export function getEvidentType(pattern: CorePattern): Type | undefined {
   switch (pattern.tag) {
     case "annotated":
       return pattern.type;
     case "as":
-      return evidentType(pattern.pattern);
+      return getEvidentType(pattern.pattern);
     case "literal":
       return literalType(pattern.literal);
     case "string":
       return stringType;
     case "constructor":
-      return evidentTuple(pattern);
+      return getEvidentTupleType(pattern);
     default:
       return undefined;
   }
 }
 
-function evidentTuple(pattern: Extract<CorePattern, { readonly tag: "constructor" }>) {
+function getEvidentTupleType(pattern: Extract<CorePattern, { readonly tag: "constructor" }>) {
   const { ref, args } = pattern;
   if (ref.package !== predef) return undefined;
   if (ref.name === "Unit") return unitType;
   if (!/^Tuple\d+$/.test(ref.name)) return undefined;
-  const items = args.map(evidentType).filter((item) => item !== undefined);
+  const items = args.map(getEvidentType).filter((item) => item !== undefined);
   return items.length === args.length ? tupleType(items) : undefined;
 }

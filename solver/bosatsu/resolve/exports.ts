@@ -1,8 +1,8 @@
 import type { ResolvedExport, TypeDeclaration } from "../tree/core.ts";
 import type { PackageSyntax } from "../tree/syntax.ts";
-import { findSimilarNames } from "./near-names.ts";
 import type { ResolverScope } from "./scope.ts";
 import { report } from "./scope.ts";
+import { findSimilarNames } from "./similar-names.ts";
 
 /** Resolves the export list, which may name only the package's own definitions. */
 export function resolveExports(
@@ -16,11 +16,11 @@ export function resolveExports(
     const upper = item.tag === "type";
     if (upper && names.has(name))
       return [{ tag: "type", name, constructors: item.constructors, region }];
-    const meaning = (upper ? scope.types : scope.values).get(name);
-    if (meaning?.tag === "global" && meaning.import === undefined) {
-      return [{ tag: "value", name, global: meaning.name, region }];
+    const entry = (upper ? scope.types : scope.values).get(name);
+    if (entry?.tag === "global" && entry.import === undefined) {
+      return [{ tag: "value", name, global: entry.name, region }];
     }
-    const imported = meaning !== undefined;
+    const imported = entry !== undefined;
     const suggestions = findSimilarNames(name, upper ? names : scope.defined.values.keys());
     report(scope, region, { code: "UnknownExport", name, upper, imported, suggestions });
     return [];

@@ -8,10 +8,10 @@ import {
   resolveList,
   resolveListComprehension,
 } from "./collection.ts";
-import { conditional, resolveIf, resolveMatch, resolveMatches } from "./condition.ts";
+import { resolveConditional, resolveIf, resolveMatch, resolveMatches } from "./condition.ts";
 import type { ExpressionOf, ResolveContext } from "./context.ts";
-import { lambda } from "./lambda.ts";
-import { constructorNamed, predefConstructor, resolveName } from "./lookup.ts";
+import { resolveLambda } from "./lambda.ts";
+import { lookUpConstructor, predefConstructor, resolveName } from "./lookup.ts";
 import { resolveRecord } from "./record.ts";
 import type { ResolverScope } from "./scope.ts";
 import { checkWidth, report } from "./scope.ts";
@@ -33,7 +33,7 @@ function resolveExpression(context: ResolveContext, expression: Expression): Exp
     case "name":
       return resolveName(scope, expression.name, region);
     case "constructor":
-      return constructorValue(context, expression);
+      return resolveConstructorValue(context, expression);
     case "literal":
       return { tag: "literal", literal: expression.literal, region };
     case "interpolation":
@@ -41,7 +41,7 @@ function resolveExpression(context: ResolveContext, expression: Expression): Exp
     case "apply":
       return resolveApply(context, expression);
     case "lambda":
-      return lambda(context, expression.params, { region, origin: "parameter" }, () =>
+      return resolveLambda(context, expression.params, { region, origin: "parameter" }, () =>
         context.expression(expression.body),
       );
     case "tuple":
@@ -63,14 +63,14 @@ function resolveExpression(context: ResolveContext, expression: Expression): Exp
 
 type Control = ExpressionOf<"if" | "ternary" | "match" | "matches" | "annotated" | "block">;
 
-/** Resolves the forms with a flow of their own, and annotations. */
+/** Resolves control-flow expressions, blocks and annotations. */
 function resolveControl(context: ResolveContext, expression: Control): Expr {
   const { region } = expression;
   switch (expression.tag) {
     case "if":
       return resolveIf(context, expression);
     case "ternary":
-      return conditional(context, expression.condition, region, {
+      return resolveConditional(context, expression.condition, region, {
         whenTrue: () => resolveThenBranch(context, expression),
         whenFalse: () => context.expression(expression.otherwise),
       });
@@ -100,23 +100,23 @@ function resolveThenBranch(
     : context.expression(then);
 }
 
-function constructorValue(
+function resolveConstructorValue(
   { scope }: ResolveContext,
   expression: ExpressionOf<"constructor">,
 ): Expr {
   const { name, region } = expression;
-  const meaning = constructorNamed(scope, name, region);
-  const owner = meaning?.variant.package ?? scope.package;
+  const entry = lookUpConstructor(scope, name, region);
+  const owner = entry?.variant.package ?? scope.package;
   return {
     tag: "constructor",
-    ref: { package: owner, name: meaning?.variant.name ?? name },
+    ref: { package: owner, name: entry?.variant.name ?? name },
     region,
   };
 }
 
 type Apply = ExpressionOf<"apply">;
 
-/** Goes down the left side of a chain such as `a.f().g()` and back up without a deep stack. */
+/** Resolves a call. A chain such as `a.f().g()` is handled in a loop, so that it cannot overflow the stack. */
 function resolveApply(context: ResolveContext, expression: Apply): Expr {
   const chain: Apply[] = [];
   let first: Expression = expression;

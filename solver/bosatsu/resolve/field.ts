@@ -5,16 +5,19 @@ import type { Expression, Field, TypeParameter } from "../tree/syntax.ts";
 import type { BoundVariable, Type } from "../tree/type.ts";
 import { freeVariables } from "../tree/type-leaves.ts";
 import type { ResolveContext } from "./context.ts";
-import { quantified } from "./definition.ts";
+import { quantifyExpr } from "./definition.ts";
 import type { ResolverScope, TypeVariable } from "./scope.ts";
-import { hiddenName, report } from "./scope.ts";
+import { report, reserveGeneratedName } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
-import { boundVariables, popFrame, pushFrame, usedWithin } from "./type-variables.ts";
+import { getBoundVariables, popFrame, pushFrame, trackUsedVariables } from "./type-variables.ts";
 
-/** A field whose type may still be open, and the hidden value made of its default. */
-export type FieldOutcome = Omit<FieldDeclaration, "type"> & {
+/**
+ * A resolved field. `type` is absent if it has no annotation, and `defaultDefinition` is the generated top-level value
+ * for its default.
+ */
+export type ResolvedField = Omit<FieldDeclaration, "type"> & {
   readonly type: Type | undefined;
-  readonly made: TopLevel | undefined;
+  readonly defaultDefinition: TopLevel | undefined;
 };
 
 /** Resolves a field of a constructor; `names` are all of its fields, which no default may mention. */
@@ -23,7 +26,7 @@ export function resolveField(
   owner: string,
   field: Field,
   names: readonly string[],
-): FieldOutcome {
+): ResolvedField {
   const { scope } = context;
   const { region } = field;
   const name = field.name.text;
@@ -31,30 +34,34 @@ export function resolveField(
     if (field.default !== undefined) {
       report(scope, region, { code: "ConstructorDefaultRequiresTypeAnnotation", field: name });
     }
-    return { name, region, type: undefined, default: undefined, made: undefined };
+    return { name, region, type: undefined, default: undefined, defaultDefinition: undefined };
   }
   const type = resolveType(scope, field.type);
   if (field.default === undefined)
-    return { name, region, type, default: undefined, made: undefined };
+    return { name, region, type, default: undefined, defaultDefinition: undefined };
   const typed = { value: field.default, type, typeRegion: field.type.region };
-  const defaultDefinition = defaultValue(context, { owner, field, names }, typed);
+  const defaultDefinition = buildDefaultValue(context, { owner, field, names }, typed);
   const ref = { package: scope.package, name: defaultDefinition.name };
-  return { name, region, type, default: ref, made: defaultDefinition };
+  return { name, region, type, default: ref, defaultDefinition };
 }
 
-type Owner = {
+type FieldSite = {
   readonly owner: string;
   readonly field: Field;
   readonly names: readonly string[];
 };
 
-type Typed = { readonly value: Expression; readonly type: Type; readonly typeRegion: Region };
+type TypedDefault = {
+  readonly value: Expression;
+  readonly type: Type;
+  readonly typeRegion: Region;
+};
 
 /** Turns a field's default into a hidden top-level value, generic in the field's type variables. */
-function defaultValue(
+function buildDefaultValue(
   context: ResolveContext,
-  { owner, field, names }: Owner,
-  { value: written, type, typeRegion }: Typed,
+  { owner, field, names }: FieldSite,
+  { value: source, type, typeRegion }: TypedDefault,
 ): TopLevel {
   const { scope } = context;
   const { region } = field;
@@ -62,7 +69,7 @@ function defaultValue(
   const problemsBefore = scope.problems.length;
   scope.broken = false;
   const frame = pushFrame(scope, true);
-  const { result: inner, used } = usedWithin(scope, () => context.expression(written));
+  const { result: inner, used } = trackUsedVariables(scope, () => context.expression(source));
   popFrame(scope, frame);
   explainDefaultProblems(scope, field, names, problemsBefore);
   const { broken } = scope;
@@ -71,9 +78,9 @@ function defaultValue(
   const vars = collectTypeVariables(scope, type, used);
   return {
     tag: "value",
-    name: hiddenName(scope, `_default_${owner}_${field.name.text}`),
+    name: reserveGeneratedName(scope, `_default_${owner}_${field.name.text}`),
     written: undefined,
-    value: quantified([...vars, ...boundVariables(frame)], value),
+    value: quantifyExpr([...vars, ...getBoundVariables(frame)], value),
     recursive: false,
     def: false,
     region,
@@ -100,15 +107,15 @@ function explainDefaultProblems(
   names: readonly string[],
   problemsBefore: number,
 ): void {
-  const found = scope.problems.splice(problemsBefore);
-  for (const problem of found) {
-    const name = unknownName(problem);
+  const newProblems = scope.problems.splice(problemsBefore);
+  for (const problem of newProblems) {
+    const name = getUnknownName(problem);
     if (name === undefined) scope.problems.push(problem);
-    else report(scope, field.region, defaultProblem(field.name.text, name, names));
+    else report(scope, field.region, createDefaultProblem(field.name.text, name, names));
   }
 }
 
-function unknownName(problem: Problem): string | undefined {
+function getUnknownName(problem: Problem): string | undefined {
   switch (problem.code) {
     case "VarNotInScope":
     case "UsedBeforeDefined":
@@ -119,7 +126,7 @@ function unknownName(problem: Problem): string | undefined {
   }
 }
 
-function defaultProblem(field: string, name: string, names: readonly string[]): ProblemData {
+function createDefaultProblem(field: string, name: string, names: readonly string[]): ProblemData {
   return names.includes(name)
     ? { code: "ConstructorDefaultReferencesParam", field, name }
     : { code: "ConstructorDefaultOutOfScope", field, name };

@@ -4,16 +4,16 @@ import type { Import, ImportItem, PackageSyntax } from "../tree/syntax.ts";
 import { arityMax, predef } from "../tree/type.ts";
 import type { PackageExports } from "./interface.ts";
 import { getPackageExports } from "./interface.ts";
-import { findSimilarNames } from "./near-names.ts";
 import type { ImportUse, ResolverScope } from "./scope.ts";
 import { report } from "./scope.ts";
+import { findSimilarNames } from "./similar-names.ts";
 
 type Packages = ReadonlyMap<string, ResolvedPackage>;
 
-/** An import and the mark that says whether it was used, to be read when the package is done. */
+/** An import with its usage flag, which is read after the package has been resolved. */
 type OpenImport = Omit<ResolvedImport, "used"> & { readonly use: ImportUse };
 
-/** Fills an empty scope: function types, then all of Predef, then the imports, which may hide those. */
+/** Fills an empty scope with the function types, then all of Predef, then the imports, which may shadow both. */
 export function openImports(
   scope: ResolverScope,
   syntax: PackageSyntax,
@@ -21,12 +21,12 @@ export function openImports(
 ): readonly OpenImport[] {
   for (let arity = 1; arity <= arityMax; arity += 1) {
     const name = `Fn${arity}`;
-    const meaning = { tag: "type", package: predef, name, declaration: undefined } as const;
-    scope.types.set(name, { ...meaning, import: undefined });
+    const entry = { tag: "type", package: predef, name, declaration: undefined } as const;
+    scope.types.set(name, { ...entry, import: undefined });
   }
   if (scope.package !== predef) openPredef(scope, packages);
   const locals = new Set<string>();
-  return syntax.imports.flatMap((written) => openImport(scope, written, packages, locals));
+  return syntax.imports.flatMap((declaration) => openImport(scope, declaration, packages, locals));
 }
 
 function openPredef(scope: ResolverScope, packages: Packages): void {
@@ -45,7 +45,10 @@ function openPredef(scope: ResolverScope, packages: Packages): void {
 
 type Origin = { readonly package: string; readonly visible: PackageExports };
 
-/** Brings in whatever the name stands for: a value, or a type, a constructor or both. */
+/**
+ * Imports everything with this name: a value, a type, a constructor, or both a type and a constructor. Returns whether
+ * anything was found.
+ */
 function importName(
   scope: ResolverScope,
   { package: owner, visible }: Origin,
@@ -54,18 +57,18 @@ function importName(
 ): boolean {
   const value = visible.values.get(name);
   const type = visible.types.get(name);
-  const known = visible.constructors.get(name);
+  const constructorEntry = visible.constructors.get(name);
   if (value !== undefined) {
     scope.values.set(local, { tag: "global", package: owner, name: value, import: use });
   }
   if (type !== undefined) {
-    const meaning = { tag: "type", package: type.package, name: type.name } as const;
-    scope.types.set(local, { ...meaning, declaration: type, import: use });
+    const entry = { tag: "type", package: type.package, name: type.name } as const;
+    scope.types.set(local, { ...entry, declaration: type, import: use });
   }
-  if (known !== undefined) {
-    scope.constructors.set(local, { tag: "constructor", ...known, import: use });
+  if (constructorEntry !== undefined) {
+    scope.constructors.set(local, { tag: "constructor", ...constructorEntry, import: use });
   }
-  return value !== undefined || type !== undefined || known !== undefined;
+  return value !== undefined || type !== undefined || constructorEntry !== undefined;
 }
 
 function openImport(
@@ -115,7 +118,7 @@ function reportUnknownName(
   const candidates = upper
     ? [...visible.types.keys(), ...visible.constructors.keys()]
     : [...visible.values.keys()];
-  const inside = [
+  const definedNames = [
     ...resolved.values.map((value) => (value.tag === "value" ? value.written : value.name)),
     ...resolved.types.flatMap((type) => [type, ...getVariants(type)].map((it) => it.name)),
   ];
@@ -123,7 +126,7 @@ function reportUnknownName(
     code: "UnknownImportName",
     package: resolved.name,
     name: name.text,
-    hidden: inside.includes(name.text),
+    hidden: definedNames.includes(name.text),
     suggestions: findSimilarNames(name.text, candidates),
     exported: [...new Set(candidates)],
   });

@@ -3,7 +3,7 @@ import { memoizeByObject } from "../tree/memoize.ts";
 
 /** A package's exports, by name. */
 export type PackageExports = {
-  /** To the unique name of the value. */
+  /** Maps each exported name to the value's unique name. */
   readonly values: ReadonlyMap<string, string>;
   readonly types: ReadonlyMap<string, TypeDeclaration>;
   readonly constructors: ReadonlyMap<
@@ -18,7 +18,7 @@ function collectExports({ exports, types: declared }: ResolvedPackage): PackageE
   const byName = new Map(declared.map((type) => [type.name, type] as const));
   const values = new Map<string, string>();
   const types = new Map<string, TypeDeclaration>();
-  const constructors: [string, Visible][] = [];
+  const constructors: [string, ConstructorEntry][] = [];
   for (const item of exports) {
     if (item.tag === "value") {
       values.set(item.name, item.global);
@@ -32,9 +32,12 @@ function collectExports({ exports, types: declared }: ResolvedPackage): PackageE
   return { values, types, constructors: new Map(constructors) };
 }
 
-type Visible = { readonly variant: ConstructorDeclaration; readonly type: TypeDeclaration };
+type ConstructorEntry = {
+  readonly variant: ConstructorDeclaration;
+  readonly type: TypeDeclaration;
+};
 
-export function listConstructors(type: TypeDeclaration): readonly [string, Visible][] {
+export function listConstructors(type: TypeDeclaration): readonly [string, ConstructorEntry][] {
   if (type.body.tag !== "data") return [];
   return type.body.constructors.map((variant) => [variant.name, { variant, type }]);
 }

@@ -5,14 +5,14 @@ import type { Type } from "../tree/type.ts";
 import { arityMax } from "../tree/type.ts";
 import { takeAnnotation } from "./annotation.ts";
 import type { ResolveContext } from "./context.ts";
-import { evidentType } from "./evident-type.ts";
+import { getEvidentType } from "./evident-type.ts";
 import { resolvePattern } from "./pattern.ts";
 import type { ResolverScope } from "./scope.ts";
-import { bind, freshLocal, report, scoped } from "./scope.ts";
+import { bind, freshLocal, report, withLocalScope } from "./scope.ts";
 
 type PatternOrigin = Extract<MatchOrigin, "parameter" | "bind" | "for">;
 
-/** Where a function was written, and as what. */
+/** The source region of a function, and the construct that it comes from. */
 type LambdaOrigin = { readonly region: Region; readonly origin: PatternOrigin };
 
 /** A parameter and, when its pattern is more than a name, that pattern to match it with. */
@@ -22,15 +22,15 @@ export type BoundParameter = {
 };
 
 /** Resolves a function of these patterns. `body` is resolved with their names in scope. */
-export function lambda(
+export function resolveLambda(
   { scope }: ResolveContext,
   patterns: readonly Pattern[],
-  from: LambdaOrigin,
+  lambdaOrigin: LambdaOrigin,
   body: () => Expr,
 ): Expr {
-  return scoped(scope, () => {
-    const params = bindParameters(scope, patterns, from.region);
-    return buildLambda(params, body(), from);
+  return withLocalScope(scope, () => {
+    const params = bindParameters(scope, patterns, lambdaOrigin.region);
+    return buildLambda(params, body(), lambdaOrigin);
   });
 }
 
@@ -54,46 +54,52 @@ export function buildLambda(
 ): Expr {
   const inner = params.reduceRight<Expr>((rest, { parameter, pattern }) => {
     if (pattern === undefined) return rest;
-    return matchOne(localExpr(parameter.local, pattern.region), pattern, rest, { origin, region });
+    return buildSingleBranchMatch(localExpr(parameter.local, pattern.region), pattern, rest, {
+      origin,
+      region,
+    });
   }, body);
   return { tag: "lambda", params: params.map(({ parameter }) => parameter), body: inner, region };
 }
 
 function bindParameter(scope: ResolverScope, pattern: Pattern): BoundParameter {
   const { bare, annotation } = takeAnnotation(scope, pattern);
-  if (bare.tag !== "name") return patternParameter(scope, bare, annotation?.type);
+  if (bare.tag !== "name") return bindPatternParameter(scope, bare, annotation?.type);
   const local = freshLocal(scope, bare.name, bare.region);
   bind(scope, local);
   return { parameter: { local, type: annotation?.type }, pattern: undefined };
 }
 
-/** `p as x` is the parameter `x` and a match of it with `p`; other patterns get a made-up name. */
-function patternParameter(
+/**
+ * Binds a parameter whose pattern is not a plain name. `p as x` becomes the parameter `x`, matched against `p`. Other
+ * patterns get a generated name.
+ */
+function bindPatternParameter(
   scope: ResolverScope,
   pattern: Pattern,
-  written: Type | undefined,
+  annotatedType: Type | undefined,
 ): BoundParameter {
   const resolved = resolvePattern(scope, pattern);
-  const type = written ?? evidentType(resolved);
+  const type = annotatedType ?? getEvidentType(resolved);
   if (resolved.tag === "as") {
-    return { parameter: { local: resolved.local, type }, pattern: toMatch(resolved.pattern) };
+    return { parameter: { local: resolved.local, type }, pattern: omitWildcard(resolved.pattern) };
   }
   const local = freshLocal(scope, "_argument", pattern.region);
-  return { parameter: { local, type }, pattern: toMatch(resolved) };
+  return { parameter: { local, type }, pattern: omitWildcard(resolved) };
 }
 
-/** Nothing has to be matched with `_`. */
-function toMatch(pattern: CorePattern): CorePattern | undefined {
+/** Returns `undefined` for `_`, which needs no match. */
+function omitWildcard(pattern: CorePattern): CorePattern | undefined {
   return pattern.tag === "wildcard" ? undefined : pattern;
 }
 
-/** Returns a use of a name that we know, without marking it as used by the program. */
+/** Builds a reference to a local, without marking it as used by the program. */
 export function localExpr(local: Local, region: Region): Expr {
   return { tag: "local", id: local.id, name: local.name, region };
 }
 
-/** Returns a match with one branch, as every pattern outside `match` becomes. */
-export function matchOne(
+/** Builds a match with one branch, which is how every pattern outside a `match` is desugared. */
+export function buildSingleBranchMatch(
   scrutinee: Expr,
   pattern: CorePattern,
   body: Expr,

@@ -2,9 +2,9 @@ import type { Expr, GlobalRef } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import { predef } from "../tree/type.ts";
 import { findMutualRecursion } from "./mutual-recursion.ts";
-import { findSimilarNames } from "./near-names.ts";
-import type { ConstructorMeaning, ResolverScope } from "./scope.ts";
-import { findLocal, report, visibleValues } from "./scope.ts";
+import type { ConstructorScopeEntry, ResolverScope } from "./scope.ts";
+import { findLocal, listVisibleValues, report } from "./scope.ts";
+import { findSimilarNames } from "./similar-names.ts";
 
 /** Resolves a value name to the innermost local, else to an earlier definition or an import. */
 export function resolveName(scope: ResolverScope, name: string, region: Region): Expr {
@@ -13,56 +13,60 @@ export function resolveName(scope: ResolverScope, name: string, region: Region):
     scope.usedLocals.add(local.id);
     return { tag: "local", id: local.id, name, region };
   }
-  const meaning = scope.values.get(name);
-  if (meaning?.tag === "global") {
-    if (meaning.import !== undefined) meaning.import.used = true;
-    else scope.usedGlobals.add(meaning.name);
-    return { tag: "global", package: meaning.package, name: meaning.name, written: name, region };
+  const entry = scope.values.get(name);
+  if (entry?.tag === "global") {
+    if (entry.import !== undefined) entry.import.used = true;
+    else scope.usedGlobals.add(entry.name);
+    return { tag: "global", package: entry.package, name: entry.name, written: name, region };
   }
-  if (meaning === undefined) reportUnknownValue(scope, name, region);
+  if (entry === undefined) reportUnknownValue(scope, name, region);
   scope.broken = true;
   return { tag: "global", package: scope.package, name, written: name, region };
 }
 
 function reportUnknownValue(scope: ResolverScope, name: string, region: Region): void {
   const definitions = scope.defined.values.get(name) ?? [];
-  const own = definitions.find((it) => it.start <= region.start && region.end <= it.end);
-  const later = own ?? definitions.find((it) => it.start > region.start);
+  const enclosingDefinition = definitions.find(
+    (it) => it.start <= region.start && region.end <= it.end,
+  );
+  const later = enclosingDefinition ?? definitions.find((it) => it.start > region.start);
   if (later !== undefined) {
-    const circle =
-      own === undefined ? findMutualRecursion(scope.defined.statements, name, region) : undefined;
+    const mutualCaller =
+      enclosingDefinition === undefined
+        ? findMutualRecursion(scope.defined.statements, name, region)
+        : undefined;
     report(scope, region, {
       code: "UsedBeforeDefined",
       name,
       later,
-      own: own !== undefined,
-      circle,
+      own: enclosingDefinition !== undefined,
+      circle: mutualCaller,
     });
     return;
   }
-  // `true` for `True` is a slip of case across the two name spaces.
+  // Also suggests constructors that differ only in case, such as `True` for `true`.
   const constructors = [...scope.constructors.keys()].filter(
     (it) => it.toLowerCase() === name.toLowerCase(),
   );
-  const suggestions = findSimilarNames(name, [...constructors, ...visibleValues(scope)]);
+  const suggestions = findSimilarNames(name, [...constructors, ...listVisibleValues(scope)]);
   report(scope, region, { code: "VarNotInScope", name, suggestions });
 }
 
-type KnownConstructor = Extract<ConstructorMeaning, { readonly tag: "constructor" }>;
+type KnownConstructor = Extract<ConstructorScopeEntry, { readonly tag: "constructor" }>;
 
 /** Returns the constructor of this name; an unknown one is reported at `region`. */
-export function constructorNamed(
+export function lookUpConstructor(
   scope: ResolverScope,
   name: string,
   region: Region,
 ): KnownConstructor | undefined {
-  const meaning = scope.constructors.get(name);
-  if (meaning?.tag === "constructor") {
-    if (meaning.import !== undefined) meaning.import.used = true;
-    return meaning;
+  const entry = scope.constructors.get(name);
+  if (entry?.tag === "constructor") {
+    if (entry.import !== undefined) entry.import.used = true;
+    return entry;
   }
   scope.broken = true;
-  if (meaning === undefined) {
+  if (entry === undefined) {
     report(scope, region, {
       code: "UnknownConstructor",
       name,
@@ -79,7 +83,7 @@ export function predefValue(name: string, region: Region): Expr {
   return { tag: "global", ...predefRef(name), written: name, region };
 }
 
-/** Returns a constructor of Predef that sugar stands for. */
+/** Returns a reference to a Predef constructor, for desugaring. */
 export function predefConstructor(name: string, region: Region): Expr {
   return { tag: "constructor", ref: predefRef(name), region };
 }

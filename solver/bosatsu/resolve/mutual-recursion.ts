@@ -1,7 +1,7 @@
 import type { Region } from "../tree/source.ts";
 import type { Statement } from "../tree/syntax.ts";
 import { walkSyntax } from "../tree/syntax-parts.ts";
-import { valueNames } from "./definitions.ts";
+import { getValueNames } from "./definitions.ts";
 
 /**
  * Detects mutual recursion, for a better message: returns the definition around `region` if the later
@@ -12,21 +12,21 @@ export function findMutualRecursion(
   name: string,
   region: Region,
 ): string | undefined {
-  const around = statements.find(
+  const enclosing = statements.find(
     (it) => it.region.start <= region.start && region.end <= it.region.end,
   );
-  const owner = around === undefined ? undefined : [...valueNames(around)][0];
+  const owner = enclosing === undefined ? undefined : [...getValueNames(enclosing)][0];
   if (owner === undefined) return undefined;
   const reached = new Set([name]);
   for (const next of reached) {
     if (next === owner) return owner;
-    const definitions = statements.filter((it) => [...valueNames(it)].includes(next));
-    for (const used of namesIn(definitions)) reached.add(used);
+    const definitions = statements.filter((it) => [...getValueNames(it)].includes(next));
+    for (const used of listUsedNames(definitions)) reached.add(used);
   }
   return undefined;
 }
 
-function* namesIn(statements: readonly Statement[]): Iterable<string> {
+function* listUsedNames(statements: readonly Statement[]): Iterable<string> {
   for (const { tag, node } of walkSyntax(statements)) {
     if (tag === "expression" && node.tag === "name") yield node.name;
   }

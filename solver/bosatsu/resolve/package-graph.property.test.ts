@@ -11,7 +11,7 @@ const graphs = fc.array(fc.subarray([...names], { maxLength: 3 }), {
   maxLength: names.length,
 });
 
-function syntaxes(imports: readonly (readonly string[])[]): readonly PackageSyntax[] {
+function createPackages(imports: readonly (readonly string[])[]): readonly PackageSyntax[] {
   return names.map((text, index) => ({
     path: text,
     name: { text, region },
@@ -26,27 +26,27 @@ function syntaxes(imports: readonly (readonly string[])[]): readonly PackageSynt
   }));
 }
 
-/** What is reached by one or more imports, found by following them until nothing is new. */
-function reachable(packages: readonly PackageSyntax[], from: string): ReadonlySet<string> {
-  const found = new Set<string>();
+/** Returns the packages reachable through one or more imports, by iterating to a fixed point. */
+function findReachable(packages: readonly PackageSyntax[], from: string): ReadonlySet<string> {
+  const reached = new Set<string>();
   let size = -1;
-  while (size !== found.size) {
-    size = found.size;
+  while (size !== reached.size) {
+    size = reached.size;
     for (const { name, imports } of packages) {
-      if (name.text !== from && !found.has(name.text)) continue;
-      for (const it of imports) found.add(it.package.text);
+      if (name.text !== from && !reached.has(name.text)) continue;
+      for (const it of imports) reached.add(it.package.text);
     }
   }
-  return found;
+  return reached;
 }
 
 test("property: every package outside a cycle is ordered once, after its imports", () => {
   fc.assert(
     fc.property(graphs, (imports) => {
-      const packages = syntaxes(imports);
+      const packages = createPackages(imports);
       const phase = orderPackages(packages);
       const order = phase.ok ? phase.product.map(({ name }) => name.text) : [];
-      const acyclic = names.filter((name) => !reachable(packages, name).has(name));
+      const acyclic = names.filter((name) => !findReachable(packages, name).has(name));
       expect([...order].sort()).toEqual(acyclic);
       for (const { name, imports: needed } of phase.ok ? phase.product : []) {
         for (const it of needed) {
@@ -61,8 +61,8 @@ test("property: every package outside a cycle is ordered once, after its imports
 test("property: the order of the files does not matter", () => {
   const shuffled = graphs.chain((imports) =>
     fc.tuple(
-      fc.constant(syntaxes(imports)),
-      fc.shuffledSubarray([...syntaxes(imports)], { minLength: names.length }),
+      fc.constant(createPackages(imports)),
+      fc.shuffledSubarray([...createPackages(imports)], { minLength: names.length }),
     ),
   );
   fc.assert(

@@ -26,7 +26,7 @@ function orderGraph(graph: string): {
   readonly problems: readonly string[];
 } {
   const phase = orderPackages(graph.split(", ").map(parsePackageLine));
-  if (!phase.ok) throw new Error("the order is always given");
+  if (!phase.ok) throw new Error("orderPackages should always return an order");
   return {
     order: phase.product.map(({ name }) => name.text).join(" "),
     problems: phase.problems.map((problem) => {
@@ -43,11 +43,11 @@ function orderGraph(graph: string): {
 
 const predef = "Bosatsu/Predef:";
 
-describe("package order", () => {
+describe("orderPackages puts imports first and otherwise sorts by name (B: A means B imports A)", () => {
   const rows = [
     [`C: B, B: A, A:, ${predef}`, "Bosatsu/Predef A B C"],
     [`C:, B:, A:, ${predef}`, "Bosatsu/Predef A B C"],
-    // By name among what is ready, not among all: B needs Z.
+    // Only packages whose imports are already ordered are sorted by name, so B waits for Z.
     [`B: Z, C:, Z:, ${predef}`, "Bosatsu/Predef C Z B"],
     [`D: B C, C: A, B: A, A:, ${predef}`, "Bosatsu/Predef A B C D"],
     [`B: A A, A:, ${predef}`, "Bosatsu/Predef A B"],
@@ -58,7 +58,7 @@ describe("package order", () => {
   }
 });
 
-describe("package graph problems", () => {
+describe("orderPackages reports cycles, duplicates and unknown imports (B: A means B imports A)", () => {
   const rows = [
     ["A: A", "", ["A:2 A A"]],
     ["A: B, B: C, C: A", "", ["A:2 A B C A"]],

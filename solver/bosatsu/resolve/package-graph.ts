@@ -2,11 +2,11 @@ import type { PhaseResult } from "../tree/phase.ts";
 import type { Problem } from "../tree/problem.ts";
 import type { Name, PackageSyntax } from "../tree/syntax.ts";
 import { predef } from "../tree/type.ts";
-import { findSimilarNames } from "./near-names.ts";
+import { findSimilarNames } from "./similar-names.ts";
 
 /** The packages that exist in addition to those being ordered. */
 type ExistingPackages = {
-  /** By name: packages that can be imported, and that none of the others may declare again. */
+  /** The file path of each existing package, by name. These packages can be imported, but not declared again. */
   readonly paths: ReadonlyMap<string, string>;
   /** Additional names to suggest for an unknown import. */
   readonly names: readonly string[];
@@ -28,24 +28,25 @@ export function orderPackages(
     const name = syntax.name.text;
     const firstPath = existing.paths.get(name) ?? graph.get(name)?.path;
     if (firstPath === undefined) graph.set(name, syntax);
-    else problems.push(duplicated(syntax, firstPath));
+    else problems.push(createDuplicateProblem(syntax, firstPath));
   }
-  for (const syntax of graph.values()) problems.push(...unknownImports(syntax, graph, existing));
+  for (const syntax of graph.values())
+    problems.push(...findUnknownImports(syntax, graph, existing));
   for (const cycle of findCycles(graph)) {
-    problems.push(circular(graph, cycle));
+    problems.push(createCycleProblem(graph, cycle));
     for (const name of cycle.members) graph.delete(name);
   }
   return { ok: true, product: sortTopologically(graph), problems };
 }
 
-function duplicated({ name, path }: PackageSyntax, firstPath: string): Problem {
+function createDuplicateProblem({ name, path }: PackageSyntax, firstPath: string): Problem {
   const data = { code: "DuplicatedPackageError", name: name.text, firstPath } as const;
   return { ...data, path, region: name.region };
 }
 
 type Graph = ReadonlyMap<string, PackageSyntax>;
 
-function unknownImports(
+function findUnknownImports(
   { path, imports }: PackageSyntax,
   graph: Graph,
   { paths, names }: ExistingPackages,
@@ -93,61 +94,61 @@ function sortTopologically(graph: Graph): readonly PackageSyntax[] {
 }
 
 type Cycle = {
-  /** A shortest way from the first member, by name, back to it. */
+  /** A shortest cycle through the member whose name sorts first. */
   readonly path: readonly string[];
   /** All packages that reach each other. */
   readonly members: readonly string[];
 };
 
 function findCycles(graph: Graph): readonly Cycle[] {
-  const found: Cycle[] = [];
+  const cycles: Cycle[] = [];
   const done = new Set<string>();
   for (const name of [...graph.keys()].sort()) {
     if (done.has(name)) continue;
-    const path = pathBetween(graph, name, name);
+    const path = findShortestPath(graph, name, name);
     if (path === undefined) continue;
     const members = [...graph.keys()].filter(
       (other) => other === name || areMutuallyReachable(graph, name, other),
     );
     for (const member of members) done.add(member);
-    found.push({ path, members });
+    cycles.push({ path, members });
   }
-  return found;
+  return cycles;
 }
 
 function areMutuallyReachable(graph: Graph, left: string, right: string): boolean {
-  const there = pathBetween(graph, left, right);
-  return there !== undefined && pathBetween(graph, right, left) !== undefined;
+  const forwardPath = findShortestPath(graph, left, right);
+  return forwardPath !== undefined && findShortestPath(graph, right, left) !== undefined;
 }
 
 /** Returns a shortest path of at least one step, by breadth-first search. */
-function pathBetween(graph: Graph, from: string, to: string): readonly string[] | undefined {
-  const before = new Map<string, string>();
+function findShortestPath(graph: Graph, from: string, to: string): readonly string[] | undefined {
+  const predecessors = new Map<string, string>();
   const queue = [from];
   for (const name of queue) {
     for (const next of getDependencies(graph, name)) {
-      if (next === to) return trace(before, name, [to]);
-      if (before.has(next) || next === from) continue;
-      before.set(next, name);
+      if (next === to) return reconstructPath(predecessors, name, [to]);
+      if (predecessors.has(next) || next === from) continue;
+      predecessors.set(next, name);
       queue.push(next);
     }
   }
   return undefined;
 }
 
-function trace(
-  before: ReadonlyMap<string, string>,
+function reconstructPath(
+  predecessors: ReadonlyMap<string, string>,
   last: string,
   end: readonly string[],
 ): readonly string[] {
   const path = [...end];
-  for (let name: string | undefined = last; name !== undefined; name = before.get(name)) {
+  for (let name: string | undefined = last; name !== undefined; name = predecessors.get(name)) {
     path.unshift(name);
   }
   return path;
 }
 
-function circular(graph: Graph, { path: packages }: Cycle): Problem {
+function createCycleProblem(graph: Graph, { path: packages }: Cycle): Problem {
   const [first = "", second = ""] = packages;
   const syntax = graph.get(first);
   if (syntax === undefined) throw new Error(`a cycle through ${first}, which is no package`);

@@ -7,18 +7,18 @@ import type {
 } from "../tree/syntax.ts";
 
 /** Returns the names that a pattern binds, in order of first appearance. */
-export function patternNames(pattern: Pattern): ReadonlySet<string> {
+export function getPatternNames(pattern: Pattern): ReadonlySet<string> {
   const names = new Set<string>();
-  renamePattern(pattern, (name) => {
+  filterNames(pattern, (name) => {
     names.add(name);
     return true;
   });
   return names;
 }
 
-/** Replaces every name in a pattern except `kept` by a wildcard. */
-export function keepOnly(pattern: Pattern, kept: string): Pattern {
-  return renamePattern(pattern, (name) => name === kept);
+/** Replaces every name in a pattern except `nameToKeep` with a wildcard. */
+export function keepOnlyName(pattern: Pattern, nameToKeep: string): Pattern {
+  return filterNames(pattern, (name) => name === nameToKeep);
 }
 
 /** True when the text alone shows that the pattern cannot fail. */
@@ -37,58 +37,61 @@ export function isVisiblyTotal(pattern: Pattern): boolean {
   }
 }
 
-type Keeps = (name: string) => boolean;
+type NameFilter = (name: string) => boolean;
 
-/** Takes out each name that is not kept. */
-function renamePattern(pattern: Pattern, keeps: Keeps): Pattern {
-  const inside = (it: Pattern): Pattern => renamePattern(it, keeps);
+/** Replaces each name that `shouldKeep` rejects with a wildcard. */
+function filterNames(pattern: Pattern, shouldKeep: NameFilter): Pattern {
+  const filterInner = (it: Pattern): Pattern => filterNames(it, shouldKeep);
   switch (pattern.tag) {
     case "wildcard":
     case "literal":
       return pattern;
     case "name":
-      return keeps(pattern.name) ? pattern : { tag: "wildcard", region: pattern.region };
+      return shouldKeep(pattern.name) ? pattern : { tag: "wildcard", region: pattern.region };
     case "tuple":
-      return { ...pattern, items: pattern.items.map(inside) };
+      return { ...pattern, items: pattern.items.map(filterInner) };
     case "constructor":
-      return { ...pattern, args: renameArguments(pattern.args, inside) };
+      return { ...pattern, args: filterArguments(pattern.args, filterInner) };
     case "list":
-      return { ...pattern, items: pattern.items.map((it) => renameItem(it, keeps, inside)) };
+      return {
+        ...pattern,
+        items: pattern.items.map((it) => filterItem(it, shouldKeep, filterInner)),
+      };
     case "string":
-      return { ...pattern, parts: pattern.parts.map((it) => renamePart(it, keeps)) };
+      return { ...pattern, parts: pattern.parts.map((it) => filterPart(it, shouldKeep)) };
     case "as": {
-      const inner = inside(pattern.pattern);
-      return keeps(pattern.name.text) ? { ...pattern, pattern: inner } : inner;
+      const inner = filterInner(pattern.pattern);
+      return shouldKeep(pattern.name.text) ? { ...pattern, pattern: inner } : inner;
     }
     case "union":
-      return { ...pattern, alternatives: pattern.alternatives.map(inside) };
+      return { ...pattern, alternatives: pattern.alternatives.map(filterInner) };
     case "annotated":
-      return { ...pattern, pattern: inside(pattern.pattern) };
+      return { ...pattern, pattern: filterInner(pattern.pattern) };
   }
 }
 
-function renameArguments(
+function filterArguments(
   args: PatternArguments,
-  inside: (pattern: Pattern) => Pattern,
+  filterInner: (pattern: Pattern) => Pattern,
 ): PatternArguments {
-  if (args.style === "positional") return { ...args, items: args.items.map(inside) };
-  const fields = args.fields.map(({ name, pattern }) => ({ name, pattern: inside(pattern) }));
+  if (args.style === "positional") return { ...args, items: args.items.map(filterInner) };
+  const fields = args.fields.map(({ name, pattern }) => ({ name, pattern: filterInner(pattern) }));
   return { ...args, fields };
 }
 
-function renameItem(
+function filterItem(
   item: ListPatternItem,
-  keeps: Keeps,
-  inside: (pattern: Pattern) => Pattern,
+  shouldKeep: NameFilter,
+  filterInner: (pattern: Pattern) => Pattern,
 ): ListPatternItem {
-  if (item.tag === "item") return { tag: "item", pattern: inside(item.pattern) };
-  return { ...item, name: keptName(item.name, keeps) };
+  if (item.tag === "item") return { tag: "item", pattern: filterInner(item.pattern) };
+  return { ...item, name: filterName(item.name, shouldKeep) };
 }
 
-function renamePart(part: StringPatternPart, keeps: Keeps): StringPatternPart {
-  return part.tag === "text" ? part : { ...part, name: keptName(part.name, keeps) };
+function filterPart(part: StringPatternPart, shouldKeep: NameFilter): StringPatternPart {
+  return part.tag === "text" ? part : { ...part, name: filterName(part.name, shouldKeep) };
 }
 
-function keptName(name: Name | undefined, keeps: Keeps): Name | undefined {
-  return name !== undefined && keeps(name.text) ? name : undefined;
+function filterName(name: Name | undefined, shouldKeep: NameFilter): Name | undefined {
+  return name !== undefined && shouldKeep(name.text) ? name : undefined;
 }

@@ -9,26 +9,31 @@ import { resolveType } from "./type-ref.ts";
 
 type PatternOf<Tag extends Pattern["tag"]> = Extract<Pattern, { readonly tag: Tag }>;
 
-/** The names of one whole pattern; `seen` is what the current union alternative has bound. */
-type Binder = {
+/** The state while resolving one pattern. `boundNames` holds the names that the current union alternative has bound. */
+type PatternState = {
   readonly scope: ResolverScope;
   readonly locals: Map<string, Local>;
-  seen: Set<string>;
+  boundNames: Set<string>;
   readonly repeated: Set<string>;
 };
 
 /** Resolves a pattern and puts its names into scope. */
 export function resolvePattern(scope: ResolverScope, pattern: Pattern): CorePattern {
-  const binder: Binder = { scope, locals: new Map(), seen: new Set(), repeated: new Set() };
-  const resolved = corePattern(binder, pattern);
-  if (binder.repeated.size > 0) {
-    report(scope, pattern.region, { code: "PatternShadow", names: [...binder.repeated] });
+  const state: PatternState = {
+    scope,
+    locals: new Map(),
+    boundNames: new Set(),
+    repeated: new Set(),
+  };
+  const resolved = toCorePattern(state, pattern);
+  if (state.repeated.size > 0) {
+    report(scope, pattern.region, { code: "PatternShadow", names: [...state.repeated] });
   }
-  for (const local of binder.locals.values()) bind(scope, local);
+  for (const local of state.locals.values()) bind(scope, local);
   return resolved;
 }
 
-function corePattern(binder: Binder, pattern: Pattern): CorePattern {
+function toCorePattern(state: PatternState, pattern: Pattern): CorePattern {
   const { region } = pattern;
   switch (pattern.tag) {
     case "wildcard":
@@ -36,76 +41,86 @@ function corePattern(binder: Binder, pattern: Pattern): CorePattern {
     case "literal":
       return { tag: "literal", literal: pattern.literal, region };
     case "name":
-      return { tag: "bind", local: localFor(binder, pattern.name, region), region };
+      return { tag: "bind", local: getOrCreateLocal(state, pattern.name, region), region };
     case "tuple":
-      return tuplePattern(binder, pattern);
+      return resolveTuplePattern(state, pattern);
     case "constructor":
-      return resolveConstructorPattern(binder.scope, pattern, (it) => corePattern(binder, it));
+      return resolveConstructorPattern(state.scope, pattern, (it) => toCorePattern(state, it));
     case "list":
-      return { tag: "list", items: pattern.items.map((it) => listItem(binder, it)), region };
+      return { tag: "list", items: pattern.items.map((it) => resolveListItem(state, it)), region };
     case "string":
-      return { tag: "string", parts: pattern.parts.map((it) => stringPart(binder, it)), region };
+      return {
+        tag: "string",
+        parts: pattern.parts.map((it) => resolveStringPart(state, it)),
+        region,
+      };
     case "as":
       return {
         tag: "as",
-        pattern: corePattern(binder, pattern.pattern),
-        local: localFor(binder, pattern.name.text, pattern.name.region),
+        pattern: toCorePattern(state, pattern.pattern),
+        local: getOrCreateLocal(state, pattern.name.text, pattern.name.region),
         region,
       };
     case "union":
-      return unionPattern(binder, pattern);
+      return resolveUnionPattern(state, pattern);
     case "annotated":
       return {
         tag: "annotated",
-        pattern: corePattern(binder, pattern.pattern),
-        type: resolveType(binder.scope, pattern.type),
+        pattern: toCorePattern(state, pattern.pattern),
+        type: resolveType(state.scope, pattern.type),
         region,
       };
   }
 }
 
-function localFor(binder: Binder, name: string, region: Region): Local {
-  if (binder.seen.has(name)) binder.repeated.add(name);
-  binder.seen.add(name);
-  const known = binder.locals.get(name);
-  if (known !== undefined) return known;
-  const local = freshLocal(binder.scope, name, region);
-  binder.locals.set(name, local);
+function getOrCreateLocal(state: PatternState, name: string, region: Region): Local {
+  if (state.boundNames.has(name)) state.repeated.add(name);
+  state.boundNames.add(name);
+  const existing = state.locals.get(name);
+  if (existing !== undefined) return existing;
+  const local = freshLocal(state.scope, name, region);
+  state.locals.set(name, local);
   return local;
 }
 
-function tuplePattern(binder: Binder, pattern: PatternOf<"tuple">): CorePattern {
+function resolveTuplePattern(state: PatternState, pattern: PatternOf<"tuple">): CorePattern {
   const { items, region } = pattern;
-  checkWidth(binder.scope, "tuple", items.length, region);
+  checkWidth(state.scope, "tuple", items.length, region);
   const name = items.length === 0 ? "Unit" : `Tuple${items.length}`;
-  const args = items.map((item) => corePattern(binder, item));
+  const args = items.map((item) => toCorePattern(state, item));
   return { tag: "constructor", ref: { package: predef, name }, args, region };
 }
 
-function listItem(binder: Binder, item: PatternOf<"list">["items"][number]): CoreListItem {
-  if (item.tag === "item") return { tag: "item", pattern: corePattern(binder, item.pattern) };
+function resolveListItem(
+  state: PatternState,
+  item: PatternOf<"list">["items"][number],
+): CoreListItem {
+  if (item.tag === "item") return { tag: "item", pattern: toCorePattern(state, item.pattern) };
   const { name, region } = item;
-  const local = name && localFor(binder, name.text, name.region);
+  const local = name && getOrCreateLocal(state, name.text, name.region);
   return { tag: "glob", local, region };
 }
 
-function stringPart(binder: Binder, part: PatternOf<"string">["parts"][number]): CoreStringPart {
+function resolveStringPart(
+  state: PatternState,
+  part: PatternOf<"string">["parts"][number],
+): CoreStringPart {
   if (part.tag === "text") return part;
   const { tag, name, region } = part;
-  const local = name && localFor(binder, name.text, name.region);
+  const local = name && getOrCreateLocal(state, name.text, name.region);
   return { tag, local, region };
 }
 
-/** A name may stand once in each alternative. */
-function unionPattern(binder: Binder, pattern: PatternOf<"union">): CorePattern {
-  const before = binder.seen;
+/** Resolves a union. Each alternative may bind a name once. */
+function resolveUnionPattern(state: PatternState, pattern: PatternOf<"union">): CorePattern {
+  const before = state.boundNames;
   const after = new Set(before);
   const alternatives = pattern.alternatives.map((alternative) => {
-    binder.seen = new Set(before);
-    const resolved = corePattern(binder, alternative);
-    for (const name of binder.seen) after.add(name);
+    state.boundNames = new Set(before);
+    const resolved = toCorePattern(state, alternative);
+    for (const name of state.boundNames) after.add(name);
     return resolved;
   });
-  binder.seen = after;
+  state.boundNames = after;
   return { tag: "union", alternatives, region: pattern.region };
 }

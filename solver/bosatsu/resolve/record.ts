@@ -1,59 +1,59 @@
 import type { ConstructorDeclaration, CorePattern, Expr, TypeDeclaration } from "../tree/core.ts";
 import type { ProblemData } from "../tree/problem.ts";
 import type { ExpressionOf, ResolveContext } from "./context.ts";
-import { localExpr, matchOne } from "./lambda.ts";
-import { constructorNamed } from "./lookup.ts";
-import { findSimilarNames } from "./near-names.ts";
+import { buildSingleBranchMatch, localExpr } from "./lambda.ts";
+import { lookUpConstructor } from "./lookup.ts";
 import { freshLocal, report } from "./scope.ts";
+import { findSimilarNames } from "./similar-names.ts";
 
-type Record = ExpressionOf<"record">;
+type RecordExpression = ExpressionOf<"record">;
 
 /** Resolves `Money { cents: 5, ..base }`. After an error, returns the bare constructor. */
-export function resolveRecord(context: ResolveContext, record: Record): Expr {
+export function resolveRecord(context: ResolveContext, record: RecordExpression): Expr {
   const { scope } = context;
   const { text } = record.constructor;
-  const meaning = constructorNamed(scope, text, record.constructor.region);
+  const entry = lookUpConstructor(scope, text, record.constructor.region);
   const supplied = new Map(
     record.fields.map(({ name, value }) => [name.text, context.expression(value)] as const),
   );
   const base = record.base && context.expression(record.base);
-  if (meaning === undefined) {
+  if (entry === undefined) {
     return {
       tag: "constructor",
       ref: { package: scope.package, name: text },
       region: record.region,
     };
   }
-  const { variant, type } = meaning;
-  if (base !== undefined) return update(context, { record, variant, type, given: supplied }, base);
-  return construct(context, { record, variant, type, given: supplied });
+  const { variant, type } = entry;
+  if (base !== undefined) return resolveUpdate(context, { record, variant, type, supplied }, base);
+  return resolveConstruction(context, { record, variant, type, supplied });
 }
 
-type Subject = {
-  readonly record: Record;
+type RecordSite = {
+  readonly record: RecordExpression;
   readonly variant: ConstructorDeclaration;
   readonly type: TypeDeclaration;
-  readonly given: ReadonlyMap<string, Expr>;
+  readonly supplied: ReadonlyMap<string, Expr>;
 };
 
 /**
  * Reports unknown fields. Returns whether there were any, so that a misspelt field is not also reported
  * missing.
  */
-function reportUnexpected({ scope }: ResolveContext, { record, variant }: Subject): boolean {
+function reportUnexpected({ scope }: ResolveContext, { record, variant }: RecordSite): boolean {
   const names = variant.fields.map(({ name }) => name);
   const unexpected = record.fields.filter(({ name }) => !names.includes(name.text));
   for (const { name } of unexpected) {
     const suggestions = findSimilarNames(name.text, names);
-    const subject = { constructor: variant.name, field: name.text, suggestions };
-    report(scope, name.region, { code: "UnexpectedField", ...subject });
+    const details = { constructor: variant.name, field: name.text, suggestions };
+    report(scope, name.region, { code: "UnexpectedField", ...details });
   }
   return unexpected.length > 0;
 }
 
-/** Fields left out take their defaults. */
-function construct(context: ResolveContext, subject: Subject): Expr {
-  const { record, variant, given: supplied } = subject;
+/** Desugars a record to a constructor call. Omitted fields take their defaults. */
+function resolveConstruction(context: ResolveContext, site: RecordSite): Expr {
+  const { record, variant, supplied } = site;
   const { region } = record;
   const missing: string[] = [];
   const args = variant.fields.flatMap((field): readonly Expr[] => {
@@ -65,30 +65,30 @@ function construct(context: ResolveContext, subject: Subject): Expr {
     missing.push(field.name);
     return [];
   });
-  if (!reportUnexpected(context, subject) && missing.length > 0) {
+  if (!reportUnexpected(context, site) && missing.length > 0) {
     const details = { constructor: variant.name, fields: missing, in: "record" } as const;
     report(context.scope, region, { code: "MissingArg", ...details });
   }
-  return construction(record, variant, args);
+  return buildConstructorCall(record, variant, args);
 }
 
-function construction(
-  { constructor: written, region }: Record,
+function buildConstructorCall(
+  { constructor: constructorName, region }: RecordExpression,
   { package: owner, name, fields }: ConstructorDeclaration,
   args: readonly Expr[],
 ): Expr {
   const ref = { package: owner, name };
-  const fn: Expr = { tag: "constructor", ref, region: written.region };
+  const fn: Expr = { tag: "constructor", ref, region: constructorName.region };
   return fields.length === 0 ? { ...fn, region } : { tag: "apply", fn, args, region };
 }
 
 /** Desugars a record update to a match on the base, so that type parameters may change. */
-function update(context: ResolveContext, subject: Subject, base: Expr): Expr {
+function resolveUpdate(context: ResolveContext, site: RecordSite, base: Expr): Expr {
   const { scope } = context;
-  const { record, variant, given: supplied } = subject;
+  const { record, variant, supplied } = site;
   const { region } = record;
-  reportUnexpected(context, subject);
-  for (const problem of updateProblems(subject)) report(scope, region, problem);
+  reportUnexpected(context, site);
+  for (const problem of findUpdateProblems(site)) report(scope, region, problem);
   const parts = variant.fields.map(
     (field): { readonly pattern: CorePattern; readonly value: Expr } => {
       const value = supplied.get(field.name);
@@ -99,21 +99,21 @@ function update(context: ResolveContext, subject: Subject, base: Expr): Expr {
   );
   const ref = { package: variant.package, name: variant.name };
   const args = parts.map(({ pattern }) => pattern);
-  const body = construction(
+  const body = buildConstructorCall(
     record,
     variant,
     parts.map(({ value }) => value),
   );
   const pattern: CorePattern = { tag: "constructor", ref, args, region };
-  return matchOne(base, pattern, body, { origin: "update", region });
+  return buildSingleBranchMatch(base, pattern, body, { origin: "update", region });
 }
 
-function updateProblems({
+function findUpdateProblems({
   record,
   variant,
   type,
-  given: supplied,
-}: Subject): readonly ProblemData[] {
+  supplied,
+}: RecordSite): readonly ProblemData[] {
   const problems: ProblemData[] = [];
   const { name } = variant;
   if (type.body.tag === "data" && type.body.constructors.length !== 1) {
@@ -123,14 +123,14 @@ function updateProblems({
       type: type.name,
     });
   }
-  const copied = variant.fields.some((field) => !supplied.has(field.name));
+  const copiesField = variant.fields.some((field) => !supplied.has(field.name));
   if (record.fields.length === 0) {
     problems.push({ code: "RecordUpdateRequiresExplicitField", constructor: name });
-  } else if (!copied) {
+  } else if (!copiesField) {
     problems.push({ code: "RecordUpdateNoFieldsFromBase", constructor: name });
   }
-  const written = record.fields.map((field) => field.name.text);
-  const repeated = written.find((field, index) => written.indexOf(field) !== index);
+  const fieldNames = record.fields.map((field) => field.name.text);
+  const repeated = fieldNames.find((field, index) => fieldNames.indexOf(field) !== index);
   if (repeated !== undefined) {
     problems.push({ code: "RecordUpdateDuplicateField", constructor: name, field: repeated });
   }

@@ -3,11 +3,11 @@ import { libraryNames } from "../library-selection.ts";
 import { parse } from "../parse/parse.ts";
 import { loadLibraryPackage } from "../shipped-library.ts";
 import { getLineAndColumn } from "../tree/source.ts";
-import { coreText } from "./core-text.testing.ts";
+import { createCorePrinter } from "./core-text.testing.ts";
 import { orderPackages } from "./package-graph.ts";
 import { resolve } from "./resolve.ts";
 
-/** Resolves packages in order; the last one is the one looked at. */
+/** Resolves packages in dependency order, and returns the result for the last argument. */
 function resolveLast(...texts: readonly string[]) {
   const sources = texts.map((text, index) => ({ path: `${index}`, text }));
   const syntaxes = sources.map((source) => {
@@ -17,27 +17,29 @@ function resolveLast(...texts: readonly string[]) {
   });
   const ordered = orderPackages(syntaxes);
   if (!ordered.ok) throw new Error("no order");
-  const done = new Map(libraryNames().map((name) => [name, loadLibraryPackage(name).resolved]));
+  const resolvedPackages = new Map(
+    libraryNames().map((name) => [name, loadLibraryPackage(name).resolved]),
+  );
   for (const syntax of ordered.product) {
-    const phase = resolve(syntax, done);
+    const phase = resolve(syntax, resolvedPackages);
     if (syntax.path === sources.at(-1)?.path) return phase;
     if (!phase.ok) throw new Error(JSON.stringify(phase.problems));
-    done.set(syntax.name.text, phase.product);
+    resolvedPackages.set(syntax.name.text, phase.product);
   }
   throw new Error("the last package is not in the order");
 }
 
-/** The core of a body of statements, one value a line. */
+/** Returns the printed core tree of some statements, with one string per value. */
 function core(body: string): readonly string[] {
   const phase = resolveLast(`package T\n${body}`);
   if (!phase.ok) throw new Error(JSON.stringify(phase.problems));
-  const text = coreText(phase.product);
+  const text = createCorePrinter(phase.product);
   return phase.product.values.map(text.value);
 }
 
 type Row = readonly [source: string, ...core: readonly string[]];
 
-function rows(name: string, table: readonly Row[]): void {
+function describeDesugaring(name: string, table: readonly Row[]): void {
   describe(name, () => {
     for (const [source, ...expected] of table) {
       test(source, () => expect(core(source)).toEqual(expected));
@@ -45,20 +47,20 @@ function rows(name: string, table: readonly Row[]): void {
   });
 }
 
-rows("names", [
+describeDesugaring("name resolution and shadowing", [
   ["x = 1\nx = x.add(1)\ny = x", "x = 1", "x$1 = (^add @x 1)", "y = @x$1"],
-  // The written name comes too late to be given to the earlier binding of `x`.
+  // The source already uses `x$1`, so the second `x` is renamed to `x$2`.
   ["x = 1\n`x$1` = 2\nx = 3", "x = 1", "x$1 = 2", "x$2 = 3"],
   ["x = 1\nf = x -> x", "x = 1", "f = (fn (x) x)"],
   ["f = x -> x -> x", "f = (fn (x) (fn (x.2) x.2))"],
   ["y = (\n  x = 1\n  x = x.add(x)\n  x\n)", "y = (let (x 1) (x.2 (^add x x)) x.2)"],
   ["add = 3\ny = add", "add = 3", "y = @add"],
-  // Sugar means Predef, whatever the program calls by that name.
+  // Desugaring refers to Predef even if the program shadows the name.
   [`concat_String = 3\ny = "\${'a'}"`, "concat_String = 3", 'y = (^concat_String ["a"])'],
   ["operator + = add\nz = 1 + 2", "+ = ^add", "z = (@+ 1 2)"],
 ]);
 
-rows("recursion is found by use", [
+describeDesugaring("a def is marked recursive only if it refers to itself", [
   ["def f(x): f(x)", "rec f = (fn (x) (@f x))"],
   ["def f(x): x", "f = (fn (x) x)"],
   ["def f(f): f", "f = (fn (f) f)"],
@@ -68,7 +70,7 @@ rows("recursion is found by use", [
   ["y = (\n  def g(n): n\n  g(1)\n)", "y = (let (g (fn (n) n)) (g 1))"],
 ]);
 
-rows("functions", [
+describeDesugaring("desugaring of functions and parameters", [
   ["def f(a, b)(c): (a, b, c)", "f = (fn (a b) (fn (c) (Tuple3 a b c)))"],
   ["def f(): 1", "f = (fn (_argument:Unit) (parameter _argument (Unit 1)))"],
   ["f = x -> x\ny = f()", "f = (fn (x) x)", "y = (@f Unit)"],
@@ -84,7 +86,7 @@ rows("functions", [
   ["def f(x, x): x", "f = (fn (x x.2) x.2)"],
 ]);
 
-rows("type variables", [
+describeDesugaring("scoping of type variables", [
   ["def f(x: a) -> a: x", "f = (forall [a] (fn (x:a) (: x a)))"],
   ["e: List[a] = []", "e = (forall [a] (: [] List[a]))"],
   ["f = (x: a) -> x", "f = (forall [a] (fn (x:a) x))"],
@@ -94,7 +96,7 @@ rows("type variables", [
     "def f(x: a):\n  def g(y: a): y\n  g(x)",
     "f = (forall [a] (fn (x:a) (let (g (fn (y:a) y)) (g x))))",
   ],
-  // It has its own when only a body mentions it, and always with a list.
+  // The nested def gets its own variable if the outer def mentions it only in its body, or if the nested def lists it.
   [
     "def f(x):\n  y: List[a] = []\n  def g(z: a): z\n  g(y)",
     "f = (forall [a] (fn (x) (let (y (: [] List[a])) (g (forall [a$1] (fn (z:a$1) z))) (g y))))",
@@ -103,7 +105,7 @@ rows("type variables", [
     "def f(x: a):\n  def g[a](y: a): y\n  g(x)",
     "f = (forall [a] (fn (x:a) (let (g (forall [a$1] (fn (y:a$1) y))) (g x))))",
   ],
-  // A variable that is quantified around a finished part keeps clear of the names in there.
+  // An outer variable that first appears after a nested def is renamed to avoid that def's variables.
   [
     "def f(x):\n  def g(z: a): z\n  y: List[a] = []\n  g(y)",
     "f = (forall [a$1] (fn (x) (let (g (forall [a] (fn (z:a) z))) (y (: [] List[a$1])) (g y))))",
@@ -117,7 +119,7 @@ rows("type variables", [
   ["external def f[a](x: a, y: Int) -> a", "f : forall a. Fn2[a, Int, a]"],
 ]);
 
-rows("top-level patterns", [
+describeDesugaring("desugaring of top-level patterns", [
   [
     "(a, b) = (1, 2)",
     "_pattern = (Tuple2 1 2)",
@@ -144,7 +146,7 @@ rows("top-level patterns", [
   ["x: Int = 1", "x = (: 1 Int)"],
 ]);
 
-rows("blocks", [
+describeDesugaring("desugaring of blocks", [
   ["y = (\n  a = 1\n  b: Int = 2\n  (a, b)\n)", "y = (let (a 1) (b (: 2 Int)) (Tuple2 a b))"],
   [
     "y = (\n  a = 1\n  (b, _) = a\n  c = b\n  c\n)",
@@ -159,11 +161,11 @@ rows("blocks", [
     "def f(g):\n  (a, _) <- g\n  a",
     "f = (fn (g) (g (fn (_argument) (bind _argument ((Tuple2 a _) a)))))",
   ],
-  // An operator is no call to put one more argument into.
+  // An operator expression does not take the continuation as an extra argument.
   ["def f(g, `+`):\n  a <- g + g\n  a", "f = (fn (g +) ((+ g g) (fn (a) a)))"],
 ]);
 
-rows("conditions", [
+describeDesugaring("desugaring of conditions and matches", [
   ["def f(c): 1 if c else 2", "f = (fn (c) (if c (True 1) (False 2)))"],
   [
     "def f(c):\n  if c: 1\n  elif c: 2\n  else: 3",
@@ -195,7 +197,7 @@ rows("conditions", [
   ],
 ]);
 
-rows("collections and text", [
+describeDesugaring("desugaring of lists, dicts, tuples and interpolated strings", [
   ["x = [1, *[2], 3]", "x = [1 *[2] 3]"],
   ["x = [a for a in []]", "x = (^map_List [] (fn (a) a))"],
   ["x = [*a for a in []]", "x = (^flat_map_List [] (fn (a) a))"],
@@ -208,7 +210,7 @@ rows("collections and text", [
     "x = (^flat_map_List [] (fn (o) (if-matches o ((Some a) [a]) (_ []))))",
   ],
   ["x = {}", "x = (^empty_Dict ^string_Order)"],
-  // From the last entry to the first.
+  // Entries are added from last to first.
   [
     "x = {'a': 1, 'b': 2}",
     'x = (let (_dict (^empty_Dict ^string_Order)) (_dict.2 (^add_key _dict "b" 2)) (^add_key _dict.2 "a" 1))',
@@ -221,7 +223,7 @@ rows("collections and text", [
   ["x = ()\ny = (1,)", "x = Unit", "y = (Tuple1 1)"],
 ]);
 
-rows("records", [
+describeDesugaring("desugaring of records", [
   ["struct P(a, b)\nx = P { b: 1, a: 2 }", "x = (P 2 1)"],
   ["struct P(a, b)\na = 1\nx = P { b: 1, a }", "a = 1", "x = (P @a 1)"],
   [
@@ -254,7 +256,7 @@ rows("records", [
   ["struct P(a, b)\nf = P(b, ...) -> b", "f = (fn (_argument) (parameter _argument ((P b _) b)))"],
 ]);
 
-describe("type declarations", () => {
+describe("resolution of type declarations", () => {
   const table = [
     ["struct U", "U[] U()"],
     ["struct P(x, y: b, z)", "P[b a c] P(x: a, y: b, z: c)"],
@@ -269,7 +271,7 @@ describe("type declarations", () => {
       "type P[k] = List[k]\nstruct S(x: P[Int], y: (P[a], Int) -> ())",
       "S[a] S(x: List[Int], y: Fn2[List[a], Int, Unit])",
     ],
-    // Without its argument the alias is the type that would take it.
+    // An alias without its argument expands to the type constructor.
     ["type P[k] = List[k]\nstruct H[f: * -> *](x: f[Int])\nstruct S(h: H[P])", "S[] S(h: H[List])"],
     ["type P[k] = forall a. (a, k)\nstruct S(x: P[a])", "S[a] S(x: forall a$1. Tuple2[a$1, a])"],
   ] as const;
@@ -277,12 +279,12 @@ describe("type declarations", () => {
     test(source, () => {
       const phase = resolveLast(`package T\n${source}`);
       if (!phase.ok) throw new Error(JSON.stringify(phase.problems));
-      expect(phase.product.types.map(coreText(phase.product).type).at(-1)).toBe(expected);
+      expect(phase.product.types.map(createCorePrinter(phase.product).type).at(-1)).toBe(expected);
     });
   }
 });
 
-describe("packages", () => {
+describe("resolution of imports", () => {
   const exporter = `package A
 export (x, T(), Opaque, f)
 x = 1
@@ -294,7 +296,7 @@ hidden = 2`;
   const imported = (text: string): readonly string[] => {
     const phase = resolveLast(exporter, text);
     if (!phase.ok) throw new Error(JSON.stringify(phase.problems));
-    return phase.product.values.map(coreText(phase.product).value);
+    return phase.product.values.map(createCorePrinter(phase.product).value);
   };
 
   test("an import refers to the last binding of the exported name", () => {
@@ -336,7 +338,7 @@ function findProblems(...texts: readonly string[]): readonly string[] {
 }
 
 describe("resolution problems", () => {
-  // Each source stands below a line `package T`.
+  // Each source follows a `package T` line, so it starts on line 2.
   const table: readonly Row[] = [
     ["x = nope", "VarNotInScope 2:5"],
     ["x = nope(no, 1)", "VarNotInScope 2:5", "VarNotInScope 2:10"],
@@ -417,13 +419,13 @@ describe("resolution problems", () => {
   test("only the value that has an error is marked as broken", () => {
     const text = "package T\nfrom A import nope\na = nope\nb = 1\nc = zz\nd = c";
     const phase = resolveLast("package A", text);
-    if (!phase.ok) throw new Error("values do not stop a package");
+    if (!phase.ok) throw new Error("an error in a value should not fail the package");
     const broken = phase.product.values.map((it) => it.tag === "value" && it.broken);
     expect(broken).toEqual([true, false, true, false]);
   });
 });
 
-describe("large programs need no deep stack", () => {
+describe("resolves a construct with 10,000 parts without overflowing the stack", () => {
   const count = 10_000;
   const lines = (line: (index: number) => string): string =>
     Array.from({ length: count }, (_, index) => line(index)).join("");

@@ -22,14 +22,18 @@ export function resolve(
   syntax: PackageSyntax,
   imports: ReadonlyMap<string, ResolvedPackage>,
 ): PhaseResult<ResolvedPackage> {
-  const scope = emptyScope(syntax);
+  const scope = createEmptyScope(syntax);
   const opened = openImports(scope, syntax, imports);
-  const { types, values, sound } = resolveStatements(createResolveContext(scope), syntax);
+  const { types, values, declarationsValid } = resolveStatements(
+    createResolveContext(scope),
+    syntax,
+  );
   const exports = resolveExports(scope, syntax, types);
-  const [exposes, another] = syntax.exposes;
-  if (another !== undefined) report(scope, another.region, { code: "DuplicateExposes" });
+  const [exposes, duplicateExposes] = syntax.exposes;
+  if (duplicateExposes !== undefined)
+    report(scope, duplicateExposes.region, { code: "DuplicateExposes" });
   const { problems } = scope;
-  if (!sound) return { ok: false, problems };
+  if (!declarationsValid) return { ok: false, problems };
   const product: ResolvedPackage = {
     path: syntax.path,
     name: syntax.name.text,
@@ -46,7 +50,7 @@ export function resolve(
   return { ok: true, product, problems };
 }
 
-function emptyScope(syntax: PackageSyntax): ResolverScope {
+function createEmptyScope(syntax: PackageSyntax): ResolverScope {
   return {
     path: syntax.path,
     package: syntax.name.text,
@@ -71,7 +75,7 @@ type Statements = {
   readonly types: readonly TypeDeclaration[];
   readonly values: readonly TopLevel[];
   /** False after an error in a type declaration or an external. */
-  readonly sound: boolean;
+  readonly declarationsValid: boolean;
 };
 
 function resolveStatements(context: ResolveContext, syntax: PackageSyntax): Statements {
@@ -80,7 +84,7 @@ function resolveStatements(context: ResolveContext, syntax: PackageSyntax): Stat
   const values: TopLevel[] = [];
   scope.broken = false;
   reportDuplications(scope, syntax);
-  let sound = !scope.broken;
+  let declarationsValid = !scope.broken;
   for (const statement of syntax.statements) {
     switch (statement.tag) {
       case "binding":
@@ -90,21 +94,21 @@ function resolveStatements(context: ResolveContext, syntax: PackageSyntax): Stat
       case "external-value":
         scope.broken = false;
         values.push(...resolveValueStatement(context, statement));
-        sound &&= !scope.broken;
+        declarationsValid &&= !scope.broken;
         break;
       default: {
         scope.broken = false;
         const { declaration, defaults } = resolveTypeStatement(context, statement);
-        sound &&= !scope.broken;
+        declarationsValid &&= !scope.broken;
         values.push(...defaults);
         if (declareType(scope, statement, declaration)) types.push(declaration);
       }
     }
   }
-  return { types, values, sound };
+  return { types, values, declarationsValid };
 }
 
-/** Puts a type and its constructors into scope. The first of two declarations stays. */
+/** Puts a type and its constructors into scope. Returns false for a duplicate declaration, because the first one wins. */
 function declareType(
   scope: ResolverScope,
   { region }: TypeStatement,
@@ -113,8 +117,8 @@ function declareType(
   if (scope.defined.types.get(declaration.name) !== region) return false;
   const { package: owner, name } = declaration;
   scope.types.set(name, { tag: "type", package: owner, name, declaration, import: undefined });
-  for (const [written, meaning] of listConstructors(declaration)) {
-    scope.constructors.set(written, { tag: "constructor", ...meaning, import: undefined });
+  for (const [constructorName, entry] of listConstructors(declaration)) {
+    scope.constructors.set(constructorName, { tag: "constructor", ...entry, import: undefined });
   }
   return true;
 }

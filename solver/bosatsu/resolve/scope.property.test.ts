@@ -19,13 +19,13 @@ type Term =
     }
   | { readonly tag: "call"; readonly parts: readonly Term[] };
 
-/** The uses in reading order: for each, which binder it belongs to, counted in reading order. */
+/** A term's source text and, for each variable use, the index of its binder. Uses and binders are both in source order. */
 type PrintedTerm = { readonly text: string; readonly uses: readonly number[] };
 
 type Environment = ReadonlyMap<string, number>;
 
-/** Writes a term and says by hand what each use means. `binder` counts the binders so far. */
-function write(term: Term, scope: Environment, counter: { binder: number }): PrintedTerm {
+/** Prints a term and computes the expected binder of each use. `counter.binder` counts the binders so far. */
+function printTerm(term: Term, scope: Environment, counter: { binder: number }): PrintedTerm {
   const bindAll = (names: readonly string[], outer: Environment): Environment => {
     const inner = new Map(outer);
     for (const name of names) {
@@ -41,26 +41,26 @@ function write(term: Term, scope: Environment, counter: { binder: number }): Pri
     }
     case "lambda": {
       const inner = bindAll(term.names, scope);
-      const { text, uses } = write(term.body, inner, counter);
+      const { text, uses } = printTerm(term.body, inner, counter);
       return { text: `((${term.names.join(", ")}) -> ${text})`, uses };
     }
     case "let": {
-      // The name comes first in the text, and its scope begins behind the value.
+      // The name comes first in the text, but its scope starts after the value.
       const inner = bindAll([term.name], scope);
-      const value = write(term.value, scope, counter);
-      const body = write(term.body, inner, counter);
+      const value = printTerm(term.value, scope, counter);
+      const body = printTerm(term.body, inner, counter);
       const text = `(\n  ${term.name} = ${value.text}\n  ${body.text})`;
       return { text, uses: [...value.uses, ...body.uses] };
     }
     case "match": {
-      const on = write(term.on, scope, counter);
+      const on = printTerm(term.on, scope, counter);
       const inner = bindAll(term.names, scope);
-      const body = write(term.body, inner, counter);
+      const body = printTerm(term.body, inner, counter);
       const text = `(match ${on.text}: case [${term.names.join(", ")}, *_]: ${body.text})`;
       return { text, uses: [...on.uses, ...body.uses] };
     }
     case "call": {
-      const parts = term.parts.map((part) => write(part, scope, counter));
+      const parts = term.parts.map((part) => printTerm(part, scope, counter));
       const text = `f(${parts.map((part) => part.text).join(", ")})`;
       return { text, uses: parts.flatMap((part) => part.uses) };
     }
@@ -95,8 +95,11 @@ for (const syntax of order.ok ? order.product : []) {
   if (phase.ok) library.set(syntax.name.text, phase.product);
 }
 
-/** The same from core: binders by their place in the text, uses by the id they carry. */
-function resolvedUses(text: string): readonly number[] {
+/**
+ * Returns the binder index of each use according to the resolver. Binders are numbered in source order and matched to
+ * uses by id.
+ */
+function getResolvedUses(text: string): readonly number[] {
   const parsed = parse({ path: "t", text });
   if (!parsed.ok) throw new Error(`${text}\n${JSON.stringify(parsed.problems)}`);
   const phase = resolve(parsed.product, library);
@@ -150,9 +153,9 @@ function patternLocals(pattern: CorePattern): readonly Local[] {
 
 test("property: every use carries the id of the innermost binder of its name", () => {
   fc.assert(
-    fc.property(term, (random) => {
-      const { text, uses } = write(random, new Map(), { binder: 0 });
-      expect(resolvedUses(`package T\nf = 0\nv = ${text}\n`)).toEqual(uses);
+    fc.property(term, (generatedTerm) => {
+      const { text, uses } = printTerm(generatedTerm, new Map(), { binder: 0 });
+      expect(getResolvedUses(`package T\nf = 0\nv = ${text}\n`)).toEqual(uses);
     }),
     { numRuns: 500 },
   );

@@ -5,11 +5,11 @@ import type { Statement } from "../tree/syntax.ts";
 import type { Kind } from "../tree/type.ts";
 import { arityMax } from "../tree/type.ts";
 
-/** An import that is marked when something mentions it. */
+/** Records whether an import has been used. */
 export type ImportUse = { used: boolean };
 
 /** A top-level name. `poisoned` means that its import failed, which was reported there. */
-type GlobalMeaning =
+type GlobalEntry =
   | {
       readonly tag: "global";
       readonly package: string;
@@ -19,7 +19,7 @@ type GlobalMeaning =
     }
   | { readonly tag: "poisoned" };
 
-export type ConstructorMeaning =
+export type ConstructorScopeEntry =
   | {
       readonly tag: "constructor";
       readonly variant: ConstructorDeclaration;
@@ -28,7 +28,7 @@ export type ConstructorMeaning =
     }
   | { readonly tag: "poisoned" };
 
-type TypeMeaning =
+type TypeEntry =
   | {
       readonly tag: "type";
       readonly package: string;
@@ -39,7 +39,10 @@ type TypeMeaning =
     }
   | { readonly tag: "poisoned" };
 
-/** A type variable in scope. `name` is what core calls it; inner ones that clash get another. */
+/**
+ * A type variable in scope. `name` is its name in the core tree, which differs from `written` if it clashes with an
+ * outer variable.
+ */
 export type TypeVariable = {
   readonly written: string;
   readonly name: string;
@@ -49,7 +52,7 @@ export type TypeVariable = {
   used: boolean;
 };
 
-/** `open` takes in variables that nothing declares. */
+/** A scope of type variables. An `open` frame implicitly declares the variables that are used without a declaration. */
 export type VariableFrame = {
   readonly variables: Map<string, TypeVariable>;
   readonly open: boolean;
@@ -63,10 +66,10 @@ export type VariableFrame = {
 export type ResolverScope = {
   readonly path: string;
   readonly package: string;
-  readonly values: Map<string, GlobalMeaning>;
-  readonly constructors: Map<string, ConstructorMeaning>;
-  readonly types: Map<string, TypeMeaning>;
-  /** What the package itself defines, wherever: to tell "not yet" from "not at all". */
+  readonly values: Map<string, GlobalEntry>;
+  readonly constructors: Map<string, ConstructorScopeEntry>;
+  readonly types: Map<string, TypeEntry>;
+  /** All definitions in the package, including later ones, to tell a use before definition from an unknown name. */
   readonly defined: Definitions;
   readonly locals: Map<string, Local[]>;
   readonly trail: string[];
@@ -75,7 +78,7 @@ export type ResolverScope = {
   readonly variableNames: Set<string>;
   readonly usedLocals: Set<LocalId>;
   readonly usedGlobals: Set<string>;
-  /** Top-level names given out so far. */
+  /** The top-level names assigned so far. */
   readonly globalNames: Set<string>;
   readonly problems: Problem[];
   /** True once the current top-level value cannot be given to later phases. */
@@ -84,7 +87,7 @@ export type ResolverScope = {
 };
 
 export type Definitions = {
-  /** The statements of the package as written, for questions that only a message asks. */
+  /** The statements of the package as written, used only to improve error messages. */
   readonly statements: readonly Statement[];
   readonly values: ReadonlyMap<string, readonly Region[]>;
   readonly types: ReadonlyMap<string, Region>;
@@ -109,10 +112,10 @@ export function bind(scope: ResolverScope, local: Local): void {
   scope.trail.push(local.name);
 }
 
-/** Runs `inside` and forgets the locals that it bound. */
-export function scoped<Result>(scope: ResolverScope, inside: () => Result): Result {
+/** Runs `body`, then removes the locals that it bound from the scope. */
+export function withLocalScope<Result>(scope: ResolverScope, body: () => Result): Result {
   const mark = scope.trail.length;
-  const result = inside();
+  const result = body();
   while (scope.trail.length > mark) {
     const name = scope.trail.pop();
     if (name === undefined) throw new Error(`the trail of ${scope.path} is shorter than ${mark}`);
@@ -125,14 +128,14 @@ export function findLocal(scope: ResolverScope, name: string): Local | undefined
   return scope.locals.get(name)?.at(-1);
 }
 
-/** Returns every value name that may be mentioned here, made-up ones apart. */
-export function visibleValues(scope: ResolverScope): readonly string[] {
+/** Returns every value name in scope, except generated ones. */
+export function listVisibleValues(scope: ResolverScope): readonly string[] {
   const locals = [...scope.locals].filter(([, stack]) => stack.length > 0).map(([name]) => name);
   return [...locals, ...scope.values.keys()].filter((name) => !name.startsWith("_"));
 }
 
 /** Returns a top-level name that is new in the package: `name`, else `name$1`, `name$2`, … */
-export function uniqueName(scope: ResolverScope, name: string): string {
+export function reserveUniqueName(scope: ResolverScope, name: string): string {
   let unique = name;
   for (let count = 1; scope.globalNames.has(unique); count += 1) unique = `${name}$${count}`;
   scope.globalNames.add(unique);
@@ -140,10 +143,10 @@ export function uniqueName(scope: ResolverScope, name: string): string {
 }
 
 /** Returns a name for a generated value that collides with no name in the source. */
-export function hiddenName(scope: ResolverScope, name: string): string {
+export function reserveGeneratedName(scope: ResolverScope, name: string): string {
   let hidden = name;
   for (let count = 1; scope.defined.values.has(hidden); count += 1) hidden = `${name}$${count}`;
-  return uniqueName(scope, hidden);
+  return reserveUniqueName(scope, hidden);
 }
 
 /** Reports a tuple or a constructor with more than `arityMax` parts. */

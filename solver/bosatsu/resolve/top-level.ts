@@ -2,17 +2,17 @@ import type { Expr, TopLevel } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import type { Def, Pattern, Statement } from "../tree/syntax.ts";
 import type { Type } from "../tree/type.ts";
-import { annotated, takeAnnotation } from "./annotation.ts";
+import { applyAnnotation, takeAnnotation } from "./annotation.ts";
 import type { ResolveContext } from "./context.ts";
-import { quantified, reportUnusedVariables, resolveDefinition, startBody } from "./definition.ts";
-import { localExpr, matchOne } from "./lambda.ts";
+import { quantifyExpr, reportUnusedVariables, resolveDefinition, startBody } from "./definition.ts";
+import { buildSingleBranchMatch, localExpr } from "./lambda.ts";
 import { predefConstructor } from "./lookup.ts";
 import { resolvePattern } from "./pattern.ts";
-import { keepOnly, patternNames } from "./pattern-names.ts";
+import { getPatternNames, keepOnlyName } from "./pattern-names.ts";
 import type { ResolverScope } from "./scope.ts";
-import { findLocal, hiddenName, scoped, uniqueName } from "./scope.ts";
+import { findLocal, reserveGeneratedName, reserveUniqueName, withLocalScope } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
-import { boundVariables, declareVariables, popFrame, pushFrame } from "./type-variables.ts";
+import { declareVariables, getBoundVariables, popFrame, pushFrame } from "./type-variables.ts";
 
 type StatementOf<Tag extends Statement["tag"]> = Extract<Statement, { readonly tag: Tag }>;
 
@@ -34,7 +34,7 @@ export function resolveValueStatement(
 function resolveTopLevelDef(context: ResolveContext, def: Def, region: Region): TopLevel {
   const { scope } = context;
   const written = def.name.text;
-  const name = uniqueName(scope, written);
+  const name = reserveUniqueName(scope, written);
   define(scope, written, name);
   scope.usedGlobals.clear();
   const { value, broken } = quantifyFreeVariables(scope, () => resolveDefinition(context, def));
@@ -50,19 +50,19 @@ function define(scope: ResolverScope, written: string, name: string): void {
 /** Quantifies the type variables that nothing inside binds, once around the whole definition. */
 function quantifyFreeVariables(
   scope: ResolverScope,
-  inside: () => Expr,
+  resolveBody: () => Expr,
 ): { readonly value: Expr; readonly broken: boolean } {
   scope.broken = false;
   scope.variableNames.clear();
   const frame = pushFrame(scope, true);
-  const body = inside();
+  const body = resolveBody();
   popFrame(scope, frame);
-  return { value: quantified(boundVariables(frame), body), broken: scope.broken };
+  return { value: quantifyExpr(getBoundVariables(frame), body), broken: scope.broken };
 }
 
 // Bindings
 
-type Bound = {
+type BoundValue = {
   readonly name: string;
   readonly written: string | undefined;
   readonly value: Expr;
@@ -81,65 +81,74 @@ function resolveBinding(
 }
 
 /** Resolves a top-level binding. A pattern with at most one name gives one value. */
-function bindPattern(context: ResolveContext, statement: StatementOf<"binding">): readonly Bound[] {
+function bindPattern(
+  context: ResolveContext,
+  statement: StatementOf<"binding">,
+): readonly BoundValue[] {
   const { scope } = context;
   const { pattern, region } = statement;
-  const [name, ...others] = patternNames(pattern);
-  if (others.length > 0) return projections(context, statement);
+  const [name, ...others] = getPatternNames(pattern);
+  if (others.length > 0) return buildProjections(context, statement);
   const bound = quantifyFreeVariables(scope, () => {
-    const { bare, value } = annotatedValue(context, statement);
+    const { bare, value } = resolveAnnotatedValue(context, statement);
     if (bare.tag === "name" || bare.tag === "wildcard") return value;
-    return projection(context, bare, value, { region, name });
+    return buildProjection(context, bare, value, { region, name });
   });
   return [
     name === undefined
-      ? { name: hiddenName(scope, "_ignored"), written: undefined, ...bound }
-      : { name: uniqueName(scope, name), written: name, ...bound },
+      ? { name: reserveGeneratedName(scope, "_ignored"), written: undefined, ...bound }
+      : { name: reserveUniqueName(scope, name), written: name, ...bound },
   ];
 }
 
-/** The value is resolved before its names are in scope. */
-function annotatedValue(
+/** Resolves a binding's value and applies its annotation, before the pattern's names are in scope. */
+function resolveAnnotatedValue(
   context: ResolveContext,
   { pattern, value }: StatementOf<"binding">,
 ): { readonly bare: Pattern; readonly value: Expr } {
   const { scope } = context;
   const { bare, annotation } = takeAnnotation(scope, pattern);
   startBody(scope);
-  return { bare, value: annotated(context.expression(value), annotation) };
+  return { bare, value: applyAnnotation(context.expression(value), annotation) };
 }
 
 /** Splits a pattern with several names into a hidden value and one projection for each name. */
-function projections(context: ResolveContext, statement: StatementOf<"binding">): readonly Bound[] {
+function buildProjections(
+  context: ResolveContext,
+  statement: StatementOf<"binding">,
+): readonly BoundValue[] {
   const { scope } = context;
   const { region, value, pattern } = statement;
-  const hidden = hiddenName(scope, "_pattern");
-  const generalized = quantifyFreeVariables(scope, () => annotatedValue(context, statement).value);
+  const hidden = reserveGeneratedName(scope, "_pattern");
+  const generalized = quantifyFreeVariables(
+    scope,
+    () => resolveAnnotatedValue(context, statement).value,
+  );
   const owner = { package: scope.package, name: hidden };
   const scrutinee: Expr = { tag: "global", ...owner, written: hidden, region: value.region };
   const bare = pattern.tag === "annotated" ? pattern.pattern : pattern;
-  const taken = [...patternNames(bare)].map((name): Bound => {
-    const projectedPattern = keepOnly(bare, name);
+  const projected = [...getPatternNames(bare)].map((name): BoundValue => {
+    const projectedPattern = keepOnlyName(bare, name);
     const part = quantifyFreeVariables(scope, () =>
-      projection(context, projectedPattern, scrutinee, { region, name }),
+      buildProjection(context, projectedPattern, scrutinee, { region, name }),
     );
-    return { name: uniqueName(scope, name), written: name, ...part };
+    return { name: reserveUniqueName(scope, name), written: name, ...part };
   });
-  return [{ name: hidden, written: undefined, ...generalized }, ...taken];
+  return [{ name: hidden, written: undefined, ...generalized }, ...projected];
 }
 
-function projection(
+function buildProjection(
   { scope }: ResolveContext,
   pattern: Pattern,
   scrutinee: Expr,
   { region, name }: { readonly region: Region; readonly name: string | undefined },
 ): Expr {
-  return scoped(scope, () => {
+  return withLocalScope(scope, () => {
     const resolved = resolvePattern(scope, pattern);
     const local = name === undefined ? undefined : findLocal(scope, name);
     const body =
       local === undefined ? predefConstructor("Unit", region) : localExpr(local, local.region);
-    return matchOne(scrutinee, resolved, body, { origin: "bind", region });
+    return buildSingleBranchMatch(scrutinee, resolved, body, { origin: "bind", region });
   });
 }
 
@@ -157,9 +166,9 @@ function resolveExternal(
   const type = resolveType(scope, statement.type);
   popFrame(scope, frame);
   reportUnusedVariables(scope, statement, frame, repeated);
-  const name = uniqueName(scope, written);
+  const name = reserveUniqueName(scope, written);
   define(scope, written, name);
-  const vars = boundVariables(frame);
+  const vars = getBoundVariables(frame);
   const generalized: Type = vars.length === 0 ? type : { tag: "forall", vars, body: type };
   return { tag: "external", name, type: generalized, region };
 }

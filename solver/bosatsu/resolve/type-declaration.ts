@@ -5,12 +5,12 @@ import type {
   TypeDeclaration,
 } from "../tree/core.ts";
 import type { Statement, TypeParameter, Variant } from "../tree/syntax.ts";
-import { availableName } from "../tree/tidy-type.ts";
+import { findAvailableName } from "../tree/tidy-type.ts";
 import { unitType } from "../tree/type.ts";
 import type { ResolveContext } from "./context.ts";
-import type { FieldOutcome } from "./field.ts";
+import type { ResolvedField } from "./field.ts";
 import { resolveField, toDeclaredParameter } from "./field.ts";
-import type { ConstructorMeaning, ResolverScope, VariableFrame } from "./scope.ts";
+import type { ConstructorScopeEntry, ResolverScope, VariableFrame } from "./scope.ts";
 import { checkWidth, report } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 import { declareVariables, getParameterNames, popFrame, pushFrame } from "./type-variables.ts";
@@ -31,7 +31,7 @@ export function resolveTypeStatement(
 ): DeclarationOutcome {
   const { scope } = context;
   scope.variableNames.clear();
-  const before = scope.types.get(statement.name.text);
+  const previous = scope.types.get(statement.name.text);
   if (statement.tag !== "alias") {
     const name = statement.name.text;
     const self = { tag: "type", package: scope.package, name, declaration: undefined } as const;
@@ -40,8 +40,8 @@ export function resolveTypeStatement(
   const frame = pushFrame(scope, true);
   const outcome = declare(context, statement, frame);
   popFrame(scope, frame);
-  if (before === undefined) scope.types.delete(statement.name.text);
-  else scope.types.set(statement.name.text, before);
+  if (previous === undefined) scope.types.delete(statement.name.text);
+  else scope.types.set(statement.name.text, previous);
   return outcome;
 }
 
@@ -55,16 +55,16 @@ function declare(
   if (repeated.length > 0) reportRepeated(scope, statement, repeated);
   switch (statement.tag) {
     case "struct":
-      return structDeclaration(context, statement, frame);
+      return resolveStruct(context, statement, frame);
     case "enum":
-      return enumDeclaration(context, statement, frame);
+      return resolveEnum(context, statement, frame);
     case "alias": {
       const type = resolveType(scope, statement.type);
-      reportUncovered(scope, statement, unlisted(statement, frame));
-      return plainDeclaration(scope, statement, frame, { tag: "alias", type });
+      reportUnlistedVariables(scope, statement, findUnlistedVariables(statement, frame));
+      return buildDeclaration(scope, statement, frame, { tag: "alias", type });
     }
     case "external-struct":
-      return plainDeclaration(scope, statement, frame, { tag: "external" });
+      return buildDeclaration(scope, statement, frame, { tag: "external" });
   }
 }
 
@@ -81,7 +81,7 @@ function reportRepeated(
   });
 }
 
-function plainDeclaration(
+function buildDeclaration(
   scope: ResolverScope,
   statement: TypeStatement,
   frame: VariableFrame,
@@ -93,7 +93,7 @@ function plainDeclaration(
   return { declaration: { package: scope.package, name, params, body, region }, defaults: [] };
 }
 
-/** Returns the listed parameters, then the variables that were met and not listed. */
+/** Returns the listed parameters, followed by the variables that are used but not listed. */
 function collectParameters(
   statement: TypeStatement,
   frame: VariableFrame,
@@ -107,13 +107,13 @@ function collectParameters(
   });
 }
 
-function unlisted(statement: TypeStatement, frame: VariableFrame): readonly string[] {
+function findUnlistedVariables(statement: TypeStatement, frame: VariableFrame): readonly string[] {
   const listed = new Set(getParameterNames(statement.typeParameters ?? []));
   return [...frame.variables.keys()].filter((name) => !listed.has(name));
 }
 
 /** Reports type variables that an explicit parameter list omits. */
-function reportUncovered(
+function reportUnlistedVariables(
   scope: ResolverScope,
   statement: TypeStatement,
   missing: readonly string[],
@@ -125,7 +125,7 @@ function reportUncovered(
 
 // Structs
 
-function structDeclaration(
+function resolveStruct(
   context: ResolveContext,
   statement: StatementOf<"struct">,
   frame: VariableFrame,
@@ -134,15 +134,15 @@ function structDeclaration(
   const { name, fields, region } = statement;
   const variant: Variant = { name, typeParameters: undefined, fields, region };
   const outcome = resolveVariant(context, statement, variant, 0);
-  const constructors = nameUntyped(frame, [outcome]);
-  reportUncovered(scope, statement, unlisted(statement, frame));
-  const { declaration } = plainDeclaration(scope, statement, frame, { tag: "data", constructors });
+  const constructors = addParametersForUntypedFields(frame, [outcome]);
+  reportUnlistedVariables(scope, statement, findUnlistedVariables(statement, frame));
+  const { declaration } = buildDeclaration(scope, statement, frame, { tag: "data", constructors });
   return { declaration, defaults: outcome.defaults };
 }
 
 // Enums
 
-function enumDeclaration(
+function resolveEnum(
   context: ResolveContext,
   statement: StatementOf<"enum">,
   frame: VariableFrame,
@@ -150,26 +150,31 @@ function enumDeclaration(
   const { scope } = context;
   const { variants } = statement;
   const outcomes: VariantOutcome[] = [];
-  const before = variants.map(
+  const previous = variants.map(
     ({ name }) => [name.text, scope.constructors.get(name.text)] as const,
   );
   const hasDefaults = variants.some(({ fields }) => fields.some((field) => field.default));
   for (const [index, variant] of variants.entries()) {
-    const known = frame.variables.size;
+    const variableCountBefore = frame.variables.size;
     outcomes.push(resolveVariant(context, statement, variant, index));
-    reportUnscoped(scope, statement, variant, [...frame.variables.keys()].slice(known));
+    reportUnscoped(
+      scope,
+      statement,
+      variant,
+      [...frame.variables.keys()].slice(variableCountBefore),
+    );
     if (hasDefaults) declareResolvedVariants(scope, statement, outcomes);
   }
-  for (const [name, meaning] of before) restore(scope, name, meaning);
+  for (const [name, entry] of previous) restore(scope, name, entry);
   reportAmbiguous(scope, statement, frame);
-  const constructors = nameUntyped(frame, outcomes);
-  const { declaration } = plainDeclaration(scope, statement, frame, { tag: "data", constructors });
+  const constructors = addParametersForUntypedFields(frame, outcomes);
+  const { declaration } = buildDeclaration(scope, statement, frame, { tag: "data", constructors });
   return { declaration, defaults: outcomes.flatMap(({ defaults }) => defaults) };
 }
 
 /**
- * Makes the variants that are resolved known to the defaults of those after them. Parameters, and the
- * types of fields that say none, are not known yet: no default depends on them here.
+ * Puts the resolved variants into scope for the defaults of later variants. The type's parameters and the types of
+ * unannotated fields are not known yet, but resolving a default does not need them.
  */
 function declareResolvedVariants(
   scope: ResolverScope,
@@ -194,9 +199,13 @@ function declareResolvedVariants(
   }
 }
 
-function restore(scope: ResolverScope, name: string, before: ConstructorMeaning | undefined): void {
-  if (before === undefined) scope.constructors.delete(name);
-  else scope.constructors.set(name, before);
+function restore(
+  scope: ResolverScope,
+  name: string,
+  previous: ConstructorScopeEntry | undefined,
+): void {
+  if (previous === undefined) scope.constructors.delete(name);
+  else scope.constructors.set(name, previous);
 }
 
 /** Reports a variant's undeclared type variables, if the enum or any variant has a parameter list. */
@@ -215,7 +224,10 @@ function reportUnscoped(
   }
 }
 
-/** A listed parameter that nothing mentions may have been meant for the field without a type. */
+/**
+ * Reports an enum with both an unused parameter and an untyped field, since the parameter may have been meant for that
+ * field.
+ */
 function reportAmbiguous(
   scope: ResolverScope,
   statement: StatementOf<"enum">,
@@ -239,7 +251,7 @@ function reportAmbiguous(
 
 type VariantOutcome = {
   readonly head: Omit<ConstructorDeclaration, "fields">;
-  readonly fields: readonly FieldOutcome[];
+  readonly fields: readonly ResolvedField[];
   readonly defaults: readonly TopLevel[];
 };
 
@@ -251,33 +263,39 @@ function resolveVariant(
 ): VariantOutcome {
   const { scope } = context;
   const { region } = variant;
-  const own = variant.typeParameters ?? [];
-  reportShared(scope, statement, variant, own);
+  const ownParameters = variant.typeParameters ?? [];
+  reportDuplicateParameters(scope, statement, variant, ownParameters);
   checkWidth(scope, "fields", variant.fields.length, region);
   const frame = pushFrame(scope, false);
-  declareVariables(scope, frame, own);
+  declareVariables(scope, frame, ownParameters);
   const names = getParameterNames(variant.fields);
   const fields = variant.fields.map((field) =>
     resolveField(context, variant.name.text, field, names),
   );
-  const existentials = own.map((param) =>
+  const existentials = ownParameters.map((param) =>
     toDeclaredParameter(param, frame.variables.get(param.name.text)?.name ?? param.name.text),
   );
   popFrame(scope, frame);
   const owner = { package: scope.package, typeName: statement.name.text };
   const head = { ...owner, name: variant.name.text, index, existentials, region };
-  return { head, fields, defaults: fields.flatMap(({ made }) => made ?? []) };
+  return {
+    head,
+    fields,
+    defaults: fields.flatMap(({ defaultDefinition }) => defaultDefinition ?? []),
+  };
 }
 
-function reportShared(
+function reportDuplicateParameters(
   scope: ResolverScope,
   statement: StatementOf<"struct" | "enum">,
   variant: Variant,
-  own: readonly TypeParameter[],
+  ownParameters: readonly TypeParameter[],
 ): void {
   const outer = getParameterNames(statement.typeParameters ?? []);
-  const names = getParameterNames(own);
-  const shared = names.filter((name, at) => outer.includes(name) || names.indexOf(name) !== at);
+  const names = getParameterNames(ownParameters);
+  const shared = names.filter(
+    (name, index) => outer.includes(name) || names.indexOf(name) !== index,
+  );
   if (shared.length === 0) return;
   const params = [...new Set(shared)];
   report(scope, variant.region, {
@@ -288,7 +306,7 @@ function reportShared(
 }
 
 /** Gives each untyped field a new type parameter, named by the first free letter. */
-function nameUntyped(
+function addParametersForUntypedFields(
   frame: VariableFrame,
   outcomes: readonly VariantOutcome[],
 ): readonly ConstructorDeclaration[] {
@@ -297,7 +315,7 @@ function nameUntyped(
     ...outcomes.flatMap(({ head }) => head.existentials.map(({ name }) => name)),
   ]);
   const next = (): string => {
-    const name = availableName("", taken);
+    const name = findAvailableName("", taken);
     taken.add(name);
     return name;
   };
@@ -305,13 +323,13 @@ function nameUntyped(
     ...head,
     fields: fields.map((field) => {
       const { name, region } = field;
-      const type = field.type ?? { tag: "variable", name: addUntyped(frame, next()) };
+      const type = field.type ?? { tag: "variable", name: addImplicitParameter(frame, next()) };
       return { name, type, default: field.default, region };
     }),
   }));
 }
 
-function addUntyped(frame: VariableFrame, written: string): string {
+function addImplicitParameter(frame: VariableFrame, written: string): string {
   const kind = { tag: "star" } as const;
   frame.variables.set(written, { written, name: written, kind, loose: false, used: true });
   return written;

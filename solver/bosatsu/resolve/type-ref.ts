@@ -2,50 +2,54 @@ import type { TypeDeclaration } from "../tree/core.ts";
 import type { TypeRef } from "../tree/syntax.ts";
 import type { Type } from "../tree/type.ts";
 import { applyType, arityMax, functionType, tupleType, unitType } from "../tree/type.ts";
-import { findSimilarNames } from "./near-names.ts";
 import type { ResolverScope } from "./scope.ts";
 import { checkWidth, report } from "./scope.ts";
+import { findSimilarNames } from "./similar-names.ts";
 import { expandAlias } from "./type-alias.ts";
 import {
-  boundVariables,
   declareVariables,
+  getBoundVariables,
+  lookUpTypeVariable,
   popFrame,
   pushFrame,
-  variableNamed,
 } from "./type-variables.ts";
 
 /** Resolves a written type and expands its aliases. After an error, uses Unit. */
 export function resolveType(scope: ResolverScope, ref: TypeRef): Type {
   switch (ref.tag) {
     case "variable":
-      return { tag: "variable", name: variableNamed(scope, ref.name)?.name ?? ref.name };
+      return { tag: "variable", name: lookUpTypeVariable(scope, ref.name)?.name ?? ref.name };
     case "constant":
-      return namedType(scope, ref, []);
+      return resolveNamedType(scope, ref, []);
     case "apply":
-      return appliedType(scope, ref);
+      return resolveAppliedType(scope, ref);
     case "function":
       return resolveFunctionType(scope, ref);
     case "tuple":
       return resolveTupleType(scope, ref);
     case "forall":
     case "exists":
-      return quantifiedType(scope, ref);
+      return resolveQuantifiedType(scope, ref);
   }
 }
 
 type TypeRefOf<Tag extends TypeRef["tag"]> = Extract<TypeRef, { readonly tag: Tag }>;
 
-function appliedType(scope: ResolverScope, ref: TypeRefOf<"apply">): Type {
+function resolveAppliedType(scope: ResolverScope, ref: TypeRefOf<"apply">): Type {
   const resolveArgs = () => ref.args.map((arg) => resolveType(scope, arg));
-  if (ref.fn.tag === "constant") return namedType(scope, ref.fn, resolveArgs());
-  // A variable that is not declared counts from where it first stands, and that of `f[a]` is first.
+  if (ref.fn.tag === "constant") return resolveNamedType(scope, ref.fn, resolveArgs());
+  // Undeclared variables are ordered by first occurrence, so `f` in `f[a]` must be resolved before `a`.
   const fn = resolveType(scope, ref.fn);
   return applyType(fn, ...resolveArgs());
 }
 
-function namedType(scope: ResolverScope, ref: TypeRefOf<"constant">, args: readonly Type[]): Type {
-  const meaning = scope.types.get(ref.name);
-  if (meaning === undefined) {
+function resolveNamedType(
+  scope: ResolverScope,
+  ref: TypeRefOf<"constant">,
+  args: readonly Type[],
+): Type {
+  const entry = scope.types.get(ref.name);
+  if (entry === undefined) {
     report(scope, ref.region, {
       code: "UnknownTypeName",
       name: ref.name,
@@ -54,17 +58,17 @@ function namedType(scope: ResolverScope, ref: TypeRefOf<"constant">, args: reado
     });
     return unitType;
   }
-  if (meaning.tag === "poisoned") {
+  if (entry.tag === "poisoned") {
     scope.broken = true;
     return unitType;
   }
-  if (meaning.import !== undefined) meaning.import.used = true;
-  const { declaration } = meaning;
-  if (declaration?.body.tag === "alias") return aliasType(scope, ref, declaration, args);
-  return applyType({ tag: "constant", package: meaning.package, name: meaning.name }, ...args);
+  if (entry.import !== undefined) entry.import.used = true;
+  const { declaration } = entry;
+  if (declaration?.body.tag === "alias") return resolveAliasType(scope, ref, declaration, args);
+  return applyType({ tag: "constant", package: entry.package, name: entry.name }, ...args);
 }
 
-function aliasType(
+function resolveAliasType(
   scope: ResolverScope,
   ref: TypeRefOf<"constant">,
   declaration: TypeDeclaration,
@@ -97,10 +101,10 @@ function resolveTupleType(scope: ResolverScope, ref: TypeRefOf<"tuple">): Type {
   return items.length <= arityMax ? tupleType(items) : unitType;
 }
 
-function quantifiedType(scope: ResolverScope, ref: TypeRefOf<"forall" | "exists">): Type {
+function resolveQuantifiedType(scope: ResolverScope, ref: TypeRefOf<"forall" | "exists">): Type {
   const frame = pushFrame(scope, false);
   declareVariables(scope, frame, ref.vars);
   const body = resolveType(scope, ref.body);
   popFrame(scope, frame);
-  return { tag: ref.tag, vars: boundVariables(frame), body };
+  return { tag: ref.tag, vars: getBoundVariables(frame), body };
 }

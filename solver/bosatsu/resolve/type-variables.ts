@@ -4,8 +4,9 @@ import { star } from "../tree/type.ts";
 import type { ResolverScope, TypeVariable, VariableFrame } from "./scope.ts";
 
 /**
- * Type variables need no declaration: one that no enclosing list, quantifier or def signature binds
- * belongs to the innermost open frame, which is a def without a list or the top-level statement.
+ * Opens a scope of type variables. Type variables need no declaration: if no enclosing parameter list, quantifier or
+ * def signature binds one, it belongs to the innermost open frame. That is a def without a type parameter list, or the
+ * top-level statement.
  */
 
 export function pushFrame(scope: ResolverScope, open: boolean): VariableFrame {
@@ -33,15 +34,18 @@ export function declareVariables(
 }
 
 /** Looks up a type variable, or declares it in the innermost open frame. */
-export function variableNamed(scope: ResolverScope, written: string): TypeVariable | undefined {
-  let crossed = false;
+export function lookUpTypeVariable(
+  scope: ResolverScope,
+  written: string,
+): TypeVariable | undefined {
+  let crossedOpenFrame = false;
   for (const frame of scope.frames.toReversed()) {
-    const known = frame.variables.get(written);
-    if (known !== undefined && !(known.loose && crossed)) {
-      known.used = true;
-      return known;
+    const existing = frame.variables.get(written);
+    if (existing !== undefined && !(existing.loose && crossedOpenFrame)) {
+      existing.used = true;
+      return existing;
     }
-    crossed ||= frame.open;
+    crossedOpenFrame ||= frame.open;
   }
   const owner = scope.frames.findLast(({ open }) => open);
   if (owner === undefined) return undefined;
@@ -57,17 +61,24 @@ function addVariable(
   kind: Kind,
 ): TypeVariable {
   const loose = frame.part === "body";
-  const variable = { written, name: freeName(scope, written, loose), kind, loose, used: false };
+  const variable = {
+    written,
+    name: chooseCoreName(scope, written, loose),
+    kind,
+    loose,
+    used: false,
+  };
   scope.variableNames.add(variable.name);
   frame.variables.set(written, variable);
   return variable;
 }
 
 /**
- * Two quantifiers inside each other never bind the same core name. A loose variable is quantified
- * around parts that are done already, so it keeps clear of their names too.
+ * Chooses a variable's name in the core tree, so that nested quantifiers never bind the same name. A `loose` variable
+ * (one first used in a body) is quantified around code that is already resolved, so it must avoid the names in that
+ * code too.
  */
-function freeName(scope: ResolverScope, written: string, loose: boolean): string {
+function chooseCoreName(scope: ResolverScope, written: string, loose: boolean): string {
   const enclosing = new Set(
     scope.frames.flatMap(({ variables }) => [...variables.values()].map(({ name }) => name)),
   );
@@ -79,7 +90,7 @@ function freeName(scope: ResolverScope, written: string, loose: boolean): string
 }
 
 /** Returns the variables of a frame, as a quantifier lists them. */
-export function boundVariables(frame: VariableFrame): readonly BoundVariable[] {
+export function getBoundVariables(frame: VariableFrame): readonly BoundVariable[] {
   return [...frame.variables.values()].map(({ name, kind }) => ({ name, kind }));
 }
 
@@ -87,15 +98,15 @@ export function getParameterNames(params: readonly { readonly name: Name }[]): r
   return params.map(({ name }) => name.text);
 }
 
-/** Runs `inside`, and returns the type variables that it mentions. Earlier uses stay marked. */
-export function usedWithin<Result>(
+/** Runs `body`, and returns the type variables that it mentions. Earlier uses stay marked. */
+export function trackUsedVariables<Result>(
   scope: ResolverScope,
-  inside: () => Result,
+  body: () => Result,
 ): { readonly result: Result; readonly used: ReadonlySet<TypeVariable> } {
   const variables = scope.frames.flatMap((frame) => [...frame.variables.values()]);
   const usedBefore = variables.filter(({ used }) => used);
   for (const variable of variables) variable.used = false;
-  const result = inside();
+  const result = body();
   const used = new Set(variables.filter((variable) => variable.used));
   for (const variable of usedBefore) variable.used = true;
   return { result, used };

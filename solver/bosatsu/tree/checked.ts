@@ -9,14 +9,13 @@ export type KindedType = {
     readonly variance: Variance;
     readonly kind: Kind;
   }[];
-  /** By constructor name: the variables that it hides, with their kinds. */
+  /** The existential variables of each constructor, with their kinds, by constructor name. */
   readonly existentials: ReadonlyMap<string, readonly BoundVariable[]>;
 };
 
 /**
- * A package that has passed every check. Types are kept beside the tree, by node, and are fully
- * solved: no meta is left in them. A type variable of a signature stands in them as a skolem, so that
- * two variables of one name stay apart.
+ * A package that has passed every check. Types are stored in maps keyed by tree node, and contain no unsolved metas. A
+ * type variable of a signature appears as a skolem, so that two variables with the same name remain distinct.
  */
 export type CheckedPackage = {
   readonly resolved: ResolvedPackage;

@@ -24,7 +24,7 @@ export type Expr =
       readonly tag: "global";
       readonly package: string;
       readonly name: string;
-      /** The name as written here, for messages and for the suggestion of the shadow rule. */
+      /** The name as written at this use, for messages and for suggestions about shadowing. */
       readonly written: string;
       readonly region: Region;
     }
@@ -77,10 +77,10 @@ export type Expr =
     };
 
 /**
- * Where a match came from. `if` also stands for ternaries, `matches` for a bare `e matches p`,
- * `if-matches` for a condition that is as a whole `e matches p` (its last branch is the else).
- * `bind` is a binding or left-apply binder, `parameter` a lambda's or def's pattern, `for` a
- * comprehension's, `update` a record update. All but the first three have one source branch.
+ * The source construct of a match. `if` includes ternaries. `matches` is a standalone `e matches p`, and `if-matches`
+ * is a condition that consists of one (its last branch is the else). `bind` is the pattern of a binding or left-apply,
+ * `parameter` the pattern of a lambda or def parameter, `for` the pattern of a comprehension, and `update` a record
+ * update. All but the first three have one source branch.
  */
 export type MatchOrigin =
   | "match"
@@ -95,9 +95,8 @@ export type MatchOrigin =
   | "update";
 
 /**
- * One parameter. A pattern that is a bare name, `x: T` or `p as x` uses that name's local as the
- * parameter itself (what `recur` may name); any other pattern gets a made-up local and a `parameter`
- * match around the body.
+ * A function parameter. For a bare name, `x: T` or `p as x`, the parameter is that name's local, so `recur` can name
+ * it. Any other pattern gets a generated local and a `parameter` match around the body.
  */
 export type Parameter = { readonly local: Local; readonly type: Type | undefined };
 
@@ -173,7 +172,7 @@ export type CoreStringPart =
 
 // What a package declares
 
-/** A field. `default` names the hidden top-level value that resolve made of the default expression. */
+/** A field. `default` names the top-level value that the resolver generates from the default expression. */
 export type FieldDeclaration = {
   readonly name: string;
   readonly type: Type;
@@ -218,9 +217,9 @@ export type TopLevel =
       /** Unique in the package. */
       readonly name: string;
       /**
-       * As written; `undefined` for values we made up. Their names say what they are: `_ignored…` is
-       * `_ = e` or a pattern without names, `_pattern…` what top-level patterns take parts from,
-       * `_default_…` the default of a field.
+       * The source name, or `undefined` for a generated value. Generated names have a prefix: `_ignored` for `_ = e`
+       * or a pattern without names, `_pattern` for the right side of a top-level pattern, and `_default_` for a
+       * field's default.
        */
       readonly written: string | undefined;
       readonly value: Expr;

@@ -20,33 +20,33 @@ export function getChildren(expr: Expr): readonly Expr[] {
     case "list":
       return expr.items.map(({ value }) => value);
     case "match":
-      return [expr.scrutinee, ...expr.branches.flatMap(branchParts)];
+      return [expr.scrutinee, ...expr.branches.flatMap(getBranchChildren)];
   }
 }
 
-function branchParts({ guard, body }: CoreBranch): readonly Expr[] {
-  return [...guardParts(guard), body];
+function getBranchChildren({ guard, body }: CoreBranch): readonly Expr[] {
+  return [...getGuardChildren(guard), body];
 }
 
-function guardParts(guard: Guard | undefined): readonly Expr[] {
+function getGuardChildren(guard: Guard | undefined): readonly Expr[] {
   if (guard === undefined) return [];
   if (guard.tag === "condition") return [guard.condition];
-  return [guard.value, ...guardParts(guard.guard)];
+  return [guard.value, ...getGuardChildren(guard.guard)];
 }
 
 /** Returns every expression below and including this one, parents first, in the order of the source. */
 export function listExpressions(root: Expr): readonly Expr[] {
-  const found: Expr[] = [];
-  const open: Expr[] = [root];
-  for (let expr = open.pop(); expr !== undefined; expr = open.pop()) {
-    found.push(expr);
+  const expressions: Expr[] = [];
+  const pending: Expr[] = [root];
+  for (let expr = pending.pop(); expr !== undefined; expr = pending.pop()) {
+    expressions.push(expr);
     const children = getChildren(expr);
-    for (let at = children.length - 1; at >= 0; at -= 1) {
-      const child = children[at];
-      if (child !== undefined) open.push(child);
+    for (let index = children.length - 1; index >= 0; index -= 1) {
+      const child = children[index];
+      if (child !== undefined) pending.push(child);
     }
   }
-  return found;
+  return expressions;
 }
 
 /** Returns an expression without the annotations and quantifiers around it. */

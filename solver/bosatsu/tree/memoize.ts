@@ -1,11 +1,11 @@
-/** Memoizes `make` by object identity. The object must be immutable, as the output of every phase is. */
+/** Memoizes `compute` by object identity. The object must be immutable, as the output of every phase is. */
 export function memoizeByObject<Key extends object, Result extends object>(
-  make: (of: Key) => Result,
-): (of: Key) => Result {
+  compute: (key: Key) => Result,
+): (key: Key) => Result {
   const cache = new WeakMap<Key, Result>();
-  return (of) => {
-    const result = cache.get(of) ?? make(of);
-    cache.set(of, result);
+  return (key) => {
+    const result = cache.get(key) ?? compute(key);
+    cache.set(key, result);
     return result;
   };
 }

@@ -1,7 +1,7 @@
 import type { CoreBranch, CorePattern, Local } from "./core.ts";
 
 /** Returns the direct parts of a pattern, from left to right. */
-export function innerPatterns(pattern: CorePattern): readonly CorePattern[] {
+export function getInnerPatterns(pattern: CorePattern): readonly CorePattern[] {
   switch (pattern.tag) {
     case "constructor":
       return pattern.args;
@@ -27,9 +27,10 @@ export function getBranchPatterns({
 
 /** Returns the names that a pattern binds, each once, from left to right. */
 export function getPatternLocals(pattern: CorePattern): readonly Local[] {
-  const found = new Map<number, Local>();
-  for (const local of collectBinders(pattern)) if (!found.has(local.id)) found.set(local.id, local);
-  return [...found.values()];
+  const locals = new Map<number, Local>();
+  for (const local of collectBinders(pattern))
+    if (!locals.has(local.id)) locals.set(local.id, local);
+  return [...locals.values()];
 }
 
 /** Returns every binder, with repetitions: a union binds a name in each alternative. */
@@ -46,6 +47,6 @@ function collectBinders(pattern: CorePattern): readonly Local[] {
     case "string":
       return pattern.parts.flatMap((it) => (it.tag === "text" ? [] : (it.local ?? [])));
     default:
-      return innerPatterns(pattern).flatMap(collectBinders);
+      return getInnerPatterns(pattern).flatMap(collectBinders);
   }
 }

@@ -10,7 +10,7 @@ export type CheckProblem =
   | ImportExportProblem
   | NameLint;
 
-/** Patterns are given as the text that one would write. */
+/** Problems with pattern coverage. Patterns are given as source text. */
 type TotalityProblem =
   | {
       readonly code: "NonTotalMatch";
@@ -21,7 +21,7 @@ type TotalityProblem =
       readonly more: boolean;
       /** True when a guarded branch was passed over, since its guard may fail. */
       readonly guarded: boolean;
-      /** True when the patterns are too entangled to decide; then `missing` is `_`. */
+      /** True when the match is too complex to check. `missing` is then `_`. */
       readonly undecided: boolean;
     }
   /** Two globs side by side: where one ends and the other begins would be arbitrary. */
@@ -81,8 +81,9 @@ type RecursionProblem =
 export type RecurForm = "recur" | "loop";
 
 /**
- * The def has no `recur` or `loop` at all; the mention is not in one of its branches; the name is not
- * called; it is mentioned inside another def.
+ * Why a def's reference to itself is invalid. `no-recur`: the def has no `recur` or `loop`. `outside-recur`: the
+ * reference is not in one of its branches. `as-value`: the def is used without being called. `nested-def`: the
+ * reference is inside another def.
  */
 export type InvalidRecursionReason = "no-recur" | "outside-recur" | "as-value" | "nested-def";
 
@@ -97,16 +98,16 @@ type IntRecursionProblem = {
   readonly code: "IntRecursionObligationFailed";
   readonly def: string;
   readonly target: string;
-  /** `not-expressible` when the argument is not made of arithmetic that can be followed. */
+  /** `not-expressible` when the argument uses operations that the prover cannot analyze. */
   readonly why: "not-expressible" | "not-proved";
-  /** The function of arithmetic that is followed only where its second argument is a literal. */
+  /** The arithmetic function in the argument that the prover can analyze only with a literal second argument. */
   readonly unfollowed: string | undefined;
-  /** The argument as a sum, such as `n - 1`; empty when it has none that can be written. */
+  /** The argument as a sum, such as `n - 1`, or empty if it cannot be written as one. */
   readonly argument: string;
-  /** The last few facts known on the way, such as `n >= 1`. */
+  /** The last few conditions that hold on the path to the call, such as `n >= 1`. */
   readonly known: readonly string[];
   /**
-   * Values for which everything known on the way holds and the obligation does not; empty when none
+   * Values that satisfy every condition on the path to the call but violate `0 <= argument < target`. Empty if none
    * were found.
    */
   readonly counterexample: readonly { readonly name: string; readonly value: string }[];

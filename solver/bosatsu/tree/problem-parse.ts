@@ -3,11 +3,11 @@ import type { Position } from "./source.ts";
 /** Problems found while reading text. */
 export type ParseProblem = {
   readonly code: "ParseFailure";
-  /** What would have been right at this place, in words: "an expression", "`:`". */
+  /** A description of the expected input, such as "an expression" or "`:`". */
   readonly expected: string;
-  /** What stands there: a word, a character, "the end of the line", "the end of the file". */
+  /** A description of the actual input: a word, a character, "the end of the line" or "the end of the file". */
   readonly found: string;
-  /** The construct that this place belongs to and where it began. */
+  /** The enclosing construct and its start position. */
   readonly inside:
     | { readonly construct: string; readonly start: number; readonly position: Position }
     | undefined;

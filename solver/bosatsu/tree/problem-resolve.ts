@@ -14,7 +14,7 @@ type PackageProblem =
       readonly name: string;
       readonly suggestions: Suggestions;
     }
-  /** `packages` starts and ends with the package that is pointed at. */
+  /** `packages` starts and ends with the package in which the problem is reported. */
   | { readonly code: "CircularDependency"; readonly packages: readonly string[] }
   /** Nothing was checked here, because of errors elsewhere. */
   | { readonly code: "ImportHasErrors"; readonly name: string }
@@ -29,7 +29,7 @@ type PackageProblem =
       /** True if the package defines it, or has it as an opaque type, but does not export it. */
       readonly hidden: boolean;
       readonly suggestions: Suggestions;
-      /** What could be imported in its place. */
+      /** The names that the package does export. */
       readonly exported: readonly string[];
     }
   | { readonly code: "DuplicatedImport"; readonly name: string }
@@ -43,7 +43,7 @@ type PackageProblem =
     }
   | { readonly code: "DuplicateExposes" };
 
-/** A name that means nothing where it stands. `later` is where the package does define it. */
+/** A name that is not in scope. `later` is the location of its later definition in the package. */
 type NameProblem =
   | { readonly code: "VarNotInScope"; readonly name: string; readonly suggestions: Suggestions }
   | {
@@ -52,7 +52,7 @@ type NameProblem =
       readonly later: Region;
       /** True inside its own `=` binding, which cannot mention itself. */
       readonly own: boolean;
-      /** The definition that this stands in, where `name` needs that one in its turn. */
+      /** For mutual recursion, the enclosing definition, on which `name` depends in turn. */
       readonly circle: string | undefined;
     }
   | {
@@ -128,7 +128,7 @@ type DeclarationProblem =
 type FormProblem =
   | { readonly code: "PatternShadow"; readonly names: readonly string[] }
   | { readonly code: "MatchesPatternBinding"; readonly names: readonly string[] }
-  /** `name` is the pattern, where that is nothing but a name. */
+  /** `name` is set if the pattern is a bare name. */
   | { readonly code: "MatchesPatternAlwaysTrue"; readonly name: string | undefined }
   | { readonly code: "NestedGuardedMatchesInGuard" }
   | {

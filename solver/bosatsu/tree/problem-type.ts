@@ -16,35 +16,36 @@ export type ExpectationReason =
     }
   /** A part of syntax that is desugared to a call. */
   | { readonly from: "form"; readonly part: FormPart }
-  /** The whole match has to be of that type, for the reason inside. */
+  /** A branch must have the type expected of its match. `why` is the reason for that type. */
   | {
       readonly from: "branch";
       readonly origin: MatchOrigin;
       readonly index: number;
       readonly why: ExpectationReason;
     }
-  /** Branches of a match whose type nothing else decides: an earlier one decided. */
+  /** The match has no expected type, so a branch must agree with the earlier branches. */
   | { readonly from: "other-branch"; readonly origin: MatchOrigin; readonly index: number }
   | { readonly from: "condition" }
   | { readonly from: "guard" }
-  /** A list item must be like the ones before it, or a splice a list of such. */
+  /** A list item must have the type of the earlier items, and a splice must be a list of that type. */
   | { readonly from: "item" | "splice"; readonly index: number }
-  /** A pattern is compared with a value of that type. */
+  /** A pattern must fit the type of the matched value. */
   | { readonly from: "pattern" }
-  /** A part of a pattern says its type, and what it is compared with has another. */
+  /** The matched value must fit a pattern's type annotation. */
   | { readonly from: "pattern-annotation" }
-  /** Alternatives of `|` bind one name at one type. */
+  /** A name must have the same type in every alternative of `|`. */
   | { readonly from: "alternative"; readonly name: string }
-  /** It is called with `count` arguments. */
+  /** A value that is called with `count` arguments must be a function of that arity. */
   | { readonly from: "call"; readonly count: number }
-  /** A parameter says its type, and what calls the function gives another. */
+  /** The type passed to a parameter must fit its annotation. */
   | { readonly from: "parameter"; readonly name: string }
-  /** A def calls itself at another type than it has. */
+  /** A def's type must agree with its recursive calls. */
   | { readonly from: "recursion"; readonly name: string };
 
 /**
- * `text` and `character` are parts of an interpolation; `key` and `value` those of a dict; `source` is
- * what a comprehension goes through, and `element` what it makes of each item.
+ * A part of a desugared construct. `text` and `character` are parts of an interpolation, and `key` and `value` are
+ * parts of a dict. `source` is the list that a comprehension iterates over, and `element` is the expression computed
+ * for each item.
  */
 export type FormPart = "text" | "character" | "key" | "value" | "source" | "element";
 
@@ -58,23 +59,23 @@ type Mismatch = {
   readonly detail: TypeDetail | undefined;
 };
 
-/** Problems of kinds and types. Types in them may contain metas: those are not known. */
+/** Type and kind errors. Their types may contain unsolved metas, which stand for unknown parts. */
 export type TypeProblem =
   | (Mismatch & { readonly code: "NotUnifiable" })
   | (Mismatch & {
       readonly code: "ContextualTypeError";
       readonly site: "AppArg" | "MatchPattern" | "MatchBranchResult";
     })
-  /** An expression that must work for every `variable` needs to know which one it is. */
+  /** An expression must work for every type `variable`, but works only for a particular one. */
   | {
       readonly code: "NotPolymorphicEnough";
       readonly expected: Type;
       readonly variable: string;
-      /** What it would have to be, when it is one known type. */
+      /** The type that the variable would have to be, if there is a single one. */
       readonly known: Type | undefined;
     }
   | (Mismatch & { readonly code: "SubsumptionCheckFailure"; readonly variable: string })
-  /** What an `exists` or a constructor hides would be seen outside. */
+  /** An existential type, from an `exists` or a constructor, would escape its scope. */
   | {
       readonly code: "HiddenTypeEscapes";
       readonly variable: string;
@@ -83,7 +84,7 @@ export type TypeProblem =
     }
   | {
       readonly code: "ArityMismatch";
-      /** `call`: a function is called; `lambda`: a lambda stands for one; `value`: one for the other. */
+      /** What has the wrong arity: a `call`, a `lambda`, or a function `value` that is used as another function type. */
       readonly role: "call" | "lambda" | "value";
       readonly of: string | undefined;
       readonly expected: number;
@@ -99,7 +100,7 @@ export type TypeProblem =
   /** A type that contains itself. */
   | { readonly code: "UnexpectedMeta"; readonly part: Type; readonly whole: Type }
   | { readonly code: "UnionPatternBindMismatch"; readonly names: readonly string[] }
-  /** A variable stands for a type of a package that this one imports nothing from. */
+  /** An inferred type comes from a package that this package does not import. */
   | { readonly code: "UnknownDefined"; readonly package: string; readonly name: string }
   | KindProblem;
 
@@ -128,7 +129,7 @@ export type KindProblem =
     };
 
 export type DeclarationError =
-  /** The type mentions itself where only values go in, or both ways. */
+  /** The type refers to itself in a contravariant or invariant position. */
   | { readonly reason: "self"; readonly variance: Variance }
   | {
       readonly reason: "variance";
@@ -146,7 +147,7 @@ export type DeclarationError =
   | { readonly reason: "argument"; readonly type: Type }
   | {
       readonly reason: "shape";
-      /** As kinds without variances; a part that is not known is `*`. */
+      /** The type whose shape is wrong. Both shapes are given as kinds without variances, with `*` for unknown parts. */
       readonly type: Type;
       readonly actual: Kind;
       readonly expected: Kind;

@@ -16,7 +16,7 @@ export type Problem = ProblemData & {
 
 export type ProblemData = ParseProblem | ResolveProblem | TypeProblem | CheckProblem;
 
-/** Codes of lints: errors in strict mode, warnings when the caller asks for the softer one. */
+/** The codes of lints, which are errors by default and warnings if the caller asks. */
 const lintCodes: ReadonlySet<string> = new Set([
   "ExposesMismatch",
   "UnknownDefined",

@@ -6,8 +6,11 @@ export type Source = { readonly path: string; readonly text: string };
  * and with `\n` at each line end. Lines and columns stay what an editor shows.
  */
 export function normalizeSource({ path, text }: Source): Source {
-  const unmarked = text.startsWith("\uFEFF") ? text.slice(1) : text;
-  return { path, text: unmarked.includes("\r") ? unmarked.replaceAll(/\r\n?/g, "\n") : unmarked };
+  const withoutBom = text.startsWith("\uFEFF") ? text.slice(1) : text;
+  return {
+    path,
+    text: withoutBom.includes("\r") ? withoutBom.replaceAll(/\r\n?/g, "\n") : withoutBom,
+  };
 }
 
 /** A half-open range `[start, end)` of a source, in UTF-16 code units, as JavaScript strings count. */
@@ -21,7 +24,7 @@ export type Position = { readonly line: number; readonly column: number };
 
 /** Returns the line and column of an offset. A line ends at `\n` only. */
 export function getLineAndColumn(text: string, offset: number): Position {
-  const starts = lineStarts(text);
+  const starts = getLineStarts(text);
   let low = 0;
   let high = starts.length;
   while (high - low > 1) {
@@ -32,16 +35,19 @@ export function getLineAndColumn(text: string, offset: number): Position {
   return { line: low + 1, column: offset - (starts[low] ?? 0) + 1 };
 }
 
-let last: { readonly text: string; readonly starts: readonly number[] } = { text: "", starts: [0] };
+let lineStartCache: { readonly text: string; readonly starts: readonly number[] } = {
+  text: "",
+  starts: [0],
+};
 
 /** Returns the offsets at which lines start, cached for the last text. */
-function lineStarts(text: string): readonly number[] {
-  if (last.text !== text) {
+function getLineStarts(text: string): readonly number[] {
+  if (lineStartCache.text !== text) {
     const starts = [0];
-    for (let at = text.indexOf("\n"); at !== -1; at = text.indexOf("\n", at + 1)) {
-      starts.push(at + 1);
+    for (let offset = text.indexOf("\n"); offset !== -1; offset = text.indexOf("\n", offset + 1)) {
+      starts.push(offset + 1);
     }
-    last = { text, starts };
+    lineStartCache = { text, starts };
   }
-  return last.starts;
+  return lineStartCache.starts;
 }

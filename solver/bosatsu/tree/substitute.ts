@@ -2,8 +2,8 @@ import type { Quantified, Type } from "./type.ts";
 import { freeVariables } from "./type-leaves.ts";
 
 /**
- * Returns the type with these free variables replaced, all at once. A quantifier that would catch a
- * variable of a replacement is renamed. For types without metas, as declarations have them.
+ * Replaces free variables simultaneously. A bound variable is renamed if it would capture a variable of a replacement.
+ * Only for types without metas, such as those in declarations.
  */
 export function substitute(type: Type, replacements: ReadonlyMap<string, Type>): Type {
   if (replacements.size === 0) return type;
@@ -29,10 +29,10 @@ export function substitute(type: Type, replacements: ReadonlyMap<string, Type>):
 function substituteInside(type: Quantified, replacements: ReadonlyMap<string, Type>): Type {
   const inner = new Map(replacements);
   for (const { name } of type.vars) inner.delete(name);
-  const caught = new Set([...inner.values()].flatMap((it) => [...freeVariables(it)]));
-  const taken = new Set([...caught, ...freeVariables(type.body)]);
+  const capturable = new Set([...inner.values()].flatMap((it) => [...freeVariables(it)]));
+  const taken = new Set([...capturable, ...freeVariables(type.body)]);
   const vars = type.vars.map((bound) => {
-    if (!caught.has(bound.name)) return bound;
+    if (!capturable.has(bound.name)) return bound;
     const name = freshName(bound.name, taken);
     taken.add(name);
     inner.set(bound.name, { tag: "variable", name });

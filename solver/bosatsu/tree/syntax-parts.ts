@@ -6,23 +6,23 @@ export type SyntaxNode =
   | { readonly tag: "pattern"; readonly node: Pattern }
   | { readonly tag: "type"; readonly node: TypeRef };
 
-/** Yields every part of the statements, at any depth and in no promised order, with no deep stack. */
+/** Yields every node in the statements, at any depth and in no particular order, without recursion. */
 export function* walkSyntax(statements: readonly Statement[]): Iterable<SyntaxNode> {
-  const open: SyntaxNode[] = statements.flatMap(statementParts);
-  for (let part = open.pop(); part !== undefined; part = open.pop()) {
+  const pending: SyntaxNode[] = statements.flatMap(getStatementChildren);
+  for (let part = pending.pop(); part !== undefined; part = pending.pop()) {
     yield part;
-    open.push(...getChildNodes(part));
+    pending.push(...getChildNodes(part));
   }
 }
 
 function getChildNodes(part: SyntaxNode): readonly SyntaxNode[] {
   switch (part.tag) {
     case "expression":
-      return expressionParts(part.node);
+      return getExpressionChildren(part.node);
     case "pattern":
-      return patternParts(part.node);
+      return getPatternChildren(part.node);
     case "type":
-      return typeParts(part.node);
+      return getTypeChildren(part.node);
   }
 }
 
@@ -40,15 +40,15 @@ function types(nodes: readonly (TypeRef | undefined)[]): readonly SyntaxNode[] {
   return nodes.flatMap((node) => (node === undefined ? [] : [{ tag: "type", node }]));
 }
 
-function statementParts(statement: Statement): readonly SyntaxNode[] {
+function getStatementChildren(statement: Statement): readonly SyntaxNode[] {
   switch (statement.tag) {
     case "binding":
     case "def":
-      return blockParts(statement);
+      return getDefinitionChildren(statement);
     case "struct":
-      return statement.fields.flatMap(fieldParts);
+      return statement.fields.flatMap(getFieldChildren);
     case "enum":
-      return statement.variants.flatMap((it) => it.fields.flatMap(fieldParts));
+      return statement.variants.flatMap((it) => it.fields.flatMap(getFieldChildren));
     case "alias":
     case "external-value":
       return types([statement.type]);
@@ -57,11 +57,11 @@ function statementParts(statement: Statement): readonly SyntaxNode[] {
   }
 }
 
-function fieldParts(field: Field): readonly SyntaxNode[] {
+function getFieldChildren(field: Field): readonly SyntaxNode[] {
   return [...types([field.type]), ...expressions([field.default])];
 }
 
-function typeParts(node: TypeRef): readonly SyntaxNode[] {
+function getTypeChildren(node: TypeRef): readonly SyntaxNode[] {
   switch (node.tag) {
     case "variable":
     case "constant":
@@ -80,7 +80,7 @@ function typeParts(node: TypeRef): readonly SyntaxNode[] {
 
 type Definition = BlockStatement | Extract<Statement, { readonly tag: "binding" | "def" }>;
 
-function blockParts(statement: Definition): readonly SyntaxNode[] {
+function getDefinitionChildren(statement: Definition): readonly SyntaxNode[] {
   if (statement.tag !== "def") {
     return [...patterns([statement.pattern]), ...expressions([statement.value])];
   }
@@ -88,7 +88,7 @@ function blockParts(statement: Definition): readonly SyntaxNode[] {
   return [...patterns(groups.flat()), ...types([result]), ...expressions([body])];
 }
 
-function expressionParts(node: Expression): readonly SyntaxNode[] {
+function getExpressionChildren(node: Expression): readonly SyntaxNode[] {
   switch (node.tag) {
     case "name":
     case "constructor":
@@ -109,7 +109,7 @@ function expressionParts(node: Expression): readonly SyntaxNode[] {
     case "record":
       return expressions([...node.fields.map(({ value }) => value), node.base]);
     default:
-      return controlParts(node);
+      return getControlChildren(node);
   }
 }
 
@@ -124,7 +124,7 @@ type Control = ExpressionOf<
   | "block"
 >;
 
-function controlParts(node: Control): readonly SyntaxNode[] {
+function getControlChildren(node: Control): readonly SyntaxNode[] {
   switch (node.tag) {
     case "list-comprehension":
       return [
@@ -156,11 +156,11 @@ function controlParts(node: Control): readonly SyntaxNode[] {
     case "annotated":
       return [...expressions([node.value]), ...types([node.type])];
     case "block":
-      return [...node.statements.flatMap(blockParts), ...expressions([node.result])];
+      return [...node.statements.flatMap(getDefinitionChildren), ...expressions([node.result])];
   }
 }
 
-function patternParts(node: Pattern): readonly SyntaxNode[] {
+function getPatternChildren(node: Pattern): readonly SyntaxNode[] {
   switch (node.tag) {
     case "wildcard":
     case "name":

@@ -75,7 +75,10 @@ export type Pattern =
       readonly region: Region;
     };
 
-/** `rest` is the closing `...`. A constructor written alone has positional arguments, none of them. */
+/**
+ * The arguments of a constructor pattern. `rest` is true if they end in `...`. A bare constructor has an empty
+ * positional list.
+ */
 export type PatternArguments =
   | { readonly style: "positional"; readonly items: readonly Pattern[]; readonly rest: boolean }
   | {
@@ -112,7 +115,7 @@ export type Expression =
       /** `f()` has one argument, the unit tuple; `style` says how it was written, for messages. */
       readonly args: readonly Expression[];
       readonly style: "call" | "method" | "operator";
-      /** True for `f()`: a constructor may not be called so. */
+      /** True for `f()`, which is not allowed for a constructor. */
       readonly emptyParens: boolean;
       readonly region: Region;
     }
@@ -167,7 +170,7 @@ export type Expression =
   | {
       readonly tag: "ternary";
       readonly condition: Expression;
-      /** Not written in `e matches p if g else f`, where it is the `True` of Predef. */
+      /** Absent in `e matches p if g else f`, where it defaults to Predef's `True`. */
       readonly then?: Expression;
       readonly otherwise: Expression;
       readonly region: Region;
@@ -193,7 +196,7 @@ export type Expression =
       readonly type: TypeRef;
       readonly region: Region;
     }
-  /** Bindings and defs at one indent and the value they lead to. Always at least one statement. */
+  /** One or more bindings and defs at the same indentation, followed by a result. */
   | {
       readonly tag: "block";
       readonly statements: readonly BlockStatement[];

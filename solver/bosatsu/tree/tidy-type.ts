@@ -9,14 +9,14 @@ export function tidyType(type: Type, taken: ReadonlySet<string> = new Set()): Ty
   return tidy(type, { names: new Map(), taken });
 }
 
-/** Returns the name as people know it, without the suffix that tells renamed variables apart. */
+/** Returns the source name of a variable, without the suffix that distinguishes renamed variables. */
 export function stripRenameSuffix(name: string): string {
   const end = name.indexOf("$");
   return end === -1 ? name : name.slice(0, end);
 }
 
 /** Returns `preferred` if it is non-empty and free, and otherwise the first free letter. */
-export function availableName(preferred: string, taken: ReadonlySet<string>): string {
+export function findAvailableName(preferred: string, taken: ReadonlySet<string>): string {
   if (preferred !== "" && !taken.has(preferred)) return preferred;
   for (let round = 0; ; round += 1) {
     for (const letter of "abcdefghijklmnopqrstuvwxyz") {
@@ -26,7 +26,7 @@ export function availableName(preferred: string, taken: ReadonlySet<string>): st
   }
 }
 
-/** Names on the way down: what each variable is called now, and which names are in use. */
+/** The display name of each enclosing bound variable, and the names already in use. */
 type Naming = {
   readonly names: ReadonlyMap<string, string>;
   readonly taken: ReadonlySet<string>;
@@ -57,7 +57,7 @@ function tidyQuantified({ tag, vars, body }: Quantified, naming: Naming): Type {
   for (const named of [true, false]) {
     for (const { name } of used) {
       if ((stripRenameSuffix(name) !== "") !== named) continue;
-      const chosen = availableName(stripRenameSuffix(name), taken);
+      const chosen = findAvailableName(stripRenameSuffix(name), taken);
       names.set(name, chosen);
       taken.add(chosen);
     }

@@ -33,7 +33,10 @@ export type Type =
     }
   | { readonly tag: "meta"; readonly meta: Meta };
 
-/** A type not known yet. Lives only while one package is inferred; never becomes one with a `forall`. */
+/**
+ * A unification variable: a type that is not known yet. It exists only while one package is inferred, and is never
+ * solved to a type that contains a `forall`.
+ */
 export type Meta = {
   readonly id: number;
   readonly kind: Kind;
@@ -43,7 +46,7 @@ export type Meta = {
 
 export const predef = "Bosatsu/Predef";
 
-/** The most parameters of a function, fields of a constructor, items of a tuple. */
+/** The maximum number of function parameters, constructor fields or tuple items. */
 export const arityMax = 32;
 
 export const star: Kind = { tag: "star" };
@@ -109,10 +112,7 @@ export function functionArity(type: Type): number | undefined {
   return digits === undefined ? undefined : Number(digits);
 }
 
-/**
- * Returns `forall vars. body`, merged with a `forall` that stands there; `body` itself without
- * variables.
- */
+/** Quantifies `body` over `vars`, merging with an outer quantifier of the same kind. Returns `body` if `vars` is empty. */
 export function quantify(tag: Quantified["tag"], vars: readonly BoundVariable[], body: Type): Type {
   if (vars.length === 0) return body;
   if (body.tag === tag) return { tag, vars: [...vars, ...body.vars], body: body.body };
@@ -130,10 +130,10 @@ export function isSameConstant(one: Type, other: Type): boolean {
   return one.tag === "constant" && other.tag === "constant" && sameName(one, other);
 }
 
-/** Pairs type parameters with their arguments, as far as both go. */
+/** Maps type parameter names to their arguments. Parameters without an argument are omitted. */
 export function argumentsByName(
   params: readonly { readonly name: string }[],
   args: readonly Type[],
 ): ReadonlyMap<string, Type> {
-  return new Map(params.flatMap(({ name }, at) => (args[at] ? [[name, args[at]]] : [])));
+  return new Map(params.flatMap(({ name }, index) => (args[index] ? [[name, args[index]]] : [])));
 }

@@ -39,7 +39,7 @@ export type Resumption<Result = Value> = Generator<PendingCall, Result, Value>;
 
 export type PendingCall = { readonly fn: Fn; readonly args: readonly Value[] };
 
-/** By package, then by name. */
+/** The implementations of externals, by package name and then by value name. */
 export type Externals = ReadonlyMap<string, ReadonlyMap<string, External>>;
 
 export const unit: Data = [0];

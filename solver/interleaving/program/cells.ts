@@ -21,7 +21,7 @@ export type SharedCell = {
   readonly name: string;
   readonly valueType: Type;
   readonly exported: ExportedValue;
-  /** Equal values, which have equal JSON, get one number. */
+  /** Returns the number of a value. Values with equal JSON get the same number. */
   readonly intern: (value: Value) => number;
   readonly valueOf: (number: number) => Value;
   readonly toJson: (number: number) => ResultJson;
@@ -37,7 +37,7 @@ export function findCells(
   for (const exported of packages.flatMap(findTopLevelCells)) {
     const cell = evaluation.value(exported.package.resolved.name, exported.global);
     if (!isCell(cell)) throw new TypeError(`${exported.name} is no cell`);
-    if (cells.some((known) => known.cell === cell)) continue;
+    if (cells.some((existing) => existing.cell === cell)) continue;
     if (cells.some(({ name }) => name === cell.name)) {
       throw createSourceError(
         exported.location,
@@ -89,8 +89,8 @@ function createSharedCell(cell: Cell, exported: ExportedValue, types: ValueTypes
     valueOf: getValue,
     intern: (value) => {
       const shapeId = getShapeId(value);
-      const numbered = shapeId === undefined ? undefined : numbersByShape.get(shapeId);
-      if (numbered !== undefined) return numbered;
+      const cachedNumber = shapeId === undefined ? undefined : numbersByShape.get(shapeId);
+      if (cachedNumber !== undefined) return cachedNumber;
       const json = valueToJson(value, valueType, types);
       if (!json.ok) {
         throw createSourceError(

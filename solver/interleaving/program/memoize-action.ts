@@ -9,15 +9,15 @@ import {
   unsetEntry,
 } from "../../orders/trie.ts";
 
-/** Reports an access to a cell, with the number of the value. */
+/** Reports an access to a cell, with the interned number of the value. */
 export type AccessListener = (cell: number, access: "read" | "write", value: number) => void;
 
 /** Runs the atomic action numbered `action`: changes `cells` and returns a number. */
 type ActionRunner = (action: number, cells: Int32Array, onAccess: AccessListener) => number;
 
 /**
- * Memoizes `run` by the action and the values that it reads, which are all that it can depend on. Marks in
- * `touched` every cell that a run reads or writes.
+ * Memoizes `run` by the action and the values that it reads, which are its only inputs. Marks in `touched` every cell
+ * that a run reads or writes.
  *
  * The memo is a trie of integers, since millions of small objects would cost more than running again.
  */
@@ -25,27 +25,30 @@ export function memoizeAction(
   run: ActionRunner,
   touched: boolean[],
 ): (action: number, cells: Int32Array) => number {
-  /** By action and values read: the cell that is read next, or `~offset` for the outcome at that offset. */
+  /**
+   * Maps an action and the values read so far to the next cell that is read, or to `~offset` for the outcome stored at
+   * that offset.
+   */
   const trie = createTrie();
   /** An outcome is the result, the number of writes, then the cell and value of each write. */
   const outcomes = createIntList();
-  // Offset 0 stays unused, since ~0 is `unset`.
+  // Offset 0 stays unused, since ~0 is `unsetEntry`.
   appendInt(outcomes, 0);
 
-  /** By cell: the offset of the last outcome whose run touched it, and of the last whose run wrote it. */
+  /** For each cell, the offset of the last outcome whose run touched it, and of the last one whose run wrote it. */
   const lastTouchedBy = new Int32Array(touched.length);
   const lastWrittenBy = new Int32Array(touched.length);
 
   function runAndRecord(action: number, cells: Int32Array): number {
     const offset = outcomes.size;
     let node = getOrAddChild(trie, trieRoot, action);
-    const written: number[] = [];
+    const writtenCells: number[] = [];
     const result = run(action, cells, (cell, access, value) => {
       if (access === "write" && lastWrittenBy[cell] !== offset) {
         lastWrittenBy[cell] = offset;
-        written.push(cell);
+        writtenCells.push(cell);
       }
-      // The run's earlier reads determine the value of a cell that it has touched already.
+      // Only the first access to a cell branches the trie, since the run's earlier reads determine any later value.
       if (access === "read" && lastTouchedBy[cell] !== offset) {
         setEntry(trie, node, cell);
         node = getOrAddChild(trie, node, value);
@@ -55,8 +58,8 @@ export function memoizeAction(
     });
     setEntry(trie, node, ~offset);
     appendInt(outcomes, result);
-    appendInt(outcomes, written.length);
-    for (const cell of written) {
+    appendInt(outcomes, writtenCells.length);
+    for (const cell of writtenCells) {
       appendInt(outcomes, cell);
       appendInt(outcomes, getInt(cells, cell));
     }

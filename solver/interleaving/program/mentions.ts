@@ -3,8 +3,8 @@ import type { GlobalRef } from "../../bosatsu/tree/core.ts";
 import { listExpressions } from "../../bosatsu/tree/expr-children.ts";
 
 /**
- * Returns a test for whether the code of `start` mentions a top-level value, directly or indirectly. A program
- * cannot touch a cell that it does not mention.
+ * Returns a predicate for whether the code of `start` references a top-level value, directly or indirectly. A program
+ * cannot touch a cell that it does not reference.
  */
 export function createMentionTest(
   start: GlobalRef,
@@ -29,7 +29,7 @@ export function createMentionTest(
   return (value) => reachable.has(toKey(value));
 }
 
-/** Joins with a space, which no package name contains. */
+/** Joins the package and the name with a space, which no package name contains. */
 function toKey({ package: packageName, name }: GlobalRef): string {
   return `${packageName} ${name}`;
 }

@@ -13,16 +13,16 @@ import { type ResultJson, toResultJson } from "../../program/result-json.ts";
 import { findCells, type SharedCell } from "./cells.ts";
 import { createMentionTest } from "./mentions.ts";
 import { findProperties, type ModelProperty } from "./properties.ts";
-import { type Unfolding, unfold } from "./unfold.ts";
+import { createProgramStepper, type ProgramStepper } from "./unfold.ts";
 
 /** A program and a scenario, ready to be explored. */
 export type InterleavingModel = {
   readonly operations: readonly ModelOperation[];
   readonly cells: readonly SharedCell[];
-  /** By cell: the number of its initial value. */
+  /** For each cell, the interned number of its initial value. */
   readonly initial: Int32Array;
   readonly properties: readonly ModelProperty[];
-  readonly unfolding: Unfolding;
+  readonly unfolding: ProgramStepper;
   /** Whether some operation may have to wait for another. */
   readonly mayWait: boolean;
 };
@@ -49,7 +49,7 @@ export function loadModel(
   const evaluation = createEvaluation(packages, limits);
   const types = createValueTypes(packages, evaluation);
   const cells = findCells(userPackages, evaluation, types);
-  const unfolding = unfold(cells, evaluation);
+  const unfolding = createProgramStepper(cells, evaluation);
   const program = { packages, userPackages, evaluation, types, cells, unfolding };
   const handlers = findHandlers(userPackages, evaluation);
   const operations = buildOperations(program, handlers, scenario);
@@ -75,18 +75,18 @@ type LoadedProgram = {
   readonly evaluation: Evaluation;
   readonly types: ValueTypes;
   readonly cells: readonly SharedCell[];
-  readonly unfolding: Unfolding;
+  readonly unfolding: ProgramStepper;
 };
 
 function readScenario(text: string): Scenario {
   const decoded = decodeScenario(text);
   if (decoded.ok) return decoded.value;
   const { position, pointer, message } = decoded.error;
-  const at =
+  const location =
     position === undefined
       ? ({ tag: "question", pointer } as const)
       : ({ tag: "question text", ...position } as const);
-  throw new InputError({ at, message, hint: undefined });
+  throw new InputError({ at: location, message, hint: undefined });
 }
 
 function createHandlerMentionTest(

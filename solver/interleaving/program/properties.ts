@@ -21,7 +21,7 @@ export type ModelProperty = {
   readonly location: SourceLocation;
 };
 
-// In the order of the constructors in library/yichus-interleaving.bosatsu.
+// These are in the same order as the constructors in library/yichus-interleaving.bosatsu.
 const constructors = [
   { expect: "always", moment: "every step" },
   { expect: "always", moment: "end" },
@@ -60,7 +60,7 @@ export function findProperties(
 
 function decodeProperty(value: Value, location: SourceLocation): ModelProperty {
   const data = expectData(value);
-  const declared = constructors[data[0]];
-  if (declared === undefined) throw new TypeError(`a property has no constructor ${data[0]}`);
-  return { name: getStringField(data, 1), ...declared, predicate: getDataField(data, 2), location };
+  const variant = constructors[data[0]];
+  if (variant === undefined) throw new TypeError(`a property has no constructor ${data[0]}`);
+  return { name: getStringField(data, 1), ...variant, predicate: getDataField(data, 2), location };
 }

@@ -12,7 +12,7 @@ const values: fc.Arbitrary<Value> = fc
       fc.constant([0] as const),
       fc
         .tuple(fc.constantFrom<Value>(0, 1, 2n ** 70n, -1), fc.constantFrom("", "0", "1"))
-        .map(([number, serialize]) => [1, [0, number, serialize]] as const),
+        .map(([number, text]) => [1, [0, number, text]] as const),
     ),
     { maxLength: 4 },
   )
@@ -22,19 +22,21 @@ const serialize = (value: Value): string =>
   JSON.stringify(value, (_, part) => (typeof part === "bigint" ? `${part}n` : part));
 
 test("property: two values have the same shape id if and only if they are equal", () => {
-  let equal = 0;
+  let equalPairCount = 0;
   assertProperty(
     fc.property(fc.array(values, { minLength: 2, maxLength: 12 }), (all) => {
       const getShapeId = createShapeInterner();
       const shapeIds = all.map(getShapeId);
       for (const [index, one] of all.entries()) {
-        for (const [before, other] of all.slice(0, index).entries()) {
-          expect(shapeIds[index] === shapeIds[before]).toBe(serialize(one) === serialize(other));
-          if (serialize(one) === serialize(other)) equal += 1;
+        for (const [otherIndex, other] of all.slice(0, index).entries()) {
+          expect(shapeIds[index] === shapeIds[otherIndex]).toBe(
+            serialize(one) === serialize(other),
+          );
+          if (serialize(one) === serialize(other)) equalPairCount += 1;
         }
       }
     }),
-    { reached: () => expect(equal).toBeGreaterThan(20) },
+    { reached: () => expect(equalPairCount).toBeGreaterThan(20) },
   );
 });
 

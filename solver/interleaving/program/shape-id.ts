@@ -8,7 +8,7 @@ import { createTrie, getOrAddChild, trieRoot } from "../../orders/trie.ts";
  * has.
  */
 export function createShapeInterner(): (value: Value) => number | undefined {
-  /** A value's number is the node that its parts lead to, in preorder. */
+  /** A value's id is the trie node that its parts lead to, in preorder. */
   const trie = createTrie();
   const primitiveIds = new Map<Value, number>();
 
@@ -18,8 +18,8 @@ export function createShapeInterner(): (value: Value) => number | undefined {
     if (typeof value === "object" || typeof value === "function" || Object.is(value, -0)) {
       return undefined;
     }
-    const known = primitiveIds.get(value);
-    if (known !== undefined) return known;
+    const cachedId = primitiveIds.get(value);
+    if (cachedId !== undefined) return cachedId;
     const part = primitiveIds.size * 2 + 1;
     primitiveIds.set(value, part);
     return part;

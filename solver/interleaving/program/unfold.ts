@@ -19,10 +19,10 @@ import type { ModelProperty } from "./properties.ts";
 import { createValueKeyer } from "./value-key.ts";
 
 /**
- * Runs programs one atomic step at a time. A position is the number of a continuation, so two programs with the same
- * remaining steps share a position.
+ * Runs programs one atomic step at a time. A position is the interned number of a continuation, so two programs with
+ * the same remaining steps share a position.
  */
-export type Unfolding = {
+export type ProgramStepper = {
   /** Returns the position before a program's first step. Errors in the program are reported at `location`. */
   readonly start: (program: Value, location: SourceLocation) => number;
   /**
@@ -47,7 +47,10 @@ export const endPosition = 0;
 
 type PropertyQuery = Pick<ModelProperty, "predicate" | "name" | "location">;
 
-export function unfold(cells: readonly SharedCell[], evaluation: Evaluation): Unfolding {
+export function createProgramStepper(
+  cells: readonly SharedCell[],
+  evaluation: Evaluation,
+): ProgramStepper {
   const table: PositionTable = {
     cells,
     numbers: new Map(cells.map(({ cell }, number) => [cell, number])),
@@ -88,7 +91,7 @@ type PositionTable = {
   readonly cells: readonly SharedCell[];
   readonly numbers: ReadonlyMap<SharedCell["cell"], number>;
   readonly call: Evaluation["call"];
-  /** By position; `undefined` for `endPosition`. */
+  /** The suspended program at each position, or `undefined` for `endPosition`. */
   readonly suspensions: (Suspension | undefined)[];
   /** `positions` is keyed by action and continuation. `actions` maps an action's key to its first position. */
   readonly positions: Map<string, number>;
@@ -96,7 +99,7 @@ type PositionTable = {
   /** The values that actions have returned, by number, and their numbers. */
   readonly results: Value[];
   readonly resultNumbers: Map<Value, number>;
-  /** By position and the number of its action's result: the next position. */
+  /** Maps a position and the number of its action's result to the next position. */
   readonly successors: Trie;
   readonly getValueKey: (value: Value) => string;
 };
@@ -120,10 +123,10 @@ function getSuspension({ suspensions }: PositionTable, position: number): Suspen
 }
 
 function internResult({ results, resultNumbers }: PositionTable, result: Value): number {
-  // A Map takes -0 for 0, but a program can distinguish them.
+  // A Map treats -0 as 0, but a program can distinguish them.
   if (Object.is(result, -0)) return results.push(result) - 1;
-  const known = resultNumbers.get(result);
-  if (known !== undefined) return known;
+  const cached = resultNumbers.get(result);
+  if (cached !== undefined) return cached;
   resultNumbers.set(result, results.length);
   return results.push(result) - 1;
 }
@@ -165,8 +168,8 @@ function advanceToAction(
 }
 
 /**
- * Finds or adds a position by its action and continuation, so a value that was read and is no longer needed
- * does not count. Equivalent programs may get different positions, which costs states but is sound.
+ * Finds or adds a position by its action and continuation, so a value that was read but is no longer needed does not
+ * distinguish positions. Equivalent programs may get different positions, which adds states but is sound.
  */
 function internPosition(
   table: PositionTable,
@@ -180,8 +183,8 @@ function internPosition(
   let key = String(actionId);
   for (let frame = continuation; frame !== undefined; frame = frame.below)
     key += `, ${table.getValueKey(frame.next)}`;
-  const known = table.positions.get(key);
-  if (known !== undefined) return known;
+  const cached = table.positions.get(key);
+  if (cached !== undefined) return cached;
   table.actions.set(actionKey, actionId);
   table.positions.set(key, newPosition);
   table.suspensions.push({ action, continuation, location, actionId });

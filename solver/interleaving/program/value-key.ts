@@ -18,7 +18,7 @@ export function createValueKeyer(): (value: Value) => string {
   };
   return (value) => {
     const parts: string[] = [];
-    const isComplete = appendParts(value, { getId, parts, open: [] });
+    const isComplete = appendParts(value, { getId, parts, activeFunctions: [] });
     return isComplete ? parts.join(" ") : `itself ${getId(value)}`;
   };
 }
@@ -26,27 +26,27 @@ export function createValueKeyer(): (value: Value) => string {
 type KeyBuilder = {
   readonly getId: (item: object) => number;
   readonly parts: string[];
-  /** The functions that are being described: one may have captured itself. */
-  readonly open: object[];
+  /** The functions whose keys are being built, to detect a function that has captured itself. */
+  readonly activeFunctions: object[];
 };
 
 /** Appends the parts of a value. Returns false when they exceed `partsMax`. */
 function appendParts(value: Value, builder: KeyBuilder): boolean {
-  const { getId, parts, open } = builder;
+  const { getId, parts, activeFunctions } = builder;
   if (parts.length >= partsMax) return false;
   switch (typeof value) {
     case "function": {
-      if (!isClosure(value) || open.includes(value)) {
+      if (!isClosure(value) || activeFunctions.includes(value)) {
         parts.push(`host ${getId(value)}`);
         return true;
       }
       const { lambda, captured } = value.closure;
       parts.push(`function ${getId(lambda)} ${captured.length}`);
-      open.push(value);
+      activeFunctions.push(value);
       const isComplete = captured.every((child) =>
         child === value ? parts.push("self") > 0 : appendParts(child, builder),
       );
-      open.pop();
+      activeFunctions.pop();
       return isComplete;
     }
     case "object": {

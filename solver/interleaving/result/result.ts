@@ -19,11 +19,11 @@ export function buildExplorationResult(
   { files, bound }: { readonly files: InterleavingFiles; readonly bound: number },
 ): InterleavingResult {
   const schedules: InterleavingSchedule[] = [];
-  const properties = decisions.verdicts.map((decided) => {
-    const schedule = buildSchedule(model, decided);
-    if (schedule === undefined) return toPropertyResult(model, decided, null);
+  const properties = decisions.verdicts.map((propertyVerdict) => {
+    const schedule = buildSchedule(model, propertyVerdict);
+    if (schedule === undefined) return toPropertyResult(model, propertyVerdict, null);
     schedules.push(schedule);
-    return toPropertyResult(model, decided, schedules.length - 1);
+    return toPropertyResult(model, propertyVerdict, schedules.length - 1);
   });
   const violations = schedules.filter(({ shows }) => shows === "violation");
   const [simplest] = violations.toSorted(
@@ -77,10 +77,12 @@ export function buildReplayResult(
   return {
     ...buildHeader(model, files, undefined),
     properties: model.properties.map((property, index) => {
-      const truths = simulation.holds[index] ?? [];
-      const relevantTruths =
-        property.moment === "end" ? truths.slice(simulation.ended ? -1 : truths.length) : truths;
-      return toUnexploredProperty(property, getReplayVerdict(property.expect, relevantTruths));
+      const conditionValues = simulation.holds[index] ?? [];
+      const relevantValues =
+        property.moment === "end"
+          ? conditionValues.slice(simulation.ended ? -1 : conditionValues.length)
+          : conditionValues;
+      return toUnexploredProperty(property, getReplayVerdict(property.expect, relevantValues));
     }),
     explored: null,
     schedule: [...simulation.steps],
@@ -97,14 +99,20 @@ function toUnexploredProperty(
   return { name, expect, moment, ...verdict, cells: [], interleavings: null, schedule: null };
 }
 
-function getReplayVerdict(expect: "always" | "sometimes", truths: readonly boolean[]): Verdict {
-  const only = "on this schedule alone";
-  if (truths.length === 0) return { verdict: "inconclusive", reason: "the schedule stops earlier" };
+function getReplayVerdict(
+  expect: "always" | "sometimes",
+  conditionValues: readonly boolean[],
+): Verdict {
+  const replayOnlyReason = "on this schedule alone";
+  if (conditionValues.length === 0)
+    return { verdict: "inconclusive", reason: "the schedule stops earlier" };
   if (expect === "always") {
-    const broken = truths.includes(false);
-    return broken ? { verdict: "violated", reason: null } : { verdict: "holds", reason: only };
+    const broken = conditionValues.includes(false);
+    return broken
+      ? { verdict: "violated", reason: null }
+      : { verdict: "holds", reason: replayOnlyReason };
   }
-  if (truths.includes(true)) return { verdict: "holds", reason: null };
+  if (conditionValues.includes(true)) return { verdict: "holds", reason: null };
   return { verdict: "inconclusive", reason: "this schedule does not reach it" };
 }
 
@@ -136,24 +144,24 @@ function buildHeader(
 function findSymmetricOperations({ operations }: InterleavingModel): string[][] {
   const classes = Map.groupBy(operations, (operation) => operation.class);
   return [...classes.values()]
-    .filter((equal) => equal.length > 1)
-    .map((equal) => equal.map(({ id }) => id));
+    .filter((members) => members.length > 1)
+    .map((members) => members.map(({ id }) => id));
 }
 
 function toPropertyResult(
   { cells }: InterleavingModel,
-  decided: PropertyVerdict,
+  propertyVerdict: PropertyVerdict,
   schedule: number | null,
 ): InterleavingProperty {
-  const { name, expect, moment } = decided.property;
+  const { name, expect, moment } = propertyVerdict.property;
   return {
     name,
     expect,
     moment,
-    verdict: decided.verdict,
-    reason: decided.reason ?? null,
-    cells: decided.cells.flatMap((cell) => cells[cell]?.name ?? []),
-    interleavings: decided.interleavings?.toString() ?? null,
+    verdict: propertyVerdict.verdict,
+    reason: propertyVerdict.reason ?? null,
+    cells: propertyVerdict.cells.flatMap((cell) => cells[cell]?.name ?? []),
+    interleavings: propertyVerdict.interleavings?.toString() ?? null,
     schedule,
   };
 }

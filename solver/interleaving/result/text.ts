@@ -30,15 +30,17 @@ const verdictLabels = { holds: "holds", violated: "VIOLATED", inconclusive: "unk
 
 function formatProperty(property: InterleavingProperty, { explored }: InterleavingResult): string {
   const { name, expect, moment, verdict, reason, interleavings } = property;
-  const when = moment === "end" ? `${expect} at the end` : expect;
-  const share = [];
+  const timing = moment === "end" ? `${expect} at the end` : expect;
+  const countDetails = [];
   if (interleavings !== null && explored !== null && explored.interleavings !== null) {
-    const how = expect === "always" ? "broken by" : "reached by";
-    share.push(`${how} ${groupDigits(interleavings)} of ${groupDigits(explored.interleavings)}`);
+    const countLabel = expect === "always" ? "broken by" : "reached by";
+    countDetails.push(
+      `${countLabel} ${groupDigits(interleavings)} of ${groupDigits(explored.interleavings)}`,
+    );
   }
-  const details = [...(reason === null ? [] : [reason]), ...share];
+  const details = [...(reason === null ? [] : [reason]), ...countDetails];
   const suffix = details.length === 0 ? "" : ` (${details.join("; ")})`;
-  return `${verdictLabels[verdict].padEnd(8)}  ${when}: ${name}${suffix}`;
+  return `${verdictLabels[verdict].padEnd(8)}  ${timing}: ${name}${suffix}`;
 }
 
 function formatExploration(explored: NonNullable<InterleavingResult["explored"]>): string {
@@ -70,13 +72,13 @@ function formatReplayNote({ schedule }: InterleavingResult): string {
 function formatHeading(interleaving: InterleavingResult, schedule: InterleavingSchedule): string {
   const { property, preemptions, fewest, steps } = schedule;
   const minimality = fewest ? "the minimum" : "the fewest found";
-  const interruptions =
+  const preemptionText =
     preemptions === 0 ? "no preemptions" : formatGroupedCount(preemptions, "preemption");
-  const ends = interleaving.properties.some(
+  const isCheckedAtEnd = interleaving.properties.some(
     ({ name, moment }) => name === property && moment === "end",
   );
-  const moment = ends ? "fails at the end" : "is broken";
-  return `How "${property}" ${moment}: ${formatGroupedCount(steps.length, "step")}, ${interruptions} (${minimality}).`;
+  const moment = isCheckedAtEnd ? "fails at the end" : "is broken";
+  return `How "${property}" ${moment}: ${formatGroupedCount(steps.length, "step")}, ${preemptionText} (${minimality}).`;
 }
 
 function formatSchedule(
@@ -97,12 +99,12 @@ function formatStep({ operation, reads, writes, preempts, waiting }: Interleavin
     ...reads.map(({ cell, value }) => `reads ${cell}: ${formatValue(value)}`),
     ...writes.map(({ cell, value }) => `writes ${cell}: ${formatValue(value)}`),
   ];
-  const interrupts = preempts === null ? "" : `, preempting ${preempts},`;
-  const others =
+  const preemptionNote = preempts === null ? "" : `, preempting ${preempts},`;
+  const waitingNote =
     waiting.length === 0
       ? ""
       : ` Meanwhile ${waiting.join(", ")} ${pluralize(waiting.length, "waits", "wait")}.`;
-  return `${operation}${interrupts} ${accesses.length === 0 ? "touches no cell" : accesses.join(", ")}.${others}`;
+  return `${operation}${preemptionNote} ${accesses.length === 0 ? "touches no cell" : accesses.join(", ")}.${waitingNote}`;
 }
 
 function formatState(state: readonly CellValue[]): string {

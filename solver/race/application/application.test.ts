@@ -4,11 +4,11 @@ import { getPasses } from "@receipts/formats/solver/race-walk.ts";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { renderRaceText } from "../report/text.ts";
 import { isPassingRace } from "../result/errors.ts";
-import { type Server, startServer } from "../server/start-server.ts";
+import { type RaceServer, startServer } from "../server/start-server.ts";
 import { type ApplicationOptions, raceApplication } from "./race-application.ts";
 import { type ApplicationFlags, parseSettingsFlags } from "./settings.ts";
 
-let server: Server;
+let server: RaceServer;
 beforeAll(async () => {
   server = await startServer();
 });
@@ -16,7 +16,7 @@ afterAll(() => server.stop());
 afterEach(() => void vi.unstubAllEnvs());
 
 const node = `'${process.execPath}'`;
-const soldOnce = "select count(*) <= 1 from orders";
+const soldOnceRule = "select count(*) <= 1 from orders";
 
 type RaceOverrides = Partial<ApplicationFlags & ApplicationOptions> & {
   readonly restart?: boolean;
@@ -51,7 +51,7 @@ test("each isolation level applies to the connections that the application alrea
   const levels = ["read committed", "serializable"] as const;
   const result = await raceRoute("buy", {
     setup: `${node} shop.mjs setup`,
-    rule: [soldOnce],
+    rule: [soldOnceRule],
     levels,
   });
   expect(getCounts(result)).toEqual(["22 of 24", "0 of 24"]);
@@ -60,7 +60,7 @@ test("each isolation level applies to the connections that the application alrea
   );
 });
 
-test("a passing race without a rule reports the HTTP statuses, the varying columns and the state that was not raced", async () => {
+test("a passing race without a rule reports its HTTP statuses, and notes the varying columns and the state outside the database", async () => {
   const result = await raceRoute("locked");
   expect(getCounts(result)).toEqual(["0 of 8"]);
   expect(renderRaceText(result, 100)).toContain(
@@ -72,7 +72,7 @@ test("a passing race without a rule reports the HTTP statuses, the varying colum
   ]);
 });
 
-test("without a rule, statuses that match no serial order fail the race, and a rule can read them", async () => {
+test("HTTP statuses that match no serial order fail a race, under the default rule and under a rule that reads them", async () => {
   const result = await raceRoute("claim");
   expect(getCounts(result)).toEqual(["4 of 6"]);
   expect(renderRaceText(result, 100)).not.toContain("every query result");
@@ -84,12 +84,17 @@ test.for([
   ["register", [], false, "ana failed: 23505, unique violation; no serial order has this error"],
   [
     "fragile",
-    [soldOnce],
+    [soldOnceRule],
     false,
     "ana failed; no serial order has this error (ana: HTTP 503, ben: HTTP 200)",
   ],
-  ["crash", [soldOnce], false, "no serial order has this error (ana: no response, ben: HTTP 200)"],
-  ["early", [soldOnce], false, "BROKEN in 22 of 24"],
+  [
+    "crash",
+    [soldOnceRule],
+    false,
+    "no serial order has this error (ana: no response, ben: HTTP 200)",
+  ],
+  ["early", [soldOnceRule], false, "BROKEN in 22 of 24"],
 ] as const)(
   "a failing race on /%s with the rules %j reports its failure",
   async ([route, rule, isPass, expected]) => {
@@ -114,15 +119,15 @@ test.for([
   ["polling/users", ["22 of 24"], "took no step"],
   ["polling/stock", [expect.stringContaining("on its own")], "housekeeping"],
 ] as const)(
-  "a query at varying times, in /%s, is tolerated only if no call writes to its table",
+  "a background query in the route /%s is tolerated only if no call writes to its table",
   async ([route, expected, note]) => {
-    const result = await raceRoute(route, { rule: [soldOnce] });
+    const result = await raceRoute(route, { rule: [soldOnceRule] });
     expect(getCounts(result)).toEqual(expected);
     expect(result.levels[0]?.notes?.join()).toContain(note);
   },
 );
 
-test("a table that seemed constant is raced again once some interleaving writes to it", async () => {
+test("a table that looked read-only is included in the race once an interleaving writes to it", async () => {
   const result = await raceRoute("rare/users", {
     rule: ["select count(*) <= 1 from flags"],
   });
@@ -144,10 +149,14 @@ test("requests carry their method, path, headers and body", async () => {
 });
 
 test("a race fails with a hint when an in-memory cache hides the write, and the restart option then finds the violation", async () => {
-  await expect(raceRoute("cached", { rule: [soldOnce] })).rejects.toThrow(
+  await expect(raceRoute("cached", { rule: [soldOnceRule] })).rejects.toThrow(
     /nothing was tested.*Pass --restart/s,
   );
-  const result = await raceRoute("cached", { rule: [soldOnce], restart: true, stopsAtFirst: true });
+  const result = await raceRoute("cached", {
+    rule: [soldOnceRule],
+    restart: true,
+    stopsAtFirst: true,
+  });
   expect(result.levels[0]?.outcomes[0]?.broken).toEqual([0]);
 });
 

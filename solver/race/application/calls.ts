@@ -11,7 +11,7 @@ import { getUnreachableHint } from "./sandbox.ts";
 
 /** An HTTP request with its own copy of the application, or a shell command. */
 export type ApplicationCall = ProxiedWork & {
-  /** Returns whether its server has to be started. */
+  /** Returns whether the call's server is not running and has to be started. */
   readonly isDown: () => boolean;
   readonly boot: () => Promise<void>;
   readonly stop: () => Promise<void>;
@@ -22,7 +22,7 @@ export type ApplicationCall = ProxiedWork & {
 /** How the processes of one call are started. */
 export type CallLauncher = { readonly processes: ProcessManager; readonly env: NodeJS.ProcessEnv };
 
-/** How long a server may sleep before it listens. */
+/** How long a starting server may stay idle before it listens. */
 const sleepingMsMax = 2 * idleMsMax;
 
 export function createCommandCall(
@@ -98,12 +98,12 @@ function toCallResult(status: number): ColumnValues {
 }
 
 /**
- * Creates a call's failure. One that follows a database error counts as that error, so that a serialization failure
- * needs a retry.
+ * Creates a call's failure. Its cause is the call's last database error, if any, so that a serialization failure is
+ * still reported as needing a retry.
  */
 function createCallFailure(message: string, { lastError }: WorkContext): CallFailure {
   const failure = new CallFailure(message);
-  // A command's last statement may still be waiting to be scheduled.
+  // The cause is a getter, because a command's last statement may still be waiting to be scheduled.
   return Object.defineProperty(failure, "cause", { get: lastError });
 }
 

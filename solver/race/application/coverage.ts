@@ -73,11 +73,11 @@ export function getMaskedColumnsNote(
  * reveal a write made by a function.
  */
 function hasWrittenInStep(
-  { answers, observation: callStats }: ExecutedStep,
+  { answers, observation }: ExecutedStep,
   participantIndex: number,
 ): boolean {
   const tag = /^(?:INSERT \d+|UPDATE|DELETE|MERGE) [1-9]/;
-  const { before = [], after = [] } = callStats?.committed ?? {};
+  const { before = [], after = [] } = observation?.committed ?? {};
   const ownAnswers = answers.filter(([responderIndex]) => responderIndex === participantIndex);
   return (
     ownAnswers.some(([, answer]) => "done" in answer && tag.test(answer.done)) ||

@@ -21,15 +21,15 @@ const skippedDirectories = new Set([".git", "node_modules"]);
 
 /** Returns the real paths of this machine's Unix sockets, which a network namespace does not hide. */
 export function findHostSockets(): readonly string[] {
-  const configured = (process.env["PGHOST"] ?? "").split(",").filter(isAbsolute);
+  const configuredDirectories = (process.env["PGHOST"] ?? "").split(",").filter(isAbsolute);
   const paths = [
     ...listBoundSockets(),
     ...socketDirectories.flatMap(([directory, depth]) => listFiles(directory, depth)),
-    ...configured.flatMap((directory) => listFiles(directory, 1)),
+    ...configuredDirectories.flatMap((directory) => listFiles(directory, 1)),
   ];
-  // The servers of other races hold no real data, and come and go.
+  // Skip the servers of other races, which hold no real data and are short-lived.
   const realPaths = paths
-    .flatMap((path) => realPathIf(path, (stats) => stats.isSocket()))
+    .flatMap((path) => getRealPathIf(path, (stats) => stats.isSocket()))
     .filter((path) => !/\/yichus-race-\w+\/[^/]+$/.test(path));
   return [...new Set(realPaths)].sort();
 }
@@ -41,7 +41,7 @@ export function findHostSockets(): readonly string[] {
 export function findSqliteFiles(directory: string): readonly string[] {
   return listFiles(resolve(directory), 3)
     .filter((path) => /\.(?:sqlite3?|db)$/i.test(path))
-    .flatMap((path) => realPathIf(path, (stats) => stats.isFile()));
+    .flatMap((path) => getRealPathIf(path, (stats) => stats.isFile()));
 }
 
 /** Lists the bound sockets. The last column of `/proc/net/unix` is the path. See proc_net(5). */
@@ -73,9 +73,9 @@ function readEntries(directory: string): readonly Dirent[] {
 }
 
 /** Returns the real path if it passes the filter. A path that this user cannot reach needs no protection. */
-function realPathIf(path: string, isWanted: (stats: Stats) => boolean): readonly string[] {
+function getRealPathIf(path: string, predicate: (stats: Stats) => boolean): readonly string[] {
   try {
-    return isWanted(statSync(path)) ? [realpathSync(path)] : [];
+    return predicate(statSync(path)) ? [realpathSync(path)] : [];
   } catch {
     return [];
   }

@@ -98,7 +98,8 @@ function watchChild(child: ChildProcess): Pick<RunningCommand, "exited" | "hasEx
     async ([code, name]) => {
       hasExited = true;
       if (code === 0) return 0;
-      // The last output may follow. A process in the background can keep the pipes open.
+      // Wait briefly for the remaining output. The wait is bounded, because a background process can keep the pipes
+      // open.
       await Promise.race([closed, sleep(100)]);
       return code === null ? `signal ${name}` : `exit code ${code}`;
     },

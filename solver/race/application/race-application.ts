@@ -31,11 +31,11 @@ import { getUnreachableHint } from "./sandbox.ts";
 import type { ApplicationSettings } from "./settings.ts";
 
 export type ApplicationOptions = Omit<RaceFileOptions, "logs" | "onViolation"> & {
-  /** Called when an interleaving is broken and the race goes on. */
+  /** Called when an interleaving breaks a rule while the race is still running. */
   readonly onViolation?: (() => void) | undefined;
   /** The working directory of the commands. */
   readonly directory: string;
-  /** How long the idle application is watched. Tests shorten it. */
+  /** How long the idle application is watched for background queries. Tests shorten it. */
   readonly watchMs?: number;
   /** Called when a stage before the first interleaving begins. */
   readonly onStage?: ((stage: string) => void) | undefined;
@@ -103,8 +103,8 @@ function createProxyOptions(
   { logs, restart }: ApplicationSettings,
 ): Omit<ProxiedOptions, "watchMs"> {
   return {
-    works: calls,
-    areSeparate: true,
+    proxiedCalls: calls,
+    hasSeparateMemory: true,
     logs,
     restarts: restart,
     before: async ({ unfinished, reset }) => {
@@ -115,7 +115,7 @@ function createProxyOptions(
       await reset();
       await bootServers(proxy, calls);
     },
-    silent: (participantIndex) =>
+    formatSilentCallError: (participantIndex) =>
       `${calls[participantIndex]?.name} sent no statement to the race's database, so nothing was tested. Check the call, and that the application reads DATABASE_URL or the PG* variables.${getUnreachableHint()} It ended with ${calls[participantIndex]?.describeLastOutcome()}`,
     resetHint: restart
       ? "Clear files and other services in the command that starts the server."
@@ -143,7 +143,7 @@ async function raceLevels(
     const race = withChangedTables(buildRaceResult(dbState, head, exploredLevels, varying));
     return rules.length > 0 ? withErrorRule(race) : withDefaultRules(race);
   };
-  const explored = [];
+  const levelResults = [];
   for (const level of levels) {
     const coverage = watchCoverage(calls);
     const checker = createChecker(proxied, rules, {
@@ -175,15 +175,15 @@ async function raceLevels(
       ...(levelResult.notes ?? []),
       ...(isPass ? [...coverage.notes(), ...checker.notes(), externalStateNote] : []),
     ];
-    explored.push({ level, ...levelResult, notes });
+    levelResults.push({ level, ...levelResult, notes });
     if (levelResult.isBroken && stopsAtFirst === true) break;
   }
-  return buildResult(explored);
+  return buildResult(levelResults);
 }
 
 /**
- * Creates the rule checker. With explicit rules, a call that fails in a way that it does in no serial order breaks an
- * extra rule, which is listed after them.
+ * Creates the rule checker. With explicit rules, one extra rule is appended: it is broken when a call fails with an
+ * error that no serial order produces.
  */
 function createChecker(
   { dbState, calls }: ProxiedRace,

@@ -7,22 +7,25 @@ import { findHostSockets, findSqliteFiles } from "./host-databases.ts";
 /** Set for the copy of this program that runs inside the sandbox. */
 export const sandboxVariable = "YICHUS_RACE_SANDBOX";
 
-/** Set to 1, it acts as `--no-sandbox` without the warning, for callers that compare standard error. */
+/** Setting this variable to 1 acts as `--no-sandbox` without the warning, for callers that compare standard error. */
 export const noSandboxVariable = "YICHUS_RACE_NO_SANDBOX";
 
 /** A private file system in the sandbox, which vanishes with it. */
 export const sandboxTmpDirectory = "/dev/shm";
 
 /**
- * The file system stays as it is, since applications write to it. There is no `--unshare-user`: under root it would
- * leave no other user for PostgreSQL to run as.
+ * The bubblewrap arguments. The file system stays writable, since applications write to it. `--unshare-user` is
+ * omitted, because under root it would leave no other user for PostgreSQL to run as.
  */
 const isolationArgs = [
   ...["--dev-bind", "/", "/", "--dev", "/dev", "--chmod", "1777", sandboxTmpDirectory],
   ...["--unshare-net", "--unshare-ipc", "--die-with-parent"],
 ];
 
-/** A PID namespace also ends the processes that have left their group. Some containers forbid mounting `/proc`. */
+/**
+ * The argument lists to try, in order. The first adds a PID namespace, which also ends processes that have left their
+ * group. The second is for containers that forbid mounting `/proc`.
+ */
 const variants = [[...isolationArgs, "--unshare-pid", "--proc", "/proc"], isolationArgs];
 
 /** A socket can vanish between the listing and the mount. */
@@ -78,7 +81,8 @@ async function runInSandbox(
   directory: string,
 ): Promise<number | undefined> {
   const files = new Set([".", directory].flatMap(findSqliteFiles));
-  // A mount creates its target if that is missing, on the host. Binding a socket to itself first fails instead.
+  // A bind mount creates a missing target on the host. Each socket is therefore bound to itself first, which fails if
+  // the socket has vanished.
   const masks = [
     ...[...files].flatMap(toReadOnlyBindArgs),
     ...findHostSockets()

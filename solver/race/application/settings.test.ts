@@ -35,7 +35,7 @@ test.for([
   ],
   ["UTF-16", Buffer.from(`\uFEFF${json}`, "utf16le"), "races/shop.json"],
 ] as const)(
-  "a settings file in %s means the same as the flags, in its own directory",
+  "a settings file in %s is equivalent to the same flags, and its commands run in the file's directory",
   ([, contents, path]) => {
     const flags = readTestInput({
       setup: "./migrate",

@@ -164,10 +164,11 @@ function parseWithSchema<Value>(
 function validateSettings(settings: ApplicationSettings, prefix: string): ApplicationSettings {
   const { calls, serve, rules } = settings;
   const names = calls.map(({ name }) => name);
-  const repeated = names.find((name, index) => names.indexOf(name) !== index);
+  const duplicateName = names.find((name, index) => names.indexOf(name) !== index);
   const request = calls.find((call) => "method" in call);
   if (calls.length < 2) throw new RaceProblem("A race needs at least two calls.");
-  if (repeated !== undefined) throw new RaceProblem(`Two calls are named ${repeated}. Rename one.`);
+  if (duplicateName !== undefined)
+    throw new RaceProblem(`Two calls are named ${duplicateName}. Rename one.`);
   if (request !== undefined && !serve?.trim()) {
     throw new RaceProblem(
       `${request.name} is an HTTP request, so ${prefix}serve must give the command that starts the application on $PORT.`,

@@ -115,17 +115,20 @@ export async function exploreClasses(
   return { graph, undecided, runs, preemptions };
 }
 
-/** Runs an interleaving that begins with the given steps, and compares it with what is known. */
+/**
+ * Runs an interleaving that begins with the given steps, checks its steps against the predictions, and records the new
+ * ones.
+ */
 async function runAndRecord(
   exploration: Exploration,
   interleaving: readonly number[],
   isObserved: boolean,
 ): Promise<StateSpace> {
   const { strictness, comparer } = exploration;
-  const planned = getEventsAlong(exploration.states?.root, interleaving);
-  const known = isObserved ? [] : planned.map(({ step }) => step);
+  const plannedEvents = getEventsAlong(exploration.states?.root, interleaving);
+  const knownSteps = isObserved ? [] : plannedEvents.map(({ step }) => step);
   exploration.runs += 1;
-  const executed = await exploration.run(createChooser(interleaving), known);
+  const executed = await exploration.run(createChooser(interleaving), knownSteps);
   restartIfStricter(strictness, executed);
   const dependence = (one: readonly AccessSet[], other: readonly AccessSet[]) =>
     isDependent(one, other, strictness);
@@ -153,7 +156,7 @@ async function runAndRecord(
     state.end === undefined && isBroken(executed.end) && comparer.hasPartiallyVaryingValues();
   const end = needsRerun ? await rerunInterleaving(exploration, executed.steps) : executed.end;
   recordEnd(exploration, state, { ...executed, end });
-  // The second run shows whether the code is deterministic.
+  // Wait for the second run, which shows whether the code is deterministic, before reporting a violation.
   if (exploration.isBroken && exploration.runs > 1)
     exploration.onBroken(() => toStepGraph(states.root));
   return states;
@@ -161,13 +164,13 @@ async function runAndRecord(
 
 /** Returns a chooser that follows an interleaving while it can, and otherwise avoids preemptions. */
 function createChooser(interleaving: readonly number[]): Parameters<InterleavingRunner>[0] {
-  const chosen: number[] = [];
+  const choices: number[] = [];
   return (index, enabled) => {
-    const preferred = [interleaving[index], chosen[index - 1]].find(
+    const preferred = [interleaving[index], choices[index - 1]].find(
       (participantIndex) => participantIndex !== undefined && enabled.includes(participantIndex),
     );
-    chosen[index] = preferred ?? enabled[0] ?? -1;
-    return chosen[index];
+    choices[index] = preferred ?? enabled[0] ?? -1;
+    return choices[index];
   };
 }
 
@@ -221,8 +224,8 @@ async function verifyPrediction(
     recordVaryingValues(exploration, event.step, step);
     return;
   }
-  // A value may differ because it is random, or because of the interleaving. Repeating the other interleaving shows
-  // which.
+  // A value may differ because it is random, or because of the interleaving. Rerunning the interleaving in which the
+  // event was first observed tells the two apart.
   if (comparer.check(event.step, step) === "values")
     await rerunInterleaving(exploration, event.origin);
   if (

@@ -2,9 +2,9 @@ import { type AccessSet, intersects } from "../run/footprint.ts";
 
 /** The facts about a race that decide which steps depend on each other. */
 export type DependenceStrictness = {
-  /** Whether its code reads transaction ids or snapshots, which reveal the order of first writes. */
+  /** Whether the raced code reads transaction ids or snapshots, which reveal the order of first writes. */
   readonly areIdsRead: boolean;
-  /** Whether its code reads `now()`, which reveals the order in which transactions began. */
+  /** Whether the raced code reads `now()`, which reveals the order in which transactions began. */
   readonly areStartsRead: boolean;
 };
 

@@ -32,7 +32,9 @@ export async function exploreExhaustively(
     const reason = addInterleaving(root, steps, end, compareSteps);
     if (reason !== undefined) return { graph: toGraph(root), undecided: reason, runs };
     const chosen = steps.map(({ participantIndex }) => participantIndex);
-    const index = choices.findLastIndex((enabled, turn) => enabled.at(-1) !== chosen[turn]);
+    const index = choices.findLastIndex(
+      (enabled, stepIndex) => enabled.at(-1) !== chosen[stepIndex],
+    );
     if (index < 0) return { graph: toGraph(root), undecided: undefined, runs };
     if (runs >= runsMax) {
       const message = `${runs} orders were run`;
@@ -45,12 +47,12 @@ export async function exploreExhaustively(
 
 function addInterleaving(
   root: TreeNode,
-  turns: readonly ExecutedStep[],
+  steps: readonly ExecutedStep[],
   end: RaceEnd,
   compareSteps: StepComparer["learn"],
 ): UndecidedReason | undefined {
   let node = root;
-  for (const step of turns) {
+  for (const step of steps) {
     const edge = node.steps.get(step.participantIndex) ?? {
       step,
       next: { steps: new Map(), end: undefined },

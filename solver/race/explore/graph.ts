@@ -3,7 +3,10 @@ import { isBroken } from "@receipts/formats/solver/race-walk.ts";
 import type { ExecutedStep } from "../run/run-interleaving.ts";
 import type { UndecidedReason } from "../undecided.ts";
 
-/** The steps that are possible from a state. Interleavings that differ by swaps of independent steps may share it. */
+/**
+ * A state with the steps that are possible from it. Interleavings that differ only by swaps of independent steps may
+ * share a node.
+ */
 export type StepGraph = {
   readonly steps: readonly { readonly step: ExecutedStep; readonly next: StepGraph }[];
   readonly end: RaceEnd | undefined;
@@ -39,10 +42,13 @@ export type CheckedInterleaving = {
   readonly doesRuleReadIds: boolean;
 };
 
-/** Runs one interleaving. `choose` may be called again from step 0. The `known` first steps are not observed again. */
+/**
+ * Runs one interleaving. `choose` may be called again from step 0. The leading steps in `knownSteps` are not observed
+ * again.
+ */
 export type InterleavingRunner = (
-  choose: (stepIndex: number, able: readonly number[]) => number,
-  known: readonly ExecutedStep[],
+  choose: (stepIndex: number, enabled: readonly number[]) => number,
+  knownSteps: readonly ExecutedStep[],
 ) => Promise<CheckedInterleaving>;
 
 /** Returns whether any interleaving in a graph breaks a rule. */

@@ -131,7 +131,7 @@ const needsBlock = /^(?:savepoint|lock|commit)|; commit/;
 /** Returns programs that mix a feature's snippets with those of one other feature and with plain statements. */
 export function createProgramArbitrary(
   feature: string,
-  ordersMax: number,
+  interleavingsMax: number,
 ): fc.Arbitrary<RaceProgram> {
   // DDL makes every interleaving slow, so it is not mixed into the other features.
   const others = Object.keys(features).filter((name) => name !== "DDL");
@@ -161,16 +161,18 @@ export function createProgramArbitrary(
     const participants = fc
       .array(participant, { minLength: 2, maxLength: 3 })
       .filter(
-        (all) => countInterleavings(all) <= ordersMax && countInterleavings(all) * 8 > ordersMax,
+        (all) =>
+          countInterleavings(all) <= interleavingsMax &&
+          countInterleavings(all) * 8 > interleavingsMax,
       );
     return fc.noBias(fc.record({ level: fc.constantFrom(levels[0], ...levels), participants }));
   });
 }
 
 /** Returns the number of interleavings if nothing waits and every autocommit statement takes two steps. */
-function countInterleavings(sides: RaceProgram["participants"]): number {
+function countInterleavings(participants: RaceProgram["participants"]): number {
   let [interleavingCount, stepCount] = [1, 0];
-  for (const participant of sides) {
+  for (const participant of participants) {
     const count = participant[0]?.startsWith("begin")
       ? participant.length - 1
       : participant.length * 2;

@@ -9,7 +9,7 @@ import { withTemporaryDatabase } from "../run/database.ts";
 import { openDatabaseState } from "../run/database-state.ts";
 import type { RaceCall } from "../run/participant.ts";
 import { connect, isServerError, textTypeParsers } from "../run/session.ts";
-import { type Server, startServer } from "../server/start-server.ts";
+import { type RaceServer, startServer } from "../server/start-server.ts";
 import {
   createProgramArbitrary,
   features,
@@ -22,14 +22,14 @@ import {
 const numRuns = Number(process.env["RACE_PROGRAMS"] ?? 1);
 const interleavingsMax = numRuns > 1 ? 130 : 20;
 
-let server: Server;
+let server: RaceServer;
 beforeAll(async () => {
   server = await startServer();
 });
 afterAll(() => server.stop());
 
 test.for(Object.keys(features))(
-  "the reduction finds the same tree as running every interleaving, for generated programs with %s",
+  "partial-order reduction finds the same tree as exhaustive search, for generated programs with %s",
   async (feature) => {
     // Each feature gets its own seed, so that the features do not share their choices.
     const seed =
@@ -82,7 +82,7 @@ test.for([
 
 async function expectSameTree(program: RaceProgram): Promise<void> {
   const [reduced, exhaustive] = await raceBothWays(program);
-  // This note would mean that the reduction noticed its own mistake, and was dropped.
+  // This note would mean that a misprediction was detected and the reduction was disabled.
   expect(String(reduced.levels[0]?.notes)).not.toContain("No interleaving was skipped");
   expect(exhaustive.levels[0]?.undecided).toBeNull();
   expect(summarizeRace(reduced)).toEqual(summarizeRace(exhaustive));
@@ -147,8 +147,8 @@ function createCall(statements: readonly string[], participantIndex: number): Ra
 function summarizeRace(race: Race) {
   const digests = new Map<number, string>();
   const getDigest = (node: number): string => {
-    const known = digests.get(node);
-    if (known !== undefined) return known;
+    const cachedDigest = digests.get(node);
+    if (cachedDigest !== undefined) return cachedDigest;
     const steps = getStepsAt(race, node).map(({ committed, next, ...step }) => ({
       ...step,
       // Times and ids are masked only where an interleaving was repeated, so only the number of these rows is

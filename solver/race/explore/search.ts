@@ -4,7 +4,7 @@ import { type ExplorationState, getEnabledParticipants, type StateEdge } from ".
 type Path = {
   readonly state: ExplorationState;
   readonly participantIndex: number;
-  readonly before: Path | undefined;
+  readonly previous: Path | undefined;
 };
 
 /** A prefix of an interleaving, and the participant that goes next. */
@@ -28,7 +28,7 @@ export type SearchContext = {
  * that could have continued; most races need only one or two.
  */
 export async function searchByPreemptions(context: SearchContext): Promise<void> {
-  const start: Path = { state: context.root, participantIndex: -1, before: undefined };
+  const start: Path = { state: context.root, participantIndex: -1, previous: undefined };
   const reached: ReachedStates = new Map();
   let moves = getEnabledParticipants(start.state).map(
     (participantIndex): Move => [start, participantIndex],
@@ -66,14 +66,14 @@ async function visitAll(
 /** Extends an interleaving by one step, and runs it if that step or the end after it is not known. */
 async function takeMove(
   { predict, runPrefix }: SearchContext,
-  [before, participantIndex]: Move,
+  [previous, participantIndex]: Move,
 ): Promise<Path> {
-  if (predict(before.state, participantIndex) === undefined)
-    await runPrefix([...toInterleaving(before), participantIndex]);
-  const state = before.state.next[participantIndex]?.state;
+  if (predict(previous.state, participantIndex) === undefined)
+    await runPrefix([...toInterleaving(previous), participantIndex]);
+  const state = previous.state.next[participantIndex]?.state;
   if (state === undefined)
-    throw new Error(`lost the turn of ${participantIndex} after ${toInterleaving(before)}`);
-  const path = { state, participantIndex, before };
+    throw new Error(`lost the turn of ${participantIndex} after ${toInterleaving(previous)}`);
+  const path = { state, participantIndex, previous };
   if (!state.enabled.includes(true) && state.end === undefined)
     await runPrefix(toInterleaving(path));
   return path;
@@ -81,7 +81,7 @@ async function takeMove(
 
 function toInterleaving(path: Path): readonly number[] {
   const interleaving: number[] = [];
-  for (let node = path; node.before !== undefined; node = node.before)
+  for (let node = path; node.previous !== undefined; node = node.previous)
     interleaving.push(node.participantIndex);
   return interleaving.reverse();
 }

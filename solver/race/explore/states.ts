@@ -39,7 +39,7 @@ export type StateSpace = {
   /** Records a step that no known event predicts. */
   readonly add: (
     state: ExplorationState,
-    turn: ExecutedStep,
+    step: ExecutedStep,
     origin: readonly ExecutedStep[],
   ) => StateEdge;
 };
@@ -69,16 +69,16 @@ export function createStateSpace(
     cached?.set(other.id, isDependentOnOther);
     return isDependentOnOther;
   };
-  const link = (before: ExplorationState, event: StepEvent): StateEdge => {
+  const link = (previousState: ExplorationState, event: StepEvent): StateEdge => {
     const didRun = (participantIndex: number) =>
       event.accessSets.some((access) => access.participantIndex === participantIndex);
-    const frontier = before.frontier.map((id, participantIndex) =>
+    const frontier = previousState.frontier.map((id, participantIndex) =>
       didRun(participantIndex) ? event.id : id,
     );
     const state = states.get(frontier.join()) ?? {
-      last: { event, state: before },
+      last: { event, state: previousState },
       frontier,
-      enabled: before.enabled.map((wasEnabled, participantIndex) =>
+      enabled: previousState.enabled.map((wasEnabled, participantIndex) =>
         didRun(participantIndex) ? event.step.enabled[participantIndex] === true : wasEnabled,
       ),
       next: [],
@@ -86,7 +86,7 @@ export function createStateSpace(
     };
     states.set(frontier.join(), state);
     const edge = { event, state };
-    before.next[event.step.participantIndex] = edge;
+    previousState.next[event.step.participantIndex] = edge;
     return edge;
   };
   const isNext = (event: StepEvent, pastEvents: readonly StepEvent[]) => {

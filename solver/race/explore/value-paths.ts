@@ -1,5 +1,5 @@
-// One random value in a JSON document or an array must not hide the rest of it from comparisons. A path names
-// a part of such a value: `/"name"` is a member, `/[]` every element, `/*` every member with a random key.
+// One random value in a JSON document or an array must not hide the rest of it from comparisons. A path names a part
+// of such a value: `/"name"` is a member, `/[]` is every element, and `/*` is every member with a random key.
 
 /** A parsed value. A leaf is its source text, so that no digit of a number is lost. */
 type ValueNode = string | readonly ValueNode[] | ReadonlyMap<string, ValueNode>;

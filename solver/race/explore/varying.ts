@@ -7,8 +7,9 @@ import { diffRows, type Rows } from "./row-diff.ts";
 import { findVaryingPaths, maskPaths } from "./value-paths.ts";
 
 /**
- * Values that differ between runs, such as times, by table column or by position in a statement. Where only a part of
- * a JSON document or an array varies, the key is followed by a NUL and that part's path.
+ * The values that differ between runs, such as timestamps. `columns` is keyed by table column, and `places` by
+ * position in a statement. Where only a part of a JSON document or an array varies, the key is followed by a NUL and
+ * that part's path.
  */
 export type VaryingValues = {
   readonly columns: Set<string>;
@@ -22,7 +23,7 @@ export const toPositionKey = (
   index: number,
 ): string => `${kind} ${index} ${toStatementShape(text)}`;
 
-/** Returns a text without the values that a client may have written into it. */
+/** Returns a statement's text with each literal replaced by `?`. */
 export function toStatementShape(text: string): string {
   return replaceLiterals(text, () => "?");
 }
@@ -43,11 +44,11 @@ export function maskStatementText(text: string, { places }: VaryingValues): stri
   );
 }
 
-/** Returns whether `observed` has a varying value that `known` does not mask. */
-export function hasUnmaskedValues(observed: VaryingValues, known: VaryingValues): boolean {
+/** Returns whether `observed` has a varying value that `masked` does not cover. */
+export function hasUnmaskedValues(observed: VaryingValues, masked: VaryingValues): boolean {
   return (["columns", "places"] as const).some((kind) =>
     [...observed[kind]].some(
-      (key) => !known[kind].has(key) && !known[kind].has(key.split("\0")[0] ?? ""),
+      (key) => !masked[kind].has(key) && !masked[kind].has(key.split("\0")[0] ?? ""),
     ),
   );
 }

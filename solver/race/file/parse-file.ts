@@ -73,11 +73,11 @@ function parseTransaction(
     if (statement.data !== undefined) {
       report(statement.line, "COPY FROM stdin is supported only in the setup; use INSERT");
     }
-    const qualified = findPlaceholders(statement.text).find(
-      ({ transactionName, isTight }) => transactionName !== undefined && isTight,
+    const qualifiedPlaceholder = findPlaceholders(statement.text).find(
+      ({ transactionName, isSampleAdjacent }) => transactionName !== undefined && isSampleAdjacent,
     );
-    if (qualified === undefined) continue;
-    const suggestion = `/*${qualified.column}*/`;
+    if (qualifiedPlaceholder === undefined) continue;
+    const suggestion = `/*${qualifiedPlaceholder.column}*/`;
     report(
       statement.line,
       `a transaction can use only values that it read itself; write ${suggestion}`,
@@ -96,8 +96,12 @@ function parseRule(
     return undefined;
   }
   const names = transactions.map(({ name }) => name);
-  for (const { transactionName, column, isTight } of findPlaceholders(statement.text)) {
-    if (transactionName === undefined ? !isTight : findName(names, transactionName) !== undefined)
+  for (const { transactionName, column, isSampleAdjacent } of findPlaceholders(statement.text)) {
+    if (
+      transactionName === undefined
+        ? !isSampleAdjacent
+        : findName(names, transactionName) !== undefined
+    )
       continue;
     const suggestions = names.map((name) => `/*${name}.${column}*/`).join(" or ");
     report(statement.line, `in a rule, name the transaction that read ${column}: ${suggestions}`);
@@ -106,12 +110,12 @@ function parseRule(
 }
 
 function reportDuplicateNames(
-  named: readonly { readonly name: string; readonly line: number }[],
+  entries: readonly { readonly name: string; readonly line: number }[],
   report: ReportProblem,
 ): void {
-  for (const [index, { name, line }] of named.entries()) {
-    const earlier = named.slice(0, index).find((one) => one.name === name);
-    if (earlier !== undefined)
-      report(line, `duplicate name ${name}; the first is on line ${earlier.line}`);
+  for (const [index, { name, line }] of entries.entries()) {
+    const firstEntry = entries.slice(0, index).find((one) => one.name === name);
+    if (firstEntry !== undefined)
+      report(line, `duplicate name ${name}; the first is on line ${firstEntry.line}`);
   }
 }

@@ -6,8 +6,11 @@ export type Placeholder = {
   /** The transaction that read the column. Only rules name one. */
   readonly transactionName: string | undefined;
   readonly column: string;
-  /** Whether the sample follows without a space. With a space, the placeholder may be a plain comment. */
-  readonly isTight: boolean;
+  /**
+   * Whether the sample value follows the comment without a space. With a space, the comment may not be meant as a
+   * placeholder.
+   */
+  readonly isSampleAdjacent: boolean;
 };
 
 const name = String.raw`[\p{L}_][\p{L}\p{N}_$]*`;
@@ -20,7 +23,7 @@ const placeholderPattern = new RegExp(
 export function findPlaceholders(text: string): readonly Placeholder[] {
   return [...text.matchAll(placeholderPattern)].map(
     ([, transactionName, column = "", whitespace]) => {
-      return { transactionName, column, isTight: whitespace === "" };
+      return { transactionName, column, isSampleAdjacent: whitespace === "" };
     },
   );
 }
@@ -41,7 +44,7 @@ export function fillPlaceholders(
     3: whitespace,
     index,
   } of text.matchAll(placeholderPattern)) {
-    const value = resolve({ transactionName, column, isTight: whitespace === "" });
+    const value = resolve({ transactionName, column, isSampleAdjacent: whitespace === "" });
     if (value === undefined) continue;
     filled += text.slice(offset, index);
     offset = index + match.length;
@@ -58,8 +61,8 @@ export function findName(names: readonly string[], requested: string): string | 
   return names.find((each) => each.toLowerCase() === requested.toLowerCase());
 }
 
-/** A smaller `bigint` behaves like an `integer`, except in a product. */
-const smallMax = 2 ** 15;
+/** Below this magnitude a `bigint` needs no cast, since it behaves like an `integer` except in a product. */
+const uncastBigintMax = 2 ** 15;
 
 /** Returns a constant with a value's text and type. It omits the cast where that changes nothing. */
 function toSqlLiteral({ text, type }: TypedValue, neighbors: string): string {
@@ -79,7 +82,7 @@ function toSqlLiteral({ text, type }: TypedValue, neighbors: string): string {
     case "integer":
       return numeral;
     case "bigint":
-      return Math.abs(Number(text)) < smallMax && !neighbors.includes("*")
+      return Math.abs(Number(text)) < uncastBigintMax && !neighbors.includes("*")
         ? numeral
         : `${numeral}::bigint`;
     default:

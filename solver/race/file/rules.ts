@@ -7,7 +7,7 @@ import { type ColumnValues, getColumnValue } from "./transaction-call.ts";
 
 export type FileRuleChecker = {
   readonly checkRules: RuleChecker;
-  /** Names the rules that have returned nothing but nulls. */
+  /** Returns a note for each rule that has only ever returned null. */
   readonly notes: () => readonly string[];
 };
 
@@ -17,7 +17,7 @@ export function createFileRuleChecker(
   names: readonly string[],
   rules: RaceFile["rules"],
 ): FileRuleChecker {
-  const checked = rules.map(() => false);
+  const hasNonNullResult = rules.map(() => false);
   /** The values that each transaction read when it last succeeded. They supply the types of the nulls when it fails. */
   const lastValues = new Map<number, ColumnValues>();
   const checkRules: RuleChecker = async ({ ended }) => {
@@ -37,18 +37,18 @@ export function createFileRuleChecker(
     };
     const broken: number[] = [];
     for (const [index, { text, line }] of rules.entries()) {
-      const filled = fillPlaceholders(text, ({ transactionName, column }) =>
+      const sql = fillPlaceholders(text, ({ transactionName, column }) =>
         transactionName === undefined ? undefined : getValueReadBy(transactionName, column, line),
       );
-      const rows = await queryRule(observer, filled, line);
-      checked[index] ||= rows.length === 0 || rows.some(([first]) => first !== null);
+      const rows = await queryRule(observer, sql, line);
+      hasNonNullResult[index] ||= rows.length === 0 || rows.some(([first]) => first !== null);
       if (rows.some((row) => row.includes(false))) broken.push(index);
     }
     return broken;
   };
   const notes = () =>
     rules
-      .filter((_, index) => !checked[index])
+      .filter((_, index) => !hasNonNullResult[index])
       .map(({ name }) => `The rule "${name}" is null in every interleaving, so it checks nothing.`);
   return { checkRules, notes };
 }

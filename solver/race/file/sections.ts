@@ -37,7 +37,7 @@ export const markerSyntax: Readonly<Record<SectionKind, string>> = {
 export const transactionMarkerPattern =
   /^([\p{L}_][\p{L}\p{N}_$-]*)(?:(?: ?, ?| )retr(?:y|ies) (\d+))?$/iu;
 
-/** A comment that starts like a marker. `isExact` if it also has the marker's form. */
+/** A comment that starts like a section marker. `isExact` is true if it also has the marker's full syntax. */
 type MarkerCandidate = Omit<Section, "statements"> & { readonly isExact: boolean };
 
 /** The surroundings of a comment. */
@@ -53,7 +53,7 @@ type CandidateContext = {
   readonly hasTooFewMarkers: boolean;
 };
 
-/** A doubtful marker or comment gets a warning, and a mistyped marker an error. */
+/** How a comment is interpreted. A doubtful marker or comment gets a warning, and a mistyped marker gets an error. */
 type Classification = "marker" | "comment" | "doubtful marker" | "doubtful comment" | "mistyped";
 
 /** Divides a race file at its markers. */
@@ -121,7 +121,7 @@ function parseCandidate({ comment, line }: ScriptComment): MarkerCandidate | und
     : undefined;
 }
 
-/** Returns whether a word has nearly the letters of "transaction". */
+/** Returns whether a word looks like a misspelling of "transaction". */
 function isMisspelled(word: string): boolean {
   const missing = [..."transaction"];
   if (Math.abs(word.length - missing.length) > 2 || !word.startsWith("t")) return false;
@@ -177,13 +177,13 @@ function classifyTransaction(
   context: CandidateContext,
 ): Classification {
   const { following, spelling = keyword, hasTooFewMarkers } = context;
-  const isBeforeWork = following.slice(0, 1).some((next) => !isDefinition(next));
+  const precedesNonDdlStatement = following.slice(0, 1).some((next) => !isDefinition(next));
   if (isExact && keyword === spelling) return "marker";
   if (isExact && mayStartTransaction(context)) return "doubtful marker";
-  if (isExact) return isBeforeWork ? "doubtful comment" : "comment";
-  if (hasTooFewMarkers && isBeforeWork) return "mistyped";
+  if (isExact) return precedesNonDdlStatement ? "doubtful comment" : "comment";
+  if (hasTooFewMarkers && precedesNonDdlStatement) return "mistyped";
   if (!mayStartTransaction(context)) return "comment";
-  return isProse(keyword) ? "doubtful comment" : "mistyped";
+  return isCapitalized(keyword) ? "doubtful comment" : "mistyped";
 }
 
 function mayStartTransaction({ sections, following: [next] }: CandidateContext): boolean {
@@ -201,12 +201,12 @@ function classifyRule(
   const isQuery = next !== undefined && /^(select|with|values|table|)$/.test(next.words[0] ?? "");
   const isInSetup = sections.at(-1)?.kind === "setup";
   if (isExact) {
-    const isOther = next !== undefined && !isQuery && (isInSetup || following.length > 1);
-    if (!isOther) return "marker";
+    const precedesNonRule = next !== undefined && !isQuery && (isInSetup || following.length > 1);
+    if (!precedesNonRule) return "marker";
     return isInSetup ? "comment" : "doubtful comment";
   }
   if (!isQuery || following.length > 1 || isInSetup) return "comment";
-  return isProse(keyword) ? "doubtful comment" : "mistyped";
+  return isCapitalized(keyword) ? "doubtful comment" : "mistyped";
 }
 
 function isDefinition({ words: [first = ""] }: ScriptStatement): boolean {
@@ -214,7 +214,7 @@ function isDefinition({ words: [first = ""] }: ScriptStatement): boolean {
 }
 
 /** Returns whether a word is capitalized like the start of a sentence. */
-function isProse(keyword: string): boolean {
+function isCapitalized(keyword: string): boolean {
   return /^\p{Lu}\p{Ll}/u.test(keyword);
 }
 

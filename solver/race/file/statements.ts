@@ -58,9 +58,9 @@ export function readScript(sql: string, isDivider = (_comment: string) => false)
     advance(sql.slice(offset, rows?.end));
   };
   const takeComment = (comment: string) => {
-    const isBetween =
+    const isBetweenStatements =
       draft.isEmpty || (isOutermost(draft) && isDivider(comment) && startsStatement(sql, offset));
-    if (!isLineStart || !isBetween) {
+    if (!isLineStart || !isBetweenStatements) {
       draft.text = draft.text.replace(/(?<![ \t])[ \t]+$/, "");
       return;
     }

@@ -14,14 +14,14 @@ const patterns: readonly (readonly [SqlToken["kind"], RegExp])[] = [
   ["word", /[^\s\u200B\0-/:-@[-^`{-\x7F](?:[^\s\u200B\0-/:-@[-^`{-\x7F]|\$)*/y],
 ];
 
-const opening = /[eE]?'|"|\$(?:[\p{L}_][\p{L}\p{N}_]*)?\$|\/\*/uy;
+const openingDelimiterPattern = /[eE]?'|"|\$(?:[\p{L}_][\p{L}\p{N}_]*)?\$|\/\*/uy;
 
 /** Returns the token that starts at an offset, by PostgreSQL's lexical rules. */
 export function readToken(sql: string, start: number): SqlToken {
-  const open = matchAt(opening, sql, start);
-  if (open !== undefined) {
-    const end = findClosingOffset(open, sql, start + open.length);
-    const kind = open === "/*" ? "blockComment" : "quoted";
+  const openingDelimiter = matchAt(openingDelimiterPattern, sql, start);
+  if (openingDelimiter !== undefined) {
+    const end = findClosingOffset(openingDelimiter, sql, start + openingDelimiter.length);
+    const kind = openingDelimiter === "/*" ? "blockComment" : "quoted";
     return { kind, text: sql.slice(start, end), isUnclosed: end === undefined };
   }
   for (const [kind, pattern] of patterns) {
@@ -37,11 +37,15 @@ function matchAt(pattern: RegExp, sql: string, start: number): string | undefine
 }
 
 /** Returns the offset after the delimiter that closes `open`. A doubled quote reads as two adjacent tokens. */
-function findClosingOffset(open: string, sql: string, from: number): number | undefined {
-  if (open === "/*") return findCommentEnd(sql, from);
-  if (/^e'$/i.test(open)) return findEscapeStringEnd(sql, from);
-  const offset = sql.indexOf(open, from);
-  return offset < 0 ? undefined : offset + open.length;
+function findClosingOffset(
+  openingDelimiter: string,
+  sql: string,
+  from: number,
+): number | undefined {
+  if (openingDelimiter === "/*") return findCommentEnd(sql, from);
+  if (/^e'$/i.test(openingDelimiter)) return findEscapeStringEnd(sql, from);
+  const offset = sql.indexOf(openingDelimiter, from);
+  return offset < 0 ? undefined : offset + openingDelimiter.length;
 }
 
 function findCommentEnd(sql: string, from: number): number | undefined {

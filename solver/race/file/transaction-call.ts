@@ -80,8 +80,8 @@ async function attemptTransaction(
       statements.findLast((statement) => getTransactionControl(statement) === "begin")?.line,
     );
   } catch (error) {
-    const isOver = error instanceof AbandonedError || error instanceof RaceProblem;
-    if (connection.isInTransaction() && !isOver) await connection.query({ text: "rollback" });
+    const isAborted = error instanceof AbandonedError || error instanceof RaceProblem;
+    if (connection.isInTransaction() && !isAborted) await connection.query({ text: "rollback" });
     throw error;
   }
 }
@@ -94,8 +94,8 @@ function rethrowQueryError(error: unknown, line: number): never {
 }
 
 function fillStatement(text: string, line: number, values: ColumnValues): string {
-  return fillPlaceholders(text, ({ column, isTight }) =>
-    isTight || Object.hasOwn(values, column)
+  return fillPlaceholders(text, ({ column, isSampleAdjacent }) =>
+    isSampleAdjacent || Object.hasOwn(values, column)
       ? getColumnValue(values, column, "no earlier statement", line)
       : undefined,
   );

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { isBegin } from "../run/participant.ts";
-import { type Server, startServer } from "../server/start-server.ts";
+import { type RaceServer, startServer } from "../server/start-server.ts";
 import { type IsolationSpec, readExpected, readSpec } from "./read-spec.testing.ts";
 import { runSpec } from "./run-spec.testing.ts";
 
@@ -10,7 +10,7 @@ import { runSpec } from "./run-spec.testing.ts";
 // Those files are not part of this project. To run them, set ISOLATION_SPECS to a directory that contains `specs` and
 // `expected`. Error messages differ between server versions, so use the directory of the version that runs.
 
-let server: Server;
+let server: RaceServer;
 beforeAll(async () => {
   server = await startServer();
 });

@@ -64,11 +64,11 @@ async function runPermutation(
         sessions.map(({ setup }) => setup === "" || isBegin(setup)),
       ];
     }
-    const preparing = isReady.indexOf(false);
-    if (preparing >= 0) {
-      isReady[preparing] = true;
+    const unpreparedIndex = isReady.indexOf(false);
+    if (unpreparedIndex >= 0) {
+      isReady[unpreparedIndex] = true;
       chosenSteps.push(undefined);
-      return preparing;
+      return unpreparedIndex;
     }
     const step = scheduledSteps[index] ?? "";
     index += 1;

@@ -20,7 +20,7 @@ const externalTypes = /^(Timeout|FS|FILEHANDLE|TCP|PIPE|UDP|TLS|HTTP|GETADDR|PRO
 
 export function createActivityTracker(): ActivityTracker {
   const pending = new Map<number, Resource>();
-  const waited = new WeakSet<CurrentCall>();
+  const resumedCalls = new WeakSet<CurrentCall>();
   const hook = createHook({
     init: (id, type, _trigger, object) => {
       const call = microtaskTypes.has(type) ? undefined : currentCall.getStore();
@@ -30,7 +30,7 @@ export function createActivityTracker(): ActivityTracker {
       const resource = pending.get(id);
       if (resource === undefined) return;
       pending.delete(id);
-      if (externalTypes.test(resource.type)) waited.add(resource.call);
+      if (externalTypes.test(resource.type)) resumedCalls.add(resource.call);
     },
   }).enable();
   return {
@@ -40,12 +40,15 @@ export function createActivityTracker(): ActivityTracker {
         if (!isLive(each) || (each.call === call && !timerTypes.has(each.type))) pending.delete(id);
       }
     },
-    hasWaited: (call) => waited.has(call),
+    hasWaited: (call) => resumedCalls.has(call),
     stop: () => void hook.disable(),
   };
 }
 
-/** Node sets `_destroyed` on a timer that was cleared. The `destroy` hook would report it too, but slows promises. */
+/**
+ * Returns false for a cleared timer, on which Node sets `_destroyed`. The `destroy` async hook would report that too,
+ * but it slows down promises.
+ */
 function isLive({ object }: Resource): boolean {
   return Reflect.get(object, "_destroyed") !== true;
 }

@@ -5,8 +5,8 @@ import pg from "pg";
 export type PgDriver = Pick<typeof pg, "Pool" | "Client" | "DatabaseError">;
 
 /**
- * Returns the application's `pg`, which may be another copy than ours. Its classes are the ones that the
- * application tests with `instanceof`, and its type parsers may be configured.
+ * Returns the application's `pg` module, which may be a different copy from ours. The application tests against that
+ * copy's classes with `instanceof`, and may have configured its type parsers.
  */
 export function loadApplicationDriver(): PgDriver {
   try {

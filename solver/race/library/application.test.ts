@@ -42,7 +42,7 @@ describe("errors thrown by calls", () => {
   };
   const rule = () => true;
 
-  test("a wrapped database error under a rule is returned and printed, and fails a strict race", async () => {
+  test("a wrapped database error is reported when the rule holds, and fails the race in strict mode", async () => {
     expect((await raceTwoCopies(insertOnce, { rule })).errors).toEqual([
       { code: "23505", orders: "4" },
     ]);
@@ -65,7 +65,7 @@ describe("errors thrown by calls", () => {
     );
   });
 
-  test("an exception that a serial order throws too is an outcome, even after a write", async () => {
+  test("an exception that a serial order also throws does not fail the race, even after a write", async () => {
     const claim: CallFunction = async (pool) => {
       const { rows } = await pool.query(`${incrementSql} returning n`);
       if (rows[0].n > 1) throw new Error("sold out");
@@ -102,7 +102,7 @@ describe("state outside the database", () => {
     return expectNoRace({ schema, calls: { reader, writer }, before, rule: () => cached !== 0 });
   };
 
-  test("a fake that awaits step() exposes a stale cache", async () => {
+  test("a fake cache that awaits step() exposes a stale cache entry", async () => {
     await expect(cacheRace(() => step("cache.set"))).rejects.toThrow(
       /^1 of 3 interleavings[\s\S]*\$1 = \(varies\)[\s\S]*3 {2}step: cache.set/,
     );
@@ -115,7 +115,7 @@ describe("state outside the database", () => {
     expect(printed.join()).toContain("reader waited for a timer");
   });
 
-  test("calls behind a mutex pass, and steps before it explore who takes it first", async () => {
+  test("calls behind a mutex pass, and a step() before the mutex explores both acquisition orders", async () => {
     let queue: Promise<unknown> = Promise.resolve();
     const count: CallFunction = async (pool) => {
       await step("lock");

@@ -5,7 +5,7 @@ import type { PgDriver } from "./application-driver.ts";
 
 export type QueryCallback = (error: unknown, ...results: readonly unknown[]) => void;
 
-/** Settings that reach no server, for a library that copies them into a connection of its own. */
+/** Connection settings that reach no server, in case a library copies them to open its own connection. */
 export const unreachableConfig = {
   host: "/dev/null/use-the-pool-of-the-race",
   port: 5432,
@@ -37,7 +37,10 @@ export function routeQueries(
   Object.assign(client, { query });
 }
 
-/** Passes a connection's notices to a client, and shows the race whether the client expects notifications. */
+/**
+ * Forwards a connection's notices to a client, and registers the client so that the race can detect notification
+ * listeners.
+ */
 export function routeEvents(client: pg.Client, connection: WatchedConnection): void {
   connection.onNotice((notice) => client.emit("notice", notice));
   connection.watchListeners?.(client);

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 
-/** The call of a race in whose asynchronous context some code runs. */
+/** The race call that owns the current asynchronous context. */
 export type CurrentCall = { readonly step: (name: string) => Promise<void> };
 
 // A process can load both the ES module and the CommonJS build, which have to share the storage.

@@ -5,7 +5,7 @@ import { getRaceNotes } from "../report/notes.ts";
 import { overlapLabel } from "../report/search-text.ts";
 import { formatPassVerdict, renderFailureText, renderNotes } from "../report/text.ts";
 import { countErrors, isPassingRace } from "../result/errors.ts";
-import { type Server, startServer } from "../server/start-server.ts";
+import { type RaceServer, startServer } from "../server/start-server.ts";
 import { currentCall } from "./current-call.ts";
 import { raceCalls } from "./race-calls.ts";
 import { openRaceDatabase } from "./race-database.ts";
@@ -14,7 +14,7 @@ import type { RaceDatabase, RaceOptions, RaceSummary } from "./types.ts";
 const reportWidth = 110;
 
 /** The server, which is started for the first race of a process and stops when the process exits. */
-let server: Promise<Server> | undefined;
+let server: Promise<RaceServer> | undefined;
 
 /**
  * Runs the calls in every interleaving of their statements on a private PostgreSQL server. Throws when an interleaving

@@ -16,9 +16,9 @@ type CallStats = {
  */
 export function trackParticipation(names: readonly string[]): {
   readonly wrapChecker: (checkRules: RuleChecker) => RuleChecker;
-  /** Names a call that ended without a statement in every interleaving. */
+  /** Returns an error message if a call sent no statement in any interleaving. */
   readonly getSilentCallError: () => string | undefined;
-  /** Names a call that failed in every interleaving, and what it threw. */
+  /** Returns an error message, with what the call threw, if a call failed in every interleaving. */
   readonly getFailingCallError: () => string | undefined;
 } {
   const callStats = names.map(

@@ -18,10 +18,10 @@ type PoolMember = { readonly client: pg.Client; connection: WatchedConnection };
 type PoolClient = pg.Client & { readonly release: (error?: unknown) => void };
 
 /**
- * Returns a `pg.Pool` of the application's driver that hands its statements to the race.
+ * Returns a `pg.Pool` of the application's driver that sends its statements to the race's scheduler.
  *
- * A library with another copy of the driver, as Prisma's adapter can have, does not recognize the pool and passes
- * it to `new Pool()` as options. The pool therefore also carries options that lead that pool back to the race.
+ * A library with another copy of the driver, such as Prisma's adapter, does not recognize the pool and passes it to
+ * `new Pool()` as options. The pool therefore also carries options that route the second pool to the race.
  */
 export function createRacePool(driver: PgDriver, open: OpenConnection, max: number): pg.Pool {
   const options = {
@@ -76,7 +76,8 @@ export function createRacePool(driver: PgDriver, open: OpenConnection, max: numb
   const queryOnNewConnection = async (config: pg.QueryConfig) => {
     const { client, connection } = await checkOut();
     const result = await client.query(config).catch((error: unknown) => {
-      // `pg` closes the connection after every error. That takes a step, so do it only where other calls can notice.
+      // `pg` closes the connection after every error. Closing costs a scheduler step, so it is done only inside a
+      // transaction, where other calls can notice it.
       client.release(connection.isInTransaction() ? error : undefined);
       throw error;
     });

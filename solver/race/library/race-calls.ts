@@ -57,10 +57,10 @@ async function raceInDatabase(
   const activity = createActivityTracker();
   const waitDetector = createWaitDetector(activity, mayBlock);
   const observations: CallObservations = {
-    parallel: new Set(),
-    outside: new Set(),
-    leaking: new Set(),
-    listening: new Set(),
+    sentParallelQueries: new Set(),
+    waitedForIo: new Set(),
+    leakedTransaction: new Set(),
+    usedListen: new Set(),
   };
   const options = {
     driver,
@@ -75,7 +75,7 @@ async function raceInDatabase(
     const isPassing = ({ race }: Pick<CallsRaceResult, "race">) =>
       isPassingRace(race, request.strict);
     const forward = await runPass(false);
-    if (observations.parallel.size === 0 || !isPassing(forward)) return forward;
+    if (observations.sentParallelQueries.size === 0 || !isPassing(forward)) return forward;
     const reversed = await runPass(true);
     const runs = forward.runs + reversed.runs;
     if (isPassing(reversed)) return { ...forward, runs };
@@ -84,9 +84,9 @@ async function raceInDatabase(
   const [settled] = await Promise.allSettled([runBothPasses()]);
   activity.stop();
   waitDetector.clear();
-  const [listener] = observations.listening;
+  const [listener] = observations.usedListen;
   if (listener !== undefined) throw createListenError(listener);
-  if (waitDetector.isMistaken()) return raceInDatabase(dbState, request, driver, false);
+  if (waitDetector.hasFalsePositive()) return raceInDatabase(dbState, request, driver, false);
   if (settled.status === "rejected") throw settled.reason;
   return { ...settled.value, unexplored: getUnexploredNotes(observations, waitDetector.blocked) };
 }
@@ -103,7 +103,7 @@ function createPoolBackend(
     createApplicationCall(name, work, options),
   );
   const before = () => {
-    if (waitDetector.isMistaken()) throw new Error("a call that seemed blocked went on");
+    if (waitDetector.hasFalsePositive()) throw new Error("a call that seemed blocked went on");
     waitDetector.clear();
     return request.before?.();
   };

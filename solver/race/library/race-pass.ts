@@ -31,9 +31,9 @@ export type CallsRaceResult = {
   readonly runs: number;
   /** The reasons why calls are blocked indefinitely. */
   readonly notes: readonly string[];
-  /** What the calls did that the race does not explore in full. */
+  /** Notes on behavior of the calls that the race does not fully explore. */
   readonly unexplored: readonly string[];
-  /** Why the race proves nothing: a call sends no statement, or always fails. */
+  /** Errors that make the race prove nothing: a call sends no statement, or always fails. */
   readonly silentCallError: string | undefined;
   readonly failingCallError: string | undefined;
 };
@@ -107,7 +107,7 @@ export async function runRacePass(
 
 type CheckerOptions = SerialOptions & {
   readonly check: ReturnType<typeof createRuleCheck>;
-  /** Collects the names of the rules. */
+  /** Collects the distinct failure messages, which serve as the rule names. */
   readonly failureMessages: string[];
 };
 

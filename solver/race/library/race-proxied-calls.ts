@@ -36,19 +36,19 @@ export function raceProxiedCalls(
     const { rule, logs, max = connectionsDefault } = request;
     await loadSchema(proxy.address, request.schema, driver);
     const pools: pg.Pool[] = [];
-    const works: ProxiedWork[] = [];
+    const proxiedCalls: ProxiedWork[] = [];
     for (const [name, call] of Object.entries(request.calls)) {
       const pool = new driver.Pool({ connectionString: await urlFor(name), ssl: false, max });
       pools.push(pool.on("error", () => undefined));
       const start: ProxiedWork["start"] = async ({ step }) =>
         currentCall.run({ step }, () => call(pool));
-      works.push({ name, start, isComputing: () => false, disconnects: false });
+      proxiedCalls.push({ name, start, isComputing: () => false, disconnects: false });
     }
     const options = {
-      works,
+      proxiedCalls,
       logs,
       watchMs: watchMs.library,
-      areSeparate: false,
+      hasSeparateMemory: false,
       before: ({ unfinished: [unfinished], dbState }: BeforeHookContext) => {
         if (unfinished === undefined)
           return runReadOnlyHook(proxy, dbState, () => request.before?.());
@@ -57,8 +57,8 @@ export function raceProxiedCalls(
           message: `${unfinished} did not finish after its interleaving had ended`,
         });
       },
-      silent: (participantIndex: number, { ended }: ExecutedInterleaving) =>
-        formatSilentCallError(works[participantIndex]?.name, ended[participantIndex]),
+      formatSilentCallError: (participantIndex: number, { ended }: ExecutedInterleaving) =>
+        formatSilentCallError(proxiedCalls[participantIndex]?.name, ended[participantIndex]),
       resetHint: "Reset it in the option before.",
     };
     try {
@@ -79,7 +79,10 @@ export function raceProxiedCalls(
   });
 }
 
-/** Lets a test's hook read through the application's client. A write may be a call's late work. */
+/**
+ * Runs a test's hook, which may read through the application's client. A write fails the race, because it may be late
+ * work from a call.
+ */
 function runReadOnlyHook(
   proxy: ProxyState,
   { schema, flags }: RaceDatabaseState,

@@ -12,13 +12,13 @@ import type { RunningCall, WaitDetector } from "./wait-detector.ts";
 
 /** The names of the calls that did something which a race explores only in part. */
 export type CallObservations = {
-  readonly parallel: Set<string>;
-  /** Waited for a timer, a file or the network, and took no explicit step. */
-  readonly outside: Set<string>;
-  /** Threw with a transaction still open. */
-  readonly leaking: Set<string>;
-  /** Waits for notifications. */
-  readonly listening: Set<string>;
+  readonly sentParallelQueries: Set<string>;
+  /** The calls that waited for a timer, a file or the network, and took no explicit step. */
+  readonly waitedForIo: Set<string>;
+  /** The calls that threw with a transaction still open. */
+  readonly leakedTransaction: Set<string>;
+  /** The calls that wait for notifications. */
+  readonly usedListen: Set<string>;
 };
 
 export type CallOptions = {
@@ -47,9 +47,9 @@ export function createApplicationCall(
       );
       const [result] = await Promise.allSettled([Promise.race([running, call.rejected])]);
       const { isOpen, hasStepped } = await call.finish();
-      if (activity.hasWaited(call.runner) && !hasStepped) observations.outside.add(name);
+      if (activity.hasWaited(call.runner) && !hasStepped) observations.waitedForIo.add(name);
       if (result.status === "rejected") {
-        if (isOpen) observations.leaking.add(name);
+        if (isOpen) observations.leakedTransaction.add(name);
         throw result.reason;
       }
       if (!isOpen) return result.value;
@@ -103,11 +103,11 @@ function startCall(
       },
       query: async (query) => {
         const result = await requests.send(number, () => connection.query(query));
-        // Also let the call add its listener after the response.
+        // Check on the next event loop turn, since the call may add its listener after the response.
         if (isListen(query.text))
           requests.runSoon(() => {
             if (!client?.listenerCount("notification")) return;
-            options.observations.listening.add(name);
+            options.observations.usedListen.add(name);
             rejectCall(createListenError(name));
           });
         return result;
@@ -142,29 +142,32 @@ function createRequestQueue(
   runner: RunningCall,
   { waitDetector, observations, isReversed }: CallOptions,
 ) {
-  const unanswered = new Set<Promise<unknown>>();
-  /** The sessions and steps with an unanswered statement, once for each. */
-  const busy: (number | symbol)[] = [];
-  const deferred: (() => Promise<void>)[] = [];
+  const pendingRequests = new Set<Promise<unknown>>();
+  /**
+   * The lanes that have a pending statement, once per statement. A lane is a session number, or the symbol of an
+   * explicit step.
+   */
+  const busyLanes: (number | symbol)[] = [];
+  const deferredRequests: (() => Promise<void>)[] = [];
   const batch = new Map<number | symbol, (() => void)[]>();
   const adjustCount = (change: number) => {
     runner.requests += change;
     if (!runner.isEnded) waitDetector.onProgress(runner);
   };
   const track = (promise: Promise<unknown>) => {
-    const forget = () => unanswered.delete(promise);
-    unanswered.add(promise);
+    const forget = () => pendingRequests.delete(promise);
+    pendingRequests.add(promise);
     promise.then(forget, forget);
   };
   /** Runs a request outside the call's context, so that the scheduler's own I/O is not attributed to it. */
   const run = <Result>(request: () => Promise<Result>): Promise<Result> =>
     currentCall.run(undefined, () => {
       adjustCount(1);
-      const closing = deferred.splice(0).map((each) => each());
+      const closing = deferredRequests.splice(0).map((each) => each());
       const result = closing.length === 0 ? request() : Promise.all(closing).then(request);
-      const counted = result.finally(() => adjustCount(-1));
-      track(counted);
-      return counted;
+      const trackedResult = result.finally(() => adjustCount(-1));
+      track(trackedResult);
+      return trackedResult;
     });
   const flush = () => {
     const groups = [...batch.values()].reverse();
@@ -178,24 +181,28 @@ function createRequestQueue(
     });
   return {
     run,
-    /** Sends a statement. Those of one lane keep their order. */
+    /** Sends a statement. Statements in the same lane keep their order. */
     send: <Result>(lane: number | symbol, request: () => Promise<Result>): Promise<Result> => {
-      if (busy.some((other) => other !== lane)) observations.parallel.add(runner.name);
-      busy.push(lane);
+      if (busyLanes.some((other) => other !== lane))
+        observations.sentParallelQueries.add(runner.name);
+      busyLanes.push(lane);
       return run(() => {
         const result = isReversed ? waitForReversedBatch(lane).then(request) : request();
-        return result.finally(() => busy.splice(busy.indexOf(lane), 1));
+        return result.finally(() => busyLanes.splice(busyLanes.indexOf(lane), 1));
       });
     },
-    /** Runs a request before the next one, or at the end. In between, the call may be busy with other things. */
-    defer: (request: () => Promise<void>) => void deferred.push(request),
+    /**
+     * Defers a request until just before the call's next request, or until the call ends. Until then, the call may do
+     * other work.
+     */
+    defer: (request: () => Promise<void>) => void deferredRequests.push(request),
     runSoon: (check: () => void) =>
       track(currentCall.run(undefined, () => setImmediate().then(check))),
     /** Waits for the requests that the call did not await. */
     drain: async () => {
-      while (unanswered.size > 0 || deferred.length > 0) {
-        if (deferred.length > 0) void run(async () => undefined);
-        await Promise.allSettled(unanswered);
+      while (pendingRequests.size > 0 || deferredRequests.length > 0) {
+        if (deferredRequests.length > 0) void run(async () => undefined);
+        await Promise.allSettled(pendingRequests);
         await setImmediate();
       }
     },

@@ -36,7 +36,7 @@ async function withPool(
   driver: PgDriver,
 ): Promise<void> {
   const options = getClientConfig(address);
-  // A library that takes the pool for options must reach this server too, and not that of PGHOST.
+  // A library that passes the pool to `new Pool()` as options must also reach this server, and not the one in PGHOST.
   class Client extends driver.Client {
     constructor() {
       super(options);

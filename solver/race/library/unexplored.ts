@@ -2,24 +2,27 @@ import type { CallObservations } from "./run-call.ts";
 
 /** Returns a note for each behavior of the calls that the race does not fully explore. */
 export function getUnexploredNotes(
-  { parallel, outside, leaking }: CallObservations,
+  { sentParallelQueries, waitedForIo, leakedTransaction }: CallObservations,
   blocked: ReadonlySet<string>,
 ): readonly string[] {
-  const noteFor = (names: ReadonlySet<string>, behavior: string) =>
+  const createNote = (names: ReadonlySet<string>, behavior: string) =>
     names.size === 0 ? [] : [`${[...names].sort().join(" and ")} ${behavior}`];
   return [
-    ...noteFor(
-      parallel,
+    ...createNote(
+      sentParallelQueries,
       "sent parallel queries. They are tried in the order of sending and in reverse; other orders within a call are not explored.",
     ),
-    ...noteFor(
-      outside,
+    ...createNote(
+      waitedForIo,
       "waited for a timer, a file or the network. State outside the database is not explored unless its fake awaits step().",
     ),
-    ...noteFor(
+    ...createNote(
       blocked,
       "waited for another call in this process, as behind a mutex. Such a lock does not protect several processes, and the order in which calls take it is not explored unless they await step() first.",
     ),
-    ...noteFor(leaking, "threw without rolling back, which leaves a transaction open in the pool."),
+    ...createNote(
+      leakedTransaction,
+      "threw without rolling back, which leaves a transaction open in the pool.",
+    ),
   ];
 }

@@ -7,7 +7,7 @@ import { type CurrentCall, currentCall } from "./current-call.ts";
 export type RunningCall = CurrentCall & {
   readonly name: string;
   readonly setRunning: (isRunning: boolean) => void;
-  /** Its requests that the scheduler has not answered. */
+  /** The number of the call's requests that the scheduler has not answered. */
   requests: number;
   isEnded: boolean;
 };
@@ -19,33 +19,36 @@ export type WaitDetector = {
   readonly onProgress: (runner: RunningCall) => void;
   /** The names of the calls that were assumed to be waiting for another call. */
   readonly blocked: ReadonlySet<string>;
-  /** Returns whether such a call continued by itself, which makes the interleavings so far unreliable. */
-  readonly isMistaken: () => boolean;
+  /**
+   * Returns whether a call that was assumed to be waiting continued by itself, which makes the interleavings so far
+   * unreliable.
+   */
+  readonly hasFalsePositive: () => boolean;
   /** Forgets the calls of the previous interleaving. */
   readonly clear: () => void;
 };
 
 /**
- * Creates the detector. A call that has no request and no timer or I/O of its own can be resumed only by another call,
- * or by a socket that it shares. To rule out the socket, the first such call is given `blockedMsMin`. The scheduler
- * then continues without it, and checks again whenever any call makes progress.
+ * Creates the detector. A call with no pending request, timer or I/O can be resumed only by another call or by a
+ * shared socket. To rule out the socket, the detector waits `blockedMsMin` for the first such call. The scheduler then
+ * continues without that call, and the detector checks again whenever any call makes progress.
  */
 export function createWaitDetector(activity: ActivityTracker, isEnabled: boolean): WaitDetector {
   const runners = new Set<RunningCall>();
-  const asleep = new Set<RunningCall>();
+  const suspendedCalls = new Set<RunningCall>();
   const blocked = new Set<string>();
-  let isMistaken = false;
+  let hasFalsePositive = false;
   let timer: NodeJS.Timeout | undefined;
   const check = () => {
     const running = [...runners].filter(({ isEnded }) => !isEnded);
-    const silent = running.filter(({ requests }) => requests === 0);
-    const areAllSilent = silent.length === running.length;
-    if (areAllSilent && blocked.size === 0) return;
-    if (silent.some(activity.isPending)) return scheduleCheck();
-    for (const runner of silent) {
-      asleep.add(runner);
+    const idleCalls = running.filter(({ requests }) => requests === 0);
+    const areAllIdle = idleCalls.length === running.length;
+    if (areAllIdle && blocked.size === 0) return;
+    if (idleCalls.some(activity.isPending)) return scheduleCheck();
+    for (const runner of idleCalls) {
+      suspendedCalls.add(runner);
       // With no other call to run, the scheduler keeps waiting until `idleMsMax`.
-      if (areAllSilent) continue;
+      if (areAllIdle) continue;
       blocked.add(runner.name);
       runner.setRunning(false);
     }
@@ -61,18 +64,18 @@ export function createWaitDetector(activity: ActivityTracker, isEnabled: boolean
     onProgress: (runner) => {
       activity.settle(runner);
       if (!isEnabled || !runners.has(runner)) return;
-      isMistaken ||= asleep.has(runner);
-      for (const each of asleep) each.setRunning(true);
-      asleep.clear();
+      hasFalsePositive ||= suspendedCalls.has(runner);
+      for (const each of suspendedCalls) each.setRunning(true);
+      suspendedCalls.clear();
       clearTimeout(timer);
       scheduleCheck();
     },
     blocked,
-    isMistaken: () => isMistaken,
+    hasFalsePositive: () => hasFalsePositive,
     clear: () => {
       clearTimeout(timer);
       runners.clear();
-      asleep.clear();
+      suspendedCalls.clear();
     },
   };
 }

@@ -7,12 +7,12 @@ import { renderRaceText } from "../report/text.ts";
 import player from "./player.generated.json" with { type: "json" };
 import { buildRaceReport } from "./report-data.ts";
 
-/** Characters in a line of the text report. */
+/** The line width of the text report, in characters. */
 const textWidth = 110;
 
 const headlines = { bad: "Failed", unknown: "Not decided", good: "Passed" } as const;
 
-/** Renders a result as one self-contained HTML page, with the player of the site. */
+/** Renders a result as one self-contained HTML page, with the site's interactive interleaving player. */
 export function renderRacePage(result: Race, isStrict = false): string {
   // The canonical form fixes the order of the keys.
   const race: Race = JSON.parse(encodeRace(result));

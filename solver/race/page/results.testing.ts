@@ -46,12 +46,13 @@ function buildTree(shape: RaceShape, prefix: readonly number[] = []): RaceNode {
     return node;
   };
   const buildNode = (stepCounts: readonly number[], hasOverlap: boolean): RaceNode => {
-    const forced = prefix[stepCounts.reduce((sum, count) => sum + count)];
+    const forcedParticipant = prefix[stepCounts.reduce((sum, count) => sum + count)];
     const edges = stepCounts.flatMap((count, participantIndex) => {
-      if (count === steps || (forced ?? participantIndex) !== participantIndex) return [];
+      if (count === steps || (forcedParticipant ?? participantIndex) !== participantIndex)
+        return [];
       const after = stepCounts.with(participantIndex, count + 1);
       const committed = buildState(after.filter((it) => it === steps).length, text);
-      const isInside = stepCounts.some(
+      const overlapsOther = stepCounts.some(
         (it, other) => other !== participantIndex && it > 0 && it < steps,
       );
       const step = {
@@ -59,7 +60,7 @@ function buildTree(shape: RaceShape, prefix: readonly number[] = []): RaceNode {
         committed,
         ...buildExchange(participantIndex, count + 1 === steps, text),
       };
-      return [{ step, next: getNode(after, hasOverlap || isInside) }];
+      return [{ step, next: getNode(after, hasOverlap || overlapsOther) }];
     });
     const end = hasOverlap ? (overlapped ?? passingEnd) : passingEnd;
     return { steps: edges, end: edges.length === 0 ? end : undefined };
@@ -103,53 +104,56 @@ export function buildDecidedRace(shape: RaceShape): Race {
   ]);
 }
 
-const safe: RaceShape = { names: ["ana", "ben"], steps: 2 };
-const racy: RaceShape = { ...safe, overlapped: { broken: [0], ends: ["ok", "HTTP 500"] } };
+const safeShape: RaceShape = { names: ["ana", "ben"], steps: 2 };
+const racyShape: RaceShape = {
+  ...safeShape,
+  overlapped: { broken: [0], ends: ["ok", "HTTP 500"] },
+};
 const completePass = (shape: RaceShape) => ({ root: buildTree(shape), undecided: undefined });
 const buildUndecidedRace = (shape: RaceShape, undecided: UndecidedReason, root: RaceNode) =>
   buildRace(shape, [
     { level: "read committed", root, undecided, notes: ["A poller was not raced."] },
   ]);
 
-/** A result of each kind. */
+/** One sample result for each kind of verdict. */
 export const results = {
-  passing: buildDecidedRace(safe),
-  broken: buildDecidedRace(racy),
-  overlap: buildRace(safe, [
-    { level: "read committed", ...completePass(safe), overlap: completePass(racy) },
+  passing: buildDecidedRace(safeShape),
+  broken: buildDecidedRace(racyShape),
+  overlap: buildRace(safeShape, [
+    { level: "read committed", ...completePass(safeShape), overlap: completePass(racyShape) },
   ]),
-  later: buildRace(safe, [
-    { level: "read committed", ...completePass(safe) },
-    { level: "repeatable read", ...completePass(racy) },
+  later: buildRace(safeShape, [
+    { level: "read committed", ...completePass(safeShape) },
+    { level: "repeatable read", ...completePass(racyShape) },
   ]),
-  blocked: buildDecidedRace({ ...safe, overlapped: { broken: [], ends: ["ok", "waits"] } }),
-  deadlock: buildDecidedRace({ ...safe, overlapped: { broken: [], ends: ["ok", "40P01"] } }),
+  blocked: buildDecidedRace({ ...safeShape, overlapped: { broken: [], ends: ["ok", "waits"] } }),
+  deadlock: buildDecidedRace({ ...safeShape, overlapped: { broken: [], ends: ["ok", "40P01"] } }),
   first: buildUndecidedRace(
-    racy,
+    racyShape,
     { code: "first_violation", message: "stopped at the first violation" },
-    buildTree(racy, [0]),
+    buildTree(racyShape, [0]),
   ),
   undecided: buildUndecidedRace(
-    safe,
+    safeShape,
     { code: "run_limit", message: "more than 1 run" },
-    buildTree(safe, [0, 0, 1, 1]),
+    buildTree(safeShape, [0, 0, 1, 1]),
   ),
   unsteady: buildUndecidedRace(
-    racy,
+    racyShape,
     createNondeterminismReason("ana", "its SQL differs"),
-    buildTree(racy, [0, 1]),
+    buildTree(racyShape, [0, 1]),
   ),
   empty: buildUndecidedRace(
-    safe,
+    safeShape,
     { code: "background_write", message: "the application polls" },
     { steps: [], end: undefined },
   ),
-  overlapUndecided: buildRace(safe, [
+  overlapUndecided: buildRace(safeShape, [
     {
       level: "read committed",
-      ...completePass(safe),
+      ...completePass(safeShape),
       overlap: {
-        root: buildTree(safe, [0, 0]),
+        root: buildTree(safeShape, [0, 0]),
         undecided: { code: "run_limit", message: "more than 9 runs" },
       },
     },

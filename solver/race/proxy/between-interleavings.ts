@@ -9,23 +9,24 @@ import { isDraining, type ProxyState } from "./proxy-state.ts";
 import { resetSession } from "./session-state.ts";
 
 /**
- * Forgets the calls of the last interleaving. If that ended early, their statements fail until they have finished.
+ * Clears the calls of the last interleaving. If it ended early, their statements fail until the calls have finished.
  * Returns the names of the calls that did not finish within `msMax`.
  */
 export async function endInterleaving(
   proxy: ProxyState,
   msMax = idleMsMax,
 ): Promise<readonly string[]> {
-  const unfinished = () => proxy.callers.filter(({ isFinished }) => !isFinished);
+  const getUnfinishedCalls = () => proxy.callers.filter(({ isFinished }) => !isFinished);
   await resumeLinks(proxy);
   if (isDraining(proxy)) {
     await waitUntil(
-      () => unfinished().length === 0 && ![...proxy.links].some((it) => it.isServed()),
+      () =>
+        getUnfinishedCalls().length === 0 && ![...proxy.links].some((it) => it.isAwaitingServer()),
       msMax,
     );
     await Promise.all([...proxy.links].filter(hasTakenSteps).map(rollBack));
   }
-  const names = unfinished().map(({ name }) => name);
+  const names = getUnfinishedCalls().map(({ name }) => name);
   Object.assign(proxy, { callers: [], isDraining: false });
   return names;
 }
@@ -58,7 +59,10 @@ export async function resumeLinks(proxy: ProxyState): Promise<void> {
   if (paused.length === 0) return;
   for (const resume of paused) resume();
   await setImmediate();
-  await waitUntil(() => ![...proxy.links].some(({ isServed }) => isServed()), idleMsMax);
+  await waitUntil(
+    () => ![...proxy.links].some(({ isAwaitingServer }) => isAwaitingServer()),
+    idleMsMax,
+  );
 }
 
 /** Resets the database outside an interleaving. */

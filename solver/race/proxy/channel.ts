@@ -15,14 +15,17 @@ export type ProxyChannel = {
   readonly prepared: PreparedObjects;
   readonly router: ChannelRouter;
   transaction: TransactionState;
-  /** The default isolation level that the proxy has set, or `own` if the client has chosen one. */
+  /** The default isolation level that the proxy has set, or `own` if the client has chosen its own. */
   level: RaceLevel["level"] | "own" | undefined;
-  /** Whether it has run a visible statement since the last reset, and whether that was in a step. */
+  /**
+   * Whether the connection has run a visible statement (one that other calls can notice) since the last reset, and
+   * whether it did so in a scheduled step.
+   */
   isUsed: boolean;
   hasTakenSteps: boolean;
   /** The text of the statement that is running without a step. */
   unscheduledText: string | undefined;
-  /** Whether its current statement is waiting to be scheduled, or is not part of any call. */
+  /** Whether the connection's current statement is waiting to be scheduled, or is not part of any call. */
   isAside: boolean;
 };
 
@@ -48,8 +51,8 @@ export const noTransaction: TransactionState = {
 /** What a connection needs from the race. */
 export type ChannelRouter = {
   readonly level: () => RaceLevel["level"];
-  /** Collects the isolation levels that clients ask for. */
-  readonly ownLevels: Set<string>;
+  /** Collects the isolation levels that clients set for themselves. */
+  readonly clientLevels: Set<string>;
   readonly classify: VisibilityClassifier;
   /** Resolves when a visible statement has been run as a step. Returns `undefined` if it should run at once. */
   readonly schedule: (

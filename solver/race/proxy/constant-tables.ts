@@ -5,12 +5,12 @@ import { createClassifier, type VisibilityClassifier } from "./visibility.ts";
 
 /**
  * The tables that no interleaving has written so far. Reading them gives the same rows in every interleaving, so such
- * a query needs no step. That is sound as long as no interleaving writes them: the first such write would have
- * happened in an interleaving that was explored. It lets a race go on although the application reads its settings from
- * a timed cache.
+ * a query needs no step. This is sound as long as no interleaving writes them, and the first such write would occur in
+ * an interleaving that is explored. It lets a race proceed even if the application reloads its settings through a
+ * timed cache.
  */
 export type ConstantTables = {
-  /** Returns a classifier that hides the queries of the tables that are constant now. */
+  /** Returns a classifier that treats queries of the currently constant tables as invisible to other calls. */
   readonly classifier: () => VisibilityClassifier;
   /** Returns whether a table that was constant for the last classifier has since been written or locked. */
   readonly isOutdated: () => boolean;
@@ -20,8 +20,11 @@ export type ConstantTables = {
    * one.
    */
   readonly explainsLastRun: () => boolean;
-  /** Returns the shapes of a call's other statements. */
-  readonly otherShapes: (executed: ExecutedInterleaving, participantIndex: number) => string;
+  /** Returns the shapes (texts without literals) of a call's statements, except queries of constant tables. */
+  readonly getNonConstantShapes: (
+    executed: ExecutedInterleaving,
+    participantIndex: number,
+  ) => string;
 };
 
 export async function watchConstantTables(dbState: RaceDatabaseState): Promise<ConstantTables> {
@@ -30,11 +33,11 @@ export async function watchConstantTables(dbState: RaceDatabaseState): Promise<C
   const { rows } = await observer.query<{ oid: number }>(
     "select oid from pg_class where relkind = 'r' and not relhassubclass and not relrowsecurity",
   );
-  const ordinary = rows.map(({ oid }) => oid);
+  const ordinaryTableOids = rows.map(({ oid }) => oid);
   const runs: (readonly (readonly string[])[])[] = [];
   let isLocked = false;
   const getConstantTables = () =>
-    new Set(isLocked ? [] : ordinary.filter((oid) => !everWritten.has(oid)));
+    new Set(isLocked ? [] : ordinaryTableOids.filter((oid) => !everWritten.has(oid)));
   let assumedCount = getConstantTables().size;
   const joinShapes = (texts: readonly string[], classify?: VisibilityClassifier) =>
     texts
@@ -56,9 +59,11 @@ export async function watchConstantTables(dbState: RaceDatabaseState): Promise<C
     explainsLastRun: () => {
       const classify = createClassifier(schema, getConstantTables());
       const calls = (runs.at(-1) ?? []).map((_, participantIndex) => {
-        const all = runs.map((run) => run[participantIndex] ?? []);
-        const otherShapes = all.map((texts) => joinShapes(texts, classify));
-        const matchingRuns = all.filter((_, index) => otherShapes[index] === otherShapes.at(-1));
+        const textsByRun = runs.map((run) => run[participantIndex] ?? []);
+        const nonConstantShapes = textsByRun.map((texts) => joinShapes(texts, classify));
+        const matchingRuns = textsByRun.filter(
+          (_, index) => nonConstantShapes[index] === nonConstantShapes.at(-1),
+        );
         return {
           isKnown: matchingRuns.length > 1,
           differs: new Set(matchingRuns.map((it) => joinShapes(it))).size > 1,
@@ -66,7 +71,7 @@ export async function watchConstantTables(dbState: RaceDatabaseState): Promise<C
       });
       return calls.every(({ isKnown }) => isKnown) && calls.some(({ differs }) => differs);
     },
-    otherShapes: (executed, participantIndex) =>
+    getNonConstantShapes: (executed, participantIndex) =>
       joinShapes(
         getStatementTexts(executed, participantIndex),
         createClassifier(schema, getConstantTables()),

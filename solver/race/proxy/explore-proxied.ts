@@ -24,7 +24,10 @@ const emptyResult: ProxiedLevelResult = {
   isBroken: false,
 };
 
-/** Decides one isolation level through the proxy. Throws `StartOverError` after it has adapted to the application. */
+/**
+ * Explores one isolation level through the proxy. Throws `StartOverError` if it had to adapt to unexpected behavior of
+ * the application.
+ */
 export async function exploreProxied(
   raceState: ProxyRaceState,
   options: LevelOptions,
@@ -35,12 +38,13 @@ export async function exploreProxied(
     return options.checkRules(executed);
   };
   const onSurprise = () => {
-    if (mayHideConstants(raceState) && constants.explainsLastRun()) hideConstants(raceState);
+    if (canHideConstantQueries(raceState) && constants.explainsLastRun())
+      hideConstantQueriesAndRestart(raceState);
   };
   proxy.level = options.level;
   let levelResult = emptyResult;
   try {
-    allowPollers(proxy, raceState.idle, dbState.schema);
+    allowPollers(proxy, raceState.idleStatements, dbState.schema);
     raceState.warmUp ??= await warmUp(raceState, options);
     pacing.waits = chooseSilenceWaits(raceState);
     const sharesMemory = proxy.isShared;
@@ -68,19 +72,21 @@ export async function exploreProxied(
 }
 
 /**
- * Throws if a table that was assumed to be constant is not. The error is the unattributed statement that read it, or
- * `StartOverError`.
+ * Throws if a table that was assumed to be constant has been written. If a tolerated unattributed statement read that
+ * table, its error is thrown, and otherwise `StartOverError`.
  */
 export function checkConstants({
   proxy,
   constants,
   hidesConstants,
-  tolerated,
+  toleratedStatement,
 }: ProxyRaceState): void {
   if (!hidesConstants || !constants.isOutdated()) return;
   proxy.classify = constants.classifier();
-  const isExcused = tolerated === undefined || proxy.classify(tolerated.text).join() === "catalog";
-  throw isExcused ? new StartOverError() : tolerated;
+  const isStillTolerated =
+    toleratedStatement === undefined ||
+    proxy.classify(toleratedStatement.text).join() === "catalog";
+  throw isStillTolerated ? new StartOverError() : toleratedStatement;
 }
 
 function chooseSilenceWaits({ unattributed, pacing }: ProxyRaceState): CallPacing["waits"] {
@@ -88,19 +94,19 @@ function chooseSilenceWaits({ unattributed, pacing }: ProxyRaceState): CallPacin
   return pacing.late.size > 0 ? "after the end" : "never";
 }
 
-function mayHideConstants({ options, hidesConstants }: ProxyRaceState): boolean {
-  return options.areSeparate && !hidesConstants;
+function canHideConstantQueries({ options, hidesConstants }: ProxyRaceState): boolean {
+  return options.hasSeparateMemory && !hidesConstants;
 }
 
-function hideConstants(raceState: ProxyRaceState): never {
+function hideConstantQueriesAndRestart(raceState: ProxyRaceState): never {
   raceState.proxy.classify = raceState.constants.classifier();
   Object.assign(raceState, { hidesConstants: true, unattributed: undefined, warmUp: undefined });
   throw new StartOverError();
 }
 
 /**
- * Starts over if an unattributed statement only reads constant tables, or may come from a call that was not waited
- * for.
+ * Restarts the race if an unattributed statement only reads constant tables, or may come from a call that the proxy
+ * did not wait for.
  */
 async function adaptToUnattributed(
   raceState: ProxyRaceState,
@@ -108,14 +114,15 @@ async function adaptToUnattributed(
 ): Promise<void> {
   const { proxy, options, constants, pacing } = raceState;
   const isHarmless =
-    mayHideConstants(raceState) && constants.classifier()(unattributed.text).join() === "catalog";
+    canHideConstantQueries(raceState) &&
+    constants.classifier()(unattributed.text).join() === "catalog";
   if (!isHarmless && pacing.waits === "always") return;
   // Let the work that sent the statement finish.
   await endInterleaving(proxy);
   await watchIdle(proxy, options.watchMs);
   proxy.pendingError = undefined;
-  raceState.tolerated = isHarmless ? unattributed : undefined;
-  if (isHarmless) hideConstants(raceState);
+  raceState.toleratedStatement = isHarmless ? unattributed : undefined;
+  if (isHarmless) hideConstantQueriesAndRestart(raceState);
   raceState.unattributed = unattributed;
   throw new StartOverError();
 }
@@ -128,11 +135,11 @@ async function checkIdle(raceState: ProxyRaceState): Promise<void> {
   throwPendingError(proxy);
   await resetDatabase(proxy, dbState);
   checkConstants(raceState);
-  // Waiting for silence has not explained the statement, so it did not come from a call.
-  const overlaps = pacing.parallel.size + pacing.late.size > 0;
+  // If waiting for the proxy to go silent did not attribute the statement to a call, it did not come from one.
+  const hasParallelOrLateWork = pacing.parallel.size + pacing.late.size > 0;
   if (
     unattributed !== undefined &&
-    !(overlaps && pacing.shapes.has(toStatementShape(unattributed.text)))
+    !(hasParallelOrLateWork && pacing.shapes.has(toStatementShape(unattributed.text)))
   )
     throw unattributed;
 }

@@ -20,7 +20,7 @@ import { openUpstream } from "./upstream.ts";
 export type ProxyLink = {
   readonly channel: ProxyChannel;
   /** Returns whether the client is waiting for the server, and not for the scheduler. */
-  readonly isServed: () => boolean;
+  readonly isAwaitingServer: () => boolean;
   /** Returns whether no request is in progress. */
   readonly isIdle: () => boolean;
   /** Disconnects both ends. */
@@ -28,7 +28,7 @@ export type ProxyLink = {
 };
 
 export type LinkOptions = {
-  readonly folder: string;
+  readonly directory: string;
   readonly owner: string | undefined;
   readonly router: ChannelRouter;
 };
@@ -36,7 +36,7 @@ export type LinkOptions = {
 /** Connects a client to the server, and serves its requests until either end closes. */
 export function openLink(
   { socket, startup, parameters }: AuthenticatedClient,
-  { folder: directory, owner, router }: LinkOptions,
+  { directory, owner, router }: LinkOptions,
 ): ProxyLink {
   const inbox: Buffer[] = [];
   let [isServing, isPaused] = [true, false];
@@ -45,7 +45,7 @@ export function openLink(
     onUnsolicited: (message) => void socket.write(message),
     onClose: () => {
       stopReading();
-      // The last error is still to be written.
+      // Defer closing, so that the last error is written first.
       setImmediate(() => socket.end());
       router.onActivity(channel);
     },
@@ -103,10 +103,10 @@ export function openLink(
     return upstream.close();
   };
   const isIdle = () => !isServing || isPaused;
-  return { channel, isServed: () => !isIdle() && !channel.isAside, isIdle, drop };
+  return { channel, isAwaitingServer: () => !isIdle() && !channel.isAside, isIdle, drop };
 }
 
-/** Returns a function that answers one unit as the server would. */
+/** Returns a function that answers one message unit as the server would. */
 function createUnitHandler(
   channel: ProxyChannel,
   socket: Socket,

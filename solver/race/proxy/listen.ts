@@ -113,12 +113,12 @@ function authenticate(socket: Socket, password: string, onSuccess: () => void): 
     const received = createBodyReader(message).bytes(message.length);
     const isCorrect = received.length === expected.length && timingSafeEqual(received, expected);
     if (getMessageType(message) === "p" && isCorrect) onSuccess();
-    else socket.end(errorResponse("FATAL", "28P01", wrongPassword));
+    else socket.end(errorResponse("FATAL", "28P01", wrongPasswordMessage));
   };
   socket.on("data", read).write(passwordRequest);
 }
 
-const wrongPassword =
+const wrongPasswordMessage =
   "password authentication failed: yichus race needs the password in DATABASE_URL or PGPASSWORD";
 
 function parseStartupParameters(startup: Buffer): ReadonlyMap<string, string> {

@@ -34,18 +34,18 @@ export function readValues(body: BufferReader): readonly (Buffer | null)[] {
 /** Returns a function that takes the chunks of a stream, and returns the messages that each one completes. */
 export function createMessageSplitter(): (chunk: Buffer) => readonly Buffer[] {
   let chunks: Buffer[] = [];
-  let missing = headerSize;
+  let missingBytes = headerSize;
   return (chunk) => {
     chunks.push(chunk);
-    missing -= chunk.length;
-    if (missing > 0) return [];
+    missingBytes -= chunk.length;
+    if (missingBytes > 0) return [];
     let rest = chunks.length === 1 ? chunk : Buffer.concat(chunks);
     const messages: Buffer[] = [];
     for (;;) {
       const size =
         rest.length < headerSize ? headerSize : Math.max(headerSize, rest.readInt32BE(1) + 1);
-      missing = size - rest.length;
-      if (missing > 0) break;
+      missingBytes = size - rest.length;
+      if (missingBytes > 0) break;
       messages.push(rest.subarray(0, size));
       rest = rest.subarray(size);
     }

@@ -13,15 +13,18 @@ import {
 } from "./session-state.ts";
 import type { MessageUnit, UnitAction } from "./units.ts";
 
-// The server gets a Sync after every unit, so that the state of the transaction is always known. Where that would
-// commit a part of a pipeline, the proxy opens a transaction block and commits it at the client's own Sync.
+// The proxy sends the server a Sync after every message unit, so that the transaction state is always known. Where
+// that would commit part of a pipeline, the proxy opens a transaction block and commits it at the client's own Sync.
 
 /** The messages for the client. */
 type ServerMessages = readonly Buffer[];
 
 const cancelledError = errorResponse("ERROR", "57014", "yichus race has ended this interleaving");
 
-/** The texts that stand for the steps of a cursor. Their kind is `other`, so they are never swapped. */
+/**
+ * The statement texts that represent the steps of a cursor. Their `StatementKind` is `other`, so they are never
+ * reordered.
+ */
 const cursorLabels: Readonly<Partial<Record<UnitAction["step"], (text: string) => string>>> = {
   prepare: (text) => `prepare statement as ${text}`,
   bind: (text) => `declare cursor for ${text}`,
@@ -40,11 +43,11 @@ export async function performAction(
   if (step === "nothing") return upstream.exchange(action.request);
   if (step === "prepare") return prepare(channel, action);
   const isPipelined = end !== "sync" && end !== "query" && upstream.state() === "none";
-  if (isPipelined && runsInBlock(text, end)) {
+  if (isPipelined && canRunInBlock(text, end)) {
     await upstream.run("begin");
     channel.transaction = { ...noTransaction, isImplicit: true, opening: "begin" };
   }
-  const isVisible = await isNoticeable(channel, action);
+  const isVisible = await isVisibleToOthers(channel, action);
   const serverMessages = await (isVisible
     ? runVisible(channel, action)
     : runHidden(channel, action));
@@ -57,18 +60,18 @@ export async function endPipeline(channel: ProxyChannel): Promise<ServerMessages
   const { upstream, transaction } = channel;
   if (!transaction.isImplicit) return [];
   const needsStep = transaction.hasTakenSteps && upstream.state() === "open";
-  const delivery = await runOnBehalf(channel, implicitCommitText, needsStep);
-  return delivery.ok ? [] : [toErrorMessage(delivery.error)];
+  const driverResult = await runForClient(channel, implicitCommitText, needsStep);
+  return driverResult.ok ? [] : [toErrorMessage(driverResult.error)];
 }
 
 /** Does what the server does when a client disconnects. That takes a step if it can unblock another call. */
 export async function disconnect(channel: ProxyChannel): Promise<void> {
   const { upstream, transaction } = channel;
   const isOpen = upstream.state() !== "none";
-  if (isOpen && !transaction.hasTakenSteps) await runOnBehalf(channel, "rollback", false);
+  if (isOpen && !transaction.hasTakenSteps) await runForClient(channel, "rollback", false);
   if (transaction.hasTakenSteps || (await holdsAdvisoryLock(channel))) {
     const rollback = transaction.hasTakenSteps ? "rollback; " : "";
-    await runOnBehalf(
+    await runForClient(
       channel,
       `${rollback}select pg_advisory_unlock_all() /* the connection closes */`,
       true,
@@ -77,13 +80,16 @@ export async function disconnect(channel: ProxyChannel): Promise<void> {
   await upstream.close();
 }
 
-/** Returns whether a statement behaves the same in a transaction block as in a pipeline. VACUUM does not. */
-function runsInBlock(text: string, end: MessageUnit["end"]): boolean {
+/** Returns whether a statement behaves the same in a transaction block as in a pipeline. VACUUM, for example, does not. */
+function canRunInBlock(text: string, end: MessageUnit["end"]): boolean {
   const isCode = end === "more" && /^(?:call|do|execute)\b/.test(normalizeSql(text));
   return isCode || /^(?:query|quiet)$/.test(getStatementKind(text));
 }
 
-async function isNoticeable(channel: ProxyChannel, { text, step }: UnitAction): Promise<boolean> {
+async function isVisibleToOthers(
+  channel: ProxyChannel,
+  { text, step }: UnitAction,
+): Promise<boolean> {
   const { transaction, upstream, router } = channel;
   if (getStatementKind(text) === "end") return transaction.hasTakenSteps;
   const visibilities = router.classify(text);
@@ -146,19 +152,19 @@ async function runVisible(channel: ProxyChannel, action: UnitAction): Promise<Se
     recordTransactionState(channel, text, "at once");
     return serverMessages;
   }
-  const delivery = await awaitDelivery(channel, scheduled);
+  const driverResult = await awaitScheduledResult(channel, scheduled);
   recordTransactionState(channel, text, "in turn");
-  if (delivery.ok || serverMessages.some(isError)) return serverMessages;
+  if (driverResult.ok || serverMessages.some(isError)) return serverMessages;
   // The commit of an autocommit statement has failed. A Query reports that in place of its command tag.
   const isQuery = action.request.length === 1;
   return [
     ...serverMessages.filter((it) => !isQuery || getMessageType(it) !== "C"),
-    toErrorMessage(delivery.error),
+    toErrorMessage(driverResult.error),
   ];
 }
 
 /** Runs a command on the client's behalf. */
-async function runOnBehalf(
+async function runForClient(
   channel: ProxyChannel,
   text: string,
   needsStep: boolean,
@@ -167,21 +173,21 @@ async function runOnBehalf(
   const send = (): Promise<StatementReply> => upstream.run(text);
   const statement = { session, query: { text }, send, begin: undefined, opening: undefined };
   const scheduled = needsStep ? router.schedule(channel, statement) : undefined;
-  const delivery =
-    scheduled === undefined ? (await send())[1] : await awaitDelivery(channel, scheduled);
+  const driverResult =
+    scheduled === undefined ? (await send())[1] : await awaitScheduledResult(channel, scheduled);
   recordTransactionState(channel, text, scheduled === undefined ? "hidden" : "in turn");
-  return delivery;
+  return driverResult;
 }
 
 /** Waits for a scheduled statement, and rolls back if the interleaving ended before it ran. */
-async function awaitDelivery(
+async function awaitScheduledResult(
   { upstream }: ProxyChannel,
   scheduled: Promise<DriverResult>,
 ): Promise<DriverResult> {
-  const delivery = await scheduled;
-  const isAbandoned = !delivery.ok && !(delivery.error instanceof WireError);
+  const driverResult = await scheduled;
+  const isAbandoned = !driverResult.ok && !(driverResult.error instanceof WireError);
   if (isAbandoned && upstream.state() !== "none") await upstream.run("rollback");
-  return delivery;
+  return driverResult;
 }
 
 function toErrorMessage(error: unknown): Buffer {

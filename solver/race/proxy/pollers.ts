@@ -12,7 +12,8 @@ const sliceMs = 10;
 /** Watches the idle application for some time, and returns the texts of its visible statements. */
 export async function watchIdle(proxy: ProxyState, ms: number): Promise<readonly string[]> {
   const texts = new Set<string>();
-  // On a busy machine, time counts only while this process runs and the application does not wait for the server.
+  // On a busy machine, count time only while this process is running and the application is not waiting for the
+  // server.
   const watch = async () => {
     for (let [idleMs, totalMs] = [0, 0]; idleMs < ms && totalMs < 4 * ms; totalMs += sliceMs) {
       await sleep(sliceMs);
@@ -44,12 +45,12 @@ export function allowPollers(
 
 /** Returns whether a text is one query that cannot write or lock. */
 export function isReadOnlyQuery(text: string, { code }: RaceSchema): boolean {
-  const bare = normalizeSql(text);
+  const normalizedSql = normalizeSql(text);
   const calls = [...text.toLowerCase().matchAll(/([\w$]+)"?\s*\(/g)];
   return (
     getStatementKind(text) === "query" &&
-    !/\b(?:insert|update|delete|merge|into)\b/.test(bare) &&
-    !findHazards(bare, code.functions).has("row locks") &&
+    !/\b(?:insert|update|delete|merge|into)\b/.test(normalizedSql) &&
+    !findHazards(normalizedSql, code.functions).has("row locks") &&
     !calls.some(([, name = ""]) => code.functions.has(name))
   );
 }

@@ -26,7 +26,7 @@ export type ProxiedWork = {
   readonly start: (context: WorkContext) => Promise<unknown>;
   /** Returns whether one of its threads can run. */
   readonly isComputing: () => boolean;
-  /** Whether it is over only when it has closed its connections, as a command does. */
+  /** Whether the call counts as finished only once it has closed its connections, as a shell command does. */
   readonly disconnects: boolean;
 };
 
@@ -39,14 +39,14 @@ export type WorkContext = {
 
 /** How the calls of a race are paced, and what has been observed about them. */
 export type CallPacing = {
-  /** When to wait for silence, in case a call sends a statement beside another or after its end. */
+  /** When to wait for the proxy to go silent, in case a call sends statements in parallel or after it has ended. */
   waits: "never" | "after the end" | "always";
   /** The names of the calls that sent parallel statements, and of those that sent statements after they ended. */
   readonly parallel: Set<string>;
   readonly late: Set<string>;
   /** The shapes of the statements that were scheduled after a wait for silence. */
   readonly shapes: Set<string>;
-  /** Resolves when the calls that were started before have reached their first statement. */
+  /** Resolves when the previously started calls have reached their first statement. */
   started: Promise<void>;
 };
 
@@ -102,7 +102,7 @@ export function createProxiedCall(
       pacing.started = new Promise((resolve) => {
         onIdle = resolve;
       });
-      // The calls before it may take longer than the scheduler waits for a silent call.
+      // The earlier calls may take longer than the scheduler's idle timeout, so keep marking this call as busy.
       const timer = setInterval(() => caller.isRunning || controls.setBusy(true), tickMs);
       await previous;
       clearInterval(timer);
@@ -144,7 +144,8 @@ async function driveCall(progress: CallProgress, onIdle: () => void): Promise<vo
     if (requests.length + progress.unanswered === 0) return;
     caller.isRunning = false;
     progress.unanswered += requests.length;
-    for (const { text, submit } of requests) submit((delivery) => resume(progress, text, delivery));
+    for (const { text, submit } of requests)
+      submit((driverResult) => resume(progress, text, driverResult));
     // An explicit step reaches the scheduler a moment later.
     if (requests.some(({ rank }) => rank === "")) await setImmediate();
     if (!caller.isRunning) controls.setBusy(false);
@@ -153,9 +154,10 @@ async function driveCall(progress: CallProgress, onIdle: () => void): Promise<vo
   }
 }
 
-function resume(progress: CallProgress, text: string, delivery: DriverResult): void {
+function resume(progress: CallProgress, text: string, driverResult: DriverResult): void {
   const { caller } = progress;
-  const error = !delivery.ok && delivery.error instanceof WireError ? delivery.error : undefined;
+  const error =
+    !driverResult.ok && driverResult.error instanceof WireError ? driverResult.error : undefined;
   // 25P02 only repeats that the transaction has failed.
   const isCleanup =
     error === undefined
@@ -168,16 +170,16 @@ function resume(progress: CallProgress, text: string, delivery: DriverResult): v
   caller.notifier.notify();
 }
 
-function submitExplicitStep(board: ProxyState, caller: ActiveCall, name: string): Promise<void> {
+function submitExplicitStep(proxy: ProxyState, caller: ActiveCall, name: string): Promise<void> {
   const text = toStepStatement(name);
   return new Promise((resolve, reject) => {
-    const submit = (onAnswer: (delivery: DriverResult) => void) =>
+    const submit = (onAnswer: (driverResult: DriverResult) => void) =>
       void caller.controls
         .step(name)
         .finally(() => onAnswer({ ok: true, value: undefined }))
         .then(resolve, reject);
     if (deliverRequest(caller, { text, rank: "", submit })) return;
-    if (!isDraining(board)) failProxy(board, new UnattributedStatementError(caller.name, text));
+    if (!isDraining(proxy)) failProxy(proxy, new UnattributedStatementError(caller.name, text));
     resolve();
   });
 }

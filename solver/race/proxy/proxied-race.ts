@@ -20,7 +20,7 @@ import { createClassifier } from "./visibility.ts";
 
 /** The calls of a race through the proxy. */
 export type ProxiedRace = Pick<ProxyRaceState, "dbState" | "calls" | "before"> & {
-  /** Takes the place of `raceLevel`. */
+  /** The proxy's equivalent of `raceLevel`. */
   readonly explore: (options: LevelOptions) => Promise<ProxiedLevelResult>;
 };
 
@@ -33,12 +33,12 @@ export async function raceThroughProxy<Result>(
   options: ProxiedOptions,
   race: (proxied: ProxiedRace) => Promise<Result>,
 ): Promise<Result> {
-  const { works, watchMs, logs } = options;
+  const { proxiedCalls, watchMs, logs } = options;
   const isActive = (await watchIdle(proxy, watchMs)).length > 0;
   await resetSessions(proxy);
   const applicationPids = [...proxy.links].map(({ channel }) => channel.session.process);
   const dbState = await openDatabaseState(proxy.address, {
-    participantCount: works.length,
+    participantCount: proxiedCalls.length,
     logs,
     applicationPids,
   });
@@ -54,9 +54,9 @@ export async function raceThroughProxy<Result>(
       isShared: false,
       pendingError: undefined,
     });
-    // The first statements may have been the end of the application's start.
-    const idle = isActive ? await watchIdle(proxy, 2 * watchMs) : [];
-    const raceState = await createRaceState(proxy, dbState, options, idle);
+    // The first statements may have belonged to the application's startup, so watch again.
+    const idleStatements = isActive ? await watchIdle(proxy, 2 * watchMs) : [];
+    const raceState = await createRaceState(proxy, dbState, options, idleStatements);
     const { calls, before } = raceState;
     for (;;) {
       try {
@@ -73,7 +73,7 @@ export async function raceThroughProxy<Result>(
   } finally {
     Object.assign(proxy, { classify: createClassifier(), onOutside: () => undefined });
     await endInterleaving(proxy, watchMs);
-    for (const collected of [proxy.polled, proxy.ownLevels]) collected.clear();
+    for (const collected of [proxy.polled, proxy.clientLevels]) collected.clear();
     await dbState.close();
   }
 }
@@ -82,7 +82,7 @@ async function createRaceState(
   proxy: ProxyState,
   dbState: RaceDatabaseState,
   options: ProxiedOptions,
-  idle: readonly string[],
+  idleStatements: readonly string[],
 ): Promise<ProxyRaceState> {
   const pacing = createCallPacing();
   const reset = () => resetDatabase(proxy, dbState);
@@ -96,11 +96,11 @@ async function createRaceState(
     await resetSessions(proxy);
   };
   const raceState: ProxyRaceState = {
-    ...{ proxy, dbState, options, pacing, idle, before },
-    calls: options.works.map((work) => createProxiedCall(proxy, pacing, work)),
+    ...{ proxy, dbState, options, pacing, idleStatements, before },
+    calls: options.proxiedCalls.map((work) => createProxiedCall(proxy, pacing, work)),
     constants: await watchConstantTables(dbState),
     hidesConstants: false,
-    tolerated: undefined,
+    toleratedStatement: undefined,
     unattributed: undefined,
     warmUp: undefined,
   };

@@ -21,8 +21,8 @@ export type PendingRequest = {
   readonly text: string;
   /** The sort key for requests that arrive together. */
   readonly rank: string;
-  /** Hands it to the scheduler. `onAnswer` is called before the application continues. */
-  readonly submit: (onAnswer: (delivery: DriverResult) => void) => void;
+  /** Hands the request to the scheduler. `onAnswer` is called before the application continues. */
+  readonly submit: (onAnswer: (driverResult: DriverResult) => void) => void;
 };
 
 /** A call in the current interleaving. */
@@ -49,11 +49,14 @@ export type ProxyState = {
    * and end the interleaving.
    */
   onOutside: ((text: string) => void) | undefined;
-  /** The shapes of the queries that the application sends on its own. They take no step. */
+  /**
+   * The shapes (texts without literals) of the queries that the application sends in the background. They take no
+   * step.
+   */
   readonly polled: Set<string>;
   /** The isolation levels that the application has asked for itself. */
-  readonly ownLevels: Set<string>;
-  /** During a reset: the connections that wait for its end. */
+  readonly clientLevels: Set<string>;
+  /** During a database reset, the callbacks that resume the paused connections. */
   paused: (() => void)[] | undefined;
   callers: readonly ActiveCall[];
   /** Whether the last interleaving ended before its calls did. Their further statements fail. */
@@ -87,7 +90,7 @@ export function createProxyState(address: DatabaseAddress): ProxyState {
     classify: createClassifier(),
     onOutside: () => undefined,
     polled: new Set(),
-    ownLevels: new Set(),
+    clientLevels: new Set(),
     paused: undefined,
     callers: [],
     isDraining: false,
@@ -119,7 +122,7 @@ export function openPort(proxy: ProxyState, owner?: string): Promise<ProxyPort> 
       return;
     }
     proxy.traffic += 1;
-    proxy.links.add(openLink(client, { folder: host, owner, router }));
+    proxy.links.add(openLink(client, { directory: host, owner, router }));
   };
   const cancel = () =>
     reportUndecided(proxy, owner, "cancelled a statement, and timeouts are not explored");
@@ -149,7 +152,7 @@ export function isDraining(proxy: ProxyState): boolean {
 function createRouter(proxy: ProxyState): ChannelRouter {
   return {
     level: () => proxy.level,
-    ownLevels: proxy.ownLevels,
+    clientLevels: proxy.clientLevels,
     classify: (text) => proxy.classify(text),
     schedule: (channel, statement) => {
       channel.isAside = true;
@@ -192,17 +195,20 @@ function schedule(
   statement: Omit<ScheduledStatement, "settle">,
 ): Promise<DriverResult> | undefined {
   const { text, values = [] } = statement.query;
-  const rejected = Promise.resolve<DriverResult>({ ok: false, error: createAbandonedError() });
+  const abandonedResult = Promise.resolve<DriverResult>({
+    ok: false,
+    error: createAbandonedError(),
+  });
   const isPolled = proxy.polled.size > 0 && proxy.polled.has(toStatementShape(text));
   if (isPolled && !channel.transaction.hasTakenSteps) return undefined;
-  if (isDraining(proxy)) return rejected;
+  if (isDraining(proxy)) return abandonedResult;
   if (proxy.onOutside !== undefined) return void proxy.onOutside(text);
   const caller = findActiveCall(proxy, channel.owner);
   if (caller?.isRunning !== true) {
     failProxy(proxy, new UnattributedStatementError(channel.owner ?? "the application", text));
-    return rejected;
+    return abandonedResult;
   }
-  if (isDefinition(text)) {
+  if (isDdl(text)) {
     failProxy(
       proxy,
       new UndecidedError({
@@ -210,16 +216,16 @@ function schedule(
         message: `${caller.name} changes the schema, which cannot be undone while it stays connected: ${text}`,
       }),
     );
-    return rejected;
+    return abandonedResult;
   }
   proxy.isShared ||= channel.owner === undefined;
   caller.channels.add(channel);
   return new Promise((resolve) => {
     const submit: PendingRequest["submit"] = (onAnswer) => {
-      const settle = (delivery: DriverResult) => {
+      const settle = (driverResult: DriverResult) => {
         channel.isAside = false;
-        onAnswer(delivery);
-        resolve(delivery);
+        onAnswer(driverResult);
+        resolve(driverResult);
       };
       caller.controls.submit({ ...statement, settle });
     };
@@ -235,7 +241,7 @@ function schedule(
  * Returns whether a statement is DDL. Code in a DO block or a function may also change the schema; the reset detects
  * that.
  */
-function isDefinition(text: string): boolean {
+function isDdl(text: string): boolean {
   if (getStatementKind(text) !== "other" || /^do\b/.test(normalizeSql(text))) return false;
   return findStatementHazards({ text }, new Map()).has("catalog");
 }

@@ -8,10 +8,10 @@ import { step } from "../library/expect-no-race.ts";
 import { raceCalls } from "../library/race-calls.ts";
 import { openRaceDatabase } from "../library/race-database.ts";
 import type { RaceDatabase, RaceOptions } from "../library/types.ts";
-import { type Server, startServer } from "../server/start-server.ts";
+import { type RaceServer, startServer } from "../server/start-server.ts";
 import { connectWire, encodeExtendedQuery, type WireClient } from "./wire.testing.ts";
 
-let server: Server;
+let server: RaceServer;
 let database: RaceDatabase;
 beforeAll(async () => {
   server = await startServer();
@@ -45,7 +45,7 @@ const soldOnce = async (db: pg.Pool) => ((await db.query("table orders")).rowCou
 const race = (overrides: Partial<RaceOptions>) =>
   raceCalls(server.directory, { database, schema, calls: {}, rule: soldOnce, ...overrides });
 
-/** Returns `broken of all` for each pass, or why it is not decided. */
+/** Returns "<broken> of <total>" interleavings for each pass, or the reason why the pass is undecided. */
 const getCounts = ({ race: { levels } }: { race: Race }) =>
   levels.flatMap(getPasses).map((pass) => pass.undecided ?? `${pass.broken} of ${pass.orders}`);
 
@@ -86,12 +86,12 @@ const sendStatements =
   };
 
 test.for([
-  ["selling the last ticket", forBothCalls(buyTicket()), "read committed"],
+  ["a check-then-write race", forBothCalls(buyTicket()), "read committed"],
   ["a row lock", forBothCalls(buyTicket({ lock: "for update" })), "read committed"],
-  ["a snapshot", forBothCalls(buyTicket()), "repeatable read"],
-  ["serializable transactions", forBothCalls(buyTicket()), "serializable"],
+  ["a race at repeatable read", forBothCalls(buyTicket()), "repeatable read"],
+  ["a race at serializable", forBothCalls(buyTicket()), "serializable"],
   [
-    "overlapping autocommit writes",
+    "a race of overlapping autocommit writes",
     forBothCalls(sendStatements("insert into orders select 'x' where not exists (table orders)")),
     "read committed",
   ],
@@ -118,7 +118,7 @@ test.for([
   },
 );
 
-test("statements that no other call can notice take no step", async () => {
+test("statements that are invisible to other calls are not scheduled as steps", async () => {
   const first = [
     "select 1",
     "discard all",
@@ -170,11 +170,11 @@ test("above read committed, SELECT 1 takes a step, because it takes the snapshot
 });
 
 test("the isolation option survives RESET ALL, but a level that the client sets itself overrides it", async () => {
-  const after = (text: string) =>
+  const raceAfterStatement = (text: string) =>
     race({ isolation: "serializable", calls: forBothCalls(buyTicket({ first: [text, "begin"] })) });
-  expect(getCounts(await after("reset all"))).toEqual(["0 of 24"]);
+  expect(getCounts(await raceAfterStatement("reset all"))).toEqual(["0 of 24"]);
   const setLevelSql = "set session characteristics as transaction isolation level read committed";
-  const overridden = await after(setLevelSql);
+  const overridden = await raceAfterStatement(setLevelSql);
   expect(getCounts(overridden)).toEqual(["22 of 24"]);
   expect(getNotes(overridden).join()).toContain("(read committed), which overrides serializable");
 });
@@ -259,7 +259,7 @@ test("a write that arrives while the rule runs leaves the race undecided", async
   expect(getCounts(result)).toEqual([expect.stringContaining("on its own")]);
 });
 
-test("a poller that reads in transactions on the calls' own pool changes no count and gets no error", async () => {
+test("a read-only poller on the calls' own pool does not change the counts and receives no errors", async () => {
   const pools = {
     ana: createPool(await database.urlFor("ana")),
     ben: createPool(await database.urlFor("ben")),
@@ -331,20 +331,20 @@ test("a lock that a call leaves in its pool blocks the other call forever, in ev
   expect(result.notes.join()).toContain("ben is blocked forever on a lock held by ana");
 });
 
-test("calls that share a client run every interleaving, so a shared variable is not missed", async () => {
+test("calls that share a client disable partial-order reduction, so a race on a shared variable is found", async () => {
   const pool = createPool(database.url);
-  let inside = 0;
+  let activeCalls = 0;
   const calls = forBothCalls(async () => {
     await pool.query("select from other");
-    inside += 1;
+    activeCalls += 1;
     await pool.query("select from stock");
-    const isCrowded = inside > 1;
-    inside -= 1;
-    if (isCrowded) await pool.query("insert into orders values ('x'), ('y')");
+    const isOverlapping = activeCalls > 1;
+    activeCalls -= 1;
+    if (isOverlapping) await pool.query("insert into orders values ('x'), ('y')");
   });
   const result = await race({ calls, rule: () => soldOnce(pool) });
   expect(getCounts(result)).toEqual(["8 of 10"]);
-  // A note would mean that the reduction was tried, and dropped only because a check caught it.
+  // A note would mean that the reduction was tried, and was disabled only after a misprediction.
   expect(getNotes(result)).toEqual([]);
 });
 
@@ -488,7 +488,7 @@ test.for([
   ["stock", [expect.stringContaining("sent other statements in the first run")]],
   ["other", []],
 ] as const)(
-  "a cache of the table %s has a note only if a call writes to that table",
+  "caching the table %s produces a note only if a call writes to that table",
   async ([table, expected]) => {
     const cache = new Map<string, unknown>();
     const calls = forBothCalls(async (pool) => {

@@ -13,17 +13,20 @@ export type BeforeHookContext = {
 };
 
 export type ProxiedOptions = Pick<DatabaseStateOptions, "logs"> & {
-  readonly works: readonly ProxiedWork[];
+  readonly proxiedCalls: readonly ProxiedWork[];
   /** How long the idle application is watched before the race. Late work is awaited twice as long. */
   readonly watchMs: number;
   /** Whether each call has its own memory, so that nothing is lost when a query takes no step. */
-  readonly areSeparate: boolean;
-  /** Called before every interleaving. The application's statements pass in the meantime. */
+  readonly hasSeparateMemory: boolean;
+  /** Called before every interleaving. While it runs, the application's statements go straight to the server. */
   readonly before: (context: BeforeHookContext) => unknown;
   /** Whether `before` ends the application's processes, so that their late work has to be awaited first. */
   readonly restarts?: boolean;
   /** Returns the error for a call that sent no statement. */
-  readonly silent: (participantIndex: number, executed: ExecutedInterleaving) => string;
+  readonly formatSilentCallError: (
+    participantIndex: number,
+    executed: ExecutedInterleaving,
+  ) => string;
   /** Tells the user how to reset state outside the database. */
   readonly resetHint: string;
 };
@@ -38,15 +41,15 @@ export type ProxyRaceState = {
   readonly before: () => Promise<void>;
   readonly pacing: CallPacing;
   readonly constants: ConstantTables;
-  /** The statements of the idle application. */
-  readonly idle: readonly string[];
+  /** The statements that the application sent while no call was running. */
+  readonly idleStatements: readonly string[];
   /** Whether queries of constant tables take no step. */
   hidesConstants: boolean;
   /** The unattributed statement that was tolerated because it reads only constant tables. */
-  tolerated: UnattributedStatementError | undefined;
+  toleratedStatement: UnattributedStatementError | undefined;
   /** The unattributed statement, if any, that made every step wait for silence. */
   unattributed: UnattributedStatementError | undefined;
-  /** The same serial order, cold and warm; `undefined` before the warm-up. */
+  /** The first (cold) and last (warm) run of the same serial order, or `undefined` before the warm-up. */
   warmUp: readonly [ExecutedInterleaving, ExecutedInterleaving] | undefined;
 };
 

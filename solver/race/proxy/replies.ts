@@ -9,7 +9,10 @@ import {
 } from "./messages.ts";
 import { decodeValues } from "./values.ts";
 
-/** What the server has reported about a prepared statement. Clients ask only once. */
+/**
+ * What the server has reported about a prepared statement. It is stored because clients describe a statement only
+ * once.
+ */
 export type StatementDescription = {
   /** The oids of the parameter types. */
   parameters: readonly number[];

@@ -4,18 +4,18 @@ import { probeText } from "../run/locks.ts";
 import { createBodyReader, getMessageType } from "./messages.ts";
 
 /**
- * Encodes the scheduler's own SQL for one connection. A Query would destroy the client's unnamed statement and
- * portal, so it uses named ones.
+ * Encodes the scheduler's own SQL for one connection. It uses a named statement and portal, because a simple Query
+ * would destroy the client's unnamed ones.
  */
 export type SchedulerRequests = {
-  readonly requestFor: (text: string) => Buffer;
+  readonly encode: (text: string) => Buffer;
   /** To be called with each message from the server. */
   readonly onServerMessage: (message: Buffer) => void;
 };
 
 const objectName = "yichus";
 
-/** The probe follows nearly every statement, so it stays prepared. */
+/** The lock probe query follows nearly every statement, so it stays prepared. */
 const probeName = "yichus_probe";
 
 const closePortal = serialize.close({ type: "P", name: objectName });
@@ -31,7 +31,7 @@ const requestsMax = 100;
 export function createSchedulerRequests(): SchedulerRequests {
   let isProbePrepared = false;
   return {
-    requestFor: (text) => {
+    encode: (text) => {
       if (text === probeText && isProbePrepared) return preparedProbeRequest;
       isProbePrepared ||= text === probeText;
       const request =

@@ -22,23 +22,25 @@ async function readClientLevel({ upstream }: ProxyChannel): Promise<string | und
 
 /** Records an isolation level that a client asked for. PostgreSQL treats READ UNCOMMITTED as READ COMMITTED. */
 function recordLevel({ router }: ProxyChannel, level: string): void {
-  router.ownLevels.add(level.toLowerCase().replace(/\W+/, " ").replace("uncommitted", "committed"));
+  router.clientLevels.add(
+    level.toLowerCase().replace(/\W+/, " ").replace("uncommitted", "committed"),
+  );
 }
 
 /** Records the settings that a statement or a startup parameter may have changed. */
 export function recordSettings(channel: ProxyChannel, text: string): void {
   if (!/timeout|isolation|reset|discard/i.test(text)) return;
-  const bare = normalizeSql(text);
+  const normalizedSql = normalizeSql(text);
   const level = levelNamePattern.exec(text)?.[1];
   if (level !== undefined) recordLevel(channel, level);
-  // A timeout of 0 is none.
+  // A timeout of 0 disables the timeout.
   for (const hazard of findHazards(
     text.replace(/\w+_timeout\W+(?:to\W+)?0(?![.\d])/gi, ""),
     new Map(),
   )) {
     if (hazard.endsWith("timeout")) channel.session.timeouts.add(hazard);
   }
-  if (/\b(?:reset|discard)\s+(?:all|default_transaction_isolation)\b/.test(bare)) {
+  if (/\b(?:reset|discard)\s+(?:all|default_transaction_isolation)\b/.test(normalizedSql)) {
     channel.level = undefined;
   } else if (setLevelPattern.test(text)) channel.level = "own";
 }
@@ -49,7 +51,10 @@ const levelNamePattern =
 const setLevelPattern =
   /default_transaction_isolation\W+(?:to\W+)?(?:read|repeatable|serializable)|\bcharacteristics\b[^;]*\bisolation\b/i;
 
-/** How a statement was run: `hidden` if no other call can notice it. */
+/**
+ * How a statement was run: `hidden` if no other call can notice it, `at once` if it is visible but was not scheduled,
+ * and `in turn` if it ran as a scheduled step.
+ */
 export type ExecutionMode = "hidden" | "at once" | "in turn";
 
 /** Updates what is known about the transaction after a statement. */
@@ -77,15 +82,20 @@ export function recordTransactionState(
 
 /** Collects the statements that open a transaction, which the scheduler repeats in its first step. */
 function applyHiddenStatement(transaction: TransactionState, text: string): TransactionState {
-  const bare = normalizeSql(text);
-  const opens = /(?:^|;)\s*(?:begin|start)\b/.test(bare);
+  const normalizedSql = normalizeSql(text);
+  const opensTransaction = /(?:^|;)\s*(?:begin|start)\b/.test(normalizedSql);
   const { isUsed, opening = "" } = transaction;
-  const opened = opens ? { ...transaction, isImplicit: false, begin: text } : transaction;
-  if (isUsed) return { ...opened, begin: undefined };
+  const nextTransaction = opensTransaction
+    ? { ...transaction, isImplicit: false, begin: text }
+    : transaction;
+  if (isUsed) return { ...nextTransaction, begin: undefined };
   // A rollback does not undo these statements, and some would fail a second time.
-  if (!opens && /^(?:[\s(]*(?:select|with|values|table)|close|deallocate)\b[^;]*;?$/.test(bare))
-    return opened;
-  return { ...opened, opening: `${opening}\n;${text}` };
+  if (
+    !opensTransaction &&
+    /^(?:[\s(]*(?:select|with|values|table)|close|deallocate)\b[^;]*;?$/.test(normalizedSql)
+  )
+    return nextTransaction;
+  return { ...nextTransaction, opening: `${opening}\n;${text}` };
 }
 
 /** Returns whether the next query would take a snapshot that lasts for the whole transaction. */
@@ -109,8 +119,8 @@ export async function holdsAdvisoryLock({
 }
 
 /**
- * Releases what the last interleaving left in a session that has no transaction in use, and publishes its counts.
- * Prepared statements and settings stay, because the client relies on them.
+ * Releases what the last interleaving left in a session that has no transaction in use, and flushes the session's
+ * write statistics. Prepared statements and settings stay, because the client relies on them.
  */
 export async function resetSession(channel: ProxyChannel): Promise<void> {
   const { upstream, transaction, isUsed, hasTakenSteps, level, router } = channel;

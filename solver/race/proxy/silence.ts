@@ -3,12 +3,12 @@ import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { silenceMs } from "../limits.ts";
 import type { ProxyState } from "./proxy-state.ts";
 
-/** Traffic that lasts longer is that of a poller. */
+/** Traffic that lasts longer than this is assumed to come from a poller. */
 const trafficMsMax = 10 * silenceMs;
 
 /**
- * Waits until the application seems to have sent all that it will: the proxy has no traffic and the application
- * does not compute, twice in a row. Nothing on the wire says so, so this is a guess. Gives up after `msMax`.
+ * Waits until the application appears to have sent everything: in two consecutive checks, the proxy has no traffic and
+ * the application is not computing. The protocol has no signal for this, so it is a heuristic. Gives up after `msMax`.
  */
 export async function waitUntilSilent(
   proxy: ProxyState,
@@ -22,7 +22,7 @@ export async function waitUntilSilent(
     const wasComputing = isComputing();
     // Timers run before sockets are read.
     await setImmediate();
-    const isServed = [...proxy.links].some((link) => link.isServed());
+    const isServed = [...proxy.links].some((link) => link.isAwaitingServer());
     const hasTraffic =
       proxy.traffic !== previousTraffic && performance.now() - startTime < trafficMsMax;
     rounds = wasComputing || isServed || hasTraffic ? 0 : rounds + 1;

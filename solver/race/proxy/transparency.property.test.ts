@@ -4,14 +4,14 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { createPersistentDatabase } from "../run/database.ts";
 import { runInterleaving } from "../run/run-interleaving.ts";
 import { connect } from "../run/session.ts";
-import { type Server, startServer } from "../server/start-server.ts";
+import { type RaceServer, startServer } from "../server/start-server.ts";
 import { toConnectionUrl } from "./listen.ts";
 import { raceThroughProxy } from "./proxied-race.ts";
 import { createProxyState, openPort } from "./proxy-state.ts";
 import { getSocketPath } from "./upstream.ts";
 import { connectWire, encodeExtendedQuery, toTranscript, type WireClient } from "./wire.testing.ts";
 
-let server: Server;
+let server: RaceServer;
 beforeAll(async () => {
   server = await startServer();
 });
@@ -107,13 +107,13 @@ test("a client whose statements are scheduled receives the same replies as from 
   let script: readonly Exchange[] = [];
   const start = async () =>
     runScript(await connectWire(new URL(toConnectionUrl(port, address.database))), script);
-  const works = [{ name: "ana", start, isComputing: () => false, disconnects: true }];
+  const proxiedCalls = [{ name: "ana", start, isComputing: () => false, disconnects: true }];
   const options = {
-    works,
+    proxiedCalls,
     watchMs: 0,
-    areSeparate: true,
+    hasSeparateMemory: true,
     before: () => undefined,
-    silent: () => "",
+    formatSilentCallError: () => "",
     resetHint: "",
   };
   await raceThroughProxy(proxy, options, async ({ dbState, calls, before }) => {

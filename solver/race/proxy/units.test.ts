@@ -17,14 +17,17 @@ test.for([
   ["PBEC", "", "PBEC"],
   [`${"C".repeat(14)}EHS`, `${"C".repeat(14)}E sync`, ""],
   [`${"C".repeat(40)}BES`, `${"C".repeat(40)}BE sync`, ""],
-] as const)("takeUnit splits the messages %s into the units %s", ([types, expected, rest]) => {
-  const inbox = [...types].map((type): Buffer => Buffer.from(type));
-  const units: string[] = [];
-  for (let unit = takeUnit(inbox); unit !== undefined; unit = takeUnit(inbox)) {
-    units.push(`${unit.messages.map(getMessageType).join("").replace("X", "")} ${unit.end}`);
-  }
-  expect([units.join(", "), inbox.join("")]).toEqual([expected, rest]);
-});
+] as const)(
+  "takeUnit splits the protocol message types %s into the units %s",
+  ([types, expected, rest]) => {
+    const inbox = [...types].map((type): Buffer => Buffer.from(type));
+    const units: string[] = [];
+    for (let unit = takeUnit(inbox); unit !== undefined; unit = takeUnit(inbox)) {
+      units.push(`${unit.messages.map(getMessageType).join("").replace("X", "")} ${unit.end}`);
+    }
+    expect([units.join(", "), inbox.join("")]).toEqual([expected, rest]);
+  },
+);
 
 test("the message splitter returns the same messages however the stream is chunked", () => {
   const property = fc.property(

@@ -6,9 +6,9 @@ import { decodeValues } from "./values.ts";
 
 /** A client's messages up to and including at most one Query or Execute. */
 export type MessageUnit = {
-  /** Without Sync and Flush. */
+  /** The messages, without Sync and Flush. */
   readonly messages: readonly Buffer[];
-  /** The client waits for ReadyForQuery after `sync` and `query`, and for the replies after `flush`. */
+  /** How the unit ends. The client waits for ReadyForQuery after `sync` and `query`, and for the replies after `flush`. */
   readonly end: "sync" | "query" | "flush" | "more" | "terminate";
 };
 
@@ -51,7 +51,7 @@ const endsByType: Readonly<Record<string, MessageUnit["end"]>> = {
 /** Removes the next unit from the messages of a client. Returns `undefined` while it is incomplete. */
 export function takeUnit(inbox: Buffer[]): MessageUnit | undefined {
   let types = "";
-  // A long pipeline is cut without looking at all of it.
+  // Scan a growing prefix, so that a long pipeline is split without reading all of it.
   for (let length = 16; types.length < inbox.length; length *= 2) {
     types = inbox.slice(0, length).map(getMessageType).join("");
     const match = unitPattern.exec(types)?.[0];

@@ -22,12 +22,12 @@ export type UpstreamConnection = {
   /** Runs the scheduler's own SQL. */
   readonly run: (text: string) => Promise<StatementReply>;
   readonly isClosed: () => boolean;
-  /** Resolves when the server process has exited, and so has published its counts. */
+  /** Resolves when the server process has exited, and has therefore flushed its write statistics. */
   readonly close: () => Promise<void>;
 };
 
 export type UpstreamEvents = {
-  /** Called with the messages for the client that answer no request of it, such as notifications. */
+  /** Called with server messages that do not answer a client request, such as notifications. */
   readonly onUnsolicited: (message: Buffer) => void;
   readonly onClose: () => void;
 };
@@ -78,9 +78,9 @@ export function openUpstream(
     current?.done();
     onClose();
   });
-  let last: Promise<unknown> = Promise.resolve();
+  let queueTail: Promise<unknown> = Promise.resolve();
   const exchange: UpstreamConnection["exchange"] = (messages) => {
-    const send = (resolve: (heard: readonly Buffer[]) => void) => {
+    const send = (resolve: (replies: readonly Buffer[]) => void) => {
       const serverMessages: Buffer[] = [];
       const done = () => {
         current = undefined;
@@ -90,21 +90,21 @@ export function openUpstream(
       current = { serverMessages, done };
       socket.ref().write(Buffer.concat(messages));
     };
-    const answered = last.then(() =>
+    const pendingReplies = queueTail.then(() =>
       isClosed ? [connectionLostError] : new Promise<readonly Buffer[]>(send),
     );
-    last = answered;
-    return answered;
+    queueTail = pendingReplies;
+    return pendingReplies;
   };
   return {
     status: () => status,
     state: () => sessionStates[status] ?? "failed",
     exchange,
     run: async (text) => {
-      const heard = await exchange([schedulerRequests.requestFor(text)]);
+      const replies = await exchange([schedulerRequests.encode(text)]);
       // The client keeps track of some settings, which a rollback may have changed.
-      for (const message of heard) if (getMessageType(message) === "S") onUnsolicited(message);
-      return parseReply(heard);
+      for (const message of replies) if (getMessageType(message) === "S") onUnsolicited(message);
+      return parseReply(replies);
     },
     isClosed: () => isClosed,
     close: async () => void (await exchange([serialize.end()])),

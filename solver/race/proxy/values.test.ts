@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { connect, textTypeParsers } from "../run/session.ts";
-import { type Server, startServer } from "../server/start-server.ts";
+import { type RaceServer, startServer } from "../server/start-server.ts";
 import { decodeValues } from "./values.ts";
 
-let server: Server;
+let server: RaceServer;
 beforeAll(async () => {
   server = await startServer();
 });

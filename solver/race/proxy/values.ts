@@ -6,7 +6,7 @@ const epochMs = Date.UTC(2000, 0, 1);
 
 const asText = (bytes: Buffer) => bytes.toString();
 
-/** By the oid of the type. */
+/** The binary decoders, by type oid. */
 const decoders: Readonly<Record<number, (bytes: Buffer) => string>> = {
   16: (bytes) => (bytes[0] === 0 ? "f" : "t"),
   19: asText,
@@ -70,7 +70,7 @@ function decodeTimestamp(bytes: Buffer): string {
   return `${second.slice(0, 10)} ${second.slice(11, 19)}${decimals}`;
 }
 
-/** The digits are in base 10,000, and `weight` is the exponent of the first. */
+/** Decodes a binary `numeric`. Its digits are in base 10,000, and `weight` is the exponent of the first digit. */
 function decodeNumeric(bytes: Buffer): string {
   const [count, weight] = [bytes.readInt16BE(0), bytes.readInt16BE(2)];
   const [sign, scale] = [bytes.readUInt16BE(4), bytes.readInt16BE(6)];

@@ -28,18 +28,18 @@ const sessionOnlyPattern =
 /** The server truncates longer names. */
 const nameBytesMax = 63;
 
-const cachedMax = 1000;
+const cacheSizeMax = 1000;
 
 /**
- * Returns a classifier for the statements on a schema. Before the schema is known, every query is visible.
- * The tables in `constant` count as catalogs.
+ * Returns a visibility classifier for statements on a schema. Before the schema is known, every query is visible. The
+ * tables in `constantTables` are treated like system catalogs.
  */
 export function createClassifier(
   schema?: RaceSchema,
-  constant: ReadonlySet<number> = new Set(),
+  constantTables: ReadonlySet<number> = new Set(),
 ): VisibilityClassifier {
   const relations = [...(schema?.relations ?? [])].flatMap(([oid, { name }]) =>
-    constant.has(oid) ? [] : (extractNames(name).at(-1) ?? []),
+    constantTables.has(oid) ? [] : (extractNames(name).at(-1) ?? []),
   );
   const functions = schema?.code.functions ?? new Map();
   const schemaNames = new Set([...relations, ...functions.keys()]);
@@ -56,13 +56,13 @@ export function createClassifier(
   return (text) => {
     const visibilities =
       cache.get(text) ?? splitStatements(text).map((each) => getVisibility(each, classifyQuery));
-    if (cache.size >= cachedMax) cache.clear();
+    if (cache.size >= cacheSizeMax) cache.clear();
     cache.set(text, visibilities);
     return visibilities;
   };
 }
 
-/** Splits a text. One that cannot be split with certainty stays whole. */
+/** Splits a text into statements. A text that cannot be split with certainty is returned whole. */
 function splitStatements(text: string): readonly string[] {
   if (!text.includes(";") || text.includes("\\")) return [text];
   const { items, problems } = readScript(text);
@@ -70,14 +70,16 @@ function splitStatements(text: string): readonly string[] {
 }
 
 function getVisibility(text: string, classifyQuery: (text: string) => Visibility): Visibility {
-  const bare = normalizeSql(text).replace(/[\s;]+$/, "");
+  const normalizedSql = normalizeSql(text).replace(/[\s;]+$/, "");
   const kind = getStatementKind(text);
-  if (/^(?:discard\s+all|select\s+(?:pg_catalog\.)?pg_advisory_unlock_all\(\))$/.test(bare))
+  if (
+    /^(?:discard\s+all|select\s+(?:pg_catalog\.)?pg_advisory_unlock_all\(\))$/.test(normalizedSql)
+  )
     return "unlock";
   if (kind === "query") return classifyQuery(text);
   if (kind === "release") return "release";
-  const isSessionOnly = sessionOnlyPattern.test(bare) && !bare.includes(";");
-  return kind === "quiet" || bare === "" || isSessionOnly ? "never" : "always";
+  const isSessionOnly = sessionOnlyPattern.test(normalizedSql) && !normalizedSql.includes(";");
+  return kind === "quiet" || normalizedSql === "" || isSessionOnly ? "never" : "always";
 }
 
 /** Returns the words and quoted names of a text in lower case, without those in strings and comments. */

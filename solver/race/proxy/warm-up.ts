@@ -31,11 +31,12 @@ export async function warmUp(
   pacing.waits = "always";
   for (const collected of [pacing.parallel, pacing.late]) collected.clear();
   const cold = await run(0);
-  // The pause shows work after the response, and makes times in whole seconds differ.
+  // The pause reveals work that happens after the response, and makes timestamps in whole seconds differ between runs.
   await sleep(2 * options.watchMs);
   throwPendingError(proxy);
-  const silent = cold.enabled.indexOf(false);
-  if (silent >= 0 && !raceState.hidesConstants) throw new RaceProblem(options.silent(silent, cold));
+  const silentCallIndex = cold.enabled.indexOf(false);
+  if (silentCallIndex >= 0 && !raceState.hidesConstants)
+    throw new RaceProblem(options.formatSilentCallError(silentCallIndex, cold));
   for (let first = 1; first < calls.length; first += 1) await run(first);
   const warm = await run(0);
   if (cold.steps.length !== warm.steps.length) return [cold, warm];

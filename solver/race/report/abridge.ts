@@ -6,7 +6,7 @@ const listCharactersMax = 100;
 const statementCharactersMax = 600;
 const valueCharactersMax = 80;
 
-/** Rows with more columns are shortened. */
+/** Rows with more columns than this are shortened. */
 export const columnsMax = 8;
 
 /** Returns a statement on one line, without a long select list. */

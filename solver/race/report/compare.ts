@@ -19,7 +19,7 @@ export function compareRaces(earlier: Race, current: Race): readonly string[] {
     }
     const [[, earlierPass], [, pass]] = [getPasses(before), getPasses(level)];
     if (pass === undefined) return [];
-    // A result from before the second pass existed expects that pass to find nothing.
+    // A stored result from a version without the second pass implicitly expects that pass to find no violation.
     if (earlierPass === undefined && !pass.outcomes.some(isBroken)) return [];
     const expected = earlierPass === undefined ? "none broken" : formatCounts(earlier, earlierPass);
     const actual = formatCounts(current, pass);
@@ -29,7 +29,7 @@ export function compareRaces(earlier: Race, current: Race): readonly string[] {
   });
 }
 
-/** Returns whether a race without counts now has them, with the verdict that it had so far. */
+/** Returns whether a previously undecided level now has counts, and the same verdict as before. */
 function isNowDecided(before: RaceLevel, current: RaceLevel): boolean {
   const isSame = before.outcomes.some(isBroken) === current.outcomes.some(isBroken);
   return before.orders === null && current.orders !== null && isSame;

@@ -6,7 +6,7 @@ import { decodeUndecidedCode } from "../undecided.ts";
 /** Labels the second pass of a level. */
 export const overlapLabel = "with overlapping autocommit writes";
 
-/** Returns whether a level without counts is known to be broken. Code that is not deterministic proves nothing. */
+/** Returns whether an undecided level is known to break a rule. A violation in nondeterministic code does not count. */
 export function isBrokenUncounted(
   { transactions }: Race,
   { undecided, outcomes }: RaceLevel,

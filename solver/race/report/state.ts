@@ -4,7 +4,7 @@ import { subtractRows } from "../explore/row-diff.ts";
 import { columnsMax } from "./abridge.ts";
 import { formatRow } from "./format.ts";
 
-/** With more tables, or more rows or columns in a table, only the changed ones are shown. */
+/** Above these numbers of tables and rows, or with too many columns, only the changed ones are shown. */
 const tablesMax = 8;
 const rowsMax = 12;
 

@@ -5,15 +5,17 @@ import type { Race } from "@receipts/formats/solver/race.ts";
  * the migration, which differs between runs.
  */
 export function withChangedTables(race: Race): Race {
-  const changed = race.tables.flatMap((_, table) =>
+  const changedTableIndexes = race.tables.flatMap((_, table) =>
     new Set(race.committed.map((state) => state[table])).size > 1 ? [table] : [],
   );
-  const committed = race.committed.map((state) => changed.map((table) => state[table] ?? 0));
-  const used = [...new Set(committed.flat())].sort((left, right) => left - right);
+  const committed = race.committed.map((state) =>
+    changedTableIndexes.map((table) => state[table] ?? 0),
+  );
+  const usedContentIndexes = [...new Set(committed.flat())].sort((left, right) => left - right);
   return {
     ...race,
-    tables: race.tables.filter((_, table) => changed.includes(table)),
-    contents: race.contents.filter((_, index) => used.includes(index)),
-    committed: committed.map((state) => state.map((index) => used.indexOf(index))),
+    tables: race.tables.filter((_, table) => changedTableIndexes.includes(table)),
+    contents: race.contents.filter((_, index) => usedContentIndexes.includes(index)),
+    committed: committed.map((state) => state.map((index) => usedContentIndexes.indexOf(index))),
   };
 }

@@ -1,7 +1,7 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { countInterleavings, getPasses, isBroken } from "@receipts/formats/solver/race-walk.ts";
 
-/** The interleavings that have the same outcome. */
+/** The interleavings that have the same outcome. `orders` is their number, and `clearest` is the simplest of them. */
 type Outcome = RaceEnd & { readonly orders: bigint; readonly clearest: number[] };
 
 export type OutcomeSummary = {
@@ -50,20 +50,20 @@ type Counts = ReadonlyMap<string, bigint>;
 
 /** Counts interleavings by the JSON of their end. It relies on each node following its successors in the list. */
 function countEnds({ nodes }: Pick<Race, "nodes">, start: number): Counts {
-  const counted: Counts[] = [];
+  const countsByNode: Counts[] = [];
   for (const node of nodes.slice(0, start + 1)) {
     const counts = new Map<string, bigint>();
     if (!Array.isArray(node)) counts.set(JSON.stringify(node), 1n);
     else {
       for (const [, , , , next] of node) {
-        for (const [end, orders] of counted[next] ?? []) {
+        for (const [end, orders] of countsByNode[next] ?? []) {
           counts.set(end, (counts.get(end) ?? 0n) + orders);
         }
       }
     }
-    counted.push(counts);
+    countsByNode.push(counts);
   }
-  return counted[start] ?? new Map();
+  return countsByNode[start] ?? new Map();
 }
 
 /** The rest of an interleaving, with its numbers of switches and waits. */

@@ -13,27 +13,27 @@ import { publishCountsSql } from "./write-counts.ts";
 
 /** All connections to a race's database. */
 export type RaceConnections = {
-  /** Stays valid when its connection is replaced. */
+  /** The connection that resets and inspects the database. This object stays valid when its connection is replaced. */
   readonly observer: ObserverClient;
   /** For each participant: the sessions that are open. */
   readonly sessions: readonly (readonly ManagedSession[])[];
   /** The sessions that have state which only a new connection clears. */
   readonly dirtySessions: Set<RaceSession>;
   readonly openSession: (participantIndex: number) => Promise<ManagedSession>;
-  /** Clears or closes each session, sets its default isolation level, and publishes all counts. */
+  /** Clears or closes each session, sets its default isolation level, and flushes all write statistics. */
   readonly clear: (level?: RaceLevel["level"]) => Promise<void>;
   readonly close: () => Promise<void>;
   /** Connects the observer again, after `close`. */
   readonly reconnect: () => Promise<void>;
 };
 
-/** Returns SQL that clears a session's state, and publishes its counts. */
+/** Returns SQL that clears a session's state and flushes its write statistics. */
 const getResetSql = (level: RaceLevel["level"]) =>
   `close all; set session authorization default; reset role; reset all; deallocate all; unlisten *;
   discard sequences; discard temp; select pg_advisory_unlock_all();
   set default_transaction_isolation = '${level}'; ${publishCountsSql}`;
 
-/** Takes over `first` as the observer's connection. */
+/** Creates the connections. The client `first` becomes the observer's connection. */
 export function createConnections(
   address: DatabaseAddress,
   first: pg.Client,

@@ -23,14 +23,14 @@ export type RaceDatabaseState = Pick<
     /** Restores the state after the setup, gives each participant a session, and sets the default isolation level. */
     readonly reset: (level: RaceLevel["level"]) => Promise<void>;
     /**
-     * Reads the committed tables. Takes a table that is locked against readers from `before`. Without arguments, it
-     * reads the tables at the end of an interleaving.
+     * Reads the committed tables. For a table that is locked against readers, it uses the rows in `before`. Without
+     * arguments, it reads the tables at the end of an interleaving.
      */
     readonly readTables: (
       before?: TableSnapshot,
       locks?: readonly ServerLock[],
     ) => Promise<TableSnapshot>;
-    /** Whether sessions must publish their counts after each transaction. */
+    /** Whether sessions must flush their write statistics after each transaction. */
     readonly needsCounts: boolean;
     /** Whether an application keeps its own connections, so that the database cannot be replaced. */
     readonly hasApplicationConnections: boolean;
@@ -38,7 +38,7 @@ export type RaceDatabaseState = Pick<
   };
 
 type DatabaseFlags = {
-  /** Whether a transaction of this interleaving may have committed without publishing its counts. */
+  /** Whether a transaction of this interleaving may have committed without flushing its write statistics. */
   hasUncounted: boolean;
   /** Whether a query of the observer, such as a rule, may have read transaction ids. */
   areIdsObserved: boolean;
@@ -48,12 +48,12 @@ export type DatabaseStateOptions = {
   readonly participantCount: number;
   /** The tables whose row order does not matter. */
   readonly logs?: readonly string[] | undefined;
-  /** The server processes of an application's own connections. They must have published their counts. */
+  /** The server processes of an application's own connections. They must have flushed their write statistics. */
   readonly applicationPids?: readonly number[] | undefined;
 };
 
 /** Up to this number of tables, reading all of them is faster than asking which were written. */
-const fewTables = 8;
+const readAllTablesMax = 8;
 
 /** Takes the current contents of a database as the state from which every interleaving starts. */
 export async function openDatabaseState(
@@ -82,7 +82,7 @@ export async function openDatabaseState(
     initial,
     flags,
     hasApplicationConnections,
-    needsCounts: tables.length > fewTables || schema.logs.size > 0,
+    needsCounts: tables.length > readAllTablesMax || schema.logs.size > 0,
     reset: async (level) => {
       // With application connections, the race's own sessions take only explicit steps, which leave nothing to clear.
       await (hasApplicationConnections
@@ -97,8 +97,8 @@ export async function openDatabaseState(
       );
     },
     readTables: async (before, locks = []) => {
-      const isCounted = tables.length > fewTables && !flags.hasUncounted;
-      const written = isCounted ? await restorer.written() : undefined;
+      const hasWriteCounts = tables.length > readAllTablesMax && !flags.hasUncounted;
+      const written = hasWriteCounts ? await restorer.readWrittenOids() : undefined;
       const mayAllHaveChanged =
         written === undefined || [...written].some((oid) => !relations.has(oid));
       const locked = getExclusivelyLockedTables(locks, schema);
@@ -126,11 +126,11 @@ function getExclusivelyLockedTables(
 function trackIdReads(
   observer: ObserverClient,
   { code }: RaceSchema,
-  marks: DatabaseFlags,
+  flags: DatabaseFlags,
 ): ObserverClient {
   const query = (...args: readonly [string | pg.QueryConfig, ...unknown[]]) => {
     const text = typeof args[0] === "string" ? args[0] : args[0].text;
-    marks.areIdsObserved ||= findHazards(text, code.functions).has("ids");
+    flags.areIdsObserved ||= findHazards(text, code.functions).has("ids");
     return Reflect.apply(observer.query, observer, args);
   };
   return { query: query as ObserverClient["query"] };

@@ -98,7 +98,7 @@ export type DatabaseTemplate = {
   readonly restore: () => Promise<void>;
 };
 
-/** Copies a database, to which nobody may be connected. */
+/** Copies a database. The database must have no open connections. */
 export function saveTemplate({ host, database }: DatabaseAddress): Promise<DatabaseTemplate> {
   return asAdmin(host, async (admin) => {
     await copyDatabase(admin, database, `${database}_start`);

@@ -9,12 +9,12 @@ import { publishCountsSql } from "./write-counts.ts";
 
 /** What the scheduler knows about a session in one interleaving. */
 export type SessionInfo = {
-  /** Whether its open transaction has run a query, so that a probe changes nothing. */
+  /** Whether its open transaction has run a query, so that a lock probe cannot change its snapshot. */
   hasSnapshot: boolean;
-  /** Whether its open transaction has run an opaque statement. */
+  /** Whether its open transaction has run an opaque statement, one whose effects are unknown. */
   isOpaque: boolean;
   mayTimeOut: boolean;
-  /** The probe after its last statement, if one was taken. */
+  /** The lock probe after its last statement, if one was taken. */
   probe: SessionProbe | undefined;
 };
 
@@ -28,11 +28,11 @@ export type RunningStatement = {
   readonly starts: boolean;
   /** Whether a wait for a lock would end in a timeout. */
   hasLockTimeout: boolean;
-  /** Taken after the statement, and before the commit of an autocommit statement. */
+  /** The lock probe, taken after the statement and before the commit of an autocommit statement. */
   probe: SessionProbe | undefined;
 };
 
-/** How statements are sent. It is read again when a statement that has waited is answered. */
+/** How statements are sent. The options are read again when a statement that has waited gets its response. */
 export type SendOptions = {
   /** Whether to put an autocommit query into a transaction, so that its locks can be read before it commits. */
   readonly wraps: boolean;
@@ -63,7 +63,7 @@ export class NeedsTemplateError extends Error {}
 export function classifyStatement(
   dbState: RaceDatabaseState,
   request: StatementRequest,
-  trail: SessionInfo,
+  sessionInfo: SessionInfo,
 ): RunningStatement {
   const { session, query, opening } = request;
   const { functions, anywhere } = dbState.schema.code;
@@ -75,11 +75,13 @@ export function classifyStatement(
     throw new NeedsTemplateError();
   if (hazards.has("session") || anywhere.has("session")) dbState.dirtySessions.add(session);
   if (session.timeouts?.has("other timeout")) hazards.add("other timeout");
-  trail.mayTimeOut ||= [hazards, anywhere, session.timeouts].some((it) => it?.has("lock timeout"));
+  sessionInfo.mayTimeOut ||= [hazards, anywhere, session.timeouts].some((it) =>
+    it?.has("lock timeout"),
+  );
   return {
     kind: getStatementKind(query.text),
     hazards,
-    wasOpaque: trail.isOpaque,
+    wasOpaque: sessionInfo.isOpaque,
     starts: opening !== undefined || session.state() === "none",
     hasLockTimeout: false,
     probe: undefined,
@@ -94,24 +96,24 @@ export async function executeStatement(
 ): Promise<ExecutionResult> {
   const { session, opening } = request;
   const { sessionInfo, running, getSendOptions } = context;
-  // BEGIN was sent when the call asked for it. Repeating it makes now() the time of this step.
+  // BEGIN was already sent when the call issued it. Repeating it makes now() the time of this step.
   if (opening !== undefined) await sendCommand(session, `rollback; ${opening}`);
   if (sessionInfo.mayTimeOut) running.hasLockTimeout = await hasLockTimeout(request, running);
   const isWrapped =
     running.kind === "query" && session.state() === "none" && getSendOptions().wraps;
   if (isWrapped) await sendCommand(session, "begin");
-  let [answer, delivery] = await request.send();
+  let [answer, driverResult] = await request.send();
   await probeIfNeeded(session, context, isWrapped);
   const isUncommitted = isWrapped && getSendOptions().splits && hasWritten(running.probe);
   if (isWrapped && !isUncommitted) {
     const endReply = await session.send({ text: getSendOptions().isOver ? "rollback" : "commit" });
-    if (delivery.ok && !endReply[1].ok) [answer, delivery] = endReply;
+    if (driverResult.ok && !endReply[1].ok) [answer, driverResult] = endReply;
   }
   await recordTransactionEnd(dbState, request, context);
-  return { answer, delivery, isUncommitted };
+  return { answer, delivery: driverResult, isUncommitted };
 }
 
-/** Probes a transaction after its statement, where that is wanted and changes nothing. */
+/** Reads a transaction's locks after its statement, if the options require it and doing so has no side effect. */
 async function probeIfNeeded(
   session: RaceSession,
   context: ExecutionContext,
@@ -123,12 +125,12 @@ async function probeIfNeeded(
   sessionInfo.hasSnapshot =
     isOpen && (isQuery || (running.kind !== "other" && sessionInfo.hasSnapshot));
   const { probes, splits, isOver } = getSendOptions();
-  const isWanted = !isOver && (probes || (isWrapped && splits));
-  if (isOpen && isQuery && isWanted) running.probe = await probeSession(session);
+  const needsProbe = !isOver && (probes || (isWrapped && splits));
+  if (isOpen && isQuery && needsProbe) running.probe = await probeSession(session);
   sessionInfo.probe = running.probe;
 }
 
-/** Records whether the transaction has ended, and publishes its counts if so. */
+/** Records whether the transaction has ended, and if so flushes the session's write statistics. */
 async function recordTransactionEnd(
   dbState: RaceDatabaseState,
   { session, query }: StatementRequest,
@@ -171,13 +173,13 @@ async function hasLockTimeout(
   running: RunningStatement,
 ): Promise<boolean> {
   if (session.state() === "failed") return false;
-  // The statement itself may set it, or a function that it calls.
+  // The statement itself, or a function that it calls, may set lock_timeout.
   const isCleared = /\block_timeout\W+(?:to\W+)?0(?![.\d])/i.test(query.text);
   if (running.hazards.has("lock timeout") && !isCleared) return true;
   return (await sendCommand(session, "show lock_timeout")).rows[0]?.[0] !== "0";
 }
 
-/** A transaction gets its id when it first writes or locks a row. */
+/** Returns whether a transaction has an id, which it gets when it first writes or locks a row. */
 export function hasWritten(probe: SessionProbe | undefined): boolean {
   return probe?.locks.some(({ kind }) => kind === "transactionid") ?? false;
 }

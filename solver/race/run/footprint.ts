@@ -4,8 +4,9 @@ import type { RaceSchema } from "./schema.ts";
 import type { StatementKind } from "./sql-text.ts";
 
 /**
- * What one participant did in a step: the relations that a statement touched, also through functions, triggers and
- * foreign keys, or those that the end of a transaction unlocked. An autocommit statement has one of each.
+ * What one participant did in a step: the relations that a statement touched, including through functions, triggers
+ * and foreign keys, or the relations that the end of a transaction unlocked. An autocommit statement has one access
+ * set of each kind.
  */
 export type AccessSet = {
   readonly participantIndex: number;
@@ -25,11 +26,14 @@ export type AccessSet = {
   readonly movesId: boolean;
   /** Whether its transaction has written anything so far. */
   readonly hasWritten: boolean;
-  /** Oids. `reads` includes `writes`, which includes `excludes`: the relations locked against readers too. */
+  /**
+   * Relation oids. `reads` includes `writes`, which includes `excludes`, the relations that are also locked against
+   * readers.
+   */
   readonly reads: ReadonlySet<number>;
   readonly writes: ReadonlySet<number>;
   readonly excludes: ReadonlySet<number>;
-  /** The tables in `reads` whose rows it locked at most for a foreign key. They are not among `writes`. */
+  /** The tables in `reads` whose rows were locked at most for a foreign key check. They are not in `writes`. */
   readonly shares: ReadonlySet<number>;
   /** The log tables that it only inserted into, and their sequences. They are not among the other sets. */
   readonly appends: ReadonlySet<number>;
@@ -83,19 +87,19 @@ export function createEmptyAccessSet(participantIndex: number, dependsOnAll: boo
 
 /** Returns a session's footprint in a step, and the hazards of the code that it may have run. */
 export function computeFootprint(
-  observed: SessionObservation,
+  observation: SessionObservation,
   schema: RaceSchema,
 ): { readonly accessSets: readonly AccessSet[]; readonly hazards: Hazards } {
-  const { participantIndex, kind, ends, before, after, baseline, probe } = observed;
+  const { participantIndex, kind, ends, before, after, baseline, probe } = observation;
   const locks = kind === "end" ? before : (probe?.locks ?? after);
-  const locked = getLockedRelations(locks, schema);
-  const hazards = collectHazards(observed, locked, schema);
+  const lockedRelations = getLockedRelations(locks, schema);
+  const hazards = collectHazards(observation, lockedRelations, schema);
   const hasChanged = (toKey: (locks: readonly ServerLock[]) => string) =>
     toKey(before) !== toKey(locks) || toKey(locks) !== toKey(after);
   if (
     hazards.has("opaque") ||
     hasChanged(toAdvisoryLockKey) ||
-    isUnknown(observed, locked, schema)
+    isFootprintUnknown(observation, lockedRelations, schema)
   ) {
     // Its locks may not show the tables that it touched.
     return {
@@ -104,55 +108,59 @@ export function computeFootprint(
     };
   }
   const level = (probe ?? baseline)?.level;
-  const common: AccessSet = {
+  const baseAccess: AccessSet = {
     ...createEmptyAccessSet(participantIndex, false),
     mayBeSerializable: level === undefined || level === "serializable",
-    // An autocommit statement shows at once whether it reads its start time.
-    starts: observed.starts && !(ends && !hazards.has("start time")),
+    // For an autocommit statement, the start time matters only if the statement itself reads it.
+    starts: observation.starts && !(ends && !hazards.has("start time")),
     movesId: hasChanged(toTransactionIdKey),
-    hasWritten: locked.writes.size > 0,
+    hasWritten: lockedRelations.writes.size > 0,
   };
-  const { reads, writes, excludes } = locked;
-  const end: AccessSet = { ...common, kind: "end", reads, writes, excludes };
-  const ending = [...getDeferredKeyChecks(common, locked, schema), end];
-  if (kind === "end") return { accessSets: ending, hazards };
-  if (kind !== "query") return { accessSets: [{ ...common, queues: kind === "release" }], hazards };
-  const statement = { ...common, ...getStatementAccess({ ...observed, hazards }, locked, schema) };
-  return { accessSets: ends ? [statement, ...ending] : [statement], hazards };
+  const { reads, writes, excludes } = lockedRelations;
+  const end: AccessSet = { ...baseAccess, kind: "end", reads, writes, excludes };
+  const commitAccessSets = [...getDeferredKeyChecks(baseAccess, lockedRelations, schema), end];
+  if (kind === "end") return { accessSets: commitAccessSets, hazards };
+  if (kind !== "query")
+    return { accessSets: [{ ...baseAccess, queues: kind === "release" }], hazards };
+  const statement = {
+    ...baseAccess,
+    ...getStatementAccess({ ...observation, hazards }, lockedRelations, schema),
+  };
+  return { accessSets: ends ? [statement, ...commitAccessSets] : [statement], hazards };
 }
 
 /** Returns the queries with which a commit may check deferred foreign keys, as one statement. */
 function getDeferredKeyChecks(
-  common: AccessSet,
-  locked: LockedRelations,
+  baseAccess: AccessSet,
+  lockedRelations: LockedRelations,
   { deferredKeys }: RaceSchema,
 ): readonly AccessSet[] {
-  const reads = new Set([...locked.changes].flatMap((oid) => deferredKeys.get(oid) ?? []));
+  const reads = new Set([...lockedRelations.changes].flatMap((oid) => deferredKeys.get(oid) ?? []));
   if (reads.size === 0) return [];
-  return [{ ...common, kind: "statement", takesSnapshot: true, reads, shares: reads }];
+  return [{ ...baseAccess, kind: "statement", takesSnapshot: true, reads, shares: reads }];
 }
 
 /** Returns whether a footprint is unknown, because locks were released unobserved or code other than the statement ran. */
-function isUnknown(
-  observed: SessionObservation,
-  locked: LockedRelations,
-  { deferring }: RaceSchema,
+function isFootprintUnknown(
+  observation: SessionObservation,
+  lockedRelations: LockedRelations,
+  { tablesWithDeferredChecks }: RaceSchema,
 ): boolean {
-  const { kind, outcome, ends, probe, wasOpaque } = observed;
-  if (locked.hasOthers || outcome === "refused") return true;
+  const { kind, outcome, ends, probe, wasOpaque } = observation;
+  if (lockedRelations.hasUnknownObjects || outcome === "refused") return true;
   // An autocommit query that waits after its probe is waiting in a deferred check.
   if (outcome === "waits") return kind !== "query" || probe !== undefined;
   if (kind === "query" && probe === undefined) return true;
-  return ends && (wasOpaque || intersects(locked.writes, deferring));
+  return ends && (wasOpaque || intersects(lockedRelations.writes, tablesWithDeferredChecks));
 }
 
 function getStatementAccess(
-  observed: SessionObservation,
-  locked: LockedRelations,
+  observation: SessionObservation,
+  lockedRelations: LockedRelations,
   schema: RaceSchema,
 ): Partial<AccessSet> {
-  const { outcome, isResumed, ends, baseline, probe } = observed;
-  const { reads, writes, excludes } = locked;
+  const { outcome, isResumed, ends, baseline, probe } = observation;
+  const { reads, writes, excludes } = lockedRelations;
   const level = (probe ?? baseline)?.level;
   const hasOneSnapshot = level === "repeatable read" || level === "serializable";
   const waits = outcome === "waits";
@@ -160,9 +168,9 @@ function getStatementAccess(
     // A wait also depends on the locks that the transaction already has, through the deadlock check.
     ...(waits || isResumed
       ? { reads, writes, excludes }
-      : getTouchedRelations(observed, locked, schema)),
+      : getTouchedRelations(observation, lockedRelations, schema)),
     kind: "statement",
-    readsClock: observed.hazards.has("clock"),
+    readsClock: observation.hazards.has("clock"),
     takesSnapshot: !hasOneSnapshot || baseline === undefined,
     keepsSnapshot: waits || (hasOneSnapshot && baseline === undefined && !ends),
     queues: waits,
@@ -177,8 +185,8 @@ export function intersects(one: ReadonlySet<number>, other: ReadonlySet<number>)
 /** The relations that a transaction has locked so far, or waits for. */
 type LockedRelations = Pick<AccessSet, "reads" | "writes" | "excludes"> & {
   /** Whether it has locked, for more than reading, an object that the setup did not create. */
-  readonly hasOthers: boolean;
-  /** Those of `writes` that it may have changed, and not only locked rows of. */
+  readonly hasUnknownObjects: boolean;
+  /** The relations in `writes` that it may have changed, as opposed to only locking their rows. */
   readonly changes: ReadonlySet<number>;
 };
 
@@ -190,19 +198,19 @@ function getLockedRelations(
   const relationLocks = locks
     .filter(({ kind, mode }) => (kind === "relation" || kind === "object") && mode !== "SIReadLock")
     .map(({ mode, relation }) => ({ mode, ...relations.get(relation ?? 0) }));
-  const owners = (subset: typeof relationLocks) =>
+  const getOwnerOids = (subset: typeof relationLocks) =>
     new Set(subset.flatMap(({ owner }) => owner ?? []));
   // Sequences are not transactional, so even reading one conflicts with an uncommitted write.
-  const written = relationLocks.filter(
+  const writeLocks = relationLocks.filter(
     ({ mode, kind }) => mode !== "AccessShareLock" || kind === "S",
   );
   return {
-    reads: owners(relationLocks),
-    writes: owners(written),
-    changes: owners(written.filter(({ mode }) => mode !== "RowShareLock")),
-    excludes: owners(relationLocks.filter(({ mode }) => mode === "AccessExclusiveLock")),
-    hasOthers:
-      written.some(({ kind }) => kind === undefined) ||
+    reads: getOwnerOids(relationLocks),
+    writes: getOwnerOids(writeLocks),
+    changes: getOwnerOids(writeLocks.filter(({ mode }) => mode !== "RowShareLock")),
+    excludes: getOwnerOids(relationLocks.filter(({ mode }) => mode === "AccessExclusiveLock")),
+    hasUnknownObjects:
+      writeLocks.some(({ kind }) => kind === undefined) ||
       relationLocks.some(({ kind }) => kind === "f"),
   };
 }
@@ -213,7 +221,7 @@ function getLockedRelations(
  */
 function collectHazards(
   { kind, hazards }: SessionObservation,
-  locked: LockedRelations,
+  lockedRelations: LockedRelations,
   { code, logs }: RaceSchema,
 ): Hazards {
   if (kind === "quiet" || kind === "release") return hazards;
@@ -221,8 +229,8 @@ function collectHazards(
   return new Set([
     ...hazards,
     ...code.always,
-    ...[...locked.reads].flatMap((oid) => [...(code.onRead.get(oid) ?? [])]),
-    ...[...locked.writes].flatMap((oid) =>
+    ...[...lockedRelations.reads].flatMap((oid) => [...(code.onRead.get(oid) ?? [])]),
+    ...[...lockedRelations.writes].flatMap((oid) =>
       [...(code.onWrite.get(oid) ?? [])].filter((hazard) => !(logs.has(oid) && isTime(hazard))),
     ),
   ]);
@@ -234,7 +242,7 @@ function collectHazards(
  */
 function getTouchedRelations(
   { baseline, probe, hazards }: SessionObservation,
-  locked: LockedRelations,
+  lockedRelations: LockedRelations,
   { relations, logs }: RaceSchema,
 ): Pick<AccessSet, "reads" | "writes" | "excludes" | "shares" | "appends"> {
   const [touched, scanned] = [new Set<number>(), new Set<number>()];
@@ -249,12 +257,14 @@ function getTouchedRelations(
   const appends = new Set([...touched].filter((oid) => logs.has(oid) && !scanned.has(oid)));
   const narrow = (oids: ReadonlySet<number>) =>
     new Set([...oids].filter((oid) => touched.has(oid) && !appends.has(oid)));
-  const writes = narrow(hazards.has("row locks") ? locked.writes : locked.changes);
+  const writes = narrow(
+    hazards.has("row locks") ? lockedRelations.writes : lockedRelations.changes,
+  );
   return {
-    reads: narrow(locked.reads),
+    reads: narrow(lockedRelations.reads),
     writes,
-    shares: new Set([...narrow(locked.writes)].filter((oid) => !writes.has(oid))),
-    excludes: narrow(locked.excludes),
+    shares: new Set([...narrow(lockedRelations.writes)].filter((oid) => !writes.has(oid))),
+    excludes: narrow(lockedRelations.excludes),
     appends,
   };
 }

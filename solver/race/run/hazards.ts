@@ -27,7 +27,7 @@ export type Hazards = ReadonlySet<Hazard>;
 /** The hazards of each function, by its name in lower case, including those of the functions that it calls. */
 export type FunctionHazards = ReadonlyMap<string, Hazards>;
 
-/** These are searched in strings too, which may be executed. */
+/** The patterns that detect hazards. They also match inside string literals, which may be executed. */
 const patterns: readonly (readonly [Hazard, RegExp])[] = [
   ["clock", /\b(?:clock_timestamp|statement_timestamp|timeofday|uuidv7|uuid_generate_v1\w*)\b/i],
   [
@@ -46,15 +46,15 @@ const patterns: readonly (readonly [Hazard, RegExp])[] = [
 ];
 
 /** PostgreSQL's volatile or `pg_` names whose effects are local, or are tracked in another way. */
-const understoodFunctions =
+const knownFunctionPattern =
   /^(?:nextval|currval|lastval|setval|random(?:_normal)?|gen_random_(?:uuid|bytes)|gen_salt|uuidv[47]|uuid_generate_v\w+|set_config|clock_timestamp|timeofday|system|bernoulli|txid_current\w*|pg_(?:catalog|typeof|notify|sleep\w*|backend_pid|(?:try_)?advisory_\w+|current_xact_id\w*|current_snapshot|snapshot_\w+|visible_in_snapshot))$/;
 
 const ddlPattern =
   /\b(?:create|alter|drop|truncate|refresh|grant|revoke|reassign|reindex|cluster|vacuum|import|comment\s+on|security\s+label)\b/;
 
 /** Returns whether the effects of a volatile function without a readable body are known. */
-export function isUnderstood(name: string): boolean {
-  return understoodFunctions.test(name);
+export function hasKnownEffects(name: string): boolean {
+  return knownFunctionPattern.test(name);
 }
 
 /** Returns the names that a text may refer to, in lower case. */
@@ -70,7 +70,7 @@ export function findHazards(text: string, functions: FunctionHazards): Set<Hazar
     patterns.flatMap(([hazard, pattern]) => (pattern.test(text) ? hazard : [])),
   );
   for (const name of extractNames(text)) {
-    if (name.startsWith("pg_") && !isUnderstood(name)) hazards.add("opaque");
+    if (name.startsWith("pg_") && !hasKnownEffects(name)) hazards.add("opaque");
     for (const hazard of functions.get(name) ?? []) hazards.add(hazard);
   }
   return hazards;
@@ -78,11 +78,16 @@ export function findHazards(text: string, functions: FunctionHazards): Set<Hazar
 
 /** Returns the hazards that the commands in a function's body add to those of its expressions. */
 export function findBodyHazards(body: string): readonly Hazard[] {
-  const bare = normalizeSql(body);
-  if (ddlPattern.test(bare) || /\bexecute\b|\bdo\s+(?:\?|language\b)/.test(bare)) {
+  const normalizedSql = normalizeSql(body);
+  if (
+    ddlPattern.test(normalizedSql) ||
+    /\bexecute\b|\bdo\s+(?:\?|language\b)/.test(normalizedSql)
+  ) {
     return ["opaque", "catalog"];
   }
-  return /\bexception\s+when\b|\block\b|\bset\s+constraints\b/.test(bare) ? ["opaque"] : [];
+  return /\bexception\s+when\b|\block\b|\bset\s+constraints\b/.test(normalizedSql)
+    ? ["opaque"]
+    : [];
 }
 
 /** Returns the hazards of a statement, apart from those of the tables that it touches. */
@@ -97,12 +102,14 @@ export function findStatementHazards(
   const strings = values.filter((value) => typeof value === "string");
   if (strings.some((value) => /^\s*now\s*$/i.test(value))) hazards.add("start time");
   if (strings.includes("lock_timeout")) hazards.add("lock timeout");
-  const bare = normalizeSql(text);
+  const normalizedSql = normalizeSql(text);
   if (getStatementKind(text) === "other") {
     hazards.add("opaque");
-    if (ddlPattern.test(bare) || /(?:^|;)\s*do\b/.test(bare)) hazards.add("catalog");
+    if (ddlPattern.test(normalizedSql) || /(?:^|;)\s*do\b/.test(normalizedSql))
+      hazards.add("catalog");
   }
   // SELECT INTO creates a table.
-  if (/(?<!\b(?:insert|merge)\s+)\binto\b/.test(bare)) hazards.add("opaque").add("catalog");
+  if (/(?<!\b(?:insert|merge)\s+)\binto\b/.test(normalizedSql))
+    hazards.add("opaque").add("catalog");
   return hazards;
 }

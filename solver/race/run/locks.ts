@@ -5,7 +5,7 @@ import {
   textTypeParsers,
 } from "./session.ts";
 
-/** A lock that a process holds or waits for, as `pg_locks` has it. */
+/** A lock that a process holds or waits for, as listed in `pg_locks`. */
 export type ServerLock = {
   readonly process: number;
   readonly kind: string;
@@ -14,7 +14,10 @@ export type ServerLock = {
   readonly relation: number | null;
   /** The lock's name in the server's "still waiting for" message. */
   readonly name: string;
-  /** In a probe: counters of the session's scans of the relation, and of all its accesses. Otherwise 0. */
+  /**
+   * In a probe, `scans` counts the session's scans of the relation and `activity` counts all its accesses. Otherwise
+   * both are 0.
+   */
   readonly scans: number;
   readonly activity: number;
 };
@@ -58,7 +61,10 @@ export async function readLocks(
   return rows.map(toServerLock);
 }
 
-/** The server does not flush or reset these counters inside a transaction. */
+/**
+ * The query that reads a session's locks and activity counters. The server does not flush or reset these counters
+ * inside a transaction.
+ */
 export const probeText = `select ${columns}, current_setting('transaction_isolation') as level,
   pg_stat_get_xact_numscans(relation) as scans,
   pg_stat_get_xact_blocks_fetched(relation) + pg_stat_get_xact_tuples_inserted(relation) as others

@@ -1,4 +1,4 @@
-// A test may have replaced the global timers.
+// The timers are imported explicitly, because a test may have replaced the global ones.
 import { clearTimeout, setTimeout } from "node:timers";
 
 /** Wakes the scheduler when a participant or a session changes state. */

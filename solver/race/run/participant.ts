@@ -21,9 +21,9 @@ export type SchedulerControls = {
   readonly step: (name: string) => Promise<void>;
   /** Marks the call as running, or as waiting for another call in the same process. */
   readonly setRunning: (isRunning: boolean) => void;
-  /** Parks a statement on a session that the call opened itself. */
+  /** Queues a statement for the scheduler, on a session that the call opened itself. */
   readonly submit: (statement: ScheduledStatement) => void;
-  /** While a call is busy, no step is taken, even if it has parked a statement. */
+  /** Marks the call as busy. While a call is busy, no step is taken, even if the call has queued a statement. */
   readonly setBusy: (isBusy: boolean) => void;
   /** Ends the interleaving with an error. */
   readonly fail: (error: unknown) => void;
@@ -57,7 +57,7 @@ export type ScheduledStatement = {
 export type StatementRequest = ScheduledStatement & {
   /** Whether this is the commit of an autocommit statement, which the scheduler sends as a separate step. */
   readonly isImplicit: boolean;
-  /** A request is parked until it is scheduled, then sent, and may then wait for a lock. */
+  /** A request is parked (queued) until it is scheduled, is then sent, and may then wait for a lock. */
   state: "parked" | "sent" | "waits";
   /** The lock that it waits for, and the sequence number of that wait. */
   lock: string;
@@ -71,18 +71,18 @@ export type CallOutcome = Result<unknown, unknown>;
 export type Participant = {
   readonly index: number;
   readonly name: string;
-  /** In the order in which the code sent them. */
+  /** The unanswered statements, in the order in which the code sent them. */
   readonly requests: StatementRequest[];
   /** Whether the call is running towards its next statement or its end. */
   isRunning: boolean;
-  /** Whether it may still send further statements beside those that are parked. */
+  /** Whether the call may still send more statements in addition to the queued ones. */
   isBusy: boolean;
   /** The sessions on which it has sent statements. */
   readonly sessions: Set<RaceSession>;
   ended: CallOutcome | undefined;
 };
 
-/** Thrown into calls that are still running when their order ends. */
+/** Thrown into calls that are still running when their interleaving ends. */
 export class AbandonedError extends Error {
   override readonly name = "Abandoned";
 }
@@ -105,8 +105,8 @@ export function getNextRequest({ requests }: Participant): StatementRequest | un
  * it takes no step. SET CONSTRAINTS is excluded because it runs checks.
  */
 export function isBegin(text: string): boolean {
-  const bare = text.replace(/--[^\n]*|\/\*[\s\S]*?\*\//g, " ");
-  const [first = "", ...rest] = bare.split(";").map((part) => part.trim());
+  const textWithoutComments = text.replace(/--[^\n]*|\/\*[\s\S]*?\*\//g, " ");
+  const [first = "", ...rest] = textWithoutComments.split(";").map((part) => part.trim());
   return (
     /^(begin|start\s+transaction)\b/i.test(first) &&
     rest.every((part) => part === "" || /^set\s+(?!constraints\b)/i.test(part))

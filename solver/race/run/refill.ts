@@ -2,7 +2,7 @@ import { type RaceSchema, snapshotSchema } from "./schema.ts";
 import type { ObserverClient } from "./session.ts";
 
 /** Returns the SQL that restores the given tables and sequences, by oid, to their state after the setup. */
-export type RefillSqlBuilder = (written: ReadonlySet<number>) => string;
+export type RefillSqlBuilder = (writtenOids: ReadonlySet<number>) => string;
 
 /**
  * Copies every table, so that each interleaving can start from it. A table is restored by truncating it, which leaves
@@ -13,31 +13,31 @@ export async function prepareRefill(
   schema: RaceSchema,
 ): Promise<RefillSqlBuilder> {
   const { tables, relations } = schema;
-  const fills = new Map<number, string>();
-  const copies = [`create schema ${snapshotSchema}`];
+  const insertSqlByOid = new Map<number, string>();
+  const copyStatements = [`create schema ${snapshotSchema}`];
   for (const { oid, stored } of tables) {
     const { name, kind } = relations.get(oid) ?? {};
     if (kind !== "r") continue;
     const copy = `${snapshotSchema}.t${oid}`;
-    copies.push(
+    copyStatements.push(
       `create table ${copy} with (autovacuum_enabled = false) as select * from only ${name}`,
       `alter table ${name} set (autovacuum_enabled = false)`,
     );
-    const into = stored === "" ? name : `${name} (${stored}) overriding system value`;
-    fills.set(oid, `insert into ${into} select ${stored} from ${copy}`);
+    const insertTarget = stored === "" ? name : `${name} (${stored}) overriding system value`;
+    insertSqlByOid.set(oid, `insert into ${insertTarget} select ${stored} from ${copy}`);
   }
-  await observer.query(copies.join(";"));
+  await observer.query(copyStatements.join(";"));
   const sequences = await readSequenceResets(observer, schema);
   const dependentTables = await readDependentTables(observer);
   const alwaysTriggers = await readAlwaysTriggers(observer);
-  return (written) => {
-    const emptied = new Set(
-      [...written].filter((oid) => /[rp]/.test(relations.get(oid)?.kind ?? "")),
+  return (writtenOids) => {
+    const truncatedOids = new Set(
+      [...writtenOids].filter((oid) => /[rp]/.test(relations.get(oid)?.kind ?? "")),
     );
-    for (const oid of emptied)
-      for (const other of dependentTables.get(oid) ?? []) emptied.add(other);
-    const names = [...emptied].flatMap((oid) => relations.get(oid)?.name ?? []);
-    const triggers = alwaysTriggers.filter(({ oid }) => emptied.has(oid));
+    for (const oid of truncatedOids)
+      for (const other of dependentTables.get(oid) ?? []) truncatedOids.add(other);
+    const names = [...truncatedOids].flatMap((oid) => relations.get(oid)?.name ?? []);
+    const triggers = alwaysTriggers.filter(({ oid }) => truncatedOids.has(oid));
     return [
       // These writes must not count as those of the next interleaving.
       "set local track_counts = off",
@@ -45,8 +45,8 @@ export async function prepareRefill(
       "set local session_replication_role = replica",
       ...triggers.map(({ table, name }) => `alter table ${table} disable trigger ${name}`),
       ...(names.length > 0 ? [`truncate ${names.join(", ")}`] : []),
-      ...[...emptied].flatMap((oid) => fills.get(oid) ?? []),
-      ...[...written].flatMap((oid) => sequences.get(oid) ?? []),
+      ...[...truncatedOids].flatMap((oid) => insertSqlByOid.get(oid) ?? []),
+      ...[...writtenOids].flatMap((oid) => sequences.get(oid) ?? []),
       ...triggers.map(({ table, name }) => `alter table ${table} enable always trigger ${name}`),
     ].join(";");
   };

@@ -17,10 +17,10 @@ import {
  */
 export type DatabaseRestorer = {
   /** Returns the oids of the tables, sequences and catalogs that were written since the last restore. */
-  readonly written: () => Promise<ReadonlySet<number>>;
+  readonly readWrittenOids: () => Promise<ReadonlySet<number>>;
   /** The oids that any interleaving before the last restore has written. */
   readonly everWritten: ReadonlySet<number>;
-  /** Call it after all connections have published their counts. */
+  /** Restores the database. Call it after all connections have flushed their write statistics. */
   readonly restore: () => Promise<void>;
   /** Returns whether `restore` can undo changes to the catalog, such as CREATE TABLE. */
   readonly hasTemplate: () => boolean;
@@ -60,11 +60,11 @@ export async function prepareRestore(
   const isRefilled = (oid: number) => /[rS]/.test(schema.relations.get(oid)?.kind ?? "");
   const restore = async () => {
     const current = await readCounts();
-    const written = diffWriteCounts(counts, current);
-    const hasUnrefillableWrites = ![...written].every(isRefilled);
+    const writtenOids = diffWriteCounts(counts, current);
+    const hasUnrefillableWrites = ![...writtenOids].every(isRefilled);
     counts = current;
-    for (const oid of written) everWritten.add(oid);
-    isCodeChanged ||= codeCatalogs.some((oid) => written.has(oid));
+    for (const oid of writtenOids) everWritten.add(oid);
+    isCodeChanged ||= codeCatalogs.some((oid) => writtenOids.has(oid));
     if (hasUnrefillableWrites && applicationPids !== undefined)
       throw new UndecidedError({ code: "schema_changed", message: unrestorableMessage });
     if (
@@ -77,10 +77,10 @@ export async function prepareRestore(
     } else if (hasUnrefillableWrites) {
       await assertRelationsUnchanged(observer, schema);
       await observer.query(refillAll);
-    } else if (written.size > 0) await observer.query(refill(written));
+    } else if (writtenOids.size > 0) await observer.query(refill(writtenOids));
   };
   return {
-    written: async () => diffWriteCounts(counts, await readCounts()),
+    readWrittenOids: async () => diffWriteCounts(counts, await readCounts()),
     everWritten,
     restore,
     hasTemplate: () => template !== undefined,
@@ -95,7 +95,7 @@ export async function prepareRestore(
   };
 }
 
-/** Throws when code that was not seen to change the catalog has created or dropped a relation. */
+/** Throws when code that was not expected to change the catalog has created or dropped a relation. */
 async function assertRelationsUnchanged(
   observer: ObserverClient,
   { relations }: RaceSchema,

@@ -37,7 +37,7 @@ export type ExecutedStep = {
   readonly answers: readonly (readonly [number, QueryResponse])[];
   /** For each participant: whether it can take the next step. */
   readonly enabled: readonly boolean[];
-  /** `undefined` for a known step, which is not observed again. */
+  /** What the step touched and committed, or `undefined` for a step that an earlier run has already observed. */
   readonly observation: StepObservation | undefined;
 };
 
@@ -57,8 +57,8 @@ export type ExecutedInterleaving = {
 export type InterleavingOptions = {
   readonly level: RaceLevel["level"];
   /** Chooses the participant that takes the next step. It is called again from step 0 if the interleaving starts over. */
-  readonly choose: (stepIndex: number, able: readonly number[]) => number;
-  /** The first steps, where an earlier run has observed them already. */
+  readonly choose: (stepIndex: number, enabled: readonly number[]) => number;
+  /** The leading steps that an earlier run has already observed. */
   readonly known: readonly ExecutedStep[];
   /** How many connections all participants may have at a time. */
   readonly connectionsMax: number;
@@ -115,36 +115,41 @@ async function attemptInterleaving(
     failure: undefined,
   };
   const fail = (error: unknown) => failInterleaving(interleaving, error);
-  const started = calls.map((call, index) =>
+  const startedParticipants = calls.map((call, index) =>
     startParticipant(dbState, notifier, { index, call, slots, fail }),
   );
-  participants.push(...started.map(({ side: participant }) => participant));
+  participants.push(...startedParticipants.map(({ participant }) => participant));
   const watcher = createStepWatcher(interleaving, hasFootprints);
   // The rows of a locked table are known only if the steps before the lock were observed.
-  const unobserved = known.some(({ observation }) => observation?.hidesRows) ? [] : known;
+  const stepsToSkip = known.some(({ observation }) => observation?.hidesRows) ? [] : known;
   const steps: ExecutedStep[] = [];
   try {
     await waitUntilQuiet(interleaving);
     const initiallyEnabled = getEnabled(participants);
-    for (let able = initiallyEnabled; able.includes(true); able = getEnabled(participants)) {
+    for (
+      let enabled = initiallyEnabled;
+      enabled.includes(true);
+      enabled = getEnabled(participants)
+    ) {
       const participantIndex = choose(
         steps.length,
-        [...able.keys()].filter((index) => able[index]),
+        [...enabled.keys()].filter((index) => enabled[index]),
       );
       const participant = participants[participantIndex];
       const request = participant === undefined ? undefined : getNextRequest(participant);
       if (participant === undefined || request === undefined)
         throw new Error(`${participantIndex} can't go after ${steps.length} turns`);
-      const earlier = unobserved[steps.length];
-      const observation = await (earlier === undefined
+      const knownStep = stepsToSkip[steps.length];
+      const observation = await (knownStep === undefined
         ? watcher.runObserved(participant, request)
-        : watcher.runUnobserved(participant, request, earlier));
+        : watcher.runUnobserved(participant, request, knownStep));
       const { text, values = [] } = request.query;
       steps.push({
         participantIndex,
         statement: { begin: request.begin, text, parameters: values },
         answers: interleaving.currentStep.answers.toSorted(
-          ([one], [other]) => rank(one, participantIndex) - rank(other, participantIndex),
+          ([one], [other]) =>
+            getSortRank(one, participantIndex) - getSortRank(other, participantIndex),
         ),
         enabled: getEnabled(participants),
         observation,
@@ -157,7 +162,7 @@ async function attemptInterleaving(
     const stuck = ended.includes(undefined) ? await explainStuck(interleaving, slots) : [];
     return { enabled: initiallyEnabled, steps, ended, stuck, wasPoolFull: slots.wasFull };
   } finally {
-    for (const { abandon } of started) abandon();
+    for (const { abandon } of startedParticipants) abandon();
     for (const wake of slots.queue.splice(0)) wake();
     await abortInterleaving(interleaving);
   }
@@ -171,7 +176,7 @@ function rethrowRaceProblems(participants: readonly Participant[]): void {
 }
 
 /** Ranks the participant that took the step first, and the others by index. */
-function rank(index: number, participantIndex: number): number {
+function getSortRank(index: number, participantIndex: number): number {
   return index === participantIndex ? -1 : index;
 }
 
@@ -193,10 +198,10 @@ async function abortInterleaving(interleaving: InterleavingState): Promise<void>
   }
   const rollBack = (session: RaceSession) =>
     session.state() === "none" ? undefined : session.send({ text: "rollback" });
-  const busy = new Map([...running].map(([{ session }, { done }]) => [session, done]));
+  const pendingBySession = new Map([...running].map(([{ session }, { done }]) => [session, done]));
   const rollbacks = dbState.sessions.flat().map(async (session) => {
-    await busy.get(session);
+    await pendingBySession.get(session);
     await rollBack(session);
   });
-  await Promise.all([...rollbacks, ...busy.values()]);
+  await Promise.all([...rollbacks, ...pendingBySession.values()]);
 }

@@ -24,7 +24,7 @@ export type InterleavingState = {
   readonly participants: readonly Participant[];
   /** What has happened in the step so far. */
   currentStep: StepActivity;
-  /** Numbers the waits, to find the oldest. */
+  /** A counter that numbers the lock waits, to find the oldest. */
   waits: number;
   sendOptions: SendOptions;
   readonly sessionInfos: Map<RaceSession, SessionInfo>;
@@ -37,7 +37,7 @@ export type InterleavingState = {
   failure: { readonly error: unknown } | undefined;
 };
 
-/** The text and the response of the commit of an autocommit statement, where it is a step of its own. */
+/** The text and the response for the commit of an autocommit statement, when that commit is a separate step. */
 export const implicitCommitText = "commit -- autocommit";
 export const implicitCommitResponse: QueryResponse = {
   done: "COMMIT",
@@ -69,7 +69,7 @@ type StepActivity = {
  */
 export async function runStep(
   interleaving: InterleavingState,
-  side: Participant,
+  participant: Participant,
   request: StatementRequest,
   unblocksNone = false,
 ): Promise<readonly ServerLock[] | undefined> {
@@ -79,13 +79,13 @@ export async function runStep(
     getSessionInfo(interleaving, request.session),
   );
   const actor: StepActor = {
-    participantIndex: side.index,
+    participantIndex: participant.index,
     running,
     answer: undefined,
     state: "open",
   };
   interleaving.currentStep = { answers: [], actors: new Map([[request.session, actor]]) };
-  send(interleaving, side, request, running);
+  send(interleaving, participant, request, running);
   for (;;) {
     await waitUntilQuiet(interleaving);
     const waiting = interleaving.participants.flatMap(({ index, requests }) =>
@@ -117,8 +117,8 @@ export function getSessionInfo(
   { sessionInfos }: InterleavingState,
   session: RaceSession,
 ): SessionInfo {
-  const fresh = { hasSnapshot: false, isOpaque: false, mayTimeOut: false, probe: undefined };
-  const sessionInfo = sessionInfos.get(session) ?? fresh;
+  const initialInfo = { hasSnapshot: false, isOpaque: false, mayTimeOut: false, probe: undefined };
+  const sessionInfo = sessionInfos.get(session) ?? initialInfo;
   sessionInfos.set(session, sessionInfo);
   return sessionInfo;
 }
@@ -161,7 +161,7 @@ function isStillWaiting(
 
 function send(
   interleaving: InterleavingState,
-  side: Participant,
+  participant: Participant,
   request: StatementRequest,
   running: RunningStatement,
 ): void {
@@ -174,7 +174,7 @@ function send(
     request.lock = lock;
     interleaving.waits += 1;
     request.since = interleaving.waits;
-    if (running.hasLockTimeout) fail(createLockTimeoutError(side.name, query.text));
+    if (running.hasLockTimeout) fail(createLockTimeoutError(participant.name, query.text));
     interleaving.notifier.notify();
   };
   const getSendOptions = () => interleaving.sendOptions;
@@ -183,7 +183,7 @@ function send(
     running,
     getSendOptions,
   })
-    .then((executed) => deliverResponse(interleaving, side, request, executed))
+    .then((executed) => deliverResponse(interleaving, participant, request, executed))
     .catch(fail);
   interleaving.running.set(request, { running, done });
 }
@@ -191,41 +191,44 @@ function send(
 /** Hands a statement's answer to its call, or parks the commit that must come first. */
 function deliverResponse(
   interleaving: InterleavingState,
-  side: Participant,
+  participant: Participant,
   request: StatementRequest,
   executed: ExecutionResult,
 ): void {
-  const { delivery, isUncommitted } = executed;
-  const response = request.isImplicit && delivery.ok ? implicitCommitResponse : executed.answer;
+  const { delivery: driverResult, isUncommitted } = executed;
+  const response = request.isImplicit && driverResult.ok ? implicitCommitResponse : executed.answer;
   interleaving.running.delete(request);
-  assertNoTimeout(side.name, request.query.text, response);
-  interleaving.currentStep.answers.push([side.index, response]);
+  assertNoTimeout(participant.name, request.query.text, response);
+  interleaving.currentStep.answers.push([participant.index, response]);
   const actor = interleaving.currentStep.actors.get(request.session);
   if (actor !== undefined)
     Object.assign(actor, { answer: response, state: request.session.state() });
-  const requestIndex = side.requests.indexOf(request);
+  const requestIndex = participant.requests.indexOf(request);
   if (isUncommitted) {
-    side.requests[requestIndex] = {
+    participant.requests[requestIndex] = {
       ...request,
       query: { text: implicitCommitText },
       send: () => request.session.send({ text: implicitCommitText }),
       isImplicit: true,
-      settle: (committed) => request.settle(committed.ok ? delivery : committed),
+      settle: (committed) => request.settle(committed.ok ? driverResult : committed),
       state: "parked",
     };
   } else {
-    side.requests.splice(requestIndex, 1);
-    side.isRunning = true;
-    request.settle(delivery);
-    if (side.requests.length > 0) void markIdleSoon(interleaving, side);
+    participant.requests.splice(requestIndex, 1);
+    participant.isRunning = true;
+    request.settle(driverResult);
+    if (participant.requests.length > 0) void markIdleSoon(interleaving, participant);
   }
   interleaving.notifier.notify();
 }
 
 /** Marks a participant as idle after three event loop iterations, since it may be awaiting its other statements. */
-async function markIdleSoon({ notifier }: InterleavingState, side: Participant): Promise<void> {
+async function markIdleSoon(
+  { notifier }: InterleavingState,
+  participant: Participant,
+): Promise<void> {
   for (let round = 0; round < 3; round += 1) await new Promise((resolve) => setImmediate(resolve));
-  side.isRunning = false;
+  participant.isRunning = false;
   notifier.notify();
 }
 

@@ -5,19 +5,22 @@ import {
   findHazards,
   type Hazard,
   type Hazards,
-  isUnderstood,
+  hasKnownEffects,
 } from "./hazards.ts";
 
 /** The hazards of the code in a schema, by the way in which a statement can reach that code. */
 export type SchemaCode = {
   readonly functions: FunctionHazards;
-  /** By relation oid: of its view definition, policies and partition key. */
+  /** The hazards of a relation's view definition, policies and partition key, by relation oid. */
   readonly onRead: ReadonlyMap<number, Hazards>;
-  /** By relation oid: of its defaults, constraints, indexes, triggers and rules. */
+  /** The hazards of a relation's defaults, constraints, indexes, triggers and rules, by relation oid. */
   readonly onWrite: ReadonlyMap<number, Hazards>;
-  /** Of code that any statement may run without naming it: operators, casts, aggregates, domains, settings. */
+  /**
+   * The hazards of code that any statement may run without naming it: operators, casts, aggregates, domains and
+   * settings.
+   */
   readonly always: Hazards;
-  /** Of all the code together. */
+  /** The hazards of all the code combined. */
   readonly anywhere: Hazards;
 };
 
@@ -83,17 +86,19 @@ async function readFunctions(
   const add = (name: string, hazards: Iterable<Hazard>) => {
     for (const hazard of hazards) functions.get(name)?.add(hazard);
   };
-  const readable = rows.filter(({ own, language }) => own && /^(?:sql|plpgsql)$/.test(language));
+  const readableFunctions = rows.filter(
+    ({ own, language }) => own && /^(?:sql|plpgsql)$/.test(language),
+  );
   for (const row of rows) {
     const { name, own, language, volatile, body } = row;
-    if (readable.includes(row)) add(name, findBodyHazards(body));
+    if (readableFunctions.includes(row)) add(name, findBodyHazards(body));
     else if (own && !/^(?:c|internal)$/.test(language)) add(name, unreadableCodeHazards);
-    else if (volatile && !isUnderstood(name)) add(name, ["opaque"]);
+    else if (volatile && !hasKnownEffects(name)) add(name, ["opaque"]);
   }
   const countHazards = () => [...functions.values()].reduce((sum, each) => sum + each.size, 0);
   for (let before = -1; before !== countHazards(); ) {
     before = countHazards();
-    for (const { name, head, body } of readable)
+    for (const { name, head, body } of readableFunctions)
       add(name, findHazards(`${head} ${body}`, functions));
   }
   return { functions, own: rows.filter(({ own }) => own).map(({ name }) => name) };

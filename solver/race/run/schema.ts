@@ -34,7 +34,7 @@ export type RaceSchema = {
   /** The `toColumnKey` of each column that a sequence fills. */
   readonly serialColumns: ReadonlySet<string>;
   /** The tables for which a commit may run deferred triggers, or checks other than those in `deferredKeys`. */
-  readonly deferring: ReadonlySet<number>;
+  readonly tablesWithDeferredChecks: ReadonlySet<number>;
   /** By table: the tables that a commit reads to check deferred foreign keys, if the transaction wrote to it. */
   readonly deferredKeys: ReadonlyMap<number, readonly number[]>;
   /** The declared log tables and their sequences. */
@@ -67,7 +67,7 @@ export async function readSchema(
 /** Reads the deferred checks. A foreign key on a partitioned table reads partitions that its triggers do not name. */
 async function readDeferredChecks(
   observer: pg.Client,
-): Promise<Pick<RaceSchema, "deferring" | "deferredKeys">> {
+): Promise<Pick<RaceSchema, "tablesWithDeferredChecks" | "deferredKeys">> {
   const { rows } = await observer.query<{ oid: number; areKeys: boolean; others: number[] }>(`
     select tgrelid as oid, array_agg(distinct tgconstrrelid) as others,
       bool_and(coalesce(contype = 'f' and relkind = 'r' and tgparentid = 0, false)) as "areKeys"
@@ -75,7 +75,7 @@ async function readDeferredChecks(
       left join pg_class c on c.oid = tgconstrrelid
     where tgdeferrable group by tgrelid`);
   return {
-    deferring: new Set(rows.flatMap(({ oid, areKeys }) => (areKeys ? [] : oid))),
+    tablesWithDeferredChecks: new Set(rows.flatMap(({ oid, areKeys }) => (areKeys ? [] : oid))),
     deferredKeys: new Map(rows.map(({ oid, others }) => [oid, [oid, ...others]])),
   };
 }

@@ -12,7 +12,7 @@ type ResponseColumn = {
   readonly number: number;
 };
 
-/** A successful answer, with values in the server's text format. */
+/** A successful response, with values in the server's text format. `done` is the command tag. */
 export type SuccessResponse = {
   readonly done: string;
   readonly columns: readonly ResponseColumn[] | undefined;
@@ -72,7 +72,7 @@ export type ObserverClient = Pick<pg.Client, "query">;
 /** Where a server is, and the database in it. */
 export type DatabaseAddress = { readonly host: string; readonly database: string };
 
-/** Settings that make a session report lock waits, and answer alike on every machine. */
+/** Settings that make a session report lock waits, and give the same responses on every machine. */
 const sessionSettings = [
   "log_lock_waits=on",
   "deadlock_timeout=1ms",
@@ -137,7 +137,7 @@ export async function openSession(address: DatabaseAddress): Promise<ManagedSess
     response.rows.push([...fields]);
   });
   wire.on("commandComplete", ({ text }: { readonly text: string }) => {
-    // Of several statements in one text, the last answer counts.
+    // For a text with several statements, keep the last response.
     response =
       response.done === ""
         ? { ...response, done: text }
@@ -155,19 +155,19 @@ export async function openSession(address: DatabaseAddress): Promise<ManagedSess
     const ready = new Promise<void>((resolve) => {
       onReady = resolve;
     });
-    const delivery = await client.query(query).then(
+    const driverResult = await client.query(query).then(
       (result): DriverResult => ({ ok: true, value: result }),
       (error: unknown): DriverResult => ({ ok: false, error }),
     );
-    if (delivery.ok || isServerError(delivery.error)) await ready;
-    return [delivery.ok ? response : toErrorResponse(delivery.error), delivery];
+    if (driverResult.ok || isServerError(driverResult.error)) await ready;
+    return [driverResult.ok ? response : toErrorResponse(driverResult.error), driverResult];
   };
-  let last: Promise<unknown> = Promise.resolve();
+  let queueTail: Promise<unknown> = Promise.resolve();
   const session: ManagedSession = {
     process: Number(rows[0]?.pid),
     send: (query) => {
-      const sent = last.then(() => sendNow(query));
-      last = sent.catch(() => undefined);
+      const sent = queueTail.then(() => sendNow(query));
+      queueTail = sent.catch(() => undefined);
       return sent;
     },
     state: () => state,

@@ -20,12 +20,13 @@ const kindPatterns: readonly (readonly [StatementKind, RegExp])[] = [
 ];
 
 export function getStatementKind(text: string): StatementKind {
-  const bare = normalizeSql(text).replace(/[\s;]+$/, "");
-  // A backslash before a quote ends the string or not, depending on a setting.
-  const isAmbiguous = /\*\/|['$]\w*\$|'/.test(bare) || (text.includes("\\'") && text.includes(";"));
+  const normalizedSql = normalizeSql(text).replace(/[\s;]+$/, "");
+  // Whether a backslash escapes a following quote depends on a server setting.
+  const isAmbiguous =
+    /\*\/|['$]\w*\$|'/.test(normalizedSql) || (text.includes("\\'") && text.includes(";"));
   const hasNestedComment = /\/\*(?:(?!\*\/)[\s\S])*\/\*/.test(text);
-  if (isAmbiguous || hasNestedComment || bare.includes(";")) return "other";
-  return kindPatterns.find(([, pattern]) => pattern.test(bare))?.[0] ?? "other";
+  if (isAmbiguous || hasNestedComment || normalizedSql.includes(";")) return "other";
+  return kindPatterns.find(([, pattern]) => pattern.test(normalizedSql))?.[0] ?? "other";
 }
 
 /** Returns a text in lower case and without comments, with `?` for each string and quoted name. */
@@ -45,9 +46,11 @@ export function isCompound(text: string, isAutocommit: boolean): boolean {
   const isCommitted =
     queries.length > 0 && statements.some((each) => /^(?:commit|end)\b/.test(each));
   const isCode = statements.some((each) => /^(?:do|call|execute)\b/.test(each));
-  const opens = /^(?:begin|start)\b/.test(statements[0] ?? "");
+  const opensTransaction = /^(?:begin|start)\b/.test(statements[0] ?? "");
   return (
-    queries.length > 1 || isCommitted || (isAutocommit && !opens && (isCode || queries.length > 0))
+    queries.length > 1 ||
+    isCommitted ||
+    (isAutocommit && !opensTransaction && (isCode || queries.length > 0))
   );
 }
 

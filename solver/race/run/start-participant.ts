@@ -15,7 +15,7 @@ import type { RaceSession } from "./session.ts";
 import { acquireSlot, type PoolSlots, releaseSlot } from "./slots.ts";
 
 export type StartedParticipant = {
-  readonly side: Participant;
+  readonly participant: Participant;
   /** Rejects the call's further requests. */
   readonly abandon: () => void;
 };
@@ -28,7 +28,7 @@ type ParticipantOptions = Pick<SchedulerControls, "fail"> & {
 
 type PendingBegin = Pick<ScheduledStatement, "begin" | "opening">;
 
-/** Starts a participant's call. Its statements are parked until the scheduler sends them. */
+/** Starts a participant's call. Its statements are queued until the scheduler sends them. */
 export function startParticipant(
   dbState: Pick<RaceDatabaseState, "sessions" | "openSession">,
   notifier: Notifier,
@@ -49,9 +49,12 @@ export function startParticipant(
     assertNotOver();
     const isFree = participant.requests.every((request) => request.session !== session);
     if (isFree && isBegin(query.text)) return sendBegin(session, query, pendingBegins);
-    const opened = pendingBegins.get(session) ?? { begin: undefined, opening: undefined };
+    const pendingBegin = pendingBegins.get(session) ?? { begin: undefined, opening: undefined };
     pendingBegins.delete(session);
-    return submitAndWait({ session, query, send: () => session.send(query), ...opened }, submit);
+    return submitAndWait(
+      { session, query, send: () => session.send(query), ...pendingBegin },
+      submit,
+    );
   };
   const update = (state: Partial<Pick<Participant, "isRunning" | "isBusy" | "ended">>) => {
     Object.assign(participant, state);
@@ -103,7 +106,7 @@ export function startParticipant(
     (thrown: unknown) => end({ ok: false, error: thrown }),
   );
   return {
-    side: participant,
+    participant,
     abandon: () => {
       isOver = true;
     },
@@ -134,8 +137,8 @@ function submitAndWait(
   submit: SchedulerControls["submit"],
 ): Promise<unknown> {
   return new Promise((resolve, reject) => {
-    const settle: ScheduledStatement["settle"] = (delivery) =>
-      delivery.ok ? resolve(delivery.value) : reject(delivery.error);
+    const settle: ScheduledStatement["settle"] = (driverResult) =>
+      driverResult.ok ? resolve(driverResult.value) : reject(driverResult.error);
     submit({ ...statement, settle });
   });
 }
@@ -146,12 +149,12 @@ async function sendBegin(
   query: pg.QueryConfig,
   pendingBegins: Map<RaceSession, PendingBegin>,
 ): Promise<unknown> {
-  const earlier =
+  const earlierOpening =
     pendingBegins.get(session)?.opening ?? (session.state() === "none" ? "" : undefined);
-  const opening = earlier === undefined ? undefined : `${earlier}\n;${query.text}`;
+  const opening = earlierOpening === undefined ? undefined : `${earlierOpening}\n;${query.text}`;
   pendingBegins.set(session, { begin: query.text, opening });
-  const [, delivery] = await session.send(query);
-  if (delivery.ok) return delivery.value;
+  const [, driverResult] = await session.send(query);
+  if (driverResult.ok) return driverResult.value;
   pendingBegins.delete(session);
-  throw delivery.error;
+  throw driverResult.error;
 }

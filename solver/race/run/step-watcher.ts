@@ -114,28 +114,28 @@ export function createStepWatcher(
         return computeFootprint(observed, dbState.schema);
       });
       // A call that advances without the server's help was woken by something outside the database.
-      const woken = interleaving.participants.filter(
+      const wokenParticipants = interleaving.participants.filter(
         (each) =>
           progressBefore[each.index] !== toProgressKey(each) &&
           !actors.some(([, actor]) => actor.participantIndex === each.index),
       );
       const { text } = request.query;
-      const earlier = tables;
+      const previousTables = tables;
       const mayCommit = actors.some(
         ([, { state, running }]) => state !== "open" || running.kind === "other",
       );
-      if (mayCommit) tables = await dbState.readTables(earlier, after);
+      if (mayCommit) tables = await dbState.readTables(previousTables, after);
       return {
         accessSets: [
           ...footprints.flatMap(({ accessSets }) => accessSets),
-          ...woken.map(({ index }) => createEmptyAccessSet(index, true)),
+          ...wokenParticipants.map(({ index }) => createEmptyAccessSet(index, true)),
         ],
         hazards: new Set<Hazard>(footprints.flatMap(({ hazards }) => [...hazards])),
         resumes: actors.length > 1,
         autocommits: actors.some(([, actor]) => mayHaveAutocommitted(actor)),
         hidesRows: after.some(({ mode }) => mode === "AccessExclusiveLock"),
         isCompound: getStatementKind(text) === "other" && isCompound(text, isAutocommit),
-        committed: mayCommit ? { before: earlier, after: tables } : undefined,
+        committed: mayCommit ? { before: previousTables, after: tables } : undefined,
       };
     },
   };
@@ -150,7 +150,10 @@ async function getBaselineProbe(
   return hasSnapshot ? (probe ?? probeSession(session)) : undefined;
 }
 
-/** Saves a round trip where only one session ran, and either its probe lists its locks or it has none left. */
+/**
+ * Infers the locks after a step without a round trip. That is possible if only one session ran, and either its probe
+ * lists its locks or it has none left.
+ */
 function inferLocks(
   interleaving: InterleavingState,
   session: RaceSession,
@@ -158,10 +161,10 @@ function inferLocks(
 ): readonly ServerLock[] | undefined {
   const { actors } = interleaving.currentStep;
   const isOwn = ({ process }: ServerLock) => process === session.process;
-  const hasNone =
+  const hasNoLocks =
     actors.get(session)?.running.kind === "end" &&
     !before.some((lock) => isOwn(lock) && lock.kind === "advisory");
-  const sessionLocks = hasNone ? [] : getSessionInfo(interleaving, session).probe?.locks;
+  const sessionLocks = hasNoLocks ? [] : getSessionInfo(interleaving, session).probe?.locks;
   if (sessionLocks === undefined || actors.size > 1) return undefined;
   return [...before.filter((lock) => !isOwn(lock)), ...sessionLocks];
 }

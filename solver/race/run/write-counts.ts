@@ -2,8 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { RaceSchema } from "./schema.ts";
 import type { ObserverClient } from "./session.ts";
 
-// The server's cumulative statistics show which relations an interleaving wrote to, also in a transaction that was
-// rolled back. A session publishes its counts when it is idle after this command.
+// The server's cumulative statistics show which relations an interleaving wrote to, even in a transaction that was
+// rolled back. After this command, a session flushes its statistics as soon as it is idle.
 export const publishCountsSql = "select pg_stat_force_next_flush()";
 
 /** The number of writes so far, by the oid of a table, a sequence or a system catalog. */
@@ -39,7 +39,10 @@ export function diffWriteCounts(before: WriteCounts, after: WriteCounts): Readon
   return new Set(oids.filter((oid) => before.get(oid) !== after.get(oid)));
 }
 
-/** Waits until the setup's connections have exited, and so published their counts. Gives up if one stays connected. */
+/**
+ * Waits until the setup's connections have exited, and have therefore flushed their statistics. Gives up if one stays
+ * connected.
+ */
 export async function waitForOtherSessions(
   observer: ObserverClient,
   ignoredPids: readonly number[],

@@ -12,7 +12,7 @@ export const logSettings = {
 /** The socket directories of the servers whose logs are read. */
 const directories = new Set<string>();
 
-/** By the id of a server process. */
+/** The log listeners, by server process id. */
 const listeners = new Map<number, (message: string) => void>();
 
 /** Passes the LOG entries of a server to the listeners of their processes. */

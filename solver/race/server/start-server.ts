@@ -1,8 +1,8 @@
 import { getErrorMessage } from "@receipts/formats/text/error-message.ts";
 import {
   findInstallation,
+  formatNotFoundMessage,
   type Installation,
-  notFoundMessage,
 } from "@receipts/postgres/installations.ts";
 import {
   createServerDirectory,
@@ -13,13 +13,13 @@ import { RaceProblem } from "../problem.ts";
 import { logSettings, readLog } from "./server-log.ts";
 
 /** A private, temporary PostgreSQL. */
-export type Server = {
+export type RaceServer = {
   /** The directory of its socket. It listens on no port. */
   readonly directory: string;
   readonly stop: () => Promise<void>;
 };
 
-/** The data is disposable, and no background work may disturb a race. */
+/** The server settings. The data is disposable, and no background work may disturb a race. */
 const settings: Readonly<Record<string, string>> = {
   synchronous_commit: "off",
   autovacuum: "off",
@@ -39,11 +39,11 @@ const settings: Readonly<Record<string, string>> = {
 export async function startServer(
   installation: Installation | undefined = findInstallation(),
   parent?: string,
-): Promise<Server> {
+): Promise<RaceServer> {
   if (process.platform === "win32") {
     throw new RaceProblem("A race needs Linux or macOS: on Windows, run it in WSL.");
   }
-  if (installation === undefined) throw new RaceProblem(notFoundMessage());
+  if (installation === undefined) throw new RaceProblem(formatNotFoundMessage());
   const directory = createServerDirectory("yichus-race-", parent);
   try {
     await initializeCluster(installation, directory);

@@ -1,14 +1,14 @@
 import { isAbsolute } from "node:path";
 import { RaceProblem } from "../problem.ts";
 import { resumeAllProcesses } from "../run/pause-process.ts";
-import { type Server, startServer } from "./start-server.ts";
+import { type RaceServer, startServer } from "./start-server.ts";
 
 /** The exit code that a shell expects after each signal. */
 const signals = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as const;
 
 /**
- * Runs `work` with a private server, and stops the server. A process that may not spawn, such as a run of the
- * manifest, uses the server that its parent provides.
+ * Runs `work` with a private server, and then stops the server. A process that is not allowed to spawn, such as a
+ * sandboxed manifest run, uses the server that its parent provides.
  */
 export async function useServer<Result>(
   work: (directory: string) => Promise<Result>,
@@ -35,7 +35,7 @@ export function canSpawn(): boolean {
 }
 
 /** Returns the server of PGHOST. Accepts only a socket directory, so that the server is local. */
-function getProvidedServer(): Server {
+function getProvidedServer(): RaceServer {
   const directory = process.env["PGHOST"] ?? "";
   if (!isAbsolute(directory)) {
     throw new RaceProblem(

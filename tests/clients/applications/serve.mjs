@@ -1,7 +1,7 @@
 import { createServer } from "node:http";
 import { pathToFileURL } from "node:url";
 
-// Serves the function `buy` of the module that the argument names.
+// An HTTP server for the `buy` function of the module whose path is the first argument.
 const { buy } = await import(pathToFileURL(process.argv[2]).href);
 
 createServer(async (request, response) => {

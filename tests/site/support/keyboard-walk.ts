@@ -25,7 +25,7 @@ export async function walkByKeyboard(page: Page, selector: string): Promise<Keyb
   let isInside = true;
   for (let index = 0; isInside && index < stopsMax; index += 1) {
     await page.keyboard.press("Tab");
-    isInside = await page.evaluate(async () => (await window.keyboardWalk?.stop()) === true);
+    isInside = await page.evaluate(async () => (await window.keyboardWalk?.recordStop()) === true);
   }
   await page.keyboard.press("Shift+Tab");
   return page.evaluate((hasLeft) => {
@@ -37,7 +37,7 @@ export async function walkByKeyboard(page: Page, selector: string): Promise<Keyb
 declare global {
   interface Window {
     keyboardWalk?: {
-      readonly stop: () => Promise<boolean>;
+      readonly recordStop: () => Promise<boolean>;
       readonly end: (hasLeft: boolean) => KeyboardWalk;
     };
   }
@@ -46,7 +46,7 @@ declare global {
 /** Runs in the page. Moves the focus to the start of the element, and records each stop. */
 function beginWalk(selector: string): void {
   const host = document.querySelector<HTMLElement>(selector);
-  if (host === null) throw new Error(`nothing is ${selector}`);
+  if (host === null) throw new Error(`no element matches ${selector}`);
   const stops: Element[] = [];
   const unseen: Element[] = [];
   const describeElement = (it: Element): string => {
@@ -81,12 +81,13 @@ function beginWalk(selector: string): void {
   host.tabIndex = -1;
   host.focus();
   window.keyboardWalk = {
-    stop: async () => {
+    recordStop: async () => {
       const active = getFocused();
       const isInside = active !== null && listDescendants(host).includes(active);
       if (!isInside) return false;
       stops.push(active);
-      // An editor draws its outline some time after it has the focus. After one failure, waiting is pointless.
+      // An editor draws its outline some time after it gets the focus, so wait for it. Stop waiting once any stop has
+      // failed this check.
       for (
         let tries = 0;
         tries < 1000 && unseen.length === 0 && !hasVisibleFocus(active);

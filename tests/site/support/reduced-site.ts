@@ -25,14 +25,15 @@ const filesWithManifestDigest = ["SHA256SUMS", "builders.json", "diff.json", "hi
 export async function createReducedSite(ids: readonly string[]): Promise<ReducedSite> {
   const { runs, schema } = decodeManifest(readBuiltText(manifestName));
   const manifest = { schema, runs: runs.filter(({ id }) => ids.includes(id)) };
-  if (manifest.runs.length < ids.length) throw new Error(`not all are runs: ${ids.join(", ")}`);
+  if (manifest.runs.length < ids.length)
+    throw new Error(`some of these runs are not in the manifest: ${ids.join(", ")}`);
   const keptInputs = new Set(
     manifest.runs.flatMap(({ materials }) => materials.map(({ name }) => name)),
   );
-  const others = runs.map(({ id }) => id).filter((id) => !ids.includes(id));
+  const omittedRunIds = runs.map(({ id }) => id).filter((id) => !ids.includes(id));
   const isOmitted = (name: string) =>
-    isUnvisited(name) ||
-    others.some((id) => name.startsWith(`artifacts/${id}/`)) ||
+    isUnneededForAudit(name) ||
+    omittedRunIds.some((id) => name.startsWith(`artifacts/${id}/`)) ||
     (name.startsWith("sources/") && !keptInputs.has(name.slice("sources/".length)));
 
   const texts = new Map([[manifestName, encodeManifest(manifest)]]);
@@ -61,8 +62,8 @@ export async function createReducedSite(ids: readonly string[]): Promise<Reduced
   return { manifest, ...copySite(texts, isOmitted) };
 }
 
-/** Tells whether a file belongs to the hundreds of pages and downloads that the audit page does not need. */
-function isUnvisited(name: string): boolean {
+/** Returns whether a file belongs to the hundreds of pages and downloads that the audit page does not need. */
+function isUnneededForAudit(name: string): boolean {
   return /^(?:(?:en|ja)\/(?:runs|sources|library)|cards|archives|programs)\//.test(name);
 }
 

@@ -16,11 +16,10 @@ const defaultViewport = { width: 1280, height: 720 };
 const events = ["console", "pageerror", "request"] as const;
 
 /**
- * Returns a function that hands out the same tab each time, cleared of the previous test's page, storage, routes and
+ * Returns a function that returns the same tab each time, cleared of the previous test's page, storage, routes and
  * listeners. A new tab needs a process and starts with empty caches, which costs more than most tests.
  *
- * The cache is kept, so a test that alters a page's script must use `openIsolatedTab`. So must one that sets the
- * clock.
+ * The cache is kept, so a test that alters a page's script or sets the clock must use `openIsolatedTab`.
  */
 export function createSharedTab(site: SiteFixture): (setting?: TabSettings) => Promise<Page> {
   let tab: Tab | undefined;
@@ -29,7 +28,7 @@ export function createSharedTab(site: SiteFixture): (setting?: TabSettings) => P
     const { page, session } = tab;
     for (const event of events) page.removeAllListeners(event);
     await page.unrouteAll({ behavior: "ignoreErrors" });
-    // Not `about:blank`: the site's opener policy would give that a process of its own.
+    // Avoid `about:blank`, because the site's cross-origin opener policy would move it to a separate process.
     await page.goto(site.url(blankPage));
     await page.evaluate(async () => {
       localStorage.clear();

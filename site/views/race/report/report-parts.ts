@@ -2,7 +2,7 @@ import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import type { RaceReport, ReportedPass } from "@receipts/formats/solver/race-report.ts";
 import { isBroken } from "@receipts/formats/solver/race-walk.ts";
 import { messages as englishMessages } from "../../../i18n/en/race.ts";
-import { element, type Markup, verdictBadge } from "../../../markup/markup.ts";
+import { createVerdictBadge, element, type Markup } from "../../../markup/markup.ts";
 import { renderBoard } from "../board.ts";
 import { renderControl } from "../controls.ts";
 import { renderLog } from "../log.ts";
@@ -45,7 +45,10 @@ export function renderReportFrame({ passes, opening: initialLevel }: RaceReport)
   );
 }
 
-/** Renders the parts. The nodes of a level without counts omit some interleavings, so nothing is counted from them. */
+/**
+ * Renders the parts of a report's player. If the search of a level was incomplete, the level has no counts and its
+ * nodes omit some interleavings, so counts are not derived from them.
+ */
 export function renderReportParts(
   playerState: PlayerState,
   { kind, verdict, failure }: ReportedPass,
@@ -64,7 +67,7 @@ export function renderReportParts(
     ),
   ];
   return [
-    ["fact", verdictBadge(kind, verdict)],
+    ["fact", createVerdictBadge(kind, verdict)],
     ["controls", controls],
     ["board", renderBoard(isCounted ? playerState : withUncountedMessages(playerState), "played")],
     ["says", renderStatus(playerState, isCounted)],
@@ -75,12 +78,15 @@ export function renderReportParts(
   ];
 }
 
-/** Adapts the messages to a level without counts, where a call that has no next step may be unfinished. */
+/**
+ * Adapts the messages to an incompletely searched level, where a transaction without a recorded next step may still be
+ * unfinished.
+ */
 function withUncountedMessages(playerState: PlayerState): PlayerState {
   const { view, node } = playerState;
   if (!Array.isArray(view.race.nodes[node])) return playerState;
-  const unknown = "has no recorded next step";
-  const messages = { ...view.messages, isDone: unknown, wasAborted: unknown };
+  const noNextStepText = "has no recorded next step";
+  const messages = { ...view.messages, isDone: noNextStepText, wasAborted: noNextStepText };
   return { ...playerState, view: { ...view, messages } };
 }
 
@@ -101,8 +107,8 @@ function renderOutcome(
   end: RaceEnd,
   isCounted: boolean,
 ): Markup {
-  const rules = end.broken.map((rule) => messages.broken(race.rules[rule]?.name ?? ""));
-  const calls = end.ends.flatMap((outcome, participantIndex) => {
+  const ruleMessages = end.broken.map((rule) => messages.broken(race.rules[rule]?.name ?? ""));
+  const transactionMessages = end.ends.flatMap((outcome, participantIndex) => {
     const name = race.transactions[participantIndex] ?? "";
     if (outcome === "ok") return [];
     if (outcome === "waits") return [messages.stuck(name)];
@@ -111,9 +117,14 @@ function renderOutcome(
       : "";
     return [`${name} ended with ${outcome}${meaning}.`];
   });
-  const passing = isCounted
-    ? verdictBadge("good", "This interleaving breaks no rule.")
-    : verdictBadge("unknown", "This interleaving breaks no rule, but the search is incomplete.");
-  const verdict = isBroken(end) ? verdictBadge("bad", "This interleaving fails.") : passing;
-  return [verdict, " ", [...rules, ...calls].join(" ")];
+  const passingBadge = isCounted
+    ? createVerdictBadge("good", "This interleaving breaks no rule.")
+    : createVerdictBadge(
+        "unknown",
+        "This interleaving breaks no rule, but the search is incomplete.",
+      );
+  const verdict = isBroken(end)
+    ? createVerdictBadge("bad", "This interleaving fails.")
+    : passingBadge;
+  return [verdict, " ", [...ruleMessages, ...transactionMessages].join(" ")];
 }

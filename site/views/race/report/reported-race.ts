@@ -5,29 +5,29 @@ import type { WatchedColumn } from "../../../i18n/race-label-types.ts";
 import { findChangingColumns, type RaceView } from "../race-view.ts";
 import { formatWatchedValues } from "../timeline.ts";
 
-/** The board has room for this many committed columns, each with this many characters. */
+/** The board has room for `watchedMax` committed columns, each with up to `watchedCharactersMax` characters. */
 const watchedMax = 3;
 const watchedCharactersMax = 16;
 const boxValuesMax = 5;
 
 /** Prepares a user's race for the player. It has no hand-written labels, so they are derived from its statements. */
 export function createReportRaceView(race: Race): RaceView {
-  const wide = findWideStatements(race);
+  const wideStatements = findWideStatements(race);
   return {
     race,
     messages: { ...englishMessages, isAborted: "fails", wasAborted: "is done, after an error" },
     labels: {
       statements: race.statements
-        .map((statement, index) => createStatementLabel(race, statement, wide.has(index)))
-        // One statement may be a prefix of another.
+        .map((statement, index) => createStatementLabel(race, statement, wideStatements.has(index)))
+        // Sort the longest first, because one statement may be a prefix of another.
         .sort((first, second) => second.prefix.length - first.prefix.length),
       failing: { one: "fails", many: "fail" },
       broken: "fails",
       passed: "passes",
     },
     names: race.transactions,
-    watched: selectWatchedColumns(race),
-    remaining: countInterleavings(race),
+    watchedColumns: selectWatchedColumns(race),
+    remainingCounts: countInterleavings(race),
     documentUrl: "",
   };
 }
@@ -37,8 +37,8 @@ function findWideStatements({ nodes, answers }: Race): ReadonlySet<number> {
   const isWide = answers.map((all) =>
     all.some(([, answer]) => "done" in answer && (answer.rows?.flat().length ?? 0) > boxValuesMax),
   );
-  const turns = nodes.flatMap((node) => (Array.isArray(node) ? node : []));
-  return new Set(turns.filter(([, , answer]) => isWide[answer]).map(([, statement]) => statement));
+  const steps = nodes.flatMap((node) => (Array.isArray(node) ? node : []));
+  return new Set(steps.filter(([, , answer]) => isWide[answer]).map(([, statement]) => statement));
 }
 
 /** Describes a statement by its verb and the first table that it names. */
@@ -65,8 +65,8 @@ function createStatementLabel(
   if (table === undefined)
     return { ...genericLabel, prefix, done: isWide ? genericLabel.next : genericLabel.done };
   const next = `${genericLabel.next} ${table}`;
-  const completed = genericLabel.done.includes("#") && !isWide ? `${next}: #` : next;
-  return { prefix, next, done: completed, noRows: `${next}: no rows` };
+  const doneLabel = genericLabel.done.includes("#") && !isWide ? `${next}: #` : next;
+  return { prefix, next, done: doneLabel, noRows: `${next}: no rows` };
 }
 
 /** Returns the changing columns if they fit below the board, and otherwise none. */

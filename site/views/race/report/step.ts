@@ -9,9 +9,9 @@ type Row = readonly RaceValue[];
 
 export const variesPlaceholder = "(varies)";
 
-/** Rows of a result or a table beyond this limit are only counted. */
+/** The maximum number of rows to show of a result or a table. Further rows are only counted. */
 const rowsMax = 12;
-/** A statement with more characters wraps inside words, so that its result stays visible. */
+/** A statement longer than this many characters wraps inside words, so that its result stays visible. */
 const longStatementLength = 500;
 
 /** Renders the last step in full: its statement, parameters and results. */
@@ -78,7 +78,8 @@ function renderTable({ name, columns, rows }: CommittedTable, initial: readonly 
   const isOld = (row: Row) => initialRows.has(JSON.stringify(row));
   const currentRows = new Set(rows.map((row) => JSON.stringify(row)));
   const removed = initial.filter((row) => !currentRows.has(JSON.stringify(row)));
-  // A result has no keys. A row counts as an update of a removed row with the same first column.
+  // A race result does not record primary keys, so a row counts as an update of a removed row that has the same first
+  // column.
   const isNew = (row: Row, index: number) => {
     const before = removed.find(([first]) => JSON.stringify(first) === JSON.stringify(row[0]));
     return !isOld(row) && JSON.stringify(before?.[index]) !== JSON.stringify(row[index]);

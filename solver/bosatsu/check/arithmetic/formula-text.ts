@@ -21,16 +21,16 @@ export function describeSum(sum: LinearSum, names: Names): string | undefined {
     (left, right) => Number(left.negative) - Number(right.negative),
   );
   return positiveFirst
-    .map(({ negative, text }, at) => {
-      if (at === 0) return negative ? `-${text}` : text;
+    .map(({ negative, text }, index) => {
+      if (index === 0) return negative ? `-${text}` : text;
       return negative ? ` - ${text}` : ` + ${text}`;
     })
     .join("");
 }
 
 /**
- * Returns a fact as comparisons for an error message; `undefined` when it cannot be put in the
- * program's names.
+ * Formats a fact as comparisons for an error message. Returns `undefined` if the fact cannot be expressed with the
+ * program's variable names.
  */
 export function describeFact(fact: Formula, names: Names): readonly string[] | undefined {
   const text = describe(fact, true, names);
@@ -65,8 +65,10 @@ function describeEquality(
   const [first, second] = parts;
   if (!holds || parts.length !== 2) return undefined;
   if (first?.tag !== "not-negative" || second?.tag !== "not-negative") return undefined;
-  const opposite = [...first.sum.terms].every(([name, it]) => second.sum.terms.get(name) === -it);
-  if (!opposite || first.sum.constant !== -second.sum.constant) return undefined;
+  const areOpposite = [...first.sum.terms].every(
+    ([name, it]) => second.sum.terms.get(name) === -it,
+  );
+  if (!areOpposite || first.sum.constant !== -second.sum.constant) return undefined;
   const sides = splitSides(first.sum, names);
   return sides && [`${sides.left} = ${sides.right}`];
 }
@@ -77,28 +79,28 @@ function describeComparison(
   names: Names,
 ): readonly string[] | undefined {
   const sides = splitSides(holds ? sum : negateInequality(sum), names);
-  return sides && [`${sides.left} ${sides.turned ? "<=" : ">="} ${sides.right}`];
+  return sides && [`${sides.left} ${sides.isFlipped ? "<=" : ">="} ${sides.right}`];
 }
 
-/** `left >= right`, or `left <= right` when turned around so that a name stands on the left. */
-type Sides = { readonly left: string; readonly right: string; readonly turned: boolean };
+/** The sides of `left >= right`, or of `left <= right` if flipped to put a variable on the left. */
+type Sides = { readonly left: string; readonly right: string; readonly isFlipped: boolean };
 
 function splitSides({ constant, terms }: LinearSum, names: Names): Sides | undefined {
-  const turned = [...terms.values()].every((it) => it < 0n);
-  const toLeft = [...terms].filter(([, it]) => it > 0n !== turned);
-  const toRight = [...terms].filter(([, it]) => it > 0n === turned);
-  const sign = turned ? -1n : 1n;
-  const left = formatTerm(0n, toLeft, sign);
-  const right = formatTerm(-constant * sign, toRight, -sign);
+  const isFlipped = [...terms.values()].every((it) => it < 0n);
+  const toLeft = [...terms].filter(([, it]) => it > 0n !== isFlipped);
+  const toRight = [...terms].filter(([, it]) => it > 0n === isFlipped);
+  const sign = isFlipped ? -1n : 1n;
+  const left = createScaledSum(0n, toLeft, sign);
+  const right = createScaledSum(-constant * sign, toRight, -sign);
   const [leftText, rightText] = [describeSum(left, names), describeSum(right, names)];
   if (leftText === undefined || rightText === undefined) return undefined;
-  return { left: leftText, right: rightText, turned };
+  return { left: leftText, right: rightText, isFlipped };
 }
 
-function formatTerm(
+function createScaledSum(
   constant: bigint,
   terms: readonly (readonly [string, bigint])[],
-  by: bigint,
+  factor: bigint,
 ): LinearSum {
-  return { constant, terms: new Map(terms.map(([name, it]) => [name, it * by] as const)) };
+  return { constant, terms: new Map(terms.map(([name, it]) => [name, it * factor] as const)) };
 }

@@ -33,8 +33,8 @@ const sum: fc.Arbitrary<LinearSum> = fc
   .tuple(...[...names, "one"].map(() => fc.bigInt({ min: -3n, max: 3n })))
   .map((coefficients) =>
     coefficients.reduce(
-      (all, it, at) =>
-        plus(all, times(at < 3 ? linearVariable(names[at] ?? "") : linearConstant(1n), it)),
+      (all, it, index) =>
+        plus(all, times(index < 3 ? linearVariable(names[index] ?? "") : linearConstant(1n), it)),
       linearConstant(0n),
     ),
   );
@@ -51,16 +51,16 @@ const { formula } = fc.letrec<{ formula: Formula }>((tie) => ({
   ),
 }));
 
-function holds(it: Formula, at: ReadonlyMap<string, bigint>): boolean {
-  switch (it.tag) {
+function holds(candidate: Formula, point: ReadonlyMap<string, bigint>): boolean {
+  switch (candidate.tag) {
     case "not-negative":
-      return evaluateSum(it.sum, at) >= 0n;
+      return evaluateSum(candidate.sum, point) >= 0n;
     case "and":
-      return it.parts.every((part) => holds(part, at));
+      return candidate.parts.every((part) => holds(part, point));
     case "or":
-      return it.parts.some((part) => holds(part, at));
+      return candidate.parts.some((part) => holds(part, point));
     case "not":
-      return !holds(it.part, at);
+      return !holds(candidate.part, point);
   }
 }
 
@@ -70,7 +70,7 @@ test("property: satisfiable inequalities are never refuted, and each returned so
   assertProperty(
     fc.property(fc.array(sum, { maxLength: 7 }), (sums) => {
       const answer = checkFeasibility(sums);
-      const satisfied = points.some((at) => sums.every((it) => evaluateSum(it, at) >= 0n));
+      const satisfied = points.some((point) => sums.every((it) => evaluateSum(it, point) >= 0n));
       if (answer.tag === "refuted") {
         refuted += 1;
         expect(satisfied).toBe(false);
@@ -88,22 +88,24 @@ test("property: satisfiable inequalities are never refuted, and each returned so
 
 test("property: a proved goal holds at every point, and a counterexample violates it", () => {
   let proved = 0;
-  let countered = 0;
+  let counterexampleCount = 0;
   assertProperty(
     fc.property(fc.array(formula, { maxLength: 3 }), formula, (facts, goal) => {
       const proof = prove(facts, goal);
-      const broken = points.some((at) => facts.every((it) => holds(it, at)) && !holds(goal, at));
+      const isViolated = points.some(
+        (point) => facts.every((it) => holds(it, point)) && !holds(goal, point),
+      );
       if (proof.tag === "proved") {
         proved += 1;
-        expect(broken).toBe(false);
+        expect(isViolated).toBe(false);
       } else if (proof.counterexample !== undefined) {
-        countered += 1;
+        counterexampleCount += 1;
         expect(holds(goal, proof.counterexample)).toBe(false);
       }
     }),
     {
       numRuns: 1_500,
-      reached: () => expect(Math.min(proved, countered)).toBeGreaterThan(100),
+      reached: () => expect(Math.min(proved, counterexampleCount)).toBeGreaterThan(100),
     },
   );
 });
@@ -116,7 +118,7 @@ test("property: a goal over constant bounds is always either proved or refuted",
       const facts = [atLeast(x, linearConstant(low)), atLeast(linearConstant(high), x)];
       const proof = prove(facts, atLeast(times(x, factor), linearConstant(limit)));
       const worst = factor >= 0n ? low * factor : high * factor;
-      // No fact is relevant to a goal without variables, not even a false one.
+      // The prover ignores all facts, even contradictory ones, when the goal has no variables.
       const contradiction = low > high && factor !== 0n;
       expect(proof.tag === "proved").toBe(contradiction || worst >= limit);
     }),

@@ -14,18 +14,18 @@ export const never: Formula = { tag: "or", parts: [] };
 
 export function and(...parts: readonly Formula[]): Formula {
   if (parts.includes(never)) return never;
-  const open = parts.filter((part) => part !== always);
-  const [only] = open;
+  const remaining = parts.filter((part) => part !== always);
+  const [only] = remaining;
   if (only === undefined) return always;
-  return open.length === 1 ? only : { tag: "and", parts: open };
+  return remaining.length === 1 ? only : { tag: "and", parts: remaining };
 }
 
 export function or(...parts: readonly Formula[]): Formula {
   if (parts.includes(always)) return always;
-  const open = parts.filter((part) => part !== never);
-  const [only] = open;
+  const remaining = parts.filter((part) => part !== never);
+  const [only] = remaining;
   if (only === undefined) return never;
-  return open.length === 1 ? only : { tag: "or", parts: open };
+  return remaining.length === 1 ? only : { tag: "or", parts: remaining };
 }
 
 export function not(part: Formula): Formula {
@@ -63,19 +63,21 @@ const caseSplitsMax = 3_000;
 /** Returns whether facts are provably contradictory, so that the code under them is unreachable. */
 export function areContradictory(facts: readonly Formula[], axioms: Axioms): boolean {
   const all = [...facts, ...facts.flatMap((fact) => findRelevantFacts([], fact, axioms))];
-  const open = [...new Set(all)].map((formula) => ({ formula, holds: true }));
-  return explore({ open, sums: [], choices: [] }, { situations: caseSplitsMax }) === "closed";
+  const pending = [...new Set(all)].map((formula) => ({ formula, holds: true }));
+  return (
+    explore({ open: pending, sums: [], choices: [] }, { situations: caseSplitsMax }) === "closed"
+  );
 }
 
-/** Statements that are always true, by the variable that each is about. */
+/** Formulas that are always true, keyed by the variable that each one constrains. */
 export type Axioms = ReadonlyMap<string, Formula>;
 
 /** Proves a goal by refuting its negation together with the facts and axioms, case by case. */
 export function prove(facts: readonly Formula[], goal: Formula, axioms: Axioms = new Map()): Proof {
   const assumptions = [not(goal), ...findRelevantFacts(facts, goal, axioms)];
-  const open = assumptions.map((formula) => ({ formula, holds: true }));
+  const pending = assumptions.map((formula) => ({ formula, holds: true }));
   const budget = { situations: caseSplitsMax };
-  const outcome = explore({ open, sums: [], choices: [] }, budget);
+  const outcome = explore({ open: pending, sums: [], choices: [] }, budget);
   return outcome === "closed"
     ? { tag: "proved" }
     : { tag: "open", counterexample: outcome.solution };
@@ -91,37 +93,40 @@ function findRelevantFacts(
   axioms: Axioms,
 ): readonly Formula[] {
   const names = new Set<string>();
-  const found = new Set<Formula>();
-  const open: string[] = [];
-  const learn = (variables: Iterable<string>): void => {
+  const relevant = new Set<Formula>();
+  const pending: string[] = [];
+  const addVariables = (variables: Iterable<string>): void => {
     for (const name of variables) {
-      if (!names.has(name)) open.push(name);
+      if (!names.has(name)) pending.push(name);
       names.add(name);
     }
   };
-  const byVariable = factsByVariable(facts, axioms);
-  learn(collectMentionedVariables(goal, axioms));
-  for (let name = open.pop(); name !== undefined; name = open.pop()) {
-    const law = axioms.get(name);
-    if (law !== undefined) found.add(law);
+  const byVariable = groupFactsByVariable(facts, axioms);
+  addVariables(collectMentionedVariables(goal, axioms));
+  for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
+    const axiom = axioms.get(name);
+    if (axiom !== undefined) relevant.add(axiom);
     for (const { fact, variables } of byVariable.get(name) ?? []) {
-      found.add(fact);
-      learn(variables);
+      relevant.add(fact);
+      addVariables(variables);
     }
   }
-  return [...found];
+  return [...relevant];
 }
 
 type Fact = { readonly fact: Formula; readonly variables: ReadonlySet<string> };
 
-function factsByVariable(facts: readonly Formula[], axioms: Axioms): Map<string, readonly Fact[]> {
+function groupFactsByVariable(
+  facts: readonly Formula[],
+  axioms: Axioms,
+): Map<string, readonly Fact[]> {
   const byVariable = new Map<string, Fact[]>();
   for (const fact of facts) {
     const variables = collectMentionedVariables(fact, axioms);
     for (const name of variables) {
-      const known = byVariable.get(name) ?? [];
-      known.push({ fact, variables });
-      byVariable.set(name, known);
+      const entries = byVariable.get(name) ?? [];
+      entries.push({ fact, variables });
+      byVariable.set(name, entries);
     }
   }
   return byVariable;
@@ -130,9 +135,9 @@ function factsByVariable(facts: readonly Formula[], axioms: Axioms): Map<string,
 function collectMentionedVariables(formula: Formula, axioms: Axioms): ReadonlySet<string> {
   const mentioned = new Set(collectVariables(formula));
   for (const name of mentioned) {
-    const law = axioms.get(name);
-    if (law === undefined) continue;
-    for (const other of collectVariables(law)) mentioned.add(other);
+    const axiom = axioms.get(name);
+    if (axiom === undefined) continue;
+    for (const other of collectVariables(axiom)) mentioned.add(other);
   }
   return mentioned;
 }
@@ -140,27 +145,27 @@ function collectMentionedVariables(formula: Formula, axioms: Axioms): ReadonlySe
 function collectVariables(formula: Formula): ReadonlySet<string> {
   const names = new Set<string>();
   const seen = new Set<Formula>();
-  const open = [formula];
-  for (let it = open.pop(); it !== undefined; it = open.pop()) {
+  const pending = [formula];
+  for (let it = pending.pop(); it !== undefined; it = pending.pop()) {
     if (seen.has(it)) continue;
     seen.add(it);
     if (it.tag === "not-negative") for (const name of it.sum.terms.keys()) names.add(name);
-    else if (it.tag === "not") open.push(it.part);
-    else open.push(...it.parts);
+    else if (it.tag === "not") pending.push(it.part);
+    else pending.push(...it.parts);
   }
   return names;
 }
 
-type Signed = { readonly formula: Formula; readonly holds: boolean };
+type SignedFormula = { readonly formula: Formula; readonly holds: boolean };
 
 /**
  * A branch of the search: formulas still to expand, inequalities assumed, and disjunctions still to
  * split.
  */
 type SearchBranch = {
-  readonly open: readonly Signed[];
+  readonly open: readonly SignedFormula[];
   readonly sums: readonly LinearSum[];
-  readonly choices: readonly (readonly Signed[])[];
+  readonly choices: readonly (readonly SignedFormula[])[];
 };
 
 type Outcome = "closed" | { readonly solution: Solution | undefined };
@@ -168,31 +173,33 @@ type Outcome = "closed" | { readonly solution: Solution | undefined };
 function explore(branch: SearchBranch, budget: { situations: number }): Outcome {
   budget.situations -= 1;
   if (budget.situations < 0) return { solution: undefined };
-  const read = expandFormulas(branch);
-  if (read === "closed") return "closed";
-  const feasible = checkFeasibility(read.sums);
+  const expanded = expandFormulas(branch);
+  if (expanded === "closed") return "closed";
+  const feasible = checkFeasibility(expanded.sums);
   if (feasible.tag === "refuted") return "closed";
-  const [choice, ...choices] = read.choices.toSorted((left, right) => left.length - right.length);
+  const [choice, ...choices] = expanded.choices.toSorted(
+    (left, right) => left.length - right.length,
+  );
   if (choice === undefined) return { solution: feasible.solution };
   for (const part of choice) {
-    const outcome = explore({ open: [part], sums: read.sums, choices }, budget);
+    const outcome = explore({ open: [part], sums: expanded.sums, choices }, budget);
     if (outcome !== "closed") return outcome;
   }
   return "closed";
 }
 
 function expandFormulas(branch: SearchBranch): "closed" | Omit<SearchBranch, "open"> {
-  const open = [...branch.open];
+  const pending = [...branch.open];
   const sums = [...branch.sums];
   const choices = [...branch.choices];
-  for (let signed = open.pop(); signed !== undefined; signed = open.pop()) {
+  for (let signed = pending.pop(); signed !== undefined; signed = pending.pop()) {
     const { formula, holds } = signed;
     if (formula.tag === "not-negative") {
       sums.push(holds ? formula.sum : negateInequality(formula.sum));
       continue;
     }
     const parts = splitFormula(formula, holds);
-    if (parts.all) open.push(...parts.signed);
+    if (parts.all) pending.push(...parts.signed);
     else if (parts.signed.length === 0) return "closed";
     else choices.push(parts.signed);
   }
@@ -203,7 +210,7 @@ function expandFormulas(branch: SearchBranch): "closed" | Omit<SearchBranch, "op
 function splitFormula(
   formula: Exclude<Formula, { readonly tag: "not-negative" }>,
   holds: boolean,
-): { readonly all: boolean; readonly signed: readonly Signed[] } {
+): { readonly all: boolean; readonly signed: readonly SignedFormula[] } {
   if (formula.tag === "not") {
     return { all: true, signed: [{ formula: formula.part, holds: !holds }] };
   }

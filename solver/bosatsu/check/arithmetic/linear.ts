@@ -56,7 +56,7 @@ export type Feasibility =
   | { readonly tag: "refuted" }
   | { readonly tag: "open"; readonly solution: Solution | undefined };
 
-/** Where an elimination would make more sums than this, the answer is `open`. */
+/** If an elimination would create more sums than this, the result is `open`. */
 const sumsMax = 1_000;
 
 /**
@@ -68,7 +68,7 @@ export function checkFeasibility(sums: readonly LinearSum[]): Feasibility {
   const eliminated: Elimination[] = [];
   let system = keepTightest(sums);
   while (system !== undefined && system.length > 0) {
-    const { name, made: createdCount } = cheapestVariable(system);
+    const { name, createdCount } = findCheapestVariable(system);
     if (createdCount > sumsMax) return { tag: "open", solution: undefined };
     const step: Elimination = eliminate(system, name);
     eliminated.push(step);
@@ -88,8 +88,8 @@ function keepTightest(sums: readonly LinearSum[]): readonly LinearSum[] | undefi
       continue;
     }
     const direction = getDirectionKey(rounded);
-    const known = byDirection.get(direction);
-    if (known === undefined || rounded.constant < known.constant) {
+    const tightest = byDirection.get(direction);
+    if (tightest === undefined || rounded.constant < tightest.constant) {
       byDirection.set(direction, rounded);
     }
   }
@@ -100,9 +100,9 @@ function round(sum: LinearSum): LinearSum {
   let divisor = 0n;
   for (const coefficient of sum.terms.values()) divisor = gcd(divisor, coefficient);
   if (divisor <= 1n) return sum;
-  const by = divisor;
-  const terms = new Map([...sum.terms].map(([name, it]) => [name, it / by] as const));
-  return { constant: floorDivide(sum.constant, by), terms };
+  const commonDivisor = divisor;
+  const terms = new Map([...sum.terms].map(([name, it]) => [name, it / commonDivisor] as const));
+  return { constant: floorDivide(sum.constant, commonDivisor), terms };
 }
 
 function gcd(left: bigint, right: bigint): bigint {
@@ -120,9 +120,9 @@ function getDirectionKey({ terms }: LinearSum): string {
  * Returns the variable whose elimination leaves the fewest sums, and how many it creates. Names break
  * ties.
  */
-function cheapestVariable(system: readonly LinearSum[]): {
+function findCheapestVariable(system: readonly LinearSum[]): {
   readonly name: string;
-  readonly made: number;
+  readonly createdCount: number;
 } {
   const uses = new Map<string, { below: number; above: number }>();
   for (const { terms } of system) {
@@ -133,18 +133,20 @@ function cheapestVariable(system: readonly LinearSum[]): {
       uses.set(name, use);
     }
   }
-  let best: { readonly name: string; readonly made: number; readonly grown: number } | undefined;
+  let best:
+    | { readonly name: string; readonly createdCount: number; readonly growth: number }
+    | undefined;
   for (const name of [...uses.keys()].sort()) {
     const { below = 0, above = 0 } = uses.get(name) ?? {};
     const createdCount = below * above;
-    const grown = createdCount - below - above;
-    if (best === undefined || grown < best.grown) best = { name, made: createdCount, grown };
+    const growth = createdCount - below - above;
+    if (best === undefined || growth < best.growth) best = { name, createdCount, growth };
   }
   if (best === undefined) throw new Error("no variable in sums that are not constant");
   return best;
 }
 
-/** A variable with the sums that bound it, and what follows without it. */
+/** An eliminated variable, the sums that bound it, and the system that remains without it. */
 type Elimination = {
   readonly name: string;
   readonly bounds: readonly LinearSum[];
@@ -165,21 +167,21 @@ function eliminate(system: readonly LinearSum[], name: string): Elimination {
   return { name, bounds, rest };
 }
 
-/** How many values are tried for all variables together. */
+/** The maximum number of values to try, across all variables. */
 const triesMax = 500;
 
 /** Gives the variables values in the reverse order of their elimination, near zero first. */
 function solveBackwards(eliminated: readonly Elimination[]): Solution | undefined {
   const solution = new Map<string, bigint>();
   let tries = 0;
-  const solve = (at: number): boolean => {
-    const step = eliminated[at];
+  const solve = (index: number): boolean => {
+    const step = eliminated[index];
     if (step === undefined) return true;
     for (const value of listCandidates(step, solution)) {
       tries += 1;
       if (tries > triesMax) return false;
       solution.set(step.name, value);
-      if (solve(at - 1)) return true;
+      if (solve(index - 1)) return true;
     }
     solution.delete(step.name);
     return false;
@@ -191,17 +193,17 @@ function solveBackwards(eliminated: readonly Elimination[]): Solution | undefine
  * Returns values to try within the bounds: the one nearest to zero, its neighbours, and the bounds
  * themselves.
  */
-function listCandidates({ name, bounds }: Elimination, known: Solution): readonly bigint[] {
+function listCandidates({ name, bounds }: Elimination, solution: Solution): readonly bigint[] {
   let [low, high]: [bigint | undefined, bigint | undefined] = [undefined, undefined];
   for (const bound of bounds) {
     const coefficient = bound.terms.get(name) ?? 0n;
-    const rest = evaluateSum(bound, new Map(known).set(name, 0n));
+    const rest = evaluateSum(bound, new Map(solution).set(name, 0n));
     if (coefficient > 0n) {
-      const least = -floorDivide(rest, coefficient);
-      if (low === undefined || least > low) low = least;
+      const lowerBound = -floorDivide(rest, coefficient);
+      if (low === undefined || lowerBound > low) low = lowerBound;
     } else {
-      const most = floorDivide(rest, -coefficient);
-      if (high === undefined || most < high) high = most;
+      const upperBound = floorDivide(rest, -coefficient);
+      if (high === undefined || upperBound < high) high = upperBound;
     }
   }
   const nearest = clamp(0n, low, high);

@@ -61,12 +61,12 @@ function lowerIntOperation(
 }
 
 function lowerProduct(left: LinearSum, right: LinearSum): SymbolicValue | undefined {
-  const [one, other] = [asConstant(left), asConstant(right)];
-  if (one !== undefined) return int(times(right, one));
-  return other === undefined ? undefined : int(times(left, other));
+  const [leftConstant, rightConstant] = [asConstant(left), asConstant(right)];
+  if (leftConstant !== undefined) return int(times(right, leftConstant));
+  return rightConstant === undefined ? undefined : int(times(left, rightConstant));
 }
 
-/** Division rounds down, and by zero gives zero. */
+/** Returns the quotient for a constant divisor. Division rounds down, and division by zero gives zero. */
 function lowerQuotient(
   variables: SymbolicVariables,
   left: LinearSum,
@@ -93,27 +93,27 @@ function lowerRemainder(
 
 /** Returns a variable for the quotient, with the axiom that the remainder lies between zero and the divisor. */
 function createQuotientVariable(
-  { laws }: SymbolicVariables,
+  { axioms }: SymbolicVariables,
   left: LinearSum,
   divisor: bigint,
 ): LinearSum {
-  const known = asConstant(left);
-  if (known !== undefined) {
+  const constant = asConstant(left);
+  if (constant !== undefined) {
     return linearConstant(
-      divisor > 0n ? floorDivide(known, divisor) : floorDivide(-known, -divisor),
+      divisor > 0n ? floorDivide(constant, divisor) : floorDivide(-constant, -divisor),
     );
   }
   const terms = [...left.terms].sort(([one], [other]) => (one < other ? -1 : 1));
   const text = terms.map(([name, coefficient]) => `${coefficient} ${name}`).join(" + ");
   const name = `(${text} + ${left.constant}) / ${divisor}`;
-  const rest = minus(left, times(linearVariable(name), divisor));
+  const remainder = minus(left, times(linearVariable(name), divisor));
   const zero = linearConstant(0n);
-  const nearest = linearConstant(divisor > 0n ? divisor - 1n : divisor + 1n);
-  const law =
+  const remainderLimit = linearConstant(divisor > 0n ? divisor - 1n : divisor + 1n);
+  const axiom =
     divisor > 0n
-      ? and(atLeast(rest, zero), atLeast(nearest, rest))
-      : and(atLeast(zero, rest), atLeast(rest, nearest));
-  laws.set(name, law);
+      ? and(atLeast(remainder, zero), atLeast(remainderLimit, remainder))
+      : and(atLeast(zero, remainder), atLeast(remainder, remainderLimit));
+  axioms.set(name, axiom);
   return linearVariable(name);
 }
 

@@ -7,20 +7,20 @@ import { linearConstant, linearVariable } from "./linear.ts";
 import type { SymbolicValue, SymbolicVariables } from "./symbol.ts";
 import {
   asBool,
+  asComparison,
   asInt,
-  asOrder,
+  createConstructorTest,
   createFreshOpaque,
+  createLiteralTest,
   createProposition,
   getLengthVariable,
   getOpaquePart,
-  isCase,
-  isLiteral,
   isPredef,
   toOpaque,
 } from "./symbol.ts";
 
 /** The context of `lowerPattern`. `bind` receives the symbolic value of each name. */
-export type PatternReader = {
+export type PatternContext = {
   readonly variables: SymbolicVariables;
   readonly declared: DeclaredTypes;
   readonly bind: (pattern: Binder, value: SymbolicValue) => void;
@@ -31,7 +31,7 @@ export type Binder = { readonly id: LocalId; readonly name: string };
 
 /** Returns the condition under which a value matches a pattern, and binds the pattern's names. */
 export function lowerPattern(
-  reader: PatternReader,
+  context: PatternContext,
   pattern: CorePattern,
   value: SymbolicValue,
 ): Formula {
@@ -39,86 +39,89 @@ export function lowerPattern(
     case "wildcard":
       return always;
     case "bind":
-      reader.bind(pattern.local, value);
+      context.bind(pattern.local, value);
       return always;
     case "as":
-      reader.bind(pattern.local, value);
-      return lowerPattern(reader, pattern.pattern, value);
+      context.bind(pattern.local, value);
+      return lowerPattern(context, pattern.pattern, value);
     case "annotated":
-      return lowerPattern(reader, pattern.pattern, value);
+      return lowerPattern(context, pattern.pattern, value);
     case "literal":
-      return isLiteral(reader.variables, value, pattern.literal);
+      return createLiteralTest(context.variables, value, pattern.literal);
     case "constructor":
-      return lowerConstructorPattern(reader, pattern, value);
+      return lowerConstructorPattern(context, pattern, value);
     case "list":
-      return lowerListPattern(reader, pattern.items, value);
+      return lowerListPattern(context, pattern.items, value);
     case "string":
-      return lowerStringPattern(reader, pattern.parts);
+      return lowerStringPattern(context, pattern.parts);
     case "union":
-      return lowerUnionPattern(reader, pattern.alternatives, value);
+      return lowerUnionPattern(context, pattern.alternatives, value);
   }
 }
 
 type ConstructorPattern = Extract<CorePattern, { readonly tag: "constructor" }>;
 
 function lowerConstructorPattern(
-  reader: PatternReader,
+  context: PatternContext,
   pattern: ConstructorPattern,
   value: SymbolicValue,
 ): Formula {
   const { ref, args } = pattern;
-  const { variables } = reader;
+  const { variables } = context;
   if (isPredef(ref, "True", "False")) {
     const holds = asBool(variables, value);
     if (holds !== undefined) return ref.name === "True" ? holds : not(holds);
   }
   if (isPredef(ref, "LT", "EQ", "GT")) {
-    const order = asOrder(variables, value);
+    const order = asComparison(variables, value);
     const byName = { LT: order?.less, EQ: order?.equal, GT: order?.greater };
     const holds = new Map(Object.entries(byName)).get(ref.name);
     if (holds !== undefined) return holds;
   }
-  if (isPredef(ref, "EmptyList")) return lowerListPattern(reader, [], value);
-  if (isPredef(ref, "NonEmptyList")) return lowerConsPattern(reader, args, value);
-  return lowerDataPattern(reader, pattern, value);
+  if (isPredef(ref, "EmptyList")) return lowerListPattern(context, [], value);
+  if (isPredef(ref, "NonEmptyList")) return lowerConsPattern(context, args, value);
+  return lowerDataPattern(context, pattern, value);
 }
 
 function lowerDataPattern(
-  reader: PatternReader,
+  context: PatternContext,
   { ref, args }: ConstructorPattern,
   value: SymbolicValue,
 ): Formula {
   if (value.tag === "data") {
-    const same = value.ref.package === ref.package && value.ref.name === ref.name;
-    const parts = args.map((arg, at) =>
-      lowerPattern(reader, arg, value.args[at] ?? createFreshOpaque(reader.variables)),
+    const isSameConstructor = value.ref.package === ref.package && value.ref.name === ref.name;
+    const parts = args.map((arg, index) =>
+      lowerPattern(context, arg, value.args[index] ?? createFreshOpaque(context.variables)),
     );
-    return same ? and(...parts) : never;
+    return isSameConstructor ? and(...parts) : never;
   }
-  const found = reader.declared.constructor(ref);
-  const count = getConstructors(found?.type)?.length;
-  const at = toOpaque(reader.variables, value);
+  const declaration = context.declared.constructor(ref);
+  const count = getConstructors(declaration?.type)?.length;
+  const opaque = toOpaque(context.variables, value);
   const builtByConstructor =
-    found === undefined || count === undefined
-      ? createProposition(reader.variables, `${at.key} is ${ref.package} ${ref.name}`)
-      : isCase(reader.variables, at, { index: found.variant.index, count });
+    declaration === undefined || count === undefined
+      ? createProposition(context.variables, `${opaque.key} is ${ref.package} ${ref.name}`)
+      : createConstructorTest(context.variables, opaque, {
+          index: declaration.variant.index,
+          count,
+        });
   const parts = args.map((arg, index) =>
-    lowerPattern(reader, arg, getOpaquePart(at, `${ref.name}.${index}`)),
+    lowerPattern(context, arg, getOpaquePart(opaque, `${ref.name}.${index}`)),
   );
   return and(builtByConstructor, ...parts);
 }
 
 /** Lowers `NonEmptyList(h, t)` like `[h, *t]`. */
 function lowerConsPattern(
-  reader: PatternReader,
+  context: PatternContext,
   [head, tail]: readonly CorePattern[],
   value: SymbolicValue,
 ): Formula {
-  const { variables } = reader;
-  const at = toOpaque(variables, value);
-  const parts = [atLeast(getLengthVariable(variables, at), linearConstant(1n))];
-  if (head !== undefined) parts.push(lowerPattern(reader, head, getOpaquePart(at, "item 0")));
-  if (tail !== undefined) parts.push(lowerPattern(reader, tail, getOpaquePart(at, "from 1")));
+  const { variables } = context;
+  const opaque = toOpaque(variables, value);
+  const parts = [atLeast(getLengthVariable(variables, opaque), linearConstant(1n))];
+  if (head !== undefined) parts.push(lowerPattern(context, head, getOpaquePart(opaque, "item 0")));
+  if (tail !== undefined) parts.push(lowerPattern(context, tail, getOpaquePart(opaque, "from 1")));
   return and(...parts);
 }
 
@@ -127,77 +130,78 @@ function lowerConsPattern(
  * last from the back. Anything between two globs is a fresh opaque value.
  */
 function lowerListPattern(
-  reader: PatternReader,
+  context: PatternContext,
   items: readonly CoreListItem[],
   value: SymbolicValue,
 ): Formula {
-  const { variables } = reader;
-  const at = toOpaque(variables, value);
+  const { variables } = context;
+  const opaque = toOpaque(variables, value);
   const globs = items.flatMap((item, index) => (item.tag === "glob" ? [index] : []));
   const [first = items.length] = globs;
   const last = globs.at(-1) ?? items.length;
-  const placeAt = (index: number): SymbolicValue => {
-    if (index < first) return getOpaquePart(at, `item ${index}`);
-    if (index > last) return getOpaquePart(at, `item ${index - items.length}`);
+  const getItemValue = (index: number): SymbolicValue => {
+    if (index < first) return getOpaquePart(opaque, `item ${index}`);
+    if (index > last) return getOpaquePart(opaque, `item ${index - items.length}`);
     if (globs.length > 1) return createFreshOpaque(variables);
-    return getOpaquePart(at, `from ${first} to ${first + 1 - items.length}`);
+    return getOpaquePart(opaque, `from ${first} to ${first + 1 - items.length}`);
   };
   const parts = items.map((item, index) => {
-    if (item.tag === "item") return lowerPattern(reader, item.pattern, placeAt(index));
-    if (item.local !== undefined) reader.bind(item.local, placeAt(index));
+    if (item.tag === "item") return lowerPattern(context, item.pattern, getItemValue(index));
+    if (item.local !== undefined) context.bind(item.local, getItemValue(index));
     return always;
   });
   const count = linearConstant(BigInt(items.length - globs.length));
-  const length = getLengthVariable(variables, at);
+  const length = getLengthVariable(variables, opaque);
   if (globs.length === 0) return and(equal(length, count), ...parts);
   if (globs.length > 1) parts.push(createProposition(variables, createFreshOpaque(variables).key));
   return and(atLeast(length, count), ...parts);
 }
 
-function lowerStringPattern(reader: PatternReader, parts: readonly CoreStringPart[]): Formula {
-  const { variables } = reader;
+function lowerStringPattern(context: PatternContext, parts: readonly CoreStringPart[]): Formula {
+  const { variables } = context;
   for (const part of parts) {
     if (part.tag !== "text" && part.local !== undefined) {
-      reader.bind(part.local, createFreshOpaque(variables));
+      context.bind(part.local, createFreshOpaque(variables));
     }
   }
-  const fixed = parts.filter((part) => part.tag !== "text" || part.text !== "");
-  const [only] = fixed;
-  if (fixed.length === 1 && only?.tag === "glob") return always;
+  const nonEmptyParts = parts.filter((part) => part.tag !== "text" || part.text !== "");
+  const [only] = nonEmptyParts;
+  if (nonEmptyParts.length === 1 && only?.tag === "glob") return always;
   return createProposition(variables, createFreshOpaque(variables).key);
 }
 
 /**
- * Lowers `p | q`. Each name is a fresh value that equals what some matching alternative binds, since a
- * guard may decide which. Values of other types than Int are numbered too, equal values alike.
+ * Lowers `p | q`. Each name gets a fresh value that equals its binding in one of the matching alternatives, since a
+ * guard may decide which one applies. Values that are not Ints are also represented by numbers, with equal numbers for
+ * equal values.
  */
 function lowerUnionPattern(
-  reader: PatternReader,
+  context: PatternContext,
   alternatives: readonly CorePattern[],
   value: SymbolicValue,
 ): Formula {
   const bound = new Map<LocalId, Binder>();
-  const read = alternatives.map((alternative) => {
+  const loweredAlternatives = alternatives.map((alternative) => {
     const values = new Map<LocalId, SymbolicValue>();
-    const bind: PatternReader["bind"] = (local, value) => {
+    const bind: PatternContext["bind"] = (local, value) => {
       bound.set(local.id, local);
       values.set(local.id, value);
     };
-    return { matches: lowerPattern({ ...reader, bind }, alternative, value), values };
+    return { matches: lowerPattern({ ...context, bind }, alternative, value), values };
   });
-  const any = or(...read.map(({ matches }) => matches));
+  const anyMatches = or(...loweredAlternatives.map(({ matches }) => matches));
   for (const [id, local] of bound) {
-    const mergedValue = createFreshOpaque(reader.variables);
-    reader.bind(local, mergedValue);
+    const mergedValue = createFreshOpaque(context.variables);
+    context.bind(local, mergedValue);
     const mergedSum = linearVariable(mergedValue.key);
-    const choices = read.map(({ matches, values }) => {
+    const choices = loweredAlternatives.map(({ matches, values }) => {
       const value = values.get(id);
       const alternativeSum = value === undefined ? undefined : asInt(value);
       return alternativeSum === undefined
         ? matches
         : and(matches, equal(mergedSum, alternativeSum));
     });
-    reader.variables.laws.set(mergedValue.key, or(not(any), ...choices));
+    context.variables.axioms.set(mergedValue.key, or(not(anyMatches), ...choices));
   }
-  return any;
+  return anyMatches;
 }

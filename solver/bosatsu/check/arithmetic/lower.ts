@@ -7,9 +7,9 @@ import type { Formula } from "./formula.ts";
 import { always, and, equal, not, or } from "./formula.ts";
 import { linearConstant, linearVariable } from "./linear.ts";
 import { lowerBuiltIn } from "./lower-arithmetic.ts";
-import type { Binder, PatternReader } from "./lower-pattern.ts";
+import type { Binder, PatternContext } from "./lower-pattern.ts";
 import { lowerPattern } from "./lower-pattern.ts";
-import type { Definition, Frame, Lowering } from "./lowering.ts";
+import type { InlinableDefinition, LoweringFrame, LoweringState } from "./lowering.ts";
 import {
   createFrame,
   depthMax,
@@ -21,8 +21,8 @@ import { expandAlternatives } from "./pattern-alternatives.ts";
 import type { SymbolicValue } from "./symbol.ts";
 import {
   asBool,
+  asComparison,
   asInt,
-  asOrder,
   bool,
   createFreshOpaque,
   createOpaque,
@@ -34,30 +34,29 @@ import {
 const branchesMax = 32;
 
 /**
- * Evaluates an expression symbolically, for the termination prover. Ints become linear sums and Bools
- * become formulas. Anything else becomes a `place`: an opaque value of which only the identity is
- * known.
+ * Evaluates an expression symbolically, for the termination prover. Ints become linear sums and Bools become formulas.
+ * Anything else becomes an opaque value (tag `place`), of which only the identity is known.
  */
-export function lower(lowering: Lowering, frame: Frame, expr: Expr): SymbolicValue {
-  const found = frame.exprs.get(expr);
-  if (found !== undefined) return found;
+export function lower(lowering: LoweringState, frame: LoweringFrame, expr: Expr): SymbolicValue {
+  const cached = frame.exprs.get(expr);
+  if (cached !== undefined) return cached;
   const { budget } = lowering;
   budget.steps -= 1;
   if (budget.steps < 0 || budget.depth >= depthMax) return createOpaqueForExpr(frame, expr);
   budget.depth += 1;
-  const known = lowerNew(lowering, frame, expr);
+  const symbolic = lowerUncached(lowering, frame, expr);
   budget.depth -= 1;
-  frame.exprs.set(expr, known);
-  return known;
+  frame.exprs.set(expr, symbolic);
+  return symbolic;
 }
 
-function createOpaqueForExpr(frame: Frame, expr: Expr): SymbolicValue {
-  const known = createOpaque(`${frame.prefix}expr ${frame.exprs.size}`);
-  frame.exprs.set(expr, known);
-  return known;
+function createOpaqueForExpr(frame: LoweringFrame, expr: Expr): SymbolicValue {
+  const symbolic = createOpaque(`${frame.prefix}expr ${frame.exprs.size}`);
+  frame.exprs.set(expr, symbolic);
+  return symbolic;
 }
 
-function lowerNew(lowering: Lowering, frame: Frame, expr: Expr): SymbolicValue {
+function lowerUncached(lowering: LoweringState, frame: LoweringFrame, expr: Expr): SymbolicValue {
   switch (expr.tag) {
     case "local":
       return lowerLocal(lowering, frame, expr);
@@ -83,94 +82,108 @@ function lowerNew(lowering: Lowering, frame: Frame, expr: Expr): SymbolicValue {
   }
 }
 
-function lowerLocal(lowering: Lowering, frame: Frame, local: ExprOf<"local">): SymbolicValue {
-  const known = computeLocalValue(lowering, frame, local);
-  if (known.tag === "place") nameInt(lowering, frame, local, known);
-  return known;
+function lowerLocal(
+  lowering: LoweringState,
+  frame: LoweringFrame,
+  local: ExprOf<"local">,
+): SymbolicValue {
+  const symbolic = computeLocalValue(lowering, frame, local);
+  if (symbolic.tag === "place") recordVariableName(lowering, frame, local, symbolic);
+  return symbolic;
 }
 
 function computeLocalValue(
-  lowering: Lowering,
-  frame: Frame,
+  lowering: LoweringState,
+  frame: LoweringFrame,
   { id }: ExprOf<"local">,
 ): SymbolicValue {
   const site = frame.sites.get(id);
   if (!frame.locals.has(id) && site?.tag === "let") {
     frame.locals.set(id, lower(lowering, frame, site.value));
   } else if (!frame.locals.has(id) && site?.tag === "pattern") {
-    matches(lowering, frame, site.pattern, site.scrutinee);
+    lowerMatchCondition(lowering, frame, site.pattern, site.scrutinee);
   }
-  const known = frame.locals.get(id) ?? createOpaque(`${frame.prefix}local ${id}`);
-  frame.locals.set(id, known);
-  return known;
+  const symbolic = frame.locals.get(id) ?? createOpaque(`${frame.prefix}local ${id}`);
+  frame.locals.set(id, symbolic);
+  return symbolic;
 }
 
-function nameInt(
-  { variables }: Lowering,
-  frame: Frame,
+function recordVariableName(
+  { variables }: LoweringState,
+  frame: LoweringFrame,
   { name }: Binder,
-  known: Extract<SymbolicValue, { readonly tag: "place" }>,
+  symbolic: Extract<SymbolicValue, { readonly tag: "place" }>,
 ): void {
-  if (frame.prefix === "" && !variables.names.has(known.key)) variables.names.set(known.key, name);
+  if (frame.prefix === "" && !variables.names.has(symbolic.key))
+    variables.names.set(symbolic.key, name);
 }
 
 /**
  * Returns the condition under which the scrutinee matches, and binds the pattern's names in the frame.
  */
-function matches(lowering: Lowering, frame: Frame, pattern: CorePattern, scrutinee: Expr): Formula {
-  const found = frame.patterns.get(pattern);
-  if (found !== undefined) return found;
-  const known = lower(lowering, frame, scrutinee);
-  const reader: PatternReader = {
+function lowerMatchCondition(
+  lowering: LoweringState,
+  frame: LoweringFrame,
+  pattern: CorePattern,
+  scrutinee: Expr,
+): Formula {
+  const cached = frame.patterns.get(pattern);
+  if (cached !== undefined) return cached;
+  const symbolic = lower(lowering, frame, scrutinee);
+  const context: PatternContext = {
     variables: lowering.variables,
     declared: lowering.declared,
     bind: (local, value) => {
       frame.locals.set(local.id, value);
-      if (value.tag === "place") nameInt(lowering, frame, local, value);
+      if (value.tag === "place") recordVariableName(lowering, frame, local, value);
     },
   };
-  const formula = lowerPattern(reader, pattern, known);
+  const formula = lowerPattern(context, pattern, symbolic);
   frame.patterns.set(pattern, formula);
   return formula;
 }
 
 /** Returns the condition under which a guard passes. */
-function guardHolds(lowering: Lowering, frame: Frame, guard: Guard | undefined): Formula {
+function lowerGuard(
+  lowering: LoweringState,
+  frame: LoweringFrame,
+  guard: Guard | undefined,
+): Formula {
   if (guard === undefined) return always;
-  if (guard.tag === "condition") return holds(lowering, frame, guard.condition);
-  const matched = matches(lowering, frame, guard.pattern, guard.value);
-  return and(matched, guardHolds(lowering, frame, guard.guard));
+  if (guard.tag === "condition") return lowerCondition(lowering, frame, guard.condition);
+  const matched = lowerMatchCondition(lowering, frame, guard.pattern, guard.value);
+  return and(matched, lowerGuard(lowering, frame, guard.guard));
 }
 
 /** Returns the condition under which a Bool expression is True. */
-function holds(lowering: Lowering, frame: Frame, expr: Expr): Formula {
+function lowerCondition(lowering: LoweringState, frame: LoweringFrame, expr: Expr): Formula {
   const { variables } = lowering;
-  const known = asBool(variables, lower(lowering, frame, expr));
-  return known ?? createProposition(variables, createFreshOpaque(variables).key);
+  const symbolic = asBool(variables, lower(lowering, frame, expr));
+  return symbolic ?? createProposition(variables, createFreshOpaque(variables).key);
 }
 
 // Definitions
 
-function lowerGlobal(lowering: Lowering, global: ExprOf<"global">): SymbolicValue | undefined {
-  const found = getGlobal(lowering, global);
-  const { definition } = found;
+function lowerGlobal(lowering: LoweringState, global: ExprOf<"global">): SymbolicValue | undefined {
+  const entry = getGlobal(lowering, global);
+  const { definition } = entry;
   if (definition === undefined || definition.lambda !== undefined) return undefined;
   const { name, checked, value } = definition;
-  found.known ??= lower(lowering, createFrame(lowering, checked, value, `${name} `), value);
-  return found.known;
+  entry.symbolicValue ??= lower(lowering, createFrame(lowering, checked, value, `${name} `), value);
+  return entry.symbolicValue;
 }
 
 function lowerApply(
-  lowering: Lowering,
-  frame: Frame,
+  lowering: LoweringState,
+  frame: LoweringFrame,
   { fn, args }: ExprOf<"apply">,
 ): SymbolicValue | undefined {
-  const called = withoutTypes(fn);
+  const callee = withoutTypes(fn);
   const lowerArguments = (): readonly SymbolicValue[] =>
     args.map((arg) => lower(lowering, frame, arg));
-  if (called.tag === "constructor") return { tag: "data", ref: called.ref, args: lowerArguments() };
-  if (called.tag !== "global") return undefined;
-  const global = resolveAlias(lowering, called);
+  if (callee.tag === "constructor") return { tag: "data", ref: callee.ref, args: lowerArguments() };
+  if (callee.tag !== "global") return undefined;
+  const global = resolveAlias(lowering, callee);
   if (global.package === predef) {
     const answer = lowerBuiltIn(lowering.variables, global.name, lowerArguments());
     if (answer !== undefined) return answer;
@@ -182,8 +195,8 @@ function lowerApply(
 
 /** Lowers a call by inlining the body of the function. */
 function lowerInlinedCall(
-  lowering: Lowering,
-  { name, checked, lambda }: Definition,
+  lowering: LoweringState,
+  { name, checked, lambda }: InlinableDefinition,
   args: readonly SymbolicValue[],
 ): SymbolicValue | undefined {
   if (lambda === undefined) return undefined;
@@ -205,41 +218,43 @@ function lowerInlinedCall(
 
 /** Lowers a match whose result is an Int, a Bool or a Comparison. */
 function lowerMatch(
-  lowering: Lowering,
-  frame: Frame,
+  lowering: LoweringState,
+  frame: LoweringFrame,
   match: ExprOf<"match">,
 ): SymbolicValue | undefined {
   const type = frame.checked.exprTypes.get(match);
   const shape = type === undefined ? undefined : shapes.get(typeKey(type));
   if (shape === undefined || match.branches.length > branchesMax) return undefined;
   const { variables } = lowering;
-  const taken = getBranchConditions(lowering, frame, match);
+  const branchConditions = getBranchConditions(lowering, frame, match);
   const results = match.branches.map(({ body }) => lower(lowering, frame, body));
-  const choose = (holdsIn: (known: SymbolicValue) => Formula | undefined): Formula =>
+  const choose = (toFormula: (symbolic: SymbolicValue) => Formula | undefined): Formula =>
     or(
-      ...results.map((known, at) => {
+      ...results.map((symbolic, index) => {
         const value =
-          holdsIn(known) ?? createProposition(variables, createFreshOpaque(variables).key);
-        return and(taken[at] ?? always, value);
+          toFormula(symbolic) ?? createProposition(variables, createFreshOpaque(variables).key);
+        return and(branchConditions[index] ?? always, value);
       }),
     );
-  if (shape === "Bool") return bool(choose((known) => asBool(variables, known)));
+  if (shape === "Bool") return bool(choose((symbolic) => asBool(variables, symbolic)));
   if (shape === "Comparison") {
-    const orders = new Map(results.map((known) => [known, asOrder(variables, known)]));
+    const comparisons = new Map(
+      results.map((symbolic) => [symbolic, asComparison(variables, symbolic)]),
+    );
     return {
       tag: "order",
-      less: choose((known) => orders.get(known)?.less),
-      equal: choose((known) => orders.get(known)?.equal),
-      greater: choose((known) => orders.get(known)?.greater),
+      less: choose((symbolic) => comparisons.get(symbolic)?.less),
+      equal: choose((symbolic) => comparisons.get(symbolic)?.equal),
+      greater: choose((symbolic) => comparisons.get(symbolic)?.greater),
     };
   }
   const combined = createFreshOpaque(variables);
-  const choices = results.map((known, at) => {
-    const value = asInt(known);
-    const chosen = taken[at] ?? always;
+  const choices = results.map((symbolic, index) => {
+    const value = asInt(symbolic);
+    const chosen = branchConditions[index] ?? always;
     return value === undefined ? chosen : and(chosen, equal(linearVariable(combined.key), value));
   });
-  variables.laws.set(combined.key, or(...choices));
+  variables.axioms.set(combined.key, or(...choices));
   return combined;
 }
 
@@ -251,31 +266,32 @@ const shapes: ReadonlyMap<string, "Int" | "Bool" | "Comparison"> = new Map([
 
 /** Returns the condition under which each branch is taken: it applies, and no earlier one does. */
 function getBranchConditions(
-  lowering: Lowering,
-  frame: Frame,
+  lowering: LoweringState,
+  frame: LoweringFrame,
   { scrutinee, branches }: ExprOf<"match">,
 ): readonly Formula[] {
   const applies = branches.map(({ pattern, guard }) => {
-    const matched = matches(lowering, frame, pattern, scrutinee);
-    return and(matched, guardHolds(lowering, frame, guard));
+    const matched = lowerMatchCondition(lowering, frame, pattern, scrutinee);
+    return and(matched, lowerGuard(lowering, frame, guard));
   });
-  return applies.map((own, at) => and(own, ...applies.slice(0, at).map(not)));
+  return applies.map((condition, index) => and(condition, ...applies.slice(0, index).map(not)));
 }
 
 /** Returns the facts that hold on reaching a branch's body or its guard. */
 export function getBranchFacts(
-  lowering: Lowering,
-  frame: Frame,
+  lowering: LoweringState,
+  frame: LoweringFrame,
   match: ExprOf<"match">,
-  at: { readonly branch: number; readonly inGuard: boolean },
+  position: { readonly branch: number; readonly inGuard: boolean },
 ): readonly Formula[] {
   const facts: Formula[] = [];
   for (const [index, { pattern, guard }] of match.branches.entries()) {
-    if (index > at.branch) break;
-    const matched = matches(lowering, frame, pattern, match.scrutinee);
-    if (index < at.branch) facts.push(...getSkippedBranchFacts(lowering, frame, match, index));
-    else if (at.inGuard) facts.push(matched);
-    else facts.push(matched, guardHolds(lowering, frame, guard));
+    if (index > position.branch) break;
+    const matched = lowerMatchCondition(lowering, frame, pattern, match.scrutinee);
+    if (index < position.branch)
+      facts.push(...getSkippedBranchFacts(lowering, frame, match, index));
+    else if (position.inGuard) facts.push(matched);
+    else facts.push(matched, lowerGuard(lowering, frame, guard));
   }
   return facts;
 }
@@ -285,8 +301,8 @@ export function getBranchFacts(
  * failed for each one that matches.
  */
 function getSkippedBranchFacts(
-  lowering: Lowering,
-  frame: Frame,
+  lowering: LoweringState,
+  frame: LoweringFrame,
   { scrutinee, branches }: ExprOf<"match">,
   index: number,
 ): readonly Formula[] {
@@ -294,21 +310,24 @@ function getSkippedBranchFacts(
   if (branch === undefined) return [];
   const { pattern, guard } = branch;
   const combined = not(
-    and(matches(lowering, frame, pattern, scrutinee), guardHolds(lowering, frame, guard)),
+    and(
+      lowerMatchCondition(lowering, frame, pattern, scrutinee),
+      lowerGuard(lowering, frame, guard),
+    ),
   );
   const alternatives = guard === undefined ? [] : expandAlternatives(pattern);
   if (alternatives.length < 2) return [combined];
-  const known = lower(lowering, frame, scrutinee);
+  const symbolic = lower(lowering, frame, scrutinee);
   return alternatives.map((alternative) => {
-    const own: Frame = {
+    const alternativeFrame: LoweringFrame = {
       ...frame,
       prefix: `${createFreshOpaque(lowering.variables).key} of ${frame.prefix}`,
       locals: new Map(frame.locals),
-      exprs: new Map([[scrutinee, known]]),
+      exprs: new Map([[scrutinee, symbolic]]),
       patterns: new Map(),
     };
-    const matched = matches(lowering, own, alternative, scrutinee);
-    return not(and(matched, guardHolds(lowering, own, guard)));
+    const matched = lowerMatchCondition(lowering, alternativeFrame, alternative, scrutinee);
+    return not(and(matched, lowerGuard(lowering, alternativeFrame, guard)));
   });
 }
 

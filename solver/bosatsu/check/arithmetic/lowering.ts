@@ -10,20 +10,23 @@ import type { SymbolicValue, SymbolicVariables } from "./symbol.ts";
 import { createVariables } from "./symbol.ts";
 
 /** The state of symbolic evaluation (`lower.ts`) for one top-level value. */
-export type Lowering = {
+export type LoweringState = {
   readonly variables: SymbolicVariables;
   readonly declared: DeclaredTypes;
   readonly packages: ReadonlyMap<string, CheckedPackage>;
   readonly budget: { steps: number; depth: number };
   readonly sites: Map<Expr, ReadonlyMap<LocalId, BindingSite>>;
   /** A cache, so that two mentions of a top-level name have the same value. */
-  readonly globals: Map<string, Global>;
+  readonly globals: Map<string, GlobalEntry>;
 };
 
-type Global = { readonly definition: Definition | undefined; known: SymbolicValue | undefined };
+type GlobalEntry = {
+  readonly definition: InlinableDefinition | undefined;
+  symbolicValue: SymbolicValue | undefined;
+};
 
 /** The symbolic values of a definition's locals during one call. */
-export type Frame = {
+export type LoweringFrame = {
   readonly checked: CheckedPackage;
   /** Distinguishes the opaque values of different calls. Empty for the definition that is being checked. */
   readonly prefix: string;
@@ -40,24 +43,24 @@ export const depthMax = 100;
 export function createLowering(
   declared: DeclaredTypes,
   packages: ReadonlyMap<string, CheckedPackage>,
-): Lowering {
+): LoweringState {
   const budget = { steps: 0, depth: 0 };
   const variables = createVariables();
   return { variables, declared, packages, budget, sites: new Map(), globals: new Map() };
 }
 
 export function createFrame(
-  { sites }: Lowering,
+  { sites }: LoweringState,
   checked: CheckedPackage,
   root: Expr,
   prefix: string,
-): Frame {
-  const known = sites.get(root) ?? findBindingSites(root);
-  sites.set(root, known);
+): LoweringFrame {
+  const bindingSites = sites.get(root) ?? findBindingSites(root);
+  sites.set(root, bindingSites);
   return {
     checked,
     prefix,
-    sites: known,
+    sites: bindingSites,
     locals: new Map(),
     exprs: new Map(),
     patterns: new Map(),
@@ -65,15 +68,15 @@ export function createFrame(
 }
 
 /** Resets the step budget for the next proof. */
-export function resetBudget({ budget }: Lowering): void {
+export function resetBudget({ budget }: LoweringState): void {
   budget.steps = stepsMax;
 }
 
 // Definitions
 
-type Mention = ExprOf<"global">;
+type GlobalReference = ExprOf<"global">;
 
-export type Definition = {
+export type InlinableDefinition = {
   readonly name: string;
   readonly checked: CheckedPackage;
   readonly value: Expr;
@@ -81,7 +84,7 @@ export type Definition = {
 };
 
 /** Follows aliases such as `operator - = sub` to the original name. */
-export function resolveAlias(lowering: Lowering, global: Mention): Mention {
+export function resolveAlias(lowering: LoweringState, global: GlobalReference): GlobalReference {
   let last = global;
   for (let links = 0; links < depthMax; links += 1) {
     const value = getInlinableDefinition(lowering, last)?.value;
@@ -93,27 +96,30 @@ export function resolveAlias(lowering: Lowering, global: Mention): Mention {
 
 /** Returns the definition of a name, if it can be inlined. */
 export function getInlinableDefinition(
-  lowering: Lowering,
-  global: Mention,
-): Definition | undefined {
+  lowering: LoweringState,
+  global: GlobalReference,
+): InlinableDefinition | undefined {
   return getGlobal(lowering, global).definition;
 }
 
-export function getGlobal(lowering: Lowering, { package: owner, name }: Mention): Global {
+export function getGlobal(
+  lowering: LoweringState,
+  { package: owner, name }: GlobalReference,
+): GlobalEntry {
   const key = qualifyName(owner, name);
-  const found = lowering.globals.get(key) ?? {
+  const entry = lowering.globals.get(key) ?? {
     definition: findDefinition(lowering, owner, name),
-    known: undefined,
+    symbolicValue: undefined,
   };
-  lowering.globals.set(key, found);
-  return found;
+  lowering.globals.set(key, entry);
+  return entry;
 }
 
 function findDefinition(
-  { packages }: Lowering,
+  { packages }: LoweringState,
   owner: string,
   name: string,
-): Definition | undefined {
+): InlinableDefinition | undefined {
   const checked = packages.get(owner);
   const top = checked?.resolved.values.find((it) => it.name === name);
   if (checked === undefined || top?.tag !== "value" || top.recursive || top.broken)

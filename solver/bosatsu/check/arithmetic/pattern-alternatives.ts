@@ -4,8 +4,8 @@ import type { CorePattern } from "../../tree/core.ts";
 const alternativesMax = 16;
 
 /**
- * Returns the patterns without `|` that together match what this one does: `(a | b, c | d)` has four.
- * Where there are too many, it is the pattern itself.
+ * Expands a pattern into patterns without `|` that together match the same values: `(a | b, c | d)` gives four.
+ * Returns the pattern unchanged if there would be too many.
  */
 export function expandAlternatives(pattern: CorePattern): readonly CorePattern[] {
   const all = expand(pattern);

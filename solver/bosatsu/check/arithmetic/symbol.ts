@@ -6,7 +6,7 @@ import { always, and, atLeast, equal, lessThan, never } from "./formula.ts";
 import type { LinearSum } from "./linear.ts";
 import { linearConstant, linearVariable } from "./linear.ts";
 
-/** A symbolic value. A `place` is opaque: all that is known is that equal keys mean equal values. */
+/** A symbolic value. The tag `place` marks an opaque value, for which equal keys imply equal values. */
 export type SymbolicValue =
   | { readonly tag: "int"; readonly value: LinearSum }
   | { readonly tag: "bool"; readonly holds: Formula }
@@ -23,16 +23,16 @@ export type SymbolicValue =
 /** The variables that represent opaque values, and the axioms about them. */
 export type SymbolicVariables = {
   /** Bounds and definitions, by variable. They hold whatever the program does. */
-  readonly laws: Map<string, Formula>;
-  /** The names by which the program calls an Int variable. */
+  readonly axioms: Map<string, Formula>;
+  /** The source name of each Int variable. */
   readonly names: Map<string, string>;
-  readonly count: { places: number };
+  readonly count: { opaqueValues: number };
 };
 
 type OpaqueValue = Extract<SymbolicValue, { readonly tag: "place" }>;
 
 export function createVariables(): SymbolicVariables {
-  return { laws: new Map(), names: new Map(), count: { places: 0 } };
+  return { axioms: new Map(), names: new Map(), count: { opaqueValues: 0 } };
 }
 
 export function createOpaque(key: string): OpaqueValue {
@@ -41,13 +41,13 @@ export function createOpaque(key: string): OpaqueValue {
 
 /** Returns a new opaque value, unrelated to any other. */
 export function createFreshOpaque({ count }: SymbolicVariables): OpaqueValue {
-  count.places += 1;
-  return createOpaque(`some ${count.places}`);
+  count.opaqueValues += 1;
+  return createOpaque(`some ${count.opaqueValues}`);
 }
 
 /** Returns the value if it is opaque, and otherwise a fresh opaque one. */
-export function toOpaque(variables: SymbolicVariables, known: SymbolicValue): OpaqueValue {
-  return known.tag === "place" ? known : createFreshOpaque(variables);
+export function toOpaque(variables: SymbolicVariables, symbolic: SymbolicValue): OpaqueValue {
+  return symbolic.tag === "place" ? symbolic : createFreshOpaque(variables);
 }
 
 /** Returns a part of an opaque value, such as a field or an item. */
@@ -55,36 +55,39 @@ export function getOpaquePart({ key }: OpaqueValue, step: string): OpaqueValue {
   return createOpaque(`${key} ${step}`);
 }
 
-export function asInt(known: SymbolicValue): LinearSum | undefined {
-  if (known.tag === "int") return known.value;
-  return known.tag === "place" ? linearVariable(known.key) : undefined;
+export function asInt(symbolic: SymbolicValue): LinearSum | undefined {
+  if (symbolic.tag === "int") return symbolic.value;
+  return symbolic.tag === "place" ? linearVariable(symbolic.key) : undefined;
 }
 
 /** Returns the condition under which a value is True; `undefined` if it cannot be a Bool. */
-export function asBool(variables: SymbolicVariables, known: SymbolicValue): Formula | undefined {
-  if (known.tag === "bool") return known.holds;
-  if (known.tag === "data") return known.ref.name === "True" ? always : never;
-  if (known.tag !== "place") return undefined;
-  return isCase(variables, known, { index: 1, count: 2 });
+export function asBool(variables: SymbolicVariables, symbolic: SymbolicValue): Formula | undefined {
+  if (symbolic.tag === "bool") return symbolic.holds;
+  if (symbolic.tag === "data") return symbolic.ref.name === "True" ? always : never;
+  if (symbolic.tag !== "place") return undefined;
+  return createConstructorTest(variables, symbolic, { index: 1, count: 2 });
 }
 
-type Order = Extract<SymbolicValue, { readonly tag: "order" }>;
+type SymbolicComparison = Extract<SymbolicValue, { readonly tag: "order" }>;
 
-const orderNames = ["LT", "EQ", "GT"];
+const comparisonNames = ["LT", "EQ", "GT"];
 
-export function asOrder(variables: SymbolicVariables, known: SymbolicValue): Order | undefined {
-  if (known.tag === "order") return known;
-  if (known.tag !== "data" && known.tag !== "place") return undefined;
-  const [less = never, same = never, greater = never] = orderNames.map((name, index) => {
-    if (known.tag === "data") return known.ref.name === name ? always : never;
-    return isCase(variables, known, { index, count: 3 });
+export function asComparison(
+  variables: SymbolicVariables,
+  symbolic: SymbolicValue,
+): SymbolicComparison | undefined {
+  if (symbolic.tag === "order") return symbolic;
+  if (symbolic.tag !== "data" && symbolic.tag !== "place") return undefined;
+  const [less = never, same = never, greater = never] = comparisonNames.map((name, index) => {
+    if (symbolic.tag === "data") return symbolic.ref.name === name ? always : never;
+    return createConstructorTest(variables, symbolic, { index, count: 3 });
   });
   return { tag: "order", less, equal: same, greater };
 }
 
 /** Returns the formula "this value was built by constructor `index` of `count`". */
-export function isCase(
-  { laws }: SymbolicVariables,
+export function createConstructorTest(
+  { axioms }: SymbolicVariables,
   { key }: OpaqueValue,
   { index, count }: { readonly index: number; readonly count: number },
 ): Formula {
@@ -92,21 +95,24 @@ export function isCase(
   const name = `${key} case`;
   const variable = linearVariable(name);
   const last = linearConstant(BigInt(count - 1));
-  laws.set(name, and(atLeast(variable, linearConstant(0n)), atLeast(last, variable)));
+  axioms.set(name, and(atLeast(variable, linearConstant(0n)), atLeast(last, variable)));
   return equal(variable, linearConstant(BigInt(index)));
 }
 
 /** Returns a non-negative variable for the length of a list. */
-export function getLengthVariable({ laws }: SymbolicVariables, { key }: OpaqueValue): LinearSum {
+export function getLengthVariable({ axioms }: SymbolicVariables, { key }: OpaqueValue): LinearSum {
   const name = `${key} length`;
-  laws.set(name, atLeast(linearVariable(name), linearConstant(0n)));
+  axioms.set(name, atLeast(linearVariable(name), linearConstant(0n)));
   return linearVariable(name);
 }
 
 /** Returns an uninterpreted proposition. Equal names have the same truth value. */
-export function createProposition({ laws }: SymbolicVariables, name: string): Formula {
+export function createProposition({ axioms }: SymbolicVariables, name: string): Formula {
   const variable = linearVariable(name);
-  laws.set(name, and(atLeast(variable, linearConstant(0n)), atLeast(linearConstant(1n), variable)));
+  axioms.set(
+    name,
+    and(atLeast(variable, linearConstant(0n)), atLeast(linearConstant(1n), variable)),
+  );
   return equal(variable, linearConstant(1n));
 }
 
@@ -128,15 +134,15 @@ export function compare(left: LinearSum, right: LinearSum): SymbolicValue {
 }
 
 /** Returns the formula "this value equals the literal". For types other than Int it is uninterpreted. */
-export function isLiteral(
+export function createLiteralTest(
   variables: SymbolicVariables,
-  known: SymbolicValue,
+  symbolic: SymbolicValue,
   literal: Literal,
 ): Formula {
-  const value = literal.tag === "int" ? asInt(known) : undefined;
+  const value = literal.tag === "int" ? asInt(symbolic) : undefined;
   if (literal.tag === "int" && value !== undefined)
     return equal(value, linearConstant(literal.value));
-  const { key } = toOpaque(variables, known);
+  const { key } = toOpaque(variables, symbolic);
   return createProposition(variables, `${key} is ${literal.tag} ${literal.value}`);
 }
 

@@ -17,14 +17,14 @@ export function checkImportsAndExports(checked: CheckedPackage): readonly Proble
     types: getVisibleTypes(checked, item),
   }));
   const escaped = checkPrivateTypes(resolved, exported);
-  // The type and the uses of a broken value are unknown.
+  // If a value failed to compile, its type and the imports that it uses are unknown.
   if (resolved.values.some((value) => value.tag === "value" && value.broken)) return escaped;
   return [...escaped, ...checkExposes(resolved, exported), ...checkUnusedImports(checked)];
 }
 
 type ExportedTypes = { readonly item: ResolvedExport; readonly types: readonly Type[] };
 
-/** Returns the types that can be seen through an export. An opaque type shows nothing. */
+/** Returns the types that an export exposes. An opaque type exposes none. */
 function getVisibleTypes(
   { resolved, valueTypes }: CheckedPackage,
   item: ResolvedExport,
@@ -47,17 +47,17 @@ function checkPrivateTypes(
   resolved: ResolvedPackage,
   exported: readonly ExportedTypes[],
 ): readonly Problem[] {
-  const { path, name: own, exports } = resolved;
+  const { path, name: ownPackage, exports } = resolved;
   const visible = new Set(exports.flatMap((it) => (it.tag === "type" ? [it.name] : [])));
   const declared = new Set(resolved.types.map(({ name }) => name));
-  const constructors = new Set(
+  const dataTypeNames = new Set(
     resolved.types.flatMap(({ name, body }) => (body.tag === "data" ? [name] : [])),
   );
   return exported.flatMap(({ item, types }) => {
-    if (item.tag === "type" && constructors.has(item.name)) return [];
+    if (item.tag === "type" && dataTypeNames.has(item.name)) return [];
     const local = types
       .flatMap(collectConstants)
-      .filter((it) => it.package === own && declared.has(it.name));
+      .filter((it) => it.package === ownPackage && declared.has(it.name));
     const hidden = new Set(local.map(({ name }) => name).filter((name) => !visible.has(name)));
     return [...hidden].map((type) => {
       const { region } = item;
@@ -75,27 +75,27 @@ function checkExposes(
   resolved: ResolvedPackage,
   exported: readonly ExportedTypes[],
 ): readonly Problem[] {
-  const { path, name: own, headerRegion } = resolved;
+  const { path, name: ownPackage, headerRegion } = resolved;
   const causes = new Map<string, Set<string>>();
   for (const { item, types } of exported) {
     for (const constant of types.flatMap(collectConstants)) {
-      if (constant.package === own || constant.package === predef) continue;
+      if (constant.package === ownPackage || constant.package === predef) continue;
       const exports = causes.get(constant.package) ?? new Set();
       causes.set(constant.package, exports.add(formatExport(item)));
     }
   }
-  const declared = sorted(resolved.exposes?.packages ?? []);
-  const required = sorted(causes.keys());
+  const declared = sortUnique(resolved.exposes?.packages ?? []);
+  const required = sortUnique(causes.keys());
   if (declared.join(",") === required.join(",")) return [];
   const missing = required.filter((name) => !declared.includes(name));
   const region = resolved.exposes?.region ?? headerRegion;
-  const because = missing.map((name) => {
+  const missingCauses = missing.map((name) => {
     return { package: name, exports: [...(causes.get(name) ?? [])] };
   });
-  return [{ code: "ExposesMismatch", declared, required, causes: because, path, region }];
+  return [{ code: "ExposesMismatch", declared, required, causes: missingCauses, path, region }];
 }
 
-function sorted(names: Iterable<string>): readonly string[] {
+function sortUnique(names: Iterable<string>): readonly string[] {
   return [...new Set(names)].sort();
 }
 

@@ -53,39 +53,39 @@ function* visitFunction(context: Context, { params, body, region }: ExprOf<"lamb
 }
 
 function* visitBlock(context: Context, { bindings, body }: ExprOf<"block">, scope: Scope): Walk {
-  const before: ShadowedBindings = [];
+  const shadowed: ShadowedBindings = [];
   for (const { local, value, region } of bindings) {
     yield visit(context, value, scope);
-    before.push(bind(context, scope, local, region));
+    shadowed.push(bind(context, scope, local, region));
   }
   yield visit(context, body, scope);
-  restore(scope, before);
+  restore(scope, shadowed);
 }
 
 function* visitBranch(context: Context, branch: CoreBranch, scope: Scope): Walk {
   const { pattern, patternRegion, guard, body } = branch;
-  const before = [...bindAll(context, scope, pattern, patternRegion)];
-  yield visitGuard(context, guard, { scope, before, region: patternRegion });
+  const shadowed = [...bindAll(context, scope, pattern, patternRegion)];
+  yield visitGuard(context, guard, { scope, shadowed, region: patternRegion });
   yield visit(context, body, scope);
-  restore(scope, before);
+  restore(scope, shadowed);
 }
 
-type Guarded = {
+type GuardContext = {
   readonly scope: Scope;
-  readonly before: ShadowedBindings;
+  readonly shadowed: ShadowedBindings;
   readonly region: Region;
 };
 
-function* visitGuard(context: Context, guard: Guard | undefined, within: Guarded): Walk {
+function* visitGuard(context: Context, guard: Guard | undefined, guardContext: GuardContext): Walk {
   if (guard === undefined) return;
-  const { scope, before, region } = within;
+  const { scope, shadowed, region } = guardContext;
   if (guard.tag === "condition") {
     yield visit(context, guard.condition, scope);
     return;
   }
   yield visit(context, guard.value, scope);
-  before.push(...bindAll(context, scope, guard.pattern, region));
-  yield visitGuard(context, guard.guard, within);
+  shadowed.push(...bindAll(context, scope, guard.pattern, region));
+  yield visitGuard(context, guard.guard, guardContext);
 }
 
 /** Shadowed bindings, to be restored in reverse order. */
@@ -117,9 +117,9 @@ function bind(
   return [name, previous];
 }
 
-function restore(scope: Scope, before: ShadowedBindings): void {
-  for (const [name, known] of before.toReversed()) {
-    if (known === undefined) scope.delete(name);
-    else scope.set(name, known);
+function restore(scope: Scope, shadowed: ShadowedBindings): void {
+  for (const [name, binding] of shadowed.toReversed()) {
+    if (binding === undefined) scope.delete(name);
+    else scope.set(name, binding);
   }
 }

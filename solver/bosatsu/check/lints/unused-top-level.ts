@@ -16,9 +16,9 @@ export function checkUnusedTopLevels(checked: CheckedPackage): readonly Problem[
   const { path } = resolved;
   const values = resolved.values.filter((value): value is Value => value.tag === "value");
   if (values.some(({ broken }) => broken)) return [];
-  const reached = findReachable(resolved, values, findRoots(checked, values));
+  const reachable = findReachable(resolved, values, findRoots(checked, values));
   return values.flatMap(({ name, written, region }) => {
-    if (written === undefined || reached.has(name)) return [];
+    if (written === undefined || reachable.has(name)) return [];
     return [{ code: "UnusedLets", name: written, path, region } as const];
   });
 }
@@ -29,26 +29,26 @@ export function findNeededValues(
   name: string,
 ): ReadonlySet<string | undefined> {
   const values = resolved.values.filter((value): value is Value => value.tag === "value");
-  const reached = findReachable(resolved, values, [name]);
-  return new Set(values.filter((it) => reached.has(it.name)).map(({ written }) => written));
+  const reachable = findReachable(resolved, values, [name]);
+  return new Set(values.filter((it) => reachable.has(it.name)).map(({ written }) => written));
 }
 
 function findRoots(checked: CheckedPackage, values: readonly Value[]): readonly string[] {
   const exported = checked.resolved.exports.flatMap((it) =>
     it.tag === "value" ? [it.global] : [],
   );
-  const forThemselves = values.filter((it) => it.written === undefined && !isSource(it));
+  const discardedValues = values.filter((it) => it.written === undefined && !isPatternSource(it));
   const last = values.at(-1);
   return [
     ...exported,
     ...(last === undefined ? [] : [last.name]),
     ...findLastTests(checked, values),
-    ...forThemselves.map(({ name }) => name),
+    ...discardedValues.map(({ name }) => name),
   ];
 }
 
 /** Recognizes the right side of a top-level pattern, which is used only through the names it binds. */
-function isSource({ name }: Value): boolean {
+function isPatternSource({ name }: Value): boolean {
   return name.startsWith("_pattern");
 }
 
@@ -62,28 +62,28 @@ function findLastTests(
   { valueTypes }: CheckedPackage,
   values: readonly Value[],
 ): readonly string[] {
-  return testTypes.flatMap((wanted) => {
+  return testTypes.flatMap((testType) => {
     const last = values.findLast(({ name }) => {
       const type = valueTypes.get(name);
-      return type !== undefined && typeKey(type) === wanted;
+      return type !== undefined && typeKey(type) === testType;
     });
     return last === undefined ? [] : [last.name];
   });
 }
 
 function findReachable(
-  { name: own }: ResolvedPackage,
+  { name: ownPackage }: ResolvedPackage,
   values: readonly Value[],
-  from: readonly string[],
+  roots: readonly string[],
 ): ReadonlySet<string> {
   const byName = new Map(values.map((value) => [value.name, value]));
-  const reached = new Set(from);
-  for (const name of reached) {
+  const reachable = new Set(roots);
+  for (const name of reachable) {
     const value = byName.get(name);
     if (value === undefined) continue;
     for (const expr of listExpressions(value.value)) {
-      if (expr.tag === "global" && expr.package === own) reached.add(expr.name);
+      if (expr.tag === "global" && expr.package === ownPackage) reachable.add(expr.name);
     }
   }
-  return reached;
+  return reachable;
 }

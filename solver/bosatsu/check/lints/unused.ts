@@ -4,13 +4,13 @@ import { getBranchPatterns, getPatternLocals } from "../../tree/pattern-children
 import type { Problem } from "../../tree/problem.ts";
 import type { Region } from "../../tree/source.ts";
 
-type Bound = {
+type LocalBinding = {
   readonly local: Local;
   readonly what: "binding" | "def" | "parameter" | "pattern";
   /** The entire binding or def; for other names, only the name. */
   readonly region: Region;
   /** The body of a recursive def, in which uses do not count. */
-  readonly within: Expr | undefined;
+  readonly recursiveBody: Expr | undefined;
 };
 
 /** Reports unused local names in source order. Skips names that the compiler generated. */
@@ -23,22 +23,24 @@ export function checkUnused({ path, values }: ResolvedPackage): readonly Problem
   });
 }
 
-function findUnused(root: Expr): readonly Bound[] {
+function findUnused(root: Expr): readonly LocalBinding[] {
   const uses = countUses(root);
-  const unused = findBindings(root).filter(({ local, within }) => {
+  const unused = findBindings(root).filter(({ local, recursiveBody }) => {
     if (local.name.startsWith("_")) return false;
-    const own = within === undefined ? 0 : (countUses(within).get(local.id) ?? 0);
-    return (uses.get(local.id) ?? 0) === own;
+    const selfUses =
+      recursiveBody === undefined ? 0 : (countUses(recursiveBody).get(local.id) ?? 0);
+    return (uses.get(local.id) ?? 0) === selfUses;
   });
   return unused.toSorted((left, right) => left.local.region.start - right.local.region.start);
 }
 
 function countUses(root: Expr): ReadonlyMap<LocalId, number> {
   const uses = new Map<LocalId, number>();
-  const madeUp = new Set<Expr>();
+  const generated = new Set<Expr>();
   for (const expr of listExpressions(root)) {
-    if (expr.tag === "match" && isGenerated(expr)) madeUp.add(expr.scrutinee);
-    if (expr.tag === "local" && !madeUp.has(expr)) uses.set(expr.id, (uses.get(expr.id) ?? 0) + 1);
+    if (expr.tag === "match" && isGenerated(expr)) generated.add(expr.scrutinee);
+    if (expr.tag === "local" && !generated.has(expr))
+      uses.set(expr.id, (uses.get(expr.id) ?? 0) + 1);
   }
   return uses;
 }
@@ -49,32 +51,32 @@ function isGenerated({ origin, scrutinee, branches }: ExprOf<"match">): boolean 
   return scrutinee.tag === "local" && scrutinee.region === branches[0]?.pattern.region;
 }
 
-function findBindings(root: Expr): readonly Bound[] {
-  const bound: Bound[] = [];
+function findBindings(root: Expr): readonly LocalBinding[] {
+  const localBindings: LocalBinding[] = [];
   for (const expr of listExpressions(root)) {
-    if (expr.tag === "lambda") bound.push(...parameters(expr));
-    else if (expr.tag === "block") bound.push(...bindings(expr));
-    else if (expr.tag === "match") bound.push(...expr.branches.flatMap(branchNames));
+    if (expr.tag === "lambda") localBindings.push(...getParameterBindings(expr));
+    else if (expr.tag === "block") localBindings.push(...getBlockBindings(expr));
+    else if (expr.tag === "match") localBindings.push(...expr.branches.flatMap(getBranchBindings));
   }
-  return bound;
+  return localBindings;
 }
 
-function parameters({ params }: ExprOf<"lambda">): readonly Bound[] {
+function getParameterBindings({ params }: ExprOf<"lambda">): readonly LocalBinding[] {
   return params.map(({ local }) => {
-    return { local, what: "parameter", region: local.region, within: undefined };
+    return { local, what: "parameter", region: local.region, recursiveBody: undefined };
   });
 }
 
-function bindings(block: ExprOf<"block">): readonly Bound[] {
+function getBlockBindings(block: ExprOf<"block">): readonly LocalBinding[] {
   return block.bindings.map(({ local, value, recursive, def, region }) => {
-    const within = recursive ? value : undefined;
-    return { local, what: def ? "def" : "binding", region, within };
+    const recursiveBody = recursive ? value : undefined;
+    return { local, what: def ? "def" : "binding", region, recursiveBody };
   });
 }
 
-function branchNames(branch: CoreBranch): readonly Bound[] {
+function getBranchBindings(branch: CoreBranch): readonly LocalBinding[] {
   const locals = getBranchPatterns(branch).flatMap(getPatternLocals);
   return locals.map((local) => {
-    return { local, what: "pattern", region: local.region, within: undefined } as const;
+    return { local, what: "pattern", region: local.region, recursiveBody: undefined } as const;
   });
 }

@@ -16,7 +16,7 @@ import {
   createSizeContext,
   findMentionedDefinition,
   getInnermostDefinition,
-  pathSteps,
+  listPathSteps,
 } from "./scope.ts";
 import { getRelativeSize } from "./structural.ts";
 
@@ -39,10 +39,14 @@ export function checkRecursiveCall(
     return;
   }
   const tail = scope.tail && groups.length === definition.groups.length;
-  const short = recursion.targets.find(({ group }) => group >= groups.length);
-  if (short !== undefined) {
-    const needed = { actual: groups.length, needed: short.group + 1, target: short.name };
-    const data = { code: "NotEnoughRecurArgs", def: definition.written, ...needed } as const;
+  const missingTarget = recursion.targets.find(({ group }) => group >= groups.length);
+  if (missingTarget !== undefined) {
+    const counts = {
+      actual: groups.length,
+      needed: missingTarget.group + 1,
+      target: missingTarget.name,
+    };
+    const data = { code: "NotEnoughRecurArgs", def: definition.written, ...counts } as const;
     addError(definition, region, { region, data });
     return;
   }
@@ -72,7 +76,7 @@ export function checkSelfReference(
   }
   const data = describeInvalidRecursion(definition, "as-value");
   const [target] = recursion.targets;
-  const handed =
+  const receivesSmaller =
     target !== undefined &&
     definition.groups.length === 1 &&
     definition.groups[0]?.length === smaller.length &&
@@ -82,7 +86,7 @@ export function checkSelfReference(
     region,
     tail: false,
     bySize: error,
-    byStage: handed ? undefined : error,
+    byStage: receivesSmaller ? undefined : error,
   });
 }
 
@@ -120,35 +124,35 @@ function describeInvalidRecursion(
 
 type RecursiveCall = Call & { readonly recursion: Recursion };
 
-/** Compares argument with target from left to right, up to the first that is not equal. */
+/** Compares each argument with its target from left to right, stopping at the first that is not equal. */
 function checkSizeDecrease(
   context: RecursionContext,
   scope: RecursionScope,
   { definition, recursion, groups, region }: RecursiveCall,
 ): RecursionError | undefined {
   const comparisons: TargetComparison[] = [];
-  let last: IntComparison | undefined;
-  for (const [at, target] of recursion.targets.entries()) {
+  let intComparison: IntComparison | undefined;
+  for (const [index, target] of recursion.targets.entries()) {
     const argument = getTargetArgument(target, groups);
-    last = target.isInt ? compareIntArgument(context, scope, target, argument) : undefined;
-    const question = createSizeContext(context, scope, target, at);
-    const structural = argument === undefined ? undefined : getRelativeSize(question, argument);
-    const size = last?.tag ?? structural ?? "other";
+    intComparison = target.isInt ? compareIntArgument(context, scope, target, argument) : undefined;
+    const sizeContext = createSizeContext(context, scope, target, index);
+    const structural = argument === undefined ? undefined : getRelativeSize(sizeContext, argument);
+    const size = intComparison?.tag ?? structural ?? "other";
     if (size === "smaller") return undefined;
     comparisons.push({ target: target.name, argument: size });
     if (size === "other") break;
   }
   const def = definition.written;
-  const decided = recursion.targets[comparisons.length - 1];
-  if (last !== undefined && decided !== undefined) {
-    const refused = last.tag === "other" ? last.why : unchanged;
-    const { name: target } = decided;
-    return { region, data: { code: "IntRecursionObligationFailed", def, target, ...refused } };
+  const decidingTarget = recursion.targets[comparisons.length - 1];
+  if (intComparison !== undefined && decidingTarget !== undefined) {
+    const failure = intComparison.tag === "other" ? intComparison.why : unchangedArgumentFailure;
+    const { name: target } = decidingTarget;
+    return { region, data: { code: "IntRecursionObligationFailed", def, target, ...failure } };
   }
   return { region, data: { code: "RecursionNotLexicographic", def, targets: comparisons } };
 }
 
-const unchanged = {
+const unchangedArgumentFailure = {
   why: "not-proved",
   unfollowed: undefined,
   argument: "",
@@ -174,13 +178,13 @@ function compareIntArgument(
   return proveIntDecrease(lowering, frame, {
     argument,
     target: target.expr,
-    path: pathSteps(scope),
+    path: listPathSteps(scope),
   });
 }
 
 function isSmallerByStage({ targets }: Recursion, groups: Call["groups"]): boolean {
-  const [target, another] = targets;
-  if (target === undefined || another !== undefined || target.isInt) return false;
+  const [target, extraTarget] = targets;
+  if (target === undefined || extraTarget !== undefined || target.isInt) return false;
   const argument = getTargetArgument(target, groups);
   if (argument === undefined) return false;
   return getStage(target.stages, target.type, argument) === "smaller";

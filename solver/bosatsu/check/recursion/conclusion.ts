@@ -12,12 +12,16 @@ export function concludeDefinition(context: RecursionContext, definition: Defini
     context.report(region, { code: "NoRecursiveCall", form });
     return;
   }
-  const inner = references.find(({ tail }) => !tail);
-  if (form === "recur" && inner === undefined && errors.length === 0) {
+  const nonTailCall = references.find(({ tail }) => !tail);
+  if (form === "recur" && nonTailCall === undefined && errors.length === 0) {
     context.report(region, { code: "TailRecursiveRecur", def: written });
   }
-  if (form === "loop" && inner !== undefined && !isOutside(inner)) {
-    const data = { code: "LoopRequiresTailRecursion", def: written, call: inner.region } as const;
+  if (form === "loop" && nonTailCall !== undefined && !isOutside(nonTailCall)) {
+    const data = {
+      code: "LoopRequiresTailRecursion",
+      def: written,
+      call: nonTailCall.region,
+    } as const;
     context.report(region, data);
   }
 }
@@ -39,8 +43,8 @@ function refineReason(
 }
 
 /**
- * Returns whether a reference lies outside the `recur`. That is reported already, so its tail position is
- * not.
+ * Returns whether a reference lies outside the `recur`. Such a reference is already an error, so it is not reported
+ * again as a non-tail call.
  */
 function isOutside({ bySize }: SelfReference): boolean {
   return bySize?.data.code === "InvalidRecursion" && bySize.data.why !== "as-value";

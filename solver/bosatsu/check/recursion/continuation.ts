@@ -3,7 +3,7 @@ import { withoutTypes } from "../../tree/expr-children.ts";
 import type { Type } from "../../tree/type.ts";
 import { asFunction, isSameConstant, unapply } from "../../tree/type.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
-import type { Size } from "./structural.ts";
+import type { RelativeSize } from "./structural.ts";
 import { isThunkOf, isUnit } from "./structural.ts";
 
 /**
@@ -15,7 +15,7 @@ import { isThunkOf, isUnit } from "./structural.ts";
  * Next((T[p] -> Int, p) -> Int)` would let a value come back inside a `Leaf`.
  */
 export type Stages = {
-  readonly sizes: Map<LocalId, Size>;
+  readonly sizes: Map<LocalId, RelativeSize>;
   /** Functions found in fields, with their declared types. */
   readonly functions: Map<LocalId, Type>;
 };
@@ -25,50 +25,51 @@ export function createStages(): Stages {
 }
 
 /** Returns whether a type has the same head as the recursion's target. */
-function isOwn(type: Type, target: Type | undefined): boolean {
+function isTargetType(type: Type, target: Type | undefined): boolean {
   return target !== undefined && isSameConstant(unapply(type).head, unapply(target).head);
 }
 
-/** Learns the stages of a pattern's names, for a value of the target's own type. */
-export function learnStages(
+/** Records the stages of the names that a pattern binds, when it matches a value of the target's type. */
+export function recordStages(
   stages: Stages,
   declared: DeclaredTypes,
   target: Type | undefined,
-  { pattern, whole }: { readonly pattern: CorePattern; readonly whole: Size },
+  { pattern, stage }: { readonly pattern: CorePattern; readonly stage: RelativeSize },
 ): void {
   switch (pattern.tag) {
     case "bind":
-      stages.sizes.set(pattern.local.id, whole);
+      stages.sizes.set(pattern.local.id, stage);
       return;
     case "as":
-      stages.sizes.set(pattern.local.id, whole);
-      learnStages(stages, declared, target, { pattern: pattern.pattern, whole });
+      stages.sizes.set(pattern.local.id, stage);
+      recordStages(stages, declared, target, { pattern: pattern.pattern, stage });
       return;
     case "annotated":
-      learnStages(stages, declared, target, { pattern: pattern.pattern, whole });
+      recordStages(stages, declared, target, { pattern: pattern.pattern, stage });
       return;
     case "constructor":
-      learnFields(stages, declared, target, pattern);
+      recordFieldStages(stages, declared, target, pattern);
       return;
     default:
       return;
   }
 }
 
-function learnFields(
+function recordFieldStages(
   stages: Stages,
   declared: DeclaredTypes,
   target: Type | undefined,
   { ref, args }: Extract<CorePattern, { readonly tag: "constructor" }>,
 ): void {
-  const found = declared.constructor(ref);
+  const declaration = declared.constructor(ref);
   const head = target && unapply(target).head;
-  if (found === undefined || head?.tag !== "constant") return;
-  if (found.type.package !== head.package || found.type.name !== head.name) return;
-  for (const [index, { type }] of found.variant.fields.entries()) {
+  if (declaration === undefined || head?.tag !== "constant") return;
+  if (declaration.type.package !== head.package || declaration.type.name !== head.name) return;
+  for (const [index, { type }] of declaration.variant.fields.entries()) {
     const pattern = args[index];
     if (pattern === undefined) continue;
-    if (isOwn(type, target)) learnStages(stages, declared, target, { pattern, whole: "smaller" });
+    if (isTargetType(type, target))
+      recordStages(stages, declared, target, { pattern, stage: "smaller" });
     if (unwrapFunctionType(type) === undefined || pattern.tag !== "bind") continue;
     stages.functions.set(pattern.local.id, type);
   }
@@ -85,22 +86,26 @@ function unwrapFunctionType(type: Type): ReturnType<typeof asFunction> {
 }
 
 /** Returns the stage of an expression: of a name, or of a delayed value from a field. */
-export function getStage(stages: Stages, target: Type | undefined, expr: Expr): Size | undefined {
+export function getStage(
+  stages: Stages,
+  target: Type | undefined,
+  expr: Expr,
+): RelativeSize | undefined {
   const value = withoutTypes(expr);
   if (value.tag === "local") return stages.sizes.get(value.id);
   if (value.tag !== "apply") return undefined;
   const fn = getFieldFunctionType(stages, value);
   const [argument] = value.args;
   if (fn === undefined || argument === undefined || !isUnit(argument)) return undefined;
-  return isThunkOf(fn.params) && isOwn(fn.result, target) ? "smaller" : undefined;
+  return isThunkOf(fn.params) && isTargetType(fn.result, target) ? "smaller" : undefined;
 }
 
 type Apply = ExprOf<"apply">;
 
-/** Returns the declared type of what is called, when that is a function found in a field. */
+/** Returns the declared type of the callee, if the callee is a function taken from a field. */
 function getFieldFunctionType(stages: Stages, { fn }: Apply): ReturnType<typeof asFunction> {
-  const called = withoutTypes(fn);
-  const type = called.tag === "local" ? stages.functions.get(called.id) : undefined;
+  const callee = withoutTypes(fn);
+  const type = callee.tag === "local" ? stages.functions.get(callee.id) : undefined;
   return type && unwrapFunctionType(type);
 }
 
@@ -116,6 +121,8 @@ export function findContinuations(
   const fn = getFieldFunctionType(stages, apply);
   return fn?.params.map((param) => {
     const continuation = unwrapFunctionType(param);
-    return continuation === undefined ? [] : continuation.params.map((it) => isOwn(it, target));
+    return continuation === undefined
+      ? []
+      : continuation.params.map((it) => isTargetType(it, target));
   });
 }

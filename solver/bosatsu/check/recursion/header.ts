@@ -38,7 +38,7 @@ export function enterRecursion(
     return undefined;
   }
   const targets = parseTargets(context, definition, match, form);
-  const tuple = tupleItems(match.scrutinee) !== undefined;
+  const tuple = getTupleItems(match.scrutinee) !== undefined;
   definition.recursion = { form, region, tuple, targets: targets ?? [] };
   if (targets === undefined) {
     definition.failed = true;
@@ -55,9 +55,9 @@ function parseTargets(
   form: RecurForm,
 ): readonly RecursionTarget[] | undefined {
   const def = definition.written;
-  const params = definition.groups.flat().flatMap(({ local }) => writtenName(local.name));
+  const params = definition.groups.flat().flatMap(({ local }) => omitGeneratedName(local.name));
   const targets: RecursionTarget[] = [];
-  for (const expr of tupleItems(scrutinee) ?? [scrutinee]) {
+  for (const expr of getTupleItems(scrutinee) ?? [scrutinee]) {
     const name = withoutTypes(expr);
     if (name.tag !== "local" && name.tag !== "global") {
       context.report(expr.region, { code: "RecurTargetInvalid", form, def, params });
@@ -82,11 +82,11 @@ function parseTargets(
 }
 
 /** Drops generated names, which begin with `_`. */
-function writtenName(name: string): readonly string[] {
+function omitGeneratedName(name: string): readonly string[] {
   return name.startsWith("_") ? [] : [name];
 }
 
-function tupleItems(scrutinee: Expr): readonly Expr[] | undefined {
+function getTupleItems(scrutinee: Expr): readonly Expr[] | undefined {
   const value = withoutTypes(scrutinee);
   if (value.tag !== "apply") return undefined;
   const fn = withoutTypes(value.fn);
@@ -126,7 +126,7 @@ function createTarget(
  * Splits a branch's pattern into one column per target, for each alternative. A pattern that binds the
  * whole tuple has no columns.
  */
-export function targetColumns(
+export function splitTargetColumns(
   { tuple }: Recursion,
   pattern: CorePattern,
 ): readonly (readonly CorePattern[])[] {

@@ -11,10 +11,10 @@ function isAccepted(program: string): boolean {
 
 /** A sum `a * n + b * m + c`, divided by `by` when that is not 1. */
 type Sum = { readonly n: number; readonly m: number; readonly plus: number; readonly by: number };
-type Test = { readonly left: Sum; readonly is: "LT" | "EQ" | "GT" | "LT | EQ" | "EQ | GT" };
+type Condition = { readonly left: Sum; readonly is: "LT" | "EQ" | "GT" | "LT | EQ" | "EQ | GT" };
 type Branch = {
   readonly pattern: number | undefined;
-  readonly tests: readonly Test[];
+  readonly tests: readonly Condition[];
   readonly joined: "and" | "or";
   readonly next: Sum | undefined;
 };
@@ -43,8 +43,8 @@ function formatSum({ n, m, plus, by }: Sum): string {
   return by === 1 ? total : `div(${total}, ${by})`;
 }
 
-function evaluateSum({ n, m, plus, by }: Sum, at: { n: number; m: number }): number {
-  const total = n * at.n + m * at.m + plus;
+function evaluateSum({ n, m, plus, by }: Sum, point: { n: number; m: number }): number {
+  const total = n * point.n + m * point.m + plus;
   return by === 1 ? total : Math.floor(total / by);
 }
 
@@ -54,15 +54,15 @@ function formatBranch({ pattern, tests, joined, next }: Branch): string {
     (rest, it) => (rest === "" ? it : `${joined}(${it}, ${rest})`),
     "",
   );
-  const when = guard === "" ? "" : ` if ${guard}`;
+  const guardText = guard === "" ? "" : ` if ${guard}`;
   const body = next === undefined ? "m" : `f(${formatSum(next)}, m)`;
-  return `    case ${pattern ?? "_"}${when}: ${body}`;
+  return `    case ${pattern ?? "_"}${guardText}: ${body}`;
 }
 
-function applies({ pattern, tests, joined }: Branch, at: { n: number; m: number }): boolean {
-  if (pattern !== undefined && pattern !== at.n) return false;
+function applies({ pattern, tests, joined }: Branch, point: { n: number; m: number }): boolean {
+  if (pattern !== undefined && pattern !== point.n) return false;
   const holds = tests.map(({ left, is }) => {
-    const value = evaluateSum(left, at);
+    const value = evaluateSum(left, point);
     const outcomes = ["LT", "EQ", "GT"];
     return is.split(" | ").includes(outcomes[Math.sign(value) + 1] ?? "");
   });
@@ -74,7 +74,7 @@ const numbers = Array.from({ length: 41 }, (_, index) => index - 20);
 const points = numbers.flatMap((n) => numbers.map((m) => ({ n, m })));
 
 test("property: an accepted recursion on Int passes a smaller, non-negative argument", () => {
-  const outcome = { accepted: 0, refused: 0, refusedThoughRight: 0 };
+  const outcome = { accepted: 0, rejected: 0, falselyRejected: 0 };
   fc.assert(
     fc.property(fc.array(branch, { minLength: 1, maxLength: 3 }), (branches) => {
       const program = [
@@ -83,23 +83,23 @@ test("property: an accepted recursion on Int passes a smaller, non-negative argu
         ...branches.map(formatBranch),
         "    case _: m",
       ].join("\n");
-      const right = points.every((at) => {
-        const taken = branches.find((it) => applies(it, at));
-        if (taken?.next === undefined) return true;
-        const next = evaluateSum(taken.next, at);
-        return next >= 0 && next < at.n;
+      const isDecreasing = points.every((point) => {
+        const takenBranch = branches.find((it) => applies(it, point));
+        if (takenBranch?.next === undefined) return true;
+        const next = evaluateSum(takenBranch.next, point);
+        return next >= 0 && next < point.n;
       });
       if (isAccepted(program)) {
         outcome.accepted += 1;
-        expect(right, program).toBe(true);
+        expect(isDecreasing, program).toBe(true);
       } else {
-        outcome.refused += 1;
-        if (right) outcome.refusedThoughRight += 1;
+        outcome.rejected += 1;
+        if (isDecreasing) outcome.falselyRejected += 1;
       }
     }),
     { numRuns: 500, seed: 9 },
   );
-  expect(outcome.refusedThoughRight).toBe(0);
+  expect(outcome.falselyRejected).toBe(0);
   expect(outcome.accepted).toBeGreaterThan(80);
-  expect(outcome.refused).toBeGreaterThan(80);
+  expect(outcome.rejected).toBeGreaterThan(80);
 });

@@ -7,7 +7,7 @@ import { describeFact, describeSum } from "../arithmetic/formula-text.ts";
 import type { LinearSum, Solution } from "../arithmetic/linear.ts";
 import { asConstant, evaluateSum, linearConstant, minus } from "../arithmetic/linear.ts";
 import { getBranchFacts, lower } from "../arithmetic/lower.ts";
-import type { Frame, Lowering } from "../arithmetic/lowering.ts";
+import type { LoweringFrame, LoweringState } from "../arithmetic/lowering.ts";
 import { resetBudget } from "../arithmetic/lowering.ts";
 import { asInt } from "../arithmetic/symbol.ts";
 
@@ -37,31 +37,35 @@ type IntProofFailure = {
  * path to a recursive call. Assumes nothing about the target's sign.
  */
 export function proveIntDecrease(
-  lowering: Lowering,
-  frame: Frame,
+  lowering: LoweringState,
+  frame: LoweringFrame,
   call: { readonly argument: Expr; readonly target: Expr; readonly path: readonly PathStep[] },
 ): IntComparison {
   resetBudget(lowering);
   const target = asInt(lower(lowering, frame, call.target));
   const argument = asInt(lower(lowering, frame, call.argument));
-  const { laws, names } = lowering.variables;
+  const { axioms, names } = lowering.variables;
   if (target === undefined || argument === undefined) {
-    return { tag: "other", why: notExpressible(call.argument) };
+    return { tag: "other", why: createNotExpressibleFailure(call.argument) };
   }
   const facts = call.path.flatMap((step) => getBranchFacts(lowering, frame, step.match, step));
   const zero = linearConstant(0n);
-  const smaller = prove(facts, and(atLeast(argument, zero), lessThan(argument, target)), laws);
-  if (smaller.tag === "proved" || areContradictory(facts, laws)) return { tag: "smaller" };
-  const same = prove(facts, and(atLeast(argument, zero), equal(argument, target)), laws);
-  if (same.tag === "proved") return { tag: "equal" };
-  if (!isNamed(argument, names, laws)) {
-    return { tag: "other", why: notExpressible(call.argument) };
+  const decreaseProof = prove(
+    facts,
+    and(atLeast(argument, zero), lessThan(argument, target)),
+    axioms,
+  );
+  if (decreaseProof.tag === "proved" || areContradictory(facts, axioms)) return { tag: "smaller" };
+  const equalityProof = prove(facts, and(atLeast(argument, zero), equal(argument, target)), axioms);
+  if (equalityProof.tag === "proved") return { tag: "equal" };
+  if (!isNamed(argument, names, axioms)) {
+    return { tag: "other", why: createNotExpressibleFailure(call.argument) };
   }
-  const failure = describeFailure({ argument, target, facts, names }, smaller.counterexample);
+  const failure = describeFailure({ argument, target, facts, names }, decreaseProof.counterexample);
   return { tag: "other", why: failure };
 }
 
-function notExpressible(argument: Expr): IntProofFailure {
+function createNotExpressibleFailure(argument: Expr): IntProofFailure {
   return {
     why: "not-expressible",
     unfollowed: findNonlinearOperation(argument),
@@ -88,9 +92,9 @@ function findNonlinearOperation(argument: Expr): string | undefined {
 function isNamed(
   { terms }: LinearSum,
   names: ReadonlyMap<string, string>,
-  laws: ReadonlyMap<string, Formula>,
+  axioms: ReadonlyMap<string, Formula>,
 ): boolean {
-  return [...terms.keys()].every((name) => names.has(name) || laws.has(name));
+  return [...terms.keys()].every((name) => names.has(name) || axioms.has(name));
 }
 
 type FailedProof = {
@@ -107,18 +111,19 @@ function describeFailure(
   { argument, target, facts, names }: FailedProof,
   solution: Solution | undefined,
 ): IntProofFailure {
-  const known = facts.flatMap((fact) => describeFact(fact, names) ?? []);
+  const factTexts = facts.flatMap((fact) => describeFact(fact, names) ?? []);
   return {
     why: "not-proved",
     unfollowed: undefined,
     argument: describeSum(argument, names) ?? "",
-    known: [...new Set(known)].slice(-listedFactsMax),
-    counterexample: solution === undefined ? [] : namedValues([target, argument], solution, names),
+    known: [...new Set(factTexts)].slice(-listedFactsMax),
+    counterexample:
+      solution === undefined ? [] : listNamedValues([target, argument], solution, names),
     fails: solution === undefined ? undefined : findViolatedCondition(argument, target, solution),
   };
 }
 
-function namedValues(
+function listNamedValues(
   sums: readonly LinearSum[],
   solution: Solution,
   names: ReadonlyMap<string, string>,

@@ -4,29 +4,29 @@ import { describe, expect, test } from "vitest";
 import { runCheck } from "../checked.testing.ts";
 import { checkRecursion } from "./recursion.ts";
 
-type Program = { readonly head: string; readonly text: string };
+type Program = { readonly heading: string; readonly text: string };
 
-/** The programs of a file, each with the line `# ...` above it. */
+/** Reads the programs in a fixture file, each with the `# ...` heading above it. */
 function readPrograms(file: string): readonly Program[] {
   const path = join(import.meta.dirname, "../../cases/recursion", file);
   const parts = readFileSync(path, "utf8").split(/^# (.*)\n/m);
   const programs: Program[] = [];
-  for (let at = 1; at < parts.length; at += 2) {
-    programs.push({ head: parts[at] ?? "", text: (parts[at + 1] ?? "").trimEnd() });
+  for (let index = 1; index < parts.length; index += 2) {
+    programs.push({ heading: parts[index] ?? "", text: (parts[index + 1] ?? "").trimEnd() });
   }
   return programs;
 }
 
 describe("accepted recursions", () => {
-  for (const { head, text } of readPrograms("accepted.programs")) {
-    test(head, () => expect(runCheck(checkRecursion, text)).toEqual([]));
+  for (const { heading, text } of readPrograms("accepted.programs")) {
+    test(heading, () => expect(runCheck(checkRecursion, text)).toEqual([]));
   }
 });
 
 describe("rejected recursions", () => {
-  for (const [index, { head, text }] of readPrograms("refused.programs").entries()) {
-    test(`${index + 1}: ${head}`, () => {
-      expect(runCheck(checkRecursion, text).join(", ")).toBe(head);
+  for (const [index, { heading, text }] of readPrograms("refused.programs").entries()) {
+    test(`${index + 1}: ${heading}`, () => {
+      expect(runCheck(checkRecursion, text).join(", ")).toBe(heading);
     });
   }
 });

@@ -5,11 +5,11 @@ import type { ProblemData } from "../../tree/problem.ts";
 import type { RecurForm } from "../../tree/problem-check.ts";
 import type { Region } from "../../tree/source.ts";
 import type { Type } from "../../tree/type.ts";
-import type { Frame, Lowering } from "../arithmetic/lowering.ts";
+import type { LoweringFrame, LoweringState } from "../arithmetic/lowering.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
 import type { Stages } from "./continuation.ts";
 import type { PathStep } from "./int-recursion.ts";
-import type { Size, SizeContext } from "./structural.ts";
+import type { RelativeSize, SizeContext } from "./structural.ts";
 import type { TrustedFunctions } from "./trusted.ts";
 
 // The state that the termination check carries through a def's body.
@@ -17,14 +17,14 @@ import type { TrustedFunctions } from "./trusted.ts";
 export type RecursionContext = {
   readonly checked: CheckedPackage;
   readonly declared: DeclaredTypes;
-  readonly lowering: Lowering;
-  readonly frame: Frame;
+  readonly lowering: LoweringState;
+  readonly frame: LoweringFrame;
   readonly trusted: TrustedFunctions;
   readonly report: (region: Region, data: ProblemData) => void;
 };
 
-/** How a def is mentioned from inside. */
-export type Self =
+/** How a def's body refers to the def itself. */
+export type SelfName =
   | { readonly tag: "local"; readonly id: LocalId }
   | { readonly tag: "global"; readonly package: string; readonly name: string };
 
@@ -38,7 +38,7 @@ export type RecursionTarget = {
   readonly expr: Expr;
   readonly type: Type | undefined;
   readonly isInt: boolean;
-  readonly sizes: Map<LocalId, Size>;
+  readonly sizes: Map<LocalId, RelativeSize>;
   readonly stages: Stages;
 };
 
@@ -63,7 +63,7 @@ export type RecursionError = { readonly region: Region; readonly data: ProblemDa
 /** A def while its body is walked. */
 export type Definition = {
   readonly written: string;
-  readonly self: Self;
+  readonly self: SelfName;
   /** One list for each group of parameters. */
   readonly groups: readonly (readonly Parameter[])[];
   recursion: Recursion | undefined;
@@ -76,14 +76,14 @@ export type Definition = {
 export type RecursionScope = {
   /** The defs around it, innermost last. */
   readonly definitions: readonly Definition[];
-  /** Whether its value is the value of the innermost def. */
+  /** Whether the expression is in tail position in the innermost def. */
   readonly tail: boolean;
   /** In a branch of the innermost def's recursion: the constructor of each target, if it is known. */
   readonly cases: readonly (ConstructorRef | undefined)[] | undefined;
   readonly path: Path | undefined;
 };
 
-/** The branches on the way here, innermost first. */
+/** The branches that enclose the expression, innermost first. */
 type Path = { readonly step: PathStep; readonly outer: Path | undefined };
 
 export const outerScope: RecursionScope = {
@@ -110,20 +110,20 @@ export function findMentionedDefinition(
   });
 }
 
-/** Returns the context in which `sizeOf` compares expressions with the target at position `at`. */
+/** Creates the context in which `getRelativeSize` compares expressions with the target at `targetIndex`. */
 export function createSizeContext(
   { checked, declared, trusted }: RecursionContext,
   scope: RecursionScope,
   target: RecursionTarget,
-  at: number,
+  targetIndex: number,
 ): SizeContext {
   const { sizes, type } = target;
-  const targetCase = scope.cases?.[at];
+  const targetCase = scope.cases?.[targetIndex];
   const { isForce } = trusted;
   return { checked, declared, isForce, sizes, targetType: type, targetCase };
 }
 
-export function pathSteps(scope: RecursionScope): readonly PathStep[] {
+export function listPathSteps(scope: RecursionScope): readonly PathStep[] {
   const steps: PathStep[] = [];
   for (let path = scope.path; path !== undefined; path = path.outer) steps.push(path.step);
   return steps;

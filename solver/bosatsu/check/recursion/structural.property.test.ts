@@ -14,17 +14,17 @@ type Value = {
 
 const values = new Map<string, Value>();
 
-function value(name: string, parts: readonly Value[]): Value {
+function internValue(name: string, parts: readonly Value[]): Value {
   const key = `${name} ${parts.map(({ id }) => id).join(" ")}`;
   const size = parts.reduce((sum, part) => sum + part.size, 1);
-  const known = values.get(key) ?? { id: values.size, name, parts, size };
-  values.set(key, known);
-  return known;
+  const interned = values.get(key) ?? { id: values.size, name, parts, size };
+  values.set(key, interned);
+  return interned;
 }
 
 type Term = { readonly name: string; readonly parts: readonly Term[] };
 
-/** In a pattern a term without parts that is no constructor is a name, or `_`. */
+/** Generates terms. In a pattern, a leaf that is not a constructor is a variable or `_`. */
 function termArbitrary(leaf: fc.Arbitrary<Term>, leaves: number): fc.Arbitrary<Term> {
   const { term } = fc.letrec<{ term: Term }>((tie) => ({
     term: fc.oneof(
@@ -48,7 +48,7 @@ type Step = {
   readonly calls: readonly (readonly [Term, Term])[];
 };
 
-/** Names are `x0`, `x1`, ... in the order in which the patterns bind them; `_` stands for a name to come. */
+/** Each `_` is a placeholder that `assignNames` replaces with a variable, numbered in binding order. */
 const pattern = termArbitrary(fc.constant({ name: "_", parts: [] }), 1);
 const argument = termArbitrary(
   fc.nat({ max: 9 }).map((index) => ({ name: `x${index}`, parts: [] })),
@@ -69,24 +69,24 @@ type NamedStep = {
 /** Assigns the names in a step, so that each argument is a name in scope. */
 function assignNames({ patterns, inner, calls }: Step): NamedStep {
   const names = ["a", "b"];
-  const named = (term: Term): Term => {
-    if (term.name !== "_") return { ...term, parts: term.parts.map(named) };
+  const nameWildcards = (term: Term): Term => {
+    if (term.name !== "_") return { ...term, parts: term.parts.map(nameWildcards) };
     const name = `x${names.length}`;
     names.push(name);
     return { name, parts: [] };
   };
-  const outer = patterns.map(named);
-  const chosen = inner && names[inner.name % names.length];
-  const within =
-    inner === undefined || chosen === undefined
+  const outer = patterns.map(nameWildcards);
+  const scrutineeName = inner && names[inner.name % names.length];
+  const namedInner =
+    inner === undefined || scrutineeName === undefined
       ? undefined
-      : { name: chosen, pattern: named(inner.pattern) };
-  const bound = (term: Term): Term => {
+      : { name: scrutineeName, pattern: nameWildcards(inner.pattern) };
+  const resolveNames = (term: Term): Term => {
     const index = /^x(\d)$/.exec(term.name)?.[1];
-    if (index === undefined) return { ...term, parts: term.parts.map(bound) };
+    if (index === undefined) return { ...term, parts: term.parts.map(resolveNames) };
     return { name: names[Number(index) % names.length] ?? "a", parts: [] };
   };
-  return { patterns: outer, inner: within, calls: calls.map((args) => args.map(bound)) };
+  return { patterns: outer, inner: namedInner, calls: calls.map((args) => args.map(resolveNames)) };
 }
 
 function formatTerm({ name, parts }: Term): string {
@@ -94,7 +94,7 @@ function formatTerm({ name, parts }: Term): string {
 }
 
 function formatStep({ patterns, inner, calls }: NamedStep, targets: readonly number[]): string {
-  const columns = patterns.map(formatTerm).filter((_, at) => targets.includes(at));
+  const columns = patterns.map(formatTerm).filter((_, index) => targets.includes(index));
   const pattern = columns.length === 1 ? columns[0] : `(${columns.join(", ")})`;
   const callTexts = calls.map((args) => `f(${args.map(formatTerm).join(", ")})`);
   const body = callTexts.reduceRight((rest, call) => `D(${call}, ${rest})`, "Z");
@@ -108,42 +108,42 @@ type Names = ReadonlyMap<string, Value>;
 function bind({ name, parts }: Term, actual: Value, names: Names): Names | undefined {
   if (name.startsWith("x")) return new Map(names).set(name, actual);
   if (name !== actual.name) return undefined;
-  return parts.reduce<Names | undefined>((all, part, at) => {
-    const inside = actual.parts[at];
-    return all && inside && bind(part, inside, all);
+  return parts.reduce<Names | undefined>((all, part, index) => {
+    const actualPart = actual.parts[index];
+    return all && actualPart && bind(part, actualPart, all);
   }, names);
 }
 
 function build({ name, parts }: Term, names: Names): Value {
   return (
     names.get(name) ??
-    value(
+    internValue(
       name,
       parts.map((part) => build(part, names)),
     )
   );
 }
 
-/** The calls that a call leads to. */
-function calls(
+/** Returns the recursive calls that one call makes directly. */
+function getNextCalls(
   steps: readonly NamedStep[],
   targets: readonly number[],
   [a, b]: Call,
 ): readonly Call[] {
-  for (const { patterns, inner, calls: callTexts } of steps) {
+  for (const { patterns, inner, calls: callArguments } of steps) {
     const start: Names | undefined = new Map([
       ["a", a],
       ["b", b],
     ]);
-    const matched = targets.reduce<Names | undefined>((names, at) => {
-      const pattern = patterns[at];
-      return names && pattern && bind(pattern, at === 0 ? a : b, names);
+    const matched = targets.reduce<Names | undefined>((names, index) => {
+      const pattern = patterns[index];
+      return names && pattern && bind(pattern, index === 0 ? a : b, names);
     }, start);
     if (matched === undefined) continue;
     const actual = inner && matched.get(inner.name);
     const names = inner === undefined ? matched : actual && bind(inner.pattern, actual, matched);
     if (names === undefined) return [];
-    return callTexts.map(([left, right]) => {
+    return callArguments.map(([left, right]) => {
       if (left === undefined || right === undefined) throw new Error("a call has two arguments");
       return [build(left, names), build(right, names)] as const;
     });
@@ -152,35 +152,35 @@ function calls(
 }
 
 type Call = readonly [Value, Value];
-type Next = (call: Call) => readonly Call[];
+type NextCalls = (call: Call) => readonly Call[];
 
 /** More calls than this, or calls with more constructors, are treated as non-terminating. */
 const callsMax = 20_000;
 const sizeMax = 10_000;
 
-/** Whether each chain of calls ends, and no call comes back to itself. */
-function terminates(next: Next): boolean {
-  const done = new Map<string, boolean>();
-  const starts = small.flatMap((a) => small.map((b): Call => [a, b]));
-  return starts.every((start) => terminatesFrom(start, next, done));
+/** Returns whether every chain of calls from a small starting value ends without repeating a call. */
+function terminates(next: NextCalls): boolean {
+  const visited = new Map<string, boolean>();
+  const starts = smallValues.flatMap((a) => smallValues.map((b): Call => [a, b]));
+  return starts.every((start) => terminatesFrom(start, next, visited));
 }
 
-/** `done` has the calls that were entered, and whether they were left. */
-function terminatesFrom(start: Call, next: Next, done: Map<string, boolean>): boolean {
-  const stack = [{ call: start, left: [start] }];
+/** Searches depth-first for an endless chain of calls. `visited` maps each entered call to whether it has returned. */
+function terminatesFrom(start: Call, next: NextCalls, visited: Map<string, boolean>): boolean {
+  const stack = [{ call: start, pending: [start] }];
   for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
-    const call = top.left.pop();
+    const call = top.pending.pop();
     if (call === undefined) {
-      done.set(toKey(top.call), true);
+      visited.set(toKey(top.call), true);
       stack.pop();
       continue;
     }
-    const left = done.get(toKey(call));
-    if (left === false || done.size > callsMax || call.some(({ size }) => size > sizeMax))
+    const isFinished = visited.get(toKey(call));
+    if (isFinished === false || visited.size > callsMax || call.some(({ size }) => size > sizeMax))
       return false;
-    if (left === true) continue;
-    done.set(toKey(call), false);
-    stack.push({ call, left: [...next(call)] });
+    if (isFinished === true) continue;
+    visited.set(toKey(call), false);
+    stack.push({ call, pending: [...next(call)] });
   }
   return true;
 }
@@ -189,16 +189,16 @@ function toKey([a, b]: Call): string {
   return `${a.id} ${b.id}`;
 }
 
-const zero = value("Z", []);
-const flat = [zero, value("S", [zero]), value("D", [zero, zero])];
-const small = [
-  ...flat,
-  ...flat.map((it) => value("S", [it])),
-  ...flat.flatMap((left) => flat.map((right) => value("D", [left, right]))),
+const zero = internValue("Z", []);
+const shallowValues = [zero, internValue("S", [zero]), internValue("D", [zero, zero])];
+const smallValues = [
+  ...shallowValues,
+  ...shallowValues.map((it) => internValue("S", [it])),
+  ...shallowValues.flatMap((left) => shallowValues.map((right) => internValue("D", [left, right]))),
 ];
 
 test("property: an accepted structural recursion terminates for every starting value", () => {
-  const outcome = { accepted: 0, endless: 0 };
+  const outcome = { accepted: 0, nonTerminating: 0 };
   const targets: fc.Arbitrary<readonly number[]> = fc.constantFrom([0], [1], [0, 1]);
   fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 2 }), targets, (steps, recurOn) => {
@@ -212,7 +212,7 @@ test("property: an accepted structural recursion terminates for every starting v
         };
       });
       const named = validSteps.map(assignNames);
-      const header = recurOn.map((at) => (at === 0 ? "a" : "b"));
+      const header = recurOn.map((index) => (index === 0 ? "a" : "b"));
       const program = [
         "enum N: Z, S(p: N), D(l: N, r: N)",
         "def f(a: N, b: N) -> N:",
@@ -220,14 +220,14 @@ test("property: an accepted structural recursion terminates for every starting v
         ...named.map((it) => formatStep(it, recurOn)),
         "    case _: Z",
       ].join("\n");
-      const endsAlways = terminates((at) => calls(named, recurOn, at));
-      if (!endsAlways) outcome.endless += 1;
+      const alwaysTerminates = terminates((call) => getNextCalls(named, recurOn, call));
+      if (!alwaysTerminates) outcome.nonTerminating += 1;
       if (!checkRecursion(checkStatements(program), predefOnly).every(isLint)) return;
       if (named.some((it) => it.calls.length > 0)) outcome.accepted += 1;
-      expect(endsAlways, program).toBe(true);
+      expect(alwaysTerminates, program).toBe(true);
     }),
     { numRuns: 600, seed: 9 },
   );
   expect(outcome.accepted).toBeGreaterThan(30);
-  expect(outcome.endless).toBeGreaterThan(60);
+  expect(outcome.nonTerminating).toBeGreaterThan(60);
 });

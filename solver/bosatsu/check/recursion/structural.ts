@@ -4,28 +4,28 @@ import { withoutTypes } from "../../tree/expr-children.ts";
 import type { Type } from "../../tree/type.ts";
 import { asFunction, predef, unapply } from "../../tree/type.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
-import { asDataType, fieldTypes, typeKey } from "../declared-types.ts";
+import { asDataType, getFieldTypes, typeKey } from "../declared-types.ts";
 
 /**
- * How a value compares with the target of a recursion. The order is the recursive path order on the
- * tree that one sees by taking data apart and by forcing what is delayed: a part is smaller than the
- * whole, and an earlier constructor of smaller parts is smaller than a later one. All such trees are
- * finite, since a type mentions itself in covariant places only.
+ * How a value compares with the target of a recursion. The order is the recursive path order on the tree obtained by
+ * destructuring data and forcing delayed values: a part is smaller than the whole, and an earlier constructor applied
+ * to smaller parts is smaller than a later constructor. All such trees are finite, because a type can mention itself
+ * only in covariant positions.
  */
-export type Size = "equal" | "smaller";
+export type RelativeSize = "equal" | "smaller";
 
 export type SizeContext = {
   readonly checked: CheckedPackage;
   readonly declared: DeclaredTypes;
   readonly isForce: (fn: Expr) => boolean;
-  readonly sizes: ReadonlyMap<LocalId, Size>;
+  readonly sizes: ReadonlyMap<LocalId, RelativeSize>;
   readonly targetType: Type | undefined;
   /** The target's constructor in this branch, if known. */
   readonly targetCase: ConstructorRef | undefined;
 };
 
 /** Returns the size of an expression relative to the target; `undefined` if unknown. */
-export function getRelativeSize(context: SizeContext, expr: Expr): Size | undefined {
+export function getRelativeSize(context: SizeContext, expr: Expr): RelativeSize | undefined {
   const value = withoutTypes(expr);
   switch (value.tag) {
     case "local":
@@ -45,15 +45,15 @@ const emptyList: ConstructorRef = { package: predef, name: "EmptyList" };
 
 type Apply = ExprOf<"apply">;
 
-function sizeOfCall(context: SizeContext, { fn, args }: Apply): Size | undefined {
-  const called = withoutTypes(fn);
+function sizeOfCall(context: SizeContext, { fn, args }: Apply): RelativeSize | undefined {
+  const callee = withoutTypes(fn);
   const [argument] = args;
-  if (called.tag === "constructor") return sizeOfConstructed(context, called.ref, args);
+  if (callee.tag === "constructor") return sizeOfConstructed(context, callee.ref, args);
   if (argument === undefined || args.length !== 1) return undefined;
-  if (context.isForce(called)) return getRelativeSize(context, argument) && "smaller";
-  if (called.tag !== "local" || !isUnit(argument)) return undefined;
+  if (context.isForce(callee)) return getRelativeSize(context, argument) && "smaller";
+  if (callee.tag !== "local" || !isUnit(argument)) return undefined;
   const type = context.checked.exprTypes.get(fn);
-  return isThunk(type) ? context.sizes.get(called.id) && "smaller" : undefined;
+  return isThunk(type) ? context.sizes.get(callee.id) && "smaller" : undefined;
 }
 
 export function isUnit(expr: Expr): boolean {
@@ -73,15 +73,15 @@ export function isThunkOf(params: readonly Type[]): boolean {
 }
 
 /**
- * Returns the size of `K(args)` where the target is known to be made with `C`: equal when both are the
- * same constructor without fields; smaller when `K` stands before `C`, each field of the target's own
- * type gets something smaller, and no other field can hold anything of that type.
+ * Returns the size of `K(args)` when the target is known to be built with constructor `C`. It is equal if both are the
+ * same constructor without fields. It is smaller if `K` is declared before `C`, each field of the target's type gets a
+ * smaller value, and no other field can contain that type.
  */
 function sizeOfConstructed(
   context: SizeContext,
   ref: ConstructorRef,
   args: readonly Expr[],
-): Size | undefined {
+): RelativeSize | undefined {
   const { declared, targetCase, targetType } = context;
   if (targetCase === undefined || targetType === undefined) return undefined;
   const declaration = declared.constructor(ref);
@@ -100,10 +100,10 @@ function sizeOfConstructed(
   const data = asDataType(declared, targetType);
   if (data?.declaration !== declaration.type) return undefined;
   const key = typeKey(targetType);
-  const fields = fieldTypes(data, declaration.variant);
-  const fits = fields.every((field, at) => {
+  const fields = getFieldTypes(data, declaration.variant);
+  const fits = fields.every((field, index) => {
     if (!mayContain(field, targetType)) return true;
-    const arg = args[at];
+    const arg = args[index];
     if (arg === undefined || typeKey(field) !== key) return false;
     const value = withoutTypes(arg);
     return value.tag === "local" && context.sizes.get(value.id) === "smaller";
@@ -111,9 +111,9 @@ function sizeOfConstructed(
   return fits ? "smaller" : undefined;
 }
 
-/** Returns whether a value of `type` may contain a value of `inside`. */
-function mayContain(type: Type, inside: Type): boolean {
-  const { head } = unapply(inside);
+/** Returns whether a value of `type` may contain a value of type `contained`. */
+function mayContain(type: Type, contained: Type): boolean {
+  const { head } = unapply(contained);
   const search = (it: Type): boolean => {
     switch (it.tag) {
       case "apply":
@@ -135,7 +135,10 @@ function mayContain(type: Type, inside: Type): boolean {
 }
 
 /** Returns the sizes of a pattern's names, for a value of this size. */
-export function getPatternSizes(pattern: CorePattern, size: Size): ReadonlyMap<LocalId, Size> {
+export function getPatternSizes(
+  pattern: CorePattern,
+  size: RelativeSize,
+): ReadonlyMap<LocalId, RelativeSize> {
   switch (pattern.tag) {
     case "wildcard":
     case "literal":
@@ -149,24 +152,26 @@ export function getPatternSizes(pattern: CorePattern, size: Size): ReadonlyMap<L
     case "constructor":
       return mergeSizes(pattern.args.map((arg) => getPatternSizes(arg, "smaller")));
     case "union":
-      return commonSizes(pattern.alternatives.map((it) => getPatternSizes(it, size)));
+      return intersectSizes(pattern.alternatives.map((it) => getPatternSizes(it, size)));
     case "list":
-      return listSizes(pattern, size);
+      return getListPatternSizes(pattern, size);
     case "string":
-      return stringSizes(pattern, size);
+      return getStringPatternSizes(pattern, size);
   }
 }
 
-function mergeSizes(parts: readonly ReadonlyMap<LocalId, Size>[]): ReadonlyMap<LocalId, Size> {
+function mergeSizes(
+  parts: readonly ReadonlyMap<LocalId, RelativeSize>[],
+): ReadonlyMap<LocalId, RelativeSize> {
   return new Map(parts.flatMap((part) => [...part]));
 }
 
 /** Returns the sizes that hold in every alternative. A mix of smaller and equal counts as equal. */
-export function commonSizes(
-  alternatives: readonly ReadonlyMap<LocalId, Size>[],
-): ReadonlyMap<LocalId, Size> {
+export function intersectSizes(
+  alternatives: readonly ReadonlyMap<LocalId, RelativeSize>[],
+): ReadonlyMap<LocalId, RelativeSize> {
   const [first, ...others] = alternatives;
-  const common = new Map<LocalId, Size>();
+  const common = new Map<LocalId, RelativeSize>();
   for (const [id, size] of first ?? []) {
     const sizes = [size, ...others.map((other) => other.get(id))];
     if (sizes.includes(undefined)) continue;
@@ -177,52 +182,61 @@ export function commonSizes(
 
 type PatternOf<Tag extends CorePattern["tag"]> = Extract<CorePattern, { readonly tag: Tag }>;
 
-/** A lone glob is the whole list. */
-function listSizes({ items }: PatternOf<"list">, size: Size): ReadonlyMap<LocalId, Size> {
-  const inside = items.length === 1 ? size : "smaller";
+/** Returns the sizes of the names in a list pattern. A glob on its own binds the whole list, so it is not smaller. */
+function getListPatternSizes(
+  { items }: PatternOf<"list">,
+  size: RelativeSize,
+): ReadonlyMap<LocalId, RelativeSize> {
+  const globSize = items.length === 1 ? size : "smaller";
   return mergeSizes(
     items.map((item) => {
       if (item.tag === "item") return getPatternSizes(item.pattern, "smaller");
-      return item.local === undefined ? new Map() : new Map([[item.local.id, inside]]);
+      return item.local === undefined ? new Map() : new Map([[item.local.id, globSize]]);
     }),
   );
 }
 
-/** A lone glob is the whole string; a character is no part of it of the same type. */
-function stringSizes({ parts }: PatternOf<"string">, size: Size): ReadonlyMap<LocalId, Size> {
-  const fixed = parts.filter((part) => part.tag !== "text" || part.text !== "");
-  const inside = fixed.length === 1 ? size : "smaller";
-  const sizes = new Map<LocalId, Size>();
+/**
+ * Returns the sizes of the globs in a string pattern. A glob on its own binds the whole string. A bound character is
+ * not a string, so it gets no size.
+ */
+function getStringPatternSizes(
+  { parts }: PatternOf<"string">,
+  size: RelativeSize,
+): ReadonlyMap<LocalId, RelativeSize> {
+  const nonEmptyParts = parts.filter((part) => part.tag !== "text" || part.text !== "");
+  const globSize = nonEmptyParts.length === 1 ? size : "smaller";
+  const sizes = new Map<LocalId, RelativeSize>();
   for (const part of parts) {
-    if (part.tag === "glob" && part.local !== undefined) sizes.set(part.local.id, inside);
+    if (part.tag === "glob" && part.local !== undefined) sizes.set(part.local.id, globSize);
   }
   return sizes;
 }
 
 /** Returns the constructor that a pattern matches, if all its alternatives agree. */
-export function matchedConstructor(pattern: CorePattern): ConstructorRef | undefined {
+export function getMatchedConstructor(pattern: CorePattern): ConstructorRef | undefined {
   switch (pattern.tag) {
     case "as":
     case "annotated":
-      return matchedConstructor(pattern.pattern);
+      return getMatchedConstructor(pattern.pattern);
     case "constructor":
       return pattern.ref;
     case "list":
-      return listCase(pattern);
+      return getListConstructor(pattern);
     case "union":
-      return commonCase(pattern.alternatives.map(matchedConstructor));
+      return getCommonConstructor(pattern.alternatives.map(getMatchedConstructor));
     default:
       return undefined;
   }
 }
 
-function listCase({ items }: PatternOf<"list">): ConstructorRef | undefined {
+function getListConstructor({ items }: PatternOf<"list">): ConstructorRef | undefined {
   if (items.length === 0) return emptyList;
-  const some = items.some(({ tag }) => tag === "item");
-  return some ? { package: predef, name: "NonEmptyList" } : undefined;
+  const hasItem = items.some(({ tag }) => tag === "item");
+  return hasItem ? { package: predef, name: "NonEmptyList" } : undefined;
 }
 
-export function commonCase(
+export function getCommonConstructor(
   refs: readonly (ConstructorRef | undefined)[],
 ): ConstructorRef | undefined {
   const [first] = refs;

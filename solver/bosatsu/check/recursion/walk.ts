@@ -14,24 +14,24 @@ import { predef, sameName } from "../../tree/type.ts";
 import type { Walk } from "../deep-walk.ts";
 import { checkRecursiveCall, checkSelfReference } from "./call.ts";
 import { concludeDefinition } from "./conclusion.ts";
-import { findContinuations, getStage, learnStages } from "./continuation.ts";
-import { enterRecursion, targetColumns } from "./header.ts";
+import { findContinuations, getStage, recordStages } from "./continuation.ts";
+import { enterRecursion, splitTargetColumns } from "./header.ts";
 import type {
   Definition,
   Recursion,
   RecursionContext,
   RecursionScope,
   RecursionTarget,
-  Self,
+  SelfName,
 } from "./scope.ts";
 import { createSizeContext, findMentionedDefinition, getInnermostDefinition } from "./scope.ts";
-import type { Size, SizeContext } from "./structural.ts";
+import type { RelativeSize, SizeContext } from "./structural.ts";
 import {
-  commonCase,
-  commonSizes,
+  getCommonConstructor,
+  getMatchedConstructor,
   getPatternSizes,
   getRelativeSize,
-  matchedConstructor,
+  intersectSizes,
 } from "./structural.ts";
 
 /** Walks an expression for the termination check: checks recursive calls, and records the sizes of names. */
@@ -76,7 +76,11 @@ export function* visit(context: RecursionContext, expr: Expr, scope: RecursionSc
 /** Checks a def, at the top level or inside another. */
 export function* visitDefinition(
   context: RecursionContext,
-  { written, self, value }: { readonly written: string; readonly self: Self; readonly value: Expr },
+  {
+    written,
+    self,
+    value,
+  }: { readonly written: string; readonly self: SelfName; readonly value: Expr },
   scope: RecursionScope,
 ): Walk {
   const { groups, matches, body } = splitDefinition(value);
@@ -134,11 +138,11 @@ function* visitBlock(
   for (const { local, value, def, region } of block.bindings) {
     checkShadows(context, scope, [{ ...local, region }]);
     if (def) {
-      const self: Self = { tag: "local", id: local.id };
+      const self: SelfName = { tag: "local", id: local.id };
       yield visitDefinition(context, { written: local.name, self, value }, scope);
     } else {
       yield visit(context, value, { ...scope, tail: false });
-      learn(context, scope, value, { tag: "bind", local, region });
+      recordPatternSizes(context, scope, value, { tag: "bind", local, region });
     }
   }
   yield visit(context, block.body, scope);
@@ -162,22 +166,23 @@ function checkShadows(
 // Calls
 
 function* visitApply(context: RecursionContext, apply: Apply, scope: RecursionScope): Walk {
-  const inside: RecursionScope = { ...scope, tail: false };
+  const innerScope: RecursionScope = { ...scope, tail: false };
   const { head, calls } = uncurry(apply);
   const definition = findMentionedDefinition(scope, head);
   if (definition !== undefined) {
     const groups = calls.map(({ args }) => args);
     checkRecursiveCall(context, scope, { definition, groups, region: apply.region });
-    for (const arg of groups.flat()) yield visit(context, arg, inside);
+    for (const arg of groups.flat()) yield visit(context, arg, innerScope);
     return;
   }
-  yield visit(context, head, inside);
+  yield visit(context, head, innerScope);
   for (const call of calls) {
-    learnBinder(context, scope, call);
-    const continued = markContinuationArguments(scope, call);
+    recordBindParameterSize(context, scope, call);
+    const selfContinuations = markContinuationArguments(scope, call);
     for (const [index, arg] of call.args.entries()) {
-      if (continued.has(index)) checkSelfReference(scope, arg, continued.get(index));
-      else yield visit(context, arg, inside);
+      if (selfContinuations.has(index))
+        checkSelfReference(scope, arg, selfContinuations.get(index));
+      else yield visit(context, arg, innerScope);
     }
   }
 }
@@ -195,49 +200,55 @@ function uncurry(apply: Apply): { readonly head: Expr; readonly calls: readonly 
   return { head, calls: calls.reverse() };
 }
 
-/** `flat_map(e, x -> ...)` gives its lambda what `e` holds. */
-function learnBinder(context: RecursionContext, scope: RecursionScope, { fn, args }: Apply): void {
+/** Records that `x` in `flat_map(e, x -> ...)` is smaller if `e` has a known size, because `x` is the value inside `e`. */
+function recordBindParameterSize(
+  context: RecursionContext,
+  scope: RecursionScope,
+  { fn, args }: Apply,
+): void {
   const [value, binder] = args;
   if (value === undefined || binder === undefined || !context.trusted.isBind(fn)) return;
   const lambda = withoutTypes(binder);
   const [param] = lambda.tag === "lambda" ? lambda.params : [];
   if (param === undefined) return;
-  for (const [target, question] of getSizeContexts(context, scope)) {
-    if (getRelativeSize(question, value) !== undefined) target.sizes.set(param.local.id, "smaller");
+  for (const [target, sizeContext] of getSizeContexts(context, scope)) {
+    if (getRelativeSize(sizeContext, value) !== undefined)
+      target.sizes.set(param.local.id, "smaller");
   }
 }
 
 /**
- * Handles a call of a function from a field. Marks the parameters of lambda arguments as smaller, and
- * returns the arguments that are the def itself, each with its parameters that get smaller.
+ * Handles a call to a function taken from a field. For a lambda argument, marks the parameters that receive smaller
+ * values. For an argument that is the def itself, returns those parameters by argument index.
  */
 function markContinuationArguments(
   scope: RecursionScope,
   apply: Apply,
 ): ReadonlyMap<number, readonly boolean[]> {
   const definition = getInnermostDefinition(scope);
-  const [target, another] = definition?.recursion?.targets ?? [];
-  if (target === undefined || another !== undefined || scope.cases === undefined) return new Map();
+  const [target, extraTarget] = definition?.recursion?.targets ?? [];
+  if (target === undefined || extraTarget !== undefined || scope.cases === undefined)
+    return new Map();
   const mentions = new Map<number, readonly boolean[]>();
   const smaller = findContinuations(target.stages, target.type, apply) ?? [];
   for (const [index, arg] of apply.args.entries()) {
     const params = smaller[index] ?? [];
     if (findMentionedDefinition(scope, arg) === definition && params.includes(true))
       mentions.set(index, params);
-    else learnContinuation(target, arg, params);
+    else recordContinuationStages(target, arg, params);
   }
   return mentions;
 }
 
-function learnContinuation(
+function recordContinuationStages(
   { stages }: RecursionTarget,
   arg: Expr,
   smaller: readonly boolean[],
 ): void {
   const lambda = withoutTypes(arg);
   if (lambda.tag !== "lambda" || lambda.params.length !== smaller.length) return;
-  for (const [at, { local }] of lambda.params.entries()) {
-    if (smaller[at] === true) stages.sizes.set(local.id, "smaller");
+  for (const [index, { local }] of lambda.params.entries()) {
+    if (smaller[index] === true) stages.sizes.set(local.id, "smaller");
   }
 }
 
@@ -256,17 +267,17 @@ function* visitMatch(
   if (entered === undefined) yield visit(context, scrutinee, { ...scope, tail: false });
   for (const [index, branch] of branches.entries()) {
     checkShadows(context, scope, getPatternLocals(branch.pattern));
-    const inside: RecursionScope =
+    const innerScope: RecursionScope =
       entered === undefined
         ? scope
-        : { ...scope, cases: learnTargets(context, entered.recursion, branch) };
-    if (entered === undefined) learn(context, scope, scrutinee, branch.pattern);
-    const at = (inGuard: boolean): RecursionScope => ({
-      ...inside,
+        : { ...scope, cases: recordTargetSizes(context, entered.recursion, branch) };
+    if (entered === undefined) recordPatternSizes(context, scope, scrutinee, branch.pattern);
+    const createBranchScope = (inGuard: boolean): RecursionScope => ({
+      ...innerScope,
       path: { step: { match, branch: index, inGuard }, outer: scope.path },
     });
-    yield visitGuard(context, branch.guard, { ...at(true), tail: false });
-    yield visit(context, branch.body, at(false));
+    yield visitGuard(context, branch.guard, { ...createBranchScope(true), tail: false });
+    yield visit(context, branch.body, createBranchScope(false));
   }
 }
 
@@ -282,54 +293,55 @@ function* visitGuard(
   }
   yield visit(context, guard.value, scope);
   checkShadows(context, scope, getPatternLocals(guard.pattern));
-  learn(context, scope, guard.value, guard.pattern);
+  recordPatternSizes(context, scope, guard.value, guard.pattern);
   yield visitGuard(context, guard.guard, scope);
 }
 
 /** Records the sizes of the names in a `recur` branch, and returns each target's constructor. */
-function learnTargets(
+function recordTargetSizes(
   { declared }: RecursionContext,
   recursion: Recursion,
   { pattern }: CoreBranch,
 ): RecursionScope["cases"] {
-  const alternatives = targetColumns(recursion, pattern);
-  return recursion.targets.map((target, at) => {
-    const column = alternatives.map((columns) => columns[at]);
+  const alternatives = splitTargetColumns(recursion, pattern);
+  return recursion.targets.map((target, index) => {
+    const column = alternatives.map((columns) => columns[index]);
     const sizes = column.map((it) => (it === undefined ? noSizes : getPatternSizes(it, "equal")));
-    for (const [id, size] of commonSizes(sizes)) target.sizes.set(id, size);
+    for (const [id, size] of intersectSizes(sizes)) target.sizes.set(id, size);
     const [only] = column;
     if (only !== undefined && column.length === 1) {
-      learnStages(target.stages, declared, target.type, { pattern: only, whole: "equal" });
+      recordStages(target.stages, declared, target.type, { pattern: only, stage: "equal" });
     }
-    return commonCase(column.map((it) => it && matchedConstructor(it)));
+    return getCommonConstructor(column.map((it) => it && getMatchedConstructor(it)));
   });
 }
 
-const noSizes: ReadonlyMap<LocalId, Size> = new Map();
+const noSizes: ReadonlyMap<LocalId, RelativeSize> = new Map();
 
 /** Records the sizes of a pattern's names, if the matched value has a known size. */
-function learn(
+function recordPatternSizes(
   context: RecursionContext,
   scope: RecursionScope,
   value: Expr,
   pattern: CorePattern,
 ): void {
-  for (const [target, question] of getSizeContexts(context, scope)) {
-    const valueSize = getRelativeSize(question, value);
-    const parts = valueSize === undefined ? tupleParts(value, pattern) : [{ value, pattern }];
+  for (const [target, sizeContext] of getSizeContexts(context, scope)) {
+    const valueSize = getRelativeSize(sizeContext, value);
+    const parts = valueSize === undefined ? splitTupleMatch(value, pattern) : [{ value, pattern }];
     for (const part of parts) {
-      const size = getRelativeSize(question, part.value);
+      const size = getRelativeSize(sizeContext, part.value);
       if (size === undefined) continue;
-      for (const [id, found] of getPatternSizes(part.pattern, size)) target.sizes.set(id, found);
+      for (const [id, localSize] of getPatternSizes(part.pattern, size))
+        target.sizes.set(id, localSize);
     }
     const stage = getStage(target.stages, target.type, value);
     if (stage === undefined) continue;
-    learnStages(target.stages, context.declared, target.type, { pattern, whole: stage });
+    recordStages(target.stages, context.declared, target.type, { pattern, stage });
   }
 }
 
-/** `(a, b)` matched with `(p, q)` is `a` matched with `p` and `b` with `q`. */
-function tupleParts(
+/** Splits a match of `(a, b)` against `(p, q)` into `a` against `p` and `b` against `q`. */
+function splitTupleMatch(
   value: Expr,
   pattern: CorePattern,
 ): readonly { readonly value: Expr; readonly pattern: CorePattern }[] {
@@ -339,13 +351,13 @@ function tupleParts(
   const fn = withoutTypes(bareValue.fn);
   if (fn.tag !== "constructor" || !sameName(fn.ref, ref)) return [];
   if (ref.package !== predef || !ref.name.startsWith("Tuple")) return [];
-  return bareValue.args.flatMap((arg, at) => {
-    const part = pattern.args[at];
+  return bareValue.args.flatMap((arg, index) => {
+    const part = pattern.args[index];
     return part === undefined ? [] : [{ value: arg, pattern: part }];
   });
 }
 
-/** Returns the targets of the enclosing `recur`, each with its context for `sizeOf`. */
+/** Returns the targets of the enclosing `recur`, each with its context for `getRelativeSize`. */
 function getSizeContexts(
   context: RecursionContext,
   scope: RecursionScope,
@@ -353,6 +365,6 @@ function getSizeContexts(
   if (scope.cases === undefined) return [];
   const targets = getInnermostDefinition(scope)?.recursion?.targets ?? [];
   return targets.map(
-    (target, at) => [target, createSizeContext(context, scope, target, at)] as const,
+    (target, index) => [target, createSizeContext(context, scope, target, index)] as const,
   );
 }

@@ -12,7 +12,7 @@ import { applyType, constant, predef } from "../../tree/type.ts";
 
 const region = { start: 0, end: 0 };
 
-/** `data("Option", ["a"], { None: [], Some: [variable("a")] })`, in Predef. */
+/** Declares a data type in Predef, as in `data("Option", ["a"], { None: [], Some: [variable("a")] })`. */
 export function data(
   name: string,
   params: readonly string[],
@@ -29,8 +29,8 @@ export function data(
         name: variant,
         typeName: name,
         index,
-        fields: fields.map((type, at) => ({
-          name: `field${at}`,
+        fields: fields.map((type, fieldIndex) => ({
+          name: `field${fieldIndex}`,
           type,
           default: undefined,
           region,
@@ -76,7 +76,7 @@ export const standardTypes: readonly TypeDeclaration[] = [
   data("Unit", [], { Unit: [] }),
 ];
 
-export const wild: CorePattern = { tag: "wildcard", region };
+export const wildcard: CorePattern = { tag: "wildcard", region };
 
 export function int(value: number): CorePattern {
   return { tag: "literal", literal: { tag: "int", value: BigInt(value) }, region };

@@ -2,9 +2,9 @@ import type { ConstructorDeclaration } from "../../tree/core.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import { asFunction, predef, unapply } from "../../tree/type.ts";
 import type { DataType, DeclaredTypes } from "../declared-types.ts";
-import { asDataType, fieldTypes, getConstructors, typeKey } from "../declared-types.ts";
+import { asDataType, getConstructors, getFieldTypes, typeKey } from "../declared-types.ts";
 
-/** Whether a type has values. Only `uninhabited` is ever acted upon. */
+/** Whether a type has values. Callers treat `unknown` like `inhabited`. */
 export type Inhabitedness = "inhabited" | "uninhabited" | "unknown";
 
 /** Beyond this many steps, or this nesting depth, the answer is `unknown`, because recursive types can grow. */
@@ -19,7 +19,7 @@ const hostTypes: ReadonlySet<string> = new Set(["Int", "Float64", "String", "Cha
 type Search = {
   readonly declared: DeclaredTypes;
   /** The types being visited. A value of one of these would need a smaller value of the same type first. */
-  readonly open: Set<string>;
+  readonly visiting: Set<string>;
   /** The current assumption for each quantified variable. */
   readonly assumed: ReadonlyMap<string, Inhabitedness>;
   readonly steps: { left: number };
@@ -31,7 +31,7 @@ type Search = {
  */
 export function checkInhabited(declared: DeclaredTypes, type: Type): Inhabitedness {
   const steps = { left: stepsMax };
-  return search({ declared, open: new Set(), assumed: new Map(), steps }, type);
+  return search({ declared, visiting: new Set(), assumed: new Map(), steps }, type);
 }
 
 function search(context: Search, type: Type): Inhabitedness {
@@ -44,17 +44,17 @@ function search(context: Search, type: Type): Inhabitedness {
     case "meta":
       return "unknown";
     case "forall":
-      return all(underQuantifier(context, type.vars, type.body));
+      return all(searchQuantified(context, type.vars, type.body));
     case "exists":
-      return any(underQuantifier(context, type.vars, type.body));
+      return any(searchQuantified(context, type.vars, type.body));
     case "constant":
     case "apply":
-      return constructedType(context, type);
+      return searchAppliedType(context, type);
   }
 }
 
 /** Yields the answer for the body under each combination of the variables' states. */
-function* underQuantifier(
+function* searchQuantified(
   context: Search,
   vars: readonly BoundVariable[],
   body: Type,
@@ -70,9 +70,9 @@ function* underQuantifier(
   }
 }
 
-function constructedType(context: Search, type: Type): Inhabitedness {
+function searchAppliedType(context: Search, type: Type): Inhabitedness {
   const fn = asFunction(type);
-  if (fn !== undefined) return functionType(context, fn.params, fn.result);
+  if (fn !== undefined) return searchFunctionType(context, fn.params, fn.result);
   const { head } = unapply(type);
   if (head.tag === "constant" && head.package === predef && hostTypes.has(head.name)) {
     return "inhabited";
@@ -80,25 +80,25 @@ function constructedType(context: Search, type: Type): Inhabitedness {
   const data = asDataType(context.declared, type);
   const constructors = getConstructors(data?.declaration);
   if (data === undefined || constructors === undefined) return "unknown";
-  return dataType(context, data, constructors, type);
+  return searchDataType(context, data, constructors, type);
 }
 
-function dataType(
+function searchDataType(
   context: Search,
   data: DataType,
   constructors: readonly ConstructorDeclaration[],
   type: Type,
 ): Inhabitedness {
-  const key = stateKey(context, type);
-  if (context.open.has(key)) return "uninhabited";
-  if (context.open.size >= depthMax) return "unknown";
-  context.open.add(key);
-  const answer = any(constructors.map((it) => constructed(context, data, it)));
-  context.open.delete(key);
-  return answer;
+  const key = getStateKey(context, type);
+  if (context.visiting.has(key)) return "uninhabited";
+  if (context.visiting.size >= depthMax) return "unknown";
+  context.visiting.add(key);
+  const combined = any(constructors.map((it) => searchConstructor(context, data, it)));
+  context.visiting.delete(key);
+  return combined;
 }
 
-function constructed(
+function searchConstructor(
   context: Search,
   data: DataType,
   variant: ConstructorDeclaration,
@@ -106,16 +106,16 @@ function constructed(
   const hidden = new Map(context.assumed);
   for (const { name } of variant.existentials) hidden.set(name, "unknown");
   const inside = variant.existentials.length === 0 ? context : { ...context, assumed: hidden };
-  return all(fieldTypes(data, variant).map((field) => search(inside, field)));
+  return all(getFieldTypes(data, variant).map((field) => search(inside, field)));
 }
 
 /** Returns a key for a type together with the current assumptions. */
-function stateKey(context: Search, type: Type): string {
+function getStateKey(context: Search, type: Type): string {
   const assumed = [...context.assumed].map(([name, state]) => `${name}=${state}`);
   return `${typeKey(type)} ${assumed.join(",")}`;
 }
 
-function functionType(context: Search, params: readonly Type[], result: Type): Inhabitedness {
+function searchFunctionType(context: Search, params: readonly Type[], result: Type): Inhabitedness {
   const resultState = search(context, result);
   if (resultState === "inhabited") return "inhabited";
   const paramsState = all(params.map((param) => search(context, param)));
@@ -124,19 +124,19 @@ function functionType(context: Search, params: readonly Type[], result: Type): I
 }
 
 function all(parts: Iterable<Inhabitedness>): Inhabitedness {
-  let answer: Inhabitedness = "inhabited";
+  let combined: Inhabitedness = "inhabited";
   for (const part of parts) {
     if (part === "uninhabited") return "uninhabited";
-    if (part === "unknown") answer = "unknown";
+    if (part === "unknown") combined = "unknown";
   }
-  return answer;
+  return combined;
 }
 
 function any(parts: Iterable<Inhabitedness>): Inhabitedness {
-  let answer: Inhabitedness = "uninhabited";
+  let combined: Inhabitedness = "uninhabited";
   for (const part of parts) {
     if (part === "inhabited") return "inhabited";
-    if (part === "unknown") answer = "unknown";
+    if (part === "unknown") combined = "unknown";
   }
-  return answer;
+  return combined;
 }

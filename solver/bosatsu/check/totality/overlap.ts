@@ -5,29 +5,29 @@ import { characterKey } from "./space.ts";
 export type OverlapIndex = {
   readonly add: (space: PatternSpace) => void;
   /** Returns a superset of the spaces that overlap this one. */
-  readonly near: (space: PatternSpace) => readonly PatternSpace[];
+  readonly findCandidates: (space: PatternSpace) => readonly PatternSpace[];
 };
 
 /** Creates the index, which keeps the check for unreachable branches from being quadratic. */
 export function createOverlapIndex(): OverlapIndex {
   const all: PatternSpace[] = [];
-  const anywhere: PatternSpace[] = [];
+  const rootless: PatternSpace[] = [];
   const byRoot = new Map<string, PatternSpace[]>();
   return {
     add: (space) => {
       all.push(space);
       const root = getRootKey(space);
       if (root === undefined) {
-        anywhere.push(space);
+        rootless.push(space);
         return;
       }
-      const alike = byRoot.get(root) ?? [];
-      alike.push(space);
-      byRoot.set(root, alike);
+      const sameRoot = byRoot.get(root) ?? [];
+      sameRoot.push(space);
+      byRoot.set(root, sameRoot);
     },
-    near: (space) => {
+    findCandidates: (space) => {
       const root = getRootKey(space);
-      return root === undefined ? all : [...anywhere, ...(byRoot.get(root) ?? [])];
+      return root === undefined ? all : [...rootless, ...(byRoot.get(root) ?? [])];
     },
   };
 }

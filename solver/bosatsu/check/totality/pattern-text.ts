@@ -25,21 +25,22 @@ export function formatPattern(
 
 type Case = Extract<PatternSpace, { readonly tag: "case" }>;
 
-/** More fields than this, all open, are written `...`. */
+/** If a constructor has more fields than this and all are wildcards, they are printed as `...`. */
 const writtenWildcardsMax = 3;
 
 function formatCase(space: Case, getName: (ref: ConstructorRef) => string): string {
-  const { made } = space.key;
-  if (made.tag === "literal") return formatLiteral(made.literal);
-  if (made.tag !== "constructor" || isList(space)) return formatSequence(space, getName);
+  const { head } = space.key;
+  if (head.tag === "literal") return formatLiteral(head.literal);
+  if (head.tag !== "constructor" || isList(space)) return formatSequence(space, getName);
   const args = space.args.map((it) => formatPattern(it, getName));
-  if (made.ref.package === predef && /^(Unit|Tuple\d+)$/.test(made.ref.name)) {
+  if (head.ref.package === predef && /^(Unit|Tuple\d+)$/.test(head.ref.name)) {
     return args.length === 1 ? `(${args[0]},)` : `(${args.join(", ")})`;
   }
-  const name = getName(made.ref);
+  const name = getName(head.ref);
   if (args.length === 0) return name;
-  const open = space.args.every(({ tag }) => tag === "any") && args.length > writtenWildcardsMax;
-  return open ? `${name}(...)` : `${name}(${args.join(", ")})`;
+  const isAbbreviated =
+    space.args.every(({ tag }) => tag === "any") && args.length > writtenWildcardsMax;
+  return isAbbreviated ? `${name}(...)` : `${name}(${args.join(", ")})`;
 }
 
 function isList(space: Case): boolean {
@@ -67,10 +68,10 @@ function getHead(space: PatternSpace): PatternSpace | undefined {
 }
 
 function getTail(space: PatternSpace): PatternSpace | undefined {
-  return space.tag === "case" ? space.args[1] : globTail(space);
+  return space.tag === "case" ? space.args[1] : getGlobTail(space);
 }
 
-function globTail(space: PatternSpace): PatternSpace | undefined {
+function getGlobTail(space: PatternSpace): PatternSpace | undefined {
   return space.tag === "glob" ? space.tail : undefined;
 }
 
@@ -81,8 +82,8 @@ function isString(space: PatternSpace): boolean {
 }
 
 function formatCharacter(space: PatternSpace): string {
-  if (space.tag !== "case" || space.key.made.tag !== "literal") return "$.{_}";
-  const { literal } = space.key.made;
+  if (space.tag !== "case" || space.key.head.tag !== "literal") return "$.{_}";
+  const { literal } = space.key.head;
   return literal.tag === "char" ? escapeText(literal.value) : "$.{_}";
 }
 

@@ -9,9 +9,9 @@ import { characterKey, consKey, emptyListKey, emptyStringKey, literalKey } from 
  * expressions", JACM 1964): after a glob, the next item is either consumed by the glob or starts the rest. Only
  * suffixes of the pattern arise, so there are finitely many.
  */
-export type Cases = {
-  readonly made: ReadonlyMap<string, ConstructorCase>;
-  readonly rest: boolean;
+export type ConstructorSplit = {
+  readonly byKey: ReadonlyMap<string, ConstructorCase>;
+  readonly matchesOthers: boolean;
 };
 
 type ConstructorCase = {
@@ -20,62 +20,67 @@ type ConstructorCase = {
 };
 
 /**
- * Splits a space by constructor. With `inside`, strings are split into characters; otherwise each
- * string is one case.
+ * Splits a space by constructor. With `splitStrings`, strings are split into characters; otherwise each string is one
+ * case.
  */
 export function splitByConstructor(
   spaces: SpaceFactory,
   space: PatternSpace,
-  inside: boolean,
-): Cases {
+  splitStrings: boolean,
+): ConstructorSplit {
   switch (space.tag) {
     case "any":
-      return { made: new Map(), rest: true };
+      return { byKey: new Map(), matchesOthers: true };
     case "case":
-      return single(space.key, space.args);
+      return createSingleCase(space.key, space.args);
     case "text":
-      return textCases(spaces, space.text, inside);
+      return splitText(spaces, space.text, splitStrings);
     case "union":
-      return join(space.alternatives.map((it) => splitByConstructor(spaces, it, inside)));
+      return mergeSplits(
+        space.alternatives.map((it) => splitByConstructor(spaces, it, splitStrings)),
+      );
     case "glob":
-      return globCases(spaces, space, inside);
+      return splitGlob(spaces, space, splitStrings);
   }
 }
 
-function single(key: CaseKey, parts: readonly PatternSpace[]): Cases {
-  return { made: new Map([[key.text, { key, parts: [parts] }]]), rest: false };
+function createSingleCase(key: CaseKey, parts: readonly PatternSpace[]): ConstructorSplit {
+  return { byKey: new Map([[key.text, { key, parts: [parts] }]]), matchesOthers: false };
 }
 
-function textCases(spaces: SpaceFactory, text: string, inside: boolean): Cases {
-  if (!inside) return single(literalKey({ tag: "string", value: text }), []);
+function splitText(spaces: SpaceFactory, text: string, splitStrings: boolean): ConstructorSplit {
+  if (!splitStrings) return createSingleCase(literalKey({ tag: "string", value: text }), []);
   const [value] = text;
-  if (value === undefined) return single(emptyStringKey, []);
+  if (value === undefined) return createSingleCase(emptyStringKey, []);
   const character = spaces.make.case(literalKey({ tag: "char", value }), []);
-  return single(characterKey, [character, spaces.make.text(text.slice(value.length))]);
+  return createSingleCase(characterKey, [character, spaces.make.text(text.slice(value.length))]);
 }
 
-function globCases(
+function splitGlob(
   spaces: SpaceFactory,
   glob: Extract<PatternSpace, { readonly tag: "glob" }>,
-  inside: boolean,
-): Cases {
-  const swallow = single(isStringGlob(glob) ? characterKey : consKey, [spaces.any, glob]);
-  return join([splitByConstructor(spaces, glob.tail, inside), swallow]);
+  splitStrings: boolean,
+): ConstructorSplit {
+  const consumeItem = createSingleCase(isStringGlob(glob) ? characterKey : consKey, [
+    spaces.any,
+    glob,
+  ]);
+  return mergeSplits([splitByConstructor(spaces, glob.tail, splitStrings), consumeItem]);
 }
 
-function join(all: readonly Cases[]): Cases {
+function mergeSplits(all: readonly ConstructorSplit[]): ConstructorSplit {
   const byCase = new Map<
     string,
     { readonly key: CaseKey; readonly parts: (readonly PatternSpace[])[] }
   >();
   for (const cases of all) {
-    for (const [text, { key, parts }] of cases.made) {
-      const known = byCase.get(text);
-      if (known === undefined) byCase.set(text, { key, parts: [...parts] });
-      else for (const part of parts) known.parts.push(part);
+    for (const [text, { key, parts }] of cases.byKey) {
+      const existing = byCase.get(text);
+      if (existing === undefined) byCase.set(text, { key, parts: [...parts] });
+      else for (const part of parts) existing.parts.push(part);
     }
   }
-  return { made: byCase, rest: all.some(({ rest }) => rest) };
+  return { byKey: byCase, matchesOthers: all.some(({ matchesOthers }) => matchesOthers) };
 }
 
 /** Returns whether a glob is in a string pattern. A fixed item or a text always follows a glob. */
@@ -91,20 +96,21 @@ function isStringGlob(glob: Extract<PatternSpace, { readonly tag: "glob" }>): bo
  */
 export function looksInsideStrings(column: Iterable<PatternSpace>): boolean {
   for (const space of column) {
-    const found = space.tag === "union" ? looksInsideStrings(space.alternatives) : isPartial(space);
-    if (found) return true;
+    const looksInside =
+      space.tag === "union" ? looksInsideStrings(space.alternatives) : destructuresString(space);
+    if (looksInside) return true;
   }
   return false;
 }
 
-function isPartial(space: PatternSpace): boolean {
+function destructuresString(space: PatternSpace): boolean {
   if (space.tag === "text") return space.text === "";
   if (space.tag === "case") return space.key.text === characterKey.text;
   return space.tag === "glob" && isStringGlob(space);
 }
 
 /** Returns the empty and the non-empty case of a list or string, if `key` is one of them. */
-export function sequenceCases(key: CaseKey): readonly CaseKey[] | undefined {
+export function getSequenceCases(key: CaseKey): readonly CaseKey[] | undefined {
   if (key.text === emptyStringKey.text || key.text === characterKey.text) {
     return [emptyStringKey, characterKey];
   }
@@ -112,9 +118,9 @@ export function sequenceCases(key: CaseKey): readonly CaseKey[] | undefined {
   return undefined;
 }
 
-/** Returns whether a case makes a list or a string. */
+/** Returns whether a case constructs a list or a string. */
 export function isSequenceCase(key: CaseKey): boolean {
-  return sequenceCases(key) !== undefined;
+  return getSequenceCases(key) !== undefined;
 }
 
 /** Prepends columns to a row. */

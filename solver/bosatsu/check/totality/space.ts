@@ -18,23 +18,23 @@ export type PatternSpace =
   | { readonly tag: "union"; readonly id: number; readonly alternatives: readonly PatternSpace[] }
   /** Any prefix, then a sequence in `tail`. */
   | { readonly tag: "glob"; readonly id: number; readonly tail: PatternSpace }
-  /** A whole string. Taken apart only beside patterns that look inside strings. */
+  /** A whole string. It is split into characters only if another pattern in its column destructures strings. */
   | { readonly tag: "text"; readonly id: number; readonly text: string };
 
 /** One way to construct a value. `text` is unique among the cases of all types. */
 export type CaseKey = {
   readonly text: string;
-  readonly made:
+  readonly head:
     | { readonly tag: "constructor"; readonly ref: ConstructorRef }
     | { readonly tag: "literal"; readonly literal: Literal }
     /** The empty string, and a character before a string. */
     | { readonly tag: "empty-string" | "character" };
 };
 
-/** A vector of spaces, one per column. It is `open` if it contains every vector. */
+/** A vector of spaces, one per column. `matchesAll` is true if it contains every vector. */
 export type PatternRow = {
   readonly id: number;
-  readonly open: boolean;
+  readonly matchesAll: boolean;
   readonly first: { readonly space: PatternSpace; readonly rest: PatternRow } | undefined;
 };
 
@@ -53,44 +53,44 @@ export type SpaceFactory = {
 
 export const emptyListKey = constructorKey({ package: predef, name: "EmptyList" });
 export const consKey = constructorKey({ package: predef, name: "NonEmptyList" });
-export const emptyStringKey: CaseKey = { text: "empty string", made: { tag: "empty-string" } };
-export const characterKey: CaseKey = { text: "character", made: { tag: "character" } };
+export const emptyStringKey: CaseKey = { text: "empty string", head: { tag: "empty-string" } };
+export const characterKey: CaseKey = { text: "character", head: { tag: "character" } };
 
 export function constructorKey(ref: ConstructorRef): CaseKey {
-  return { text: qualifyName(ref.package, ref.name), made: { tag: "constructor", ref } };
+  return { text: qualifyName(ref.package, ref.name), head: { tag: "constructor", ref } };
 }
 
-/** In patterns `-0.0` is `0.0`, and NaN is NaN. */
+/** Returns the key of a literal. In patterns, `-0.0` equals `0.0` and NaN equals NaN. */
 export function literalKey(literal: Literal): CaseKey {
   const value = literal.tag === "float" ? literal.value + 0 : literal.value;
-  return { text: `${literal.tag} ${value}`, made: { tag: "literal", literal } };
+  return { text: `${literal.tag} ${value}`, head: { tag: "literal", literal } };
 }
 
 export function createSpaceFactory(): SpaceFactory {
-  const known = new Map<string, PatternSpace>();
-  const knownRows = new Map<string, PatternRow>();
+  const internedSpaces = new Map<string, PatternSpace>();
+  const internedRows = new Map<string, PatternRow>();
   let count = 0;
   const intern = (key: string, make: (id: number) => PatternSpace): PatternSpace => {
-    const found = known.get(key);
-    if (found !== undefined) return found;
+    const existing = internedSpaces.get(key);
+    if (existing !== undefined) return existing;
     count += 1;
     const created = make(count);
-    known.set(key, created);
+    internedSpaces.set(key, created);
     return created;
   };
-  const ids = (spaces: readonly PatternSpace[]): string => spaces.map(({ id }) => id).join(" ");
+  const joinIds = (spaces: readonly PatternSpace[]): string => spaces.map(({ id }) => id).join(" ");
   const any = intern("any", (id) => ({ tag: "any", id }));
-  const noColumns: PatternRow = { id: 0, open: true, first: undefined };
+  const noColumns: PatternRow = { id: 0, matchesAll: true, first: undefined };
   return {
     any,
     noColumns,
     make: {
       case: (key, args) =>
-        intern(`case ${ids(args)} ${key.text}`, (id) => ({ tag: "case", id, key, args })),
+        intern(`case ${joinIds(args)} ${key.text}`, (id) => ({ tag: "case", id, key, args })),
       union: (alternatives) =>
         alternatives.includes(any)
           ? any
-          : intern(`union ${ids(alternatives)}`, (id) => ({ tag: "union", id, alternatives })),
+          : intern(`union ${joinIds(alternatives)}`, (id) => ({ tag: "union", id, alternatives })),
       glob: (tail) =>
         tail.tag === "any" || tail.tag === "glob"
           ? tail
@@ -98,11 +98,15 @@ export function createSpaceFactory(): SpaceFactory {
       text: (text) => intern(`text ${text}`, (id) => ({ tag: "text", id, text })),
       row: (space, rest) => {
         const key = `${space.id} ${rest.id}`;
-        const found = knownRows.get(key);
-        if (found !== undefined) return found;
-        const open = rest.open && space.tag === "any";
-        const created: PatternRow = { id: knownRows.size + 1, open, first: { space, rest } };
-        knownRows.set(key, created);
+        const existing = internedRows.get(key);
+        if (existing !== undefined) return existing;
+        const matchesAll = rest.matchesAll && space.tag === "any";
+        const created: PatternRow = {
+          id: internedRows.size + 1,
+          matchesAll,
+          first: { space, rest },
+        };
+        internedRows.set(key, created);
         return created;
       },
     },
@@ -119,7 +123,7 @@ export function patternToSpace(spaces: SpaceFactory, pattern: CorePattern): Patt
     case "annotated":
       return patternToSpace(spaces, pattern.pattern);
     case "literal":
-      return literalSpace(spaces, pattern.literal);
+      return literalToSpace(spaces, pattern.literal);
     case "constructor": {
       const args = pattern.args.map((arg) => patternToSpace(spaces, arg));
       return spaces.make.case(constructorKey(pattern.ref), args);
@@ -127,18 +131,18 @@ export function patternToSpace(spaces: SpaceFactory, pattern: CorePattern): Patt
     case "union":
       return spaces.make.union(pattern.alternatives.map((it) => patternToSpace(spaces, it)));
     case "list":
-      return listSpace(spaces, pattern.items);
+      return listToSpace(spaces, pattern.items);
     case "string":
-      return stringSpace(spaces, pattern.parts);
+      return stringToSpace(spaces, pattern.parts);
   }
 }
 
-function literalSpace(spaces: SpaceFactory, literal: Literal): PatternSpace {
+function literalToSpace(spaces: SpaceFactory, literal: Literal): PatternSpace {
   if (literal.tag === "string") return spaces.make.text(literal.value);
   return spaces.make.case(literalKey(literal), []);
 }
 
-function listSpace(spaces: SpaceFactory, items: readonly CoreListItem[]): PatternSpace {
+function listToSpace(spaces: SpaceFactory, items: readonly CoreListItem[]): PatternSpace {
   const end = spaces.make.case(emptyListKey, []);
   let space = end;
   for (const item of items.toReversed()) {
@@ -151,7 +155,7 @@ function listSpace(spaces: SpaceFactory, items: readonly CoreListItem[]): Patter
   return space;
 }
 
-function stringSpace(spaces: SpaceFactory, parts: readonly CoreStringPart[]): PatternSpace {
+function stringToSpace(spaces: SpaceFactory, parts: readonly CoreStringPart[]): PatternSpace {
   const end = spaces.make.text("");
   let space = end;
   for (const part of parts.toReversed()) {

@@ -62,7 +62,7 @@ function checkMatch(context: Context, match: Match): void {
   else checkReachable(context, coverage);
 }
 
-type Covered = {
+type BranchSpace = {
   readonly branch: CoreBranch;
   readonly space: PatternSpace;
   readonly sure: boolean;
@@ -72,37 +72,39 @@ type Covered = {
 type Coverage = {
   readonly match: Match;
   readonly spaces: SpaceFactory;
-  readonly branches: readonly Covered[];
-  readonly ask: (
-    question: Pick<UsefulnessQuery, "taken" | "within" | "inhabitedOnly">,
+  readonly branches: readonly BranchSpace[];
+  readonly search: (
+    query: Pick<UsefulnessQuery, "taken" | "within" | "inhabitedOnly">,
   ) => UsefulnessResult;
 };
 
 function createCoverage({ checked, declared }: Context, match: Match): Coverage {
   const spaces = createSpaceFactory();
-  const known = match.branches.map(({ pattern }) => checked.patternTypes.get(pattern));
-  const type = known.find((it) => it !== undefined) ?? checked.exprTypes.get(match.scrutinee);
-  const ask: Coverage["ask"] = (it) => findUncovered({ ...it, spaces, declared, type });
-  const always = (pattern: CorePattern): boolean => {
+  const patternTypes = match.branches.map(({ pattern }) => checked.patternTypes.get(pattern));
+  const type =
+    patternTypes.find((it) => it !== undefined) ?? checked.exprTypes.get(match.scrutinee);
+  const search: Coverage["search"] = (it) => findUncovered({ ...it, spaces, declared, type });
+  const isIrrefutable = (pattern: CorePattern): boolean => {
     const covered = [patternToSpace(spaces, pattern)];
-    const question = { taken: covered, within: spaces.any, inhabitedOnly: false };
-    return findUncovered({ ...question, spaces, declared, type: undefined }).tag === "covered";
+    const query = { taken: covered, within: spaces.any, inhabitedOnly: false };
+    return findUncovered({ ...query, spaces, declared, type: undefined }).tag === "covered";
   };
   const branches = match.branches.map((branch) => ({
     branch,
     space: patternToSpace(spaces, branch.pattern),
-    sure: isInfallible(branch.guard, always),
+    sure: isInfallible(branch.guard, isIrrefutable),
   }));
-  return { match, spaces, branches, ask };
+  return { match, spaces, branches, search };
 }
 
 /** Returns whether a guard is absent or cannot fail. */
 function isInfallible(
   guard: Guard | undefined,
-  always: (pattern: CorePattern) => boolean,
+  isIrrefutable: (pattern: CorePattern) => boolean,
 ): boolean {
   if (guard === undefined) return true;
-  if (guard.tag === "matches") return always(guard.pattern) && isInfallible(guard.guard, always);
+  if (guard.tag === "matches")
+    return isIrrefutable(guard.pattern) && isInfallible(guard.guard, isIrrefutable);
   const { condition } = guard;
   if (condition.tag !== "constructor") return false;
   return condition.ref.package === predef && condition.ref.name === "True";
@@ -114,18 +116,18 @@ function checkMissing({ checked, report }: Context, coverage: Coverage): void {
   const { missing, rest } = findMissingSpaces(coverage, covered);
   if (missing.length === 0 && rest === "covered") return;
   const undecided = missing.length === 0;
-  const name = createConstructorNamer(checked.resolved);
+  const getName = createConstructorNamer(checked.resolved);
   report(match.region, {
     code: "NonTotalMatch",
     origin: match.origin,
-    missing: (undecided ? [spaces.any] : missing).map((it) => formatPattern(it, name)),
+    missing: (undecided ? [spaces.any] : missing).map((it) => formatPattern(it, getName)),
     more: !undecided && rest !== "covered",
     guarded: branches.some(({ sure }) => !sure),
     undecided,
   });
 }
 
-type Missing = {
+type MissingSpaces = {
   readonly missing: readonly PatternSpace[];
   readonly rest: UsefulnessResult["tag"];
 };
@@ -133,23 +135,26 @@ type Missing = {
 /**
  * Returns the few shortest missing patterns. For lists or strings of growing length, only the shortest.
  */
-function findMissingSpaces({ spaces, ask }: Coverage, covered: readonly PatternSpace[]): Missing {
+function findMissingSpaces(
+  { spaces, search }: Coverage,
+  covered: readonly PatternSpace[],
+): MissingSpaces {
   const missing: PatternSpace[] = [];
   for (;;) {
-    const known = [...covered, ...missing];
-    const answer = ask({ taken: known, within: spaces.any, inhabitedOnly: true });
-    if (answer.tag !== "left") return { missing, rest: answer.tag };
-    const [first = answer.space] = missing;
-    if (missing.length === missingMax || getSpaceSize(answer.space) > 2 * getSpaceSize(first) + 2) {
-      const shortest = missing.filter((it) => closedLength(it) <= closedLength(first));
+    const excluded = [...covered, ...missing];
+    const result = search({ taken: excluded, within: spaces.any, inhabitedOnly: true });
+    if (result.tag !== "left") return { missing, rest: result.tag };
+    const [first = result.space] = missing;
+    if (missing.length === missingMax || getSpaceSize(result.space) > 2 * getSpaceSize(first) + 2) {
+      const shortest = missing.filter((it) => getFixedLength(it) <= getFixedLength(first));
       return { missing: shortest, rest: "left" };
     }
-    missing.push(answer.space);
+    missing.push(result.space);
   }
 }
 
 /** Returns the length of a fixed-length list or string, and 0 for anything else. */
-function closedLength(space: PatternSpace): number {
+function getFixedLength(space: PatternSpace): number {
   let length = 0;
   for (let rest: PatternSpace | undefined = space; rest !== undefined; ) {
     if (rest.tag === "text") return length + [...rest.text].length;
@@ -164,31 +169,32 @@ function closedLength(space: PatternSpace): number {
 
 function getSpaceSize(space: PatternSpace): number {
   let size = 0;
-  const open = [space];
-  for (let it = open.pop(); it !== undefined; it = open.pop()) {
-    if (it.tag === "case") open.push(...it.args);
+  const pending = [space];
+  for (let it = pending.pop(); it !== undefined; it = pending.pop()) {
+    if (it.tag === "case") pending.push(...it.args);
     if (it.tag !== "any") size += 1;
   }
   return size;
 }
 
 /** Returns whether this is an `e matches p` that is always true. */
-function isAlwaysTrue({ match, spaces, branches, ask }: Coverage): boolean {
+function isAlwaysTrue({ match, spaces, branches, search }: Coverage): boolean {
   if (match.origin !== "matches" && match.origin !== "if-matches") return false;
-  const [asked] = branches;
-  if (asked === undefined || !asked.sure) return false;
-  const question = { taken: [asked.space], within: spaces.any, inhabitedOnly: false };
-  return ask(question).tag === "covered";
+  const [firstBranch] = branches;
+  if (firstBranch === undefined || !firstBranch.sure) return false;
+  const query = { taken: [firstBranch.space], within: spaces.any, inhabitedOnly: false };
+  return search(query).tag === "covered";
 }
 
 function checkReachable({ checked, report }: Context, coverage: Coverage): void {
   const overlaps = createOverlapIndex();
   const unreachable: { readonly index: number; readonly pattern: string }[] = [];
-  const name = createConstructorNamer(checked.resolved);
+  const getName = createConstructorNamer(checked.resolved);
   for (const [index, { space, sure }] of coverage.branches.entries()) {
-    const covered = overlaps.near(space);
-    const answer = coverage.ask({ taken: covered, within: space, inhabitedOnly: false });
-    if (answer.tag === "covered") unreachable.push({ index, pattern: formatPattern(space, name) });
+    const covered = overlaps.findCandidates(space);
+    const result = coverage.search({ taken: covered, within: space, inhabitedOnly: false });
+    if (result.tag === "covered")
+      unreachable.push({ index, pattern: formatPattern(space, getName) });
     if (sure) overlaps.add(space);
   }
   if (unreachable.length === 0) return;

@@ -15,7 +15,7 @@ import {
   standardTypes,
   string,
   text,
-  wild,
+  wildcard,
 } from "./declare.testing.ts";
 import { createOverlapIndex } from "./overlap.ts";
 import { createSpaceFactory, patternToSpace } from "./space.ts";
@@ -39,7 +39,7 @@ const declared = collectDeclaredTypes([packageDeclaring(...standardTypes)]);
 const ints: Domain = {
   type: intType,
   values: [0, 1, 2, 3],
-  pattern: fc.oneof(fc.integer({ min: 0, max: 2 }).map(int), fc.constant(wild)),
+  pattern: fc.oneof(fc.integer({ min: 0, max: 2 }).map(int), fc.constant(wildcard)),
 };
 
 const bools: Domain = {
@@ -47,7 +47,7 @@ const bools: Domain = {
   values: ["False", "True"].map((name) => ({ made: name, of: [] })),
   pattern: fc.oneof(
     fc.constantFrom("False", "True").map((it) => constructorPattern(it)),
-    fc.constant(wild),
+    fc.constant(wildcard),
   ),
 };
 
@@ -61,7 +61,7 @@ const strings: Domain = {
     fc
       .array(fc.constantFrom("a", "b", "*", "?"), { maxLength: 4 })
       .map((parts) => string(parts.join("").replace(/\*+/g, "*"))),
-    fc.constant(wild),
+    fc.constant(wildcard),
   ),
 };
 
@@ -72,7 +72,7 @@ function options(inner: Domain): Domain {
     pattern: fc.oneof(
       fc.constant(constructorPattern("None")),
       withUnions(inner.pattern).map((it) => constructorPattern("Some", it)),
-      fc.constant(wild),
+      fc.constant(wildcard),
     ),
   };
 }
@@ -87,7 +87,7 @@ function pairs(left: Domain, right: Domain): Domain {
       fc
         .tuple(withUnions(left.pattern), withUnions(right.pattern))
         .map(([one, two]) => constructorPattern("Tuple2", one, two)),
-      fc.constant(wild),
+      fc.constant(wildcard),
     ),
   };
 }
@@ -99,8 +99,10 @@ function lists(inner: Domain, length: number): Domain {
     pattern: fc.oneof(
       fc
         .array(fc.oneof(inner.pattern, fc.constant(glob)), { maxLength: 4 })
-        .map((items) => list(...items.filter((it, at) => it !== glob || items[at - 1] !== glob))),
-      fc.constant(wild),
+        .map((items) =>
+          list(...items.filter((it, index) => it !== glob || items[index - 1] !== glob)),
+        ),
+      fc.constant(wildcard),
     ),
   };
 }
@@ -137,7 +139,7 @@ function matchesValue(pattern: CorePattern, value: Value): boolean {
         typeof value === "object" &&
         "made" in value &&
         value.made === pattern.ref.name &&
-        pattern.args.every((it, at) => matchesValue(it, value.of[at] ?? 0))
+        pattern.args.every((it, index) => matchesValue(it, value.of[index] ?? 0))
       );
     case "list":
       return matchesItems(pattern.items, isSequence(value) ? value : []);
@@ -189,7 +191,7 @@ for (const [name, { type, values, pattern }] of domains) {
     fc.assert(
       fc.property(rows, (patterns) => {
         const spaces = createSpaceFactory();
-        const answer = findUncovered({
+        const result = findUncovered({
           spaces,
           declared,
           type,
@@ -197,8 +199,10 @@ for (const [name, { type, values, pattern }] of domains) {
           within: spaces.any,
           inhabitedOnly: true,
         });
-        const left = values.some((value) => !patterns.some((it) => matchesValue(it, value)));
-        expect(answer.tag).toBe(left ? "left" : "covered");
+        const hasUncovered = values.some(
+          (value) => !patterns.some((it) => matchesValue(it, value)),
+        );
+        expect(result.tag).toBe(hasUncovered ? "left" : "covered");
       }),
       options,
     );
@@ -206,23 +210,24 @@ for (const [name, { type, values, pattern }] of domains) {
 
   test(`property: for ${name}, a pattern is reachable if and only if it is the first match for some value`, () => {
     fc.assert(
-      fc.property(rows, withUnions(pattern), (before, last) => {
+      fc.property(rows, withUnions(pattern), (earlierPatterns, last) => {
         const spaces = createSpaceFactory();
         const within = patternToSpace(spaces, last);
         const overlaps = createOverlapIndex();
-        for (const it of before) overlaps.add(patternToSpace(spaces, it));
-        const answer = findUncovered({
+        for (const it of earlierPatterns) overlaps.add(patternToSpace(spaces, it));
+        const result = findUncovered({
           spaces,
           declared,
           type,
-          taken: overlaps.near(within),
+          taken: overlaps.findCandidates(within),
           within,
           inhabitedOnly: false,
         });
-        const reached = values.some(
-          (value) => matchesValue(last, value) && !before.some((it) => matchesValue(it, value)),
+        const isReachable = values.some(
+          (value) =>
+            matchesValue(last, value) && !earlierPatterns.some((it) => matchesValue(it, value)),
         );
-        expect(answer.tag).toBe(reached ? "left" : "covered");
+        expect(result.tag).toBe(isReachable ? "left" : "covered");
       }),
       options,
     );

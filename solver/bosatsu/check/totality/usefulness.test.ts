@@ -17,7 +17,7 @@ import {
   string,
   text,
   variable,
-  wild,
+  wildcard,
 } from "./declare.testing.ts";
 import { formatPattern } from "./pattern-text.ts";
 import type { PatternSpace } from "./space.ts";
@@ -50,23 +50,23 @@ const declared = collectDeclaredTypes([packageDeclaring(...types)]);
 /** Returns a few of the shortest missing patterns, or `total`. */
 function findMissing(type: Type, ...patterns: readonly CorePattern[]): string {
   const spaces = createSpaceFactory();
-  const taken = patterns.map((it) => patternToSpace(spaces, it));
-  const found: PatternSpace[] = [];
+  const covered = patterns.map((it) => patternToSpace(spaces, it));
+  const missing: PatternSpace[] = [];
   for (;;) {
-    const answer = findUncovered({
+    const result = findUncovered({
       spaces,
       declared,
       type,
-      taken: [...taken, ...found],
+      taken: [...covered, ...missing],
       within: spaces.any,
       inhabitedOnly: true,
     });
-    if (answer.tag === "undecided") return "undecided";
-    if (answer.tag === "covered" || found.length === 4) break;
-    found.push(answer.space);
+    if (result.tag === "undecided") return "undecided";
+    if (result.tag === "covered" || missing.length === 4) break;
+    missing.push(result.space);
   }
-  if (found.length === 0) return "total";
-  return found.map((it) => formatPattern(it, ({ name }) => name)).join("; ");
+  if (missing.length === 0) return "total";
+  return missing.map((it) => formatPattern(it, ({ name }) => name)).join("; ");
 }
 
 const bool = namedType("Bool");
@@ -75,16 +75,16 @@ const shape = namedType("Shape");
 const bools = namedType("List", bool);
 const ints = namedType("List", intType);
 const pair = (left: Type, right: Type): Type => namedType("Tuple2", left, right);
-const two = (left: CorePattern, right: CorePattern): CorePattern =>
+const pairPattern = (left: CorePattern, right: CorePattern): CorePattern =>
   constructorPattern("Tuple2", left, right);
-const yes = constructorPattern("True");
-/** Any text, as a string pattern has it. */
+const truePattern = constructorPattern("True");
+/** The source text of a string wildcard, which matches any text. */
 const anyText = ["$", "{_}"].join("");
-const no = constructorPattern("False");
+const falsePattern = constructorPattern("False");
 
 const rows: readonly (readonly [string, string])[] = [
   ["_", findMissing(comparison)],
-  ["total", findMissing(comparison, wild)],
+  ["total", findMissing(comparison, wildcard)],
   [
     "total",
     findMissing(
@@ -96,7 +96,7 @@ const rows: readonly (readonly [string, string])[] = [
   ["EQ; GT", findMissing(comparison, constructorPattern("LT"))],
   [
     "Rect(...)",
-    findMissing(shape, constructorPattern("Point"), constructorPattern("Circle", wild)),
+    findMissing(shape, constructorPattern("Point"), constructorPattern("Circle", wildcard)),
   ],
   [
     "Circle(_)",
@@ -104,22 +104,40 @@ const rows: readonly (readonly [string, string])[] = [
       shape,
       constructorPattern("Point"),
       constructorPattern("Circle", int(3)),
-      constructorPattern("Rect", wild, wild, wild, wild),
+      constructorPattern("Rect", wildcard, wildcard, wildcard, wildcard),
     ),
   ],
   ["_", findMissing(intType, int(1), int(2))],
   ["_", findMissing(charType, char("a"))],
   ["_", findMissing(stringType, text("a"), text("b"))],
-  // Neither element may be left out, and only what is left out is named.
-  ["(True, False)", findMissing(pair(bool, bool), two(no, wild), two(wild, yes))],
-  ["(LT, _); (GT, _)", findMissing(pair(comparison, bool), two(constructorPattern("EQ"), wild))],
-  ["total", findMissing(pair(bool, bool), two(no, wild), two(yes, no), two(yes, yes))],
+  // Both elements of a pair must be covered, and only the uncovered combinations are reported.
+  [
+    "(True, False)",
+    findMissing(
+      pair(bool, bool),
+      pairPattern(falsePattern, wildcard),
+      pairPattern(wildcard, truePattern),
+    ),
+  ],
+  [
+    "(LT, _); (GT, _)",
+    findMissing(pair(comparison, bool), pairPattern(constructorPattern("EQ"), wildcard)),
+  ],
+  [
+    "total",
+    findMissing(
+      pair(bool, bool),
+      pairPattern(falsePattern, wildcard),
+      pairPattern(truePattern, falsePattern),
+      pairPattern(truePattern, truePattern),
+    ),
+  ],
   [
     "None",
     findMissing(
       namedType("Option", bool),
-      constructorPattern("Some", yes),
-      constructorPattern("Some", no),
+      constructorPattern("Some", truePattern),
+      constructorPattern("Some", falsePattern),
     ),
   ],
   [
@@ -127,28 +145,31 @@ const rows: readonly (readonly [string, string])[] = [
     findMissing(
       namedType("Option", bool),
       constructorPattern("None"),
-      constructorPattern("Some", no),
+      constructorPattern("Some", falsePattern),
     ),
   ],
 
-  ["[]", findMissing(ints, list(wild, glob))],
+  ["[]", findMissing(ints, list(wildcard, glob))],
   ["[_, *_]", findMissing(ints, list())],
-  ["[]; [_, _, *_]", findMissing(ints, list(wild))],
-  ["total", findMissing(ints, list(), list(wild, glob))],
-  ["total", findMissing(ints, list(), list(glob, wild, glob))],
-  ["total", findMissing(ints, list(), list(glob, wild))],
+  ["[]; [_, _, *_]", findMissing(ints, list(wildcard))],
+  ["total", findMissing(ints, list(), list(wildcard, glob))],
+  ["total", findMissing(ints, list(), list(glob, wildcard, glob))],
+  ["total", findMissing(ints, list(), list(glob, wildcard))],
   ["total", findMissing(ints, list(glob))],
-  ["[]; [False]; [False, False]; [False, False, False]", findMissing(bools, list(glob, yes, glob))],
+  [
+    "[]; [False]; [False, False]; [False, False, False]",
+    findMissing(bools, list(glob, truePattern, glob)),
+  ],
   // A list of Bool has a True somewhere, ends in False, or is empty: nothing is missing.
-  ["total", findMissing(bools, list(glob, yes, glob), list(glob, no), list())],
-  ["total", findMissing(bools, list(), list(yes, glob), list(no, glob))],
-  ["[False, *_]", findMissing(bools, list(), list(yes, glob))],
+  ["total", findMissing(bools, list(glob, truePattern, glob), list(glob, falsePattern), list())],
+  ["total", findMissing(bools, list(), list(truePattern, glob), list(falsePattern, glob))],
+  ["[False, *_]", findMissing(bools, list(), list(truePattern, glob))],
   [
     "total",
     findMissing(
       ints,
       constructorPattern("EmptyList"),
-      constructorPattern("NonEmptyList", wild, wild),
+      constructorPattern("NonEmptyList", wildcard, wildcard),
     ),
   ],
 
@@ -164,9 +185,9 @@ const rows: readonly (readonly [string, string])[] = [
   ["total", findMissing(namedType("Never"))],
   [
     "total",
-    findMissing(namedType("Result", namedType("Never"), bool), constructorPattern("Ok", wild)),
+    findMissing(namedType("Result", namedType("Never"), bool), constructorPattern("Ok", wildcard)),
   ],
-  ["Err(_)", findMissing(namedType("Result", bool, bool), constructorPattern("Ok", wild))],
+  ["Err(_)", findMissing(namedType("Result", bool, bool), constructorPattern("Ok", wildcard))],
   ["total", findMissing(namedType("List", namedType("Never")), list())],
   [
     "total",
@@ -182,43 +203,49 @@ const rows: readonly (readonly [string, string])[] = [
       constructorPattern("None"),
     ),
   ],
-  // Nothing is known of a variable, nor of a type that its host declares.
-  ["Err(_)", findMissing(namedType("Result", variable("e"), bool), constructorPattern("Ok", wild))],
+  // A type variable or an external type may have values, so its case must be covered.
   [
     "Err(_)",
-    findMissing(namedType("Result", constant("Handle"), bool), constructorPattern("Ok", wild)),
+    findMissing(namedType("Result", variable("e"), bool), constructorPattern("Ok", wildcard)),
+  ],
+  [
+    "Err(_)",
+    findMissing(namedType("Result", constant("Handle"), bool), constructorPattern("Ok", wildcard)),
   ],
 ];
 
 for (const [index, [expected, actual]] of rows.entries()) {
-  test(`the missing patterns of row ${index} are: ${expected}`, () =>
-    expect(actual).toBe(expected));
+  test(`exhaustiveness case ${index} reports: ${expected}`, () => expect(actual).toBe(expected));
 }
 
-test("a quantified scrutinee passes its variable to the fields that mention it", () => {
+test("a constructor whose field is the scrutinee's forall variable is uninhabited and need not be covered", () => {
   const polymorphic = (body: Type): Type => ({
     tag: "forall",
     vars: [{ name: "e", kind: { tag: "star" } }],
     body,
   });
   const mentions = polymorphic(namedType("Result", variable("e"), bool));
-  expect(findMissing(mentions, constructorPattern("Ok", wild))).toBe("total");
+  expect(findMissing(mentions, constructorPattern("Ok", wildcard))).toBe("total");
   const phantom = polymorphic(namedType("Result", bool, bool));
-  expect(findMissing(phantom, constructorPattern("Ok", wild))).toBe("Err(_)");
+  expect(findMissing(phantom, constructorPattern("Ok", wildcard))).toBe("Err(_)");
 });
 
-test("decides a match on three columns of thirty constructors", () => {
+test("checks exhaustiveness of a match on three columns of thirty constructors each without giving up", () => {
   const many = namedType("Many");
   const triple = namedType("Tuple3", many, many, many);
-  const three = (...args: readonly CorePattern[]): CorePattern =>
+  const triplePattern = (...args: readonly CorePattern[]): CorePattern =>
     constructorPattern("Tuple3", ...args);
   const diagonal = manyNames().map((name) =>
-    three(constructorPattern(name), constructorPattern(name), constructorPattern(name)),
+    triplePattern(constructorPattern(name), constructorPattern(name), constructorPattern(name)),
   );
-  const planes = manyNames().flatMap((name) => [three(constructorPattern(name), wild, wild)]);
+  const planes = manyNames().flatMap((name) => [
+    triplePattern(constructorPattern(name), wildcard, wildcard),
+  ]);
   expect(findMissing(triple, ...diagonal, ...planes)).toBe("total");
   expect(findMissing(triple, ...diagonal, ...planes.slice(1))).toMatch(/^\(M0, M1, _\);/);
-  expect(findMissing(triple, ...diagonal, three(wild, wild, wild))).toBe("total");
+  expect(findMissing(triple, ...diagonal, triplePattern(wildcard, wildcard, wildcard))).toBe(
+    "total",
+  );
 });
 
 test("a pattern of ten thousand items does not overflow the stack", () => {

@@ -2,14 +2,14 @@ import type { ConstructorDeclaration } from "../../tree/core.ts";
 import type { Type } from "../../tree/type.ts";
 import { charType, stringType } from "../../tree/type.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
-import { asDataType, fieldTypes, getConstructors, typeKey } from "../declared-types.ts";
+import { asDataType, getConstructors, getFieldTypes, typeKey } from "../declared-types.ts";
 import { checkInhabited } from "./inhabited.ts";
-import type { Cases } from "./sequences.ts";
+import type { ConstructorSplit } from "./sequences.ts";
 import {
+  getSequenceCases,
   isSequenceCase,
   looksInsideStrings,
   prependColumns,
-  sequenceCases,
   splitByConstructor,
 } from "./sequences.ts";
 import type { CaseKey, PatternRow, PatternSpace, SpaceFactory } from "./space.ts";
@@ -38,27 +38,27 @@ export type UsefulnessResult =
 const statesMax = 50_000;
 
 /**
- * Looks for a value in `within` that `taken` does not cover. This is Maranget's usefulness ("Warnings for pattern
- * matching", JFP 2007) as a graph search: a state is a matrix of rows, a step picks the constructor of the first
- * column and keeps the rows that agree, and a state without rows is a result. No state is visited twice, which bounds
- * the search even where globs lead a matrix back to itself. Breadth-first order finds short results first.
+ * Looks for a value in `within` that no pattern in `taken` matches. This is Maranget's usefulness ("Warnings for
+ * pattern matching", JFP 2007) as a graph search: a state is a matrix of rows, a step picks the constructor of the
+ * first column and keeps the rows that agree, and a state without rows is a result. No state is visited twice, which
+ * bounds the search even where globs lead a matrix back to itself. Breadth-first order finds short results first.
  */
 export function findUncovered(query: UsefulnessQuery): UsefulnessResult {
   const search = createSearch(query);
-  if (!search.habitable(query.type)) return { tag: "covered" };
+  if (!search.mayBeInhabited(query.type)) return { tag: "covered" };
   const queue: State[] = [];
-  const seen = new Set<string>();
-  let found = enter(search, { queue, seen }, search.root);
-  for (let at = 0; found === undefined && at < queue.length; at += 1) {
+  const visited = new Set<string>();
+  let uncovered = enqueueState(search, { queue, seen: visited }, search.root);
+  for (let index = 0; uncovered === undefined && index < queue.length; index += 1) {
     if (queue.length > statesMax) return { tag: "undecided" };
-    const state = queue[at];
+    const state = queue[index];
     if (state === undefined) break;
-    for (const next of successors(search, state)) {
-      found ??= enter(search, { queue, seen }, next);
-      if (found !== undefined) break;
+    for (const next of getSuccessors(search, state)) {
+      uncovered ??= enqueueState(search, { queue, seen: visited }, next);
+      if (uncovered !== undefined) break;
     }
   }
-  return found === undefined ? { tag: "covered" } : { tag: "left", space: found };
+  return uncovered === undefined ? { tag: "covered" } : { tag: "left", space: uncovered };
 }
 
 type Column = { readonly id: number; readonly type: Type | undefined };
@@ -77,7 +77,7 @@ type State = {
   readonly from: { readonly state: State; readonly choice: Choice } | undefined;
 };
 
-/** A case whose parts are columns of the next state, or a space that is settled. */
+/** Either a case whose fields become columns of the next state, or a finished space that is not split further. */
 type Choice =
   | { readonly tag: "case"; readonly key: CaseKey; readonly arity: number }
   | { readonly tag: "settled"; readonly space: PatternSpace };
@@ -85,34 +85,37 @@ type Choice =
 type Search = UsefulnessQuery & {
   readonly root: State;
   readonly push: (types: readonly (Type | undefined)[], rest: Columns) => Columns;
-  readonly habitable: (type: Type | undefined) => boolean;
+  readonly mayBeInhabited: (type: Type | undefined) => boolean;
 };
 
 function createSearch(query: UsefulnessQuery): Search {
   const { spaces, declared, inhabitedOnly } = query;
-  const known = new Map<string, Columns>();
+  const internedColumns = new Map<string, Columns>();
   const columnsByType = new Map<string, Column>();
   const none: Columns = { id: 0, first: undefined };
-  const column = (type: Type | undefined): Column => {
+  const internColumn = (type: Type | undefined): Column => {
     const key = type === undefined ? "" : typeKey(type);
-    const found = columnsByType.get(key) ?? { id: columnsByType.size, type };
-    columnsByType.set(key, found);
-    return found;
+    const cached = columnsByType.get(key) ?? { id: columnsByType.size, type };
+    columnsByType.set(key, cached);
+    return cached;
   };
   const pushOne = (type: Type | undefined, rest: Columns): Columns => {
-    const first = column(type);
+    const first = internColumn(type);
     const key = `${first.id} ${rest.id}`;
-    const found = known.get(key) ?? { id: known.size + 1, first: { column: first, rest } };
-    known.set(key, found);
-    return found;
+    const cached = internedColumns.get(key) ?? {
+      id: internedColumns.size + 1,
+      first: { column: first, rest },
+    };
+    internedColumns.set(key, cached);
+    return cached;
   };
-  const habitableByColumn = new Map<Column, boolean>();
-  const habitable = (type: Type | undefined): boolean => {
+  const inhabitedByColumn = new Map<Column, boolean>();
+  const mayBeInhabited = (type: Type | undefined): boolean => {
     if (!inhabitedOnly || type === undefined) return true;
-    const key = column(type);
-    const found = habitableByColumn.get(key) ?? checkInhabited(declared, type) !== "uninhabited";
-    habitableByColumn.set(key, found);
-    return found;
+    const key = internColumn(type);
+    const cached = inhabitedByColumn.get(key) ?? checkInhabited(declared, type) !== "uninhabited";
+    inhabitedByColumn.set(key, cached);
+    return cached;
   };
   const { make, noColumns } = spaces;
   const root: State = {
@@ -123,21 +126,21 @@ function createSearch(query: UsefulnessQuery): Search {
   };
   const push: Search["push"] = (types, rest) =>
     types.reduceRight((columns: Columns, type) => pushOne(type, columns), rest);
-  return { ...query, root, push, habitable };
+  return { ...query, root, push, mayBeInhabited };
 }
 
 /** Queues a state unless it is covered or seen. Returns the missing values when no row is left. */
-function enter(
+function enqueueState(
   { spaces }: Search,
-  { queue, seen }: { readonly queue: State[]; readonly seen: Set<string> },
+  { queue, seen: visited }: { readonly queue: State[]; readonly seen: Set<string> },
   state: State,
 ): PatternSpace | undefined {
-  if (state.rows.some(({ open }) => open)) return undefined;
+  if (state.rows.some(({ matchesAll }) => matchesAll)) return undefined;
   if (state.rows.length === 0) return reconstructSpace(spaces, state);
   const rows = state.rows.map(({ id }) => id).join(" ");
   const key = `${state.columns.id} ${state.query.id} ${rows}`;
-  if (!seen.has(key)) {
-    seen.add(key);
+  if (!visited.has(key)) {
+    visited.add(key);
     queue.push(state);
   }
   return undefined;
@@ -147,19 +150,19 @@ function distinct(rows: readonly PatternRow[]): readonly PatternRow[] {
   return [...new Set(rows)].sort((left, right) => left.id - right.id);
 }
 
-function* successors(search: Search, state: State): Iterable<State> {
+function* getSuccessors(search: Search, state: State): Iterable<State> {
   const column = state.columns.first;
   const query = state.query.first;
   if (column === undefined || query === undefined) return;
   const { spaces } = search;
   const firsts = state.rows.map((row) => row.first?.space ?? spaces.any);
-  const inside = looksInsideStrings([...firsts, query.space]);
-  const split = splitRows(search, state, inside);
-  const queryCases = splitByConstructor(spaces, query.space, inside);
+  const splitStrings = looksInsideStrings([...firsts, query.space]);
+  const split = splitRows(search, state, splitStrings);
+  const queryCases = splitByConstructor(spaces, query.space, splitStrings);
   const rest = column.rest;
-  for (const plan of plans(search, column.column.type, { split, wanted: queryCases })) {
-    if (plan.types.some((type) => !search.habitable(type))) continue;
-    const rows = split.rowsFor(plan.key, plan.types.length);
+  for (const plan of planCases(search, column.column.type, { split, queryCases })) {
+    if (plan.types.some((type) => !search.mayBeInhabited(type))) continue;
+    const rows = split.getRows(plan.key, plan.types.length);
     for (const parts of plan.queries) {
       yield {
         columns: search.push(plan.types, rest),
@@ -169,7 +172,7 @@ function* successors(search: Search, state: State): Iterable<State> {
       };
     }
   }
-  const other = queryCases.rest
+  const other = queryCases.matchesOthers
     ? findUnmentionedCase(search, column.column.type, split)
     : undefined;
   if (other === undefined) return;
@@ -181,83 +184,88 @@ type Split = {
   readonly mentioned: ReadonlyMap<string, CaseKey>;
   /** The rows that do not constrain the first column, with that column removed. */
   readonly others: readonly PatternRow[];
-  readonly rowsFor: (key: CaseKey, arity: number) => readonly PatternRow[];
+  readonly getRows: (key: CaseKey, arity: number) => readonly PatternRow[];
 };
 
-function splitRows({ spaces }: Search, state: State, inside: boolean): Split {
+function splitRows({ spaces }: Search, state: State, splitStrings: boolean): Split {
   const mentioned = new Map<string, CaseKey>();
   const byCase = new Map<string, PatternRow[]>();
   const others: PatternRow[] = [];
   for (const { first } of state.rows) {
     if (first === undefined) continue;
-    const cases = splitByConstructor(spaces, first.space, inside);
-    if (cases.rest) others.push(first.rest);
-    for (const [text, { key, parts }] of cases.made) {
+    const cases = splitByConstructor(spaces, first.space, splitStrings);
+    if (cases.matchesOthers) others.push(first.rest);
+    for (const [text, { key, parts }] of cases.byKey) {
       mentioned.set(text, key);
       const rows = byCase.get(text) ?? [];
       for (const part of parts) rows.push(prependColumns(spaces, part, first.rest));
       byCase.set(text, rows);
     }
   }
-  const rowsFor = (key: CaseKey, arity: number): readonly PatternRow[] => {
-    const anything = Array.from({ length: arity }, () => spaces.any);
-    const open = others.map((rest) => prependColumns(spaces, anything, rest));
-    return distinct([...(byCase.get(key.text) ?? []), ...open]);
+  const getRows = (key: CaseKey, arity: number): readonly PatternRow[] => {
+    const wildcards = Array.from({ length: arity }, () => spaces.any);
+    const wildcardRows = others.map((rest) => prependColumns(spaces, wildcards, rest));
+    return distinct([...(byCase.get(key.text) ?? []), ...wildcardRows]);
   };
-  return { mentioned, others: distinct(others), rowsFor };
+  return { mentioned, others: distinct(others), getRows };
 }
 
 type Plan = {
   readonly key: CaseKey;
   readonly types: readonly (Type | undefined)[];
-  /** The ways in which the query can be made in this case. */
+  /** The field vectors that the query matches for this case. */
   readonly queries: readonly (readonly PatternSpace[])[];
 };
 
 /** Yields the cases that must be looked at one by one: those that the query or a row mentions. */
-function* plans(
+function* planCases(
   search: Search,
   type: Type | undefined,
-  { split, wanted: queryCases }: { readonly split: Split; readonly wanted: Cases },
+  { split, queryCases }: { readonly split: Split; readonly queryCases: ConstructorSplit },
 ): Iterable<Plan> {
-  for (const { key, parts } of queryCases.made.values()) {
-    const [some] = parts;
-    if (some === undefined) continue;
-    yield { key, types: partTypes(search, type, key) ?? some.map(() => undefined), queries: parts };
+  for (const { key, parts } of queryCases.byKey.values()) {
+    const [firstParts] = parts;
+    if (firstParts === undefined) continue;
+    yield {
+      key,
+      types: getFieldTypesForCase(search, type, key) ?? firstParts.map(() => undefined),
+      queries: parts,
+    };
   }
-  if (!queryCases.rest) return;
-  const keys = [...split.mentioned.values()].flatMap((key) => sequenceCases(key) ?? [key]);
+  if (!queryCases.matchesOthers) return;
+  const keys = [...split.mentioned.values()].flatMap((key) => getSequenceCases(key) ?? [key]);
   for (const key of new Map(keys.map((it) => [it.text, it])).values()) {
-    const types = partTypes(search, type, key);
+    const types = getFieldTypesForCase(search, type, key);
     if (types === undefined) continue;
     yield { key, types, queries: [types.map(() => search.spaces.any)] };
   }
 }
 
-function partTypes(
+function getFieldTypesForCase(
   { declared }: Search,
   type: Type | undefined,
   key: CaseKey,
 ): readonly (Type | undefined)[] | undefined {
-  switch (key.made.tag) {
+  switch (key.head.tag) {
     case "literal":
     case "empty-string":
       return [];
     case "character":
       return [charType, stringType];
     case "constructor": {
-      const found = declared.constructor(key.made.ref);
-      if (found === undefined) return undefined;
+      const declaration = declared.constructor(key.head.ref);
+      if (declaration === undefined) return undefined;
       const data = type === undefined ? undefined : asDataType(declared, type);
-      if (data?.declaration !== found.type) return found.variant.fields.map(() => undefined);
-      return fieldTypes(data, found.variant);
+      if (data?.declaration !== declaration.type)
+        return declaration.variant.fields.map(() => undefined);
+      return getFieldTypes(data, declaration.variant);
     }
   }
 }
 
 /**
- * Returns a case that no row mentions, if there is one: it stands for all of them. Both cases of a
- * sequence are planned as soon as one is mentioned.
+ * Returns a case that no row mentions, if there is one, to represent all such cases. Lists and strings are skipped,
+ * because `planCases` yields both of their cases once either is mentioned.
  */
 function findUnmentionedCase(
   search: Search,
@@ -267,16 +275,16 @@ function findUnmentionedCase(
   const { any, make } = search.spaces;
   const [first] = split.mentioned.values();
   if (first === undefined) return any;
-  if (first.made.tag === "literal") return any;
-  if (first.made.tag !== "constructor") return undefined;
-  const declaration = search.declared.constructor(first.made.ref)?.type;
+  if (first.head.tag === "literal") return any;
+  if (first.head.tag !== "constructor") return undefined;
+  const declaration = search.declared.constructor(first.head.ref)?.type;
   const constructors = getConstructors(declaration);
   if (declaration === undefined || constructors === undefined) return any;
   for (const variant of constructors) {
     const key = constructorKey({ package: declaration.package, name: variant.name });
     if (split.mentioned.has(key.text) || isSequenceCase(key)) continue;
-    const types = partTypes(search, type, key) ?? [];
-    if (types.some((it) => !search.habitable(it))) continue;
+    const types = getFieldTypesForCase(search, type, key) ?? [];
+    if (types.some((it) => !search.mayBeInhabited(it))) continue;
     return make.case(key, anyFields(search.spaces, variant));
   }
   return undefined;
@@ -298,11 +306,11 @@ function reconstructSpace(spaces: SpaceFactory, state: State): PatternSpace {
     if (choice.tag === "settled") built.push(choice.space);
     else built.push(spaces.make.case(choice.key, popSpaces(built, choice.arity)));
   }
-  const [whole] = built;
-  if (whole === undefined || built.length !== 1) {
+  const [space] = built;
+  if (space === undefined || built.length !== 1) {
     throw new Error(`the choices leave ${built.length} spaces instead of one`);
   }
-  return whole;
+  return space;
 }
 
 /** Pops `count` spaces, last first. */

@@ -33,7 +33,7 @@ function isSameRegion(one: Region, other: Region): boolean {
 }
 
 /** The roles of the arguments of each function that desugaring generates. */
-const parts: ReadonlyMap<string, readonly (FormPart | undefined)[]> = new Map([
+const argumentRoles: ReadonlyMap<string, readonly (FormPart | undefined)[]> = new Map([
   ["concat_String", ["text"]],
   ["char_to_String", ["character"]],
   ["add_key", [undefined, "key", "value"]],
@@ -43,5 +43,5 @@ const parts: ReadonlyMap<string, readonly (FormPart | undefined)[]> = new Map([
 ]);
 
 function getArgumentRole({ fn }: Call, index: number): FormPart | undefined {
-  return fn.tag === "global" ? parts.get(fn.name)?.[index] : undefined;
+  return fn.tag === "global" ? argumentRoles.get(fn.name)?.[index] : undefined;
 }

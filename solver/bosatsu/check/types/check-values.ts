@@ -6,7 +6,7 @@ import { createSignatureLookup } from "./constructors.ts";
 import { typeChecker } from "./infer.ts";
 import { inferDefinition } from "./infer-block.ts";
 import { getDeclaredType } from "./infer-sigma.ts";
-import type { Inference, LocatedTypeProblem, Names } from "./inference.ts";
+import type { InferenceState, LocatedTypeProblem, NameLookup } from "./inference.ts";
 import { kindOfParameters } from "./kind.ts";
 import { locateUnknownTypes, zonkProblem } from "./report.ts";
 import type { TypeSolver } from "./solver.ts";
@@ -35,7 +35,7 @@ export function inferValues(
   imports: Imports,
 ): TypedValues {
   const problems: LocatedTypeProblem[] = [];
-  const found = {
+  const result = {
     valueTypes: new Map<string, Type>(),
     exprTypes: new Map<Expr, Type>(),
     patternTypes: new Map<CorePattern, Type>(),
@@ -49,31 +49,35 @@ export function inferValues(
     if (kinded === undefined) throw new Error(`no kind for ${packageName}::${name}`);
     return kindOfParameters(kinded.params);
   };
-  const known = new Set([resolved.name, predef, ...resolved.imports.map((it) => it.package)]);
-  const solver = createSolver(kindOfConstant, (packageName) => known.has(packageName));
-  const names: Names = {
+  const knownPackages = new Set([
+    resolved.name,
+    predef,
+    ...resolved.imports.map((it) => it.package),
+  ]);
+  const solver = createSolver(kindOfConstant, (packageName) => knownPackages.has(packageName));
+  const names: NameLookup = {
     global: (ref) =>
       ref.package === resolved.name
-        ? found.valueTypes.get(ref.name)
+        ? result.valueTypes.get(ref.name)
         : imports.get(ref.package)?.valueTypes.get(ref.name),
     constructor: createSignatureLookup(getTypes),
   };
   const reported = new Set<string>();
   for (const value of resolved.values) {
-    const inference = newInference(solver, names, isBroken(value));
-    const type = typeOfTopLevel(inference, value, (assumed) =>
-      found.valueTypes.set(value.name, assumed),
+    const inference = createInference(solver, names, isBroken(value));
+    const type = inferTopLevel(inference, value, (assumed) =>
+      result.valueTypes.set(value.name, assumed),
     );
-    if (type === undefined) found.valueTypes.delete(value.name);
-    else found.valueTypes.set(value.name, tidyType(zonk(type)));
+    if (type === undefined) result.valueTypes.delete(value.name);
+    else result.valueTypes.set(value.name, tidyType(zonk(type)));
     if (!inference.tainted && !inference.broken) {
-      found.problems.push(...collectProblems(inference, value, reported).map(zonkProblem));
+      result.problems.push(...collectProblems(inference, value, reported).map(zonkProblem));
     }
-    copyRecordedTypes(solver, inference.exprTypes, found.exprTypes);
-    copyRecordedTypes(solver, inference.patternTypes, found.patternTypes);
-    copyRecordedTypes(solver, inference.locals, found.localTypes);
+    copyRecordedTypes(solver, inference.exprTypes, result.exprTypes);
+    copyRecordedTypes(solver, inference.patternTypes, result.patternTypes);
+    copyRecordedTypes(solver, inference.locals, result.localTypes);
   }
-  return found;
+  return result;
 }
 
 /**
@@ -81,19 +85,19 @@ export function inferValues(
  * is reported once per package.
  */
 function collectProblems(
-  inference: Inference,
+  inference: InferenceState,
   value: TopLevel,
   reported: Set<string>,
 ): readonly LocatedTypeProblem[] {
   locateUnknownTypes(inference, value.region);
   const { problems, unknownTypes } = inference;
   if (problems.length > 0) return problems;
-  const fresh = [...unknownTypes].filter(([type]) => !reported.has(type));
-  for (const [type] of fresh) reported.add(type);
-  return fresh.map(([, found]) => found);
+  const unreported = [...unknownTypes].filter(([type]) => !reported.has(type));
+  for (const [type] of unreported) reported.add(type);
+  return unreported.map(([, problem]) => problem);
 }
 
-function newInference(solver: TypeSolver, names: Names, broken: boolean): Inference {
+function createInference(solver: TypeSolver, names: NameLookup, broken: boolean): InferenceState {
   return {
     solver,
     names,
@@ -117,8 +121,8 @@ function isBroken(value: TopLevel): boolean {
  * Returns a value's type, or `undefined` if errors hide it. A broken value is still inferred, for
  * editors.
  */
-function typeOfTopLevel(
-  inference: Inference,
+function inferTopLevel(
+  inference: InferenceState,
   value: TopLevel,
   assume: (type: Type) => void,
 ): Type | undefined {
@@ -131,9 +135,10 @@ function typeOfTopLevel(
   const type = inferDefinition(inference, value, assume);
   if (inference.broken) return undefined;
   if (inference.problems.length === 0 && !inference.tainted) return type;
-  const evident = getDeclaredType(inference, value.value);
-  const usable = evident !== undefined && findKindError(inference.solver, evident) === undefined;
-  return usable ? evident : undefined;
+  const declaredType = getDeclaredType(inference, value.value);
+  const usable =
+    declaredType !== undefined && findKindError(inference.solver, declaredType) === undefined;
+  return usable ? declaredType : undefined;
 }
 
 /** Copies recorded types into the result, and turns unsolved metas into type variables. */
@@ -142,12 +147,12 @@ function copyRecordedTypes<Node>(
   from: ReadonlyMap<Node, Type>,
   into: Map<Node, Type>,
 ): void {
-  const settled = (type: Type): Type => {
+  const replaceMetas = (type: Type): Type => {
     const pruned = prune(type);
-    if (pruned.tag !== "meta") return mapParts(pruned, settled);
+    if (pruned.tag !== "meta") return mapParts(pruned, replaceMetas);
     const variable: Type = { tag: "variable", name: freshName(solver, "") };
     setSolution(solver, pruned.meta, variable);
     return variable;
   };
-  for (const [node, type] of from) into.set(node, settled(type));
+  for (const [node, type] of from) into.set(node, replaceMetas(type));
 }

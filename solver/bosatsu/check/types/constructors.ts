@@ -8,7 +8,8 @@ import type { ConstructorSignature } from "./inference.ts";
 type TypeLookup = (packageName: string) => ReadonlyMap<string, KindedType> | undefined;
 
 /**
- * Returns a cached lookup of constructor signatures. Only a broken value names an unknown constructor.
+ * Returns a cached lookup of constructor signatures. An unknown constructor can occur only in a value that failed name
+ * resolution.
  */
 export function createSignatureLookup(
   getTypes: TypeLookup,

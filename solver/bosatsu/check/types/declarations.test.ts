@@ -3,7 +3,7 @@ import { formatKind } from "../../report/kind-text.ts";
 import { kindOfParameters } from "./kind.ts";
 import { findProblems, inferStatements } from "./typed.testing.ts";
 
-/** The kind of the last declared type, or the problems. */
+/** Returns the kind of the last declared type, or the codes and positions of the problems. */
 function kindOfLast(declarations: string): string {
   const problems = findProblems(declarations);
   if (problems.length > 0) return problems.map(({ at }) => at).join(", ");
@@ -27,13 +27,14 @@ describe("kinds and variances of declared types", () => {
     ["struct A[k, v](x: Dict[k, v])", "* -> +* -> *"],
     ["struct A[a](x: List[Order[a]])", "-* -> *"],
     ["struct A[a](x: forall b. a -> b)", "-* -> *"],
-    // Nothing shows how an external type uses a parameter.
+    // An external type has no fields to infer from, so its parameters are invariant unless declared otherwise.
     ["external struct A[a]", "* -> *"],
     ["external struct A[a: +*, b: -*]", "+* -> -* -> *"],
-    // Parameters of higher kind: accepting every type is worth more than a narrow variance.
+    // A higher-kinded parameter gets the kind that accepts the most types, even if another would give a narrower
+    // variance.
     ["struct A(x: f[Int])", "+(* -> *) -> *"],
     ["struct A[f, a](x: f[a])", "+(* -> *) -> * -> *"],
-    // Parameters that are not listed count from their first place in the text.
+    // Unlisted parameters are ordered by their first occurrence.
     ["struct A(x: f[a])", "+(* -> *) -> * -> *"],
     ["struct A[f: +* -> *, a: +*](x: f[a])", "(+* -> *) -> +* -> *"],
     ["struct A[f](map: forall a, b. (f[a], a -> b) -> f[b])", "(* -> *) -> *"],
@@ -90,9 +91,9 @@ describe("invalid type declarations", () => {
       "`W`",
     ],
   ];
-  test.each(rows)("%s : %s", (source, at, piece) => {
+  test.each(rows)("%s : %s", (source, location, messagePart) => {
     const problems = findProblems(source);
-    expect(problems.map((it) => it.at)).toEqual([at]);
-    expect(problems[0]?.message).toContain(piece);
+    expect(problems.map((it) => it.at)).toEqual([location]);
+    expect(problems[0]?.message).toContain(messagePart);
   });
 });

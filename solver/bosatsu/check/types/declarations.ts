@@ -7,9 +7,9 @@ import { functionArity, star } from "../../tree/type.ts";
 import { collectConstants } from "../../tree/type-leaves.ts";
 import { kindOfFunction, kindOfParameters } from "./kind.ts";
 import type { Shape, ShapeScope } from "./shape.ts";
-import { inferShape, kindOfShape, unknownShape, useAsValue } from "./shape.ts";
+import { constrainToStar, inferShape, kindOfShape, unknownShape } from "./shape.ts";
 import type { OpenKind, OpenParameter, VarianceSubject } from "./variance.ts";
-import { closedKind, openKind, solveVariances } from "./variance.ts";
+import { closeKind, openKind, solveVariances } from "./variance.ts";
 
 export type KindLookup = (packageName: string, name: string) => Kind | undefined;
 
@@ -26,25 +26,25 @@ export function inferDeclarationKinds(
   { name, types }: Pick<ResolvedPackage, "name" | "types">,
   imported: KindLookup,
 ): KindedDeclarations {
-  const known = new Map<string, KindedType>();
+  const kindedTypes = new Map<string, KindedType>();
   const failed = new Set<string>();
   const problems: { readonly problem: KindProblem; readonly region: Region }[] = [];
   const kindOfConstant = (packageName: string, typeName: string): Kind => {
     const arity = functionArity({ tag: "constant", package: packageName, name: typeName });
     if (arity !== undefined) return kindOfFunction(arity);
     if (packageName !== name) return imported(packageName, typeName) ?? star;
-    const kinded = known.get(typeName);
+    const kinded = kindedTypes.get(typeName);
     return kinded === undefined ? star : kindOfParameters(kinded.params);
   };
   for (const declaration of types) {
-    const { kinded, fault: error } = inferDeclarationKind(declaration, kindOfConstant);
-    known.set(declaration.name, kinded);
+    const { kinded, error } = inferDeclarationKind(declaration, kindOfConstant);
+    kindedTypes.set(declaration.name, kinded);
     if (error === undefined) continue;
-    const blameless = getFieldGroups(declaration)
+    const dependsOnInvalidType = getFieldGroups(declaration)
       .flatMap(({ fields }) => fields.flatMap(collectConstants))
       .some((it) => it.package === name && failed.has(it.name));
     failed.add(declaration.name);
-    if (blameless) continue;
+    if (dependsOnInvalidType) continue;
     const problem: KindProblem = {
       code: "KindInferenceError",
       typeName: declaration.name,
@@ -52,39 +52,39 @@ export function inferDeclarationKinds(
     };
     problems.push({ problem, region: declaration.region });
   }
-  return { types: known, problems };
+  return { types: kindedTypes, problems };
 }
 
-type Outcome = { readonly kinded: KindedType; readonly fault: DeclarationError | undefined };
+type Outcome = { readonly kinded: KindedType; readonly error: DeclarationError | undefined };
 
 function inferDeclarationKind(
   declaration: TypeDeclaration,
   kindOfConstant: (packageName: string, name: string) => Kind,
 ): Outcome {
-  if (declaration.body.tag === "external") return externalType(declaration);
+  if (declaration.body.tag === "external") return getExternalKind(declaration);
   const groups = getFieldGroups(declaration);
-  const shapes = new Map(declaration.params.map((param) => [param.name, declaredShape(param)]));
+  const shapes = new Map(declaration.params.map((param) => [param.name, getDeclaredShape(param)]));
   const hidden = groups.map(
-    ({ existentials }) => new Map(existentials.map((it) => [it.name, declaredShape(it)])),
+    ({ existentials }) => new Map(existentials.map((it) => [it.name, getDeclaredShape(it)])),
   );
   const errors: DeclarationError[] = [];
   for (const [index, { fields }] of groups.entries()) {
     const scope: ShapeScope = {
       constants: (packageName, name) =>
         packageName === declaration.package && name === declaration.name
-          ? selfShape(declaration, shapes)
+          ? getSelfShape(declaration, shapes)
           : kindOfConstant(packageName, name),
       variables: withExistentials(shapes, hidden[index]),
-      faults: errors,
+      errors,
     };
-    for (const field of fields) useField(scope, declaration, field);
+    for (const field of fields) constrainField(scope, declaration, field);
   }
   const subject: VarianceSubject = {
     self: declaration,
-    params: declaration.params.map((param) => openParameter(param, shapes.get(param.name))),
+    params: declaration.params.map((param) => toOpenParameter(param, shapes.get(param.name))),
     groups: groups.map(({ existentials, fields }, index) => ({
       hidden: new Map(
-        existentials.map((it) => [it.name, kindFor(it, hidden[index]?.get(it.name))] as const),
+        existentials.map((it) => [it.name, toOpenKind(it, hidden[index]?.get(it.name))] as const),
       ),
       fields,
     })),
@@ -92,7 +92,7 @@ function inferDeclarationKind(
   };
   const [shapeError] = errors;
   const varianceError = solveVariances(subject);
-  return { kinded: kindedType(declaration, subject), fault: shapeError ?? varianceError };
+  return { kinded: toKindedType(declaration, subject), error: shapeError ?? varianceError };
 }
 
 /** Adds a constructor's existentials to the scope, without copying in the usual case of none. */
@@ -103,13 +103,13 @@ function withExistentials<Shape>(
   return hidden.size === 0 ? shapes : new Map([...shapes, ...hidden]);
 }
 
-type Group = {
+type FieldGroup = {
   readonly name: string;
   readonly existentials: readonly DeclaredParameter[];
   readonly fields: readonly Type[];
 };
 
-function getFieldGroups({ name, body }: TypeDeclaration): readonly Group[] {
+function getFieldGroups({ name, body }: TypeDeclaration): readonly FieldGroup[] {
   switch (body.tag) {
     case "external":
       return [];
@@ -124,65 +124,68 @@ function getFieldGroups({ name, body }: TypeDeclaration): readonly Group[] {
   }
 }
 
-/** An alias may stand for a type that still takes arguments. */
-function useField(scope: ShapeScope, { body }: TypeDeclaration, field: Type): void {
+/** Constrains a field to kind `*`. An alias is exempt, because it may name a type that still takes arguments. */
+function constrainField(scope: ShapeScope, { body }: TypeDeclaration, field: Type): void {
   if (body.tag === "alias") inferShape(scope, field);
-  else useAsValue(scope, field);
+  else constrainToStar(scope, field);
 }
 
-function declaredShape({ kind }: DeclaredParameter): Shape {
+function getDeclaredShape({ kind }: DeclaredParameter): Shape {
   return kind ?? unknownShape();
 }
 
-function selfShape({ params }: TypeDeclaration, shapes: ReadonlyMap<string, Shape>): Shape {
+function getSelfShape({ params }: TypeDeclaration, shapes: ReadonlyMap<string, Shape>): Shape {
   return params.reduceRight<Shape>(
     (result, { name }) => ({ tag: "arrow", argument: shapes.get(name) ?? star, result }),
     star,
   );
 }
 
-function openParameter(param: DeclaredParameter, shape: Shape | undefined): OpenParameter {
-  const declared = declaredVariance(param);
+function toOpenParameter(param: DeclaredParameter, shape: Shape | undefined): OpenParameter {
+  const declared = getDeclaredVariance(param);
   return {
     name: param.name,
-    kind: kindFor(param, shape),
+    kind: toOpenKind(param, shape),
     declared,
     variance: declared ?? "phantom",
   };
 }
 
-/** A kind without a sign in front says that the parameter is invariant. */
-function declaredVariance({ variance, kind }: DeclaredParameter): Variance | undefined {
+/** Returns a parameter's declared variance. A kind without a leading `+` or `-` means invariant. */
+function getDeclaredVariance({ variance, kind }: DeclaredParameter): Variance | undefined {
   return variance ?? (kind === undefined ? undefined : "invariant");
 }
 
-function kindFor({ kind }: DeclaredParameter, shape: Shape | undefined): OpenKind {
+function toOpenKind({ kind }: DeclaredParameter, shape: Shape | undefined): OpenKind {
   return openKind(kind ?? kindOfShape(shape ?? star), kind !== undefined);
 }
 
 /** Returns the kind of an external type, whose parameters are invariant unless declared otherwise. */
-function externalType(declaration: TypeDeclaration): Outcome {
+function getExternalKind(declaration: TypeDeclaration): Outcome {
   const params = declaration.params.map(({ name, variance, kind }) => ({
     name,
     variance: variance ?? ("invariant" as const),
     kind: kind ?? star,
   }));
-  return { kinded: { declaration, params, existentials: new Map() }, fault: undefined };
+  return { kinded: { declaration, params, existentials: new Map() }, error: undefined };
 }
 
-function kindedType(declaration: TypeDeclaration, { params, groups }: VarianceSubject): KindedType {
+function toKindedType(
+  declaration: TypeDeclaration,
+  { params, groups }: VarianceSubject,
+): KindedType {
   const existentials = getFieldGroups(declaration).map(
     ({ name }, index): readonly [string, readonly BoundVariable[]] => [
       name,
       [...(groups[index]?.hidden ?? [])].map(([hidden, kind]) => ({
         name: hidden,
-        kind: closedKind(kind),
+        kind: closeKind(kind),
       })),
     ],
   );
   return {
     declaration,
-    params: params.map(({ name, variance, kind }) => ({ name, variance, kind: closedKind(kind) })),
+    params: params.map(({ name, variance, kind }) => ({ name, variance, kind: closeKind(kind) })),
     existentials: new Map(existentials),
   };
 }

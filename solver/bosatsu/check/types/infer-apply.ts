@@ -14,7 +14,7 @@ import { getArgumentReason } from "./argument-reason.ts";
 import { generalise } from "./generalise.ts";
 import { getSourceName, isName, typeOfName } from "./infer-name.ts";
 import { checkSigmaStep } from "./infer-sigma.ts";
-import type { Expected, Inference } from "./inference.ts";
+import type { ExpectedType, InferenceState } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
 import type { TypeMatch } from "./match-type.ts";
 import { matchTypes } from "./match-type.ts";
@@ -27,29 +27,33 @@ import { done, inferThen } from "./step.ts";
 import { substitute } from "./type-walk.ts";
 
 /**
- * Three ways to type a call, in this order. The first two look at types alone, so that a type
- * variable may stand for a polymorphic type; the third is the ordinary rule.
+ * A call is typed by the first of three strategies that applies: from its arguments, from its expected result, or by
+ * the ordinary rule. The first two only match types, so a type variable may stand for a polymorphic type.
  */
 
 export type Call = ExprOf<"apply">;
 
-export function inferApply(inference: Inference, call: Call): InferenceStep {
-  const found = (type: Type) =>
+export function inferApply(inference: InferenceState, call: Call): InferenceStep {
+  const finish = (type: Type) =>
     done(recordExpr(inference, call, instantiate(inference.solver, type)));
   const matched = inferFromArguments(inference, call);
-  return matched === undefined ? inferGeneralCall(inference, call, found) : found(matched);
+  return matched === undefined ? inferGeneralCall(inference, call, finish) : finish(matched);
 }
 
-export function checkApply(inference: Inference, call: Call, expected: Expected): InferenceStep {
+export function checkApply(
+  inference: InferenceState,
+  call: Call,
+  expected: ExpectedType,
+): InferenceStep {
   recordExpr(inference, call, expected.type);
-  const found = (actual: Type) => {
+  const finish = (actual: Type) => {
     checkAssignable(inference, { actual, expected, region: call.region });
     return done(expected.type);
   };
   const matched = inferFromArguments(inference, call);
-  if (matched !== undefined) return found(matched);
+  if (matched !== undefined) return finish(matched);
   const witness = chooseWitness(inference.solver, expected.type);
-  return inferFromResult(inference, call, witness) ?? inferGeneralCall(inference, call, found);
+  return inferFromResult(inference, call, witness) ?? inferGeneralCall(inference, call, finish);
 }
 
 /** A polymorphic function type: its variables, parameters and result. */
@@ -63,8 +67,8 @@ type Scheme = {
  * Returns the callee's scheme, if it is known without inference to be polymorphic and of the right
  * arity.
  */
-function getCalleeScheme(inference: Inference, { fn, args }: Call): Scheme | undefined {
-  const type = knownType(inference, fn);
+function getCalleeScheme(inference: InferenceState, { fn, args }: Call): Scheme | undefined {
+  const type = getTypeWithoutInference(inference, fn);
   if (type?.tag !== "forall") return undefined;
   const parts = asFunction(type.body);
   if (parts === undefined || parts.params.length !== args.length) return undefined;
@@ -74,7 +78,7 @@ function getCalleeScheme(inference: Inference, { fn, args }: Call): Scheme | und
   return { vars: [...type.vars, ...inner.vars], params: parts.params, result: inner.body };
 }
 
-/** Gives the variables of a quantifier new names, for when it joins another one. */
+/** Renames the variables of a quantifier, so that it can be merged with another. */
 function renameVariables(solver: TypeSolver, { vars, body }: Quantified): Quantified {
   const renamed = vars.map((bound) => ({ ...bound, name: freshName(solver, bound.name) }));
   const variables = renamed.map(({ name }): Type => ({ tag: "variable", name }));
@@ -82,22 +86,22 @@ function renameVariables(solver: TypeSolver, { vars, body }: Quantified): Quanti
 }
 
 /** Returns the polymorphic type of an expression that has one without inference. */
-function knownType(inference: Inference, expr: Expr): Type | undefined {
+function getTypeWithoutInference(inference: InferenceState, expr: Expr): Type | undefined {
   if (isName(expr)) return prune(typeOfName(inference, expr));
   if (expr.tag === "annotate") return prune(substitute(expr.type, inference.typeVariables));
   return undefined;
 }
 
 /**
- * First way: the function and all arguments have types that are known as they stand, and those of the
- * arguments are the function's parameter types for some choice of its variables.
+ * Types a call from its arguments (first strategy). Applies if the function and all arguments have types without
+ * inference, and the argument types equal the parameter types for some choice of the function's variables.
  */
-function inferFromArguments(inference: Inference, call: Call): Type | undefined {
+function inferFromArguments(inference: InferenceState, call: Call): Type | undefined {
   const scheme = getCalleeScheme(inference, call);
   if (scheme === undefined) return undefined;
   const types: Type[] = [];
   for (const arg of call.args) {
-    const type = knownType(inference, arg);
+    const type = getTypeWithoutInference(inference, arg);
     if (type === undefined || isExistential(type)) return undefined;
     types.push(type);
   }
@@ -109,14 +113,14 @@ function isExistential(type: Type): boolean {
 }
 
 function matchArguments(
-  inference: Inference,
+  inference: InferenceState,
   call: Call,
   scheme: Scheme,
   types: readonly Type[],
 ): Type | undefined {
   const { solver } = inference;
   const result = inScope(solver, () => {
-    const shapes = types.map((type) => openOuter(solver, type));
+    const shapes = types.map((type) => skolemiseOuterForall(solver, type));
     const match = solveVariables(solver, scheme, scheme.params, shapes);
     return match && { shapes, type: substitute(scheme.result, match) };
   });
@@ -131,12 +135,12 @@ function matchArguments(
   return generalise(solver, result.type);
 }
 
-/** The outer `forall`s of an argument are lifted around the call: skolems that `generalise` binds. */
-function openOuter(solver: TypeSolver, type: Type): Type {
+/** Lifts an argument's outer `forall`s around the call, by opening them with skolems that `generalise` binds later. */
+function skolemiseOuterForall(solver: TypeSolver, type: Type): Type {
   return prune(type).tag === "forall" ? skolemiseRoot(solver, type, { from: "signature" }) : type;
 }
 
-/** Returns the choice of all variables that makes the patterns these types. */
+/** Returns types for all of the scheme's variables that make `patterns` equal to `targets`. */
 function solveVariables(
   solver: TypeSolver,
   { vars }: Scheme,
@@ -152,11 +156,11 @@ function solveVariables(
 }
 
 /**
- * Second way: the result is what is expected for some choice of the function's variables. That choice
- * tells each argument what it has to be.
+ * Types a call from its expected result (second strategy). Applies if the result type equals the expected type for
+ * some choice of the function's variables. That choice determines each argument's expected type.
  */
 function inferFromResult(
-  inference: Inference,
+  inference: InferenceState,
   call: Call,
   expected: Type,
 ): InferenceStep | undefined {
@@ -171,8 +175,15 @@ function inferFromResult(
   return checkArguments(inference, { call, params, index: 0 }, () => done(expected));
 }
 
-/** Third way: infer the function, check each argument against its parameter. */
-function inferGeneralCall(inference: Inference, call: Call, then: TypeContinuation): InferenceStep {
+/**
+ * Types a call by the ordinary rule (third strategy): infers the function, then checks each argument against its
+ * parameter.
+ */
+function inferGeneralCall(
+  inference: InferenceState,
+  call: Call,
+  then: TypeContinuation,
+): InferenceStep {
   const { solver } = inference;
   return inferThen(call.fn, (type) => {
     const fn = openExistential(solver, type);
@@ -195,7 +206,7 @@ type Arguments = {
 };
 
 function checkArguments(
-  inference: Inference,
+  inference: InferenceState,
   args: Arguments,
   then: () => InferenceStep,
 ): InferenceStep {
@@ -211,7 +222,11 @@ function checkArguments(
 }
 
 /** Unifies the callee's type with a function type of the call's arity. */
-function unifyAsFunction(inference: Inference, call: Call, fn: Type): FunctionParts | undefined {
+function unifyAsFunction(
+  inference: InferenceState,
+  call: Call,
+  fn: Type,
+): FunctionParts | undefined {
   const { solver } = inference;
   const count = call.args.length;
   if (count > arityMax) {
@@ -221,7 +236,7 @@ function unifyAsFunction(inference: Inference, call: Call, fn: Type): FunctionPa
   }
   const params = call.args.map(() => newMeta(solver));
   const result = newMeta(solver);
-  const expected: Expected = {
+  const expected: ExpectedType = {
     type: functionType(params, result),
     because: { from: "call", count },
   };
@@ -229,7 +244,7 @@ function unifyAsFunction(inference: Inference, call: Call, fn: Type): FunctionPa
   return fits ? { params, result } : undefined;
 }
 
-function reportArity(inference: Inference, call: Call, expected: number): void {
+function reportArity(inference: InferenceState, call: Call, expected: number): void {
   const actual = call.args.length;
   const { fn } = call;
   if (fn.tag === "constructor") {

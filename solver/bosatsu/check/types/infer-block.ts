@@ -3,7 +3,7 @@ import type { ExpectationReason } from "../../tree/problem-type.ts";
 import type { Type } from "../../tree/type.ts";
 import { functionType } from "../../tree/type.ts";
 import { getDeclaredType, inferSigma } from "./infer-sigma.ts";
-import type { Inference } from "./inference.ts";
+import type { InferenceState } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
 import { makeEqual } from "./report.ts";
 import { newMeta } from "./solver.ts";
@@ -13,7 +13,7 @@ import { substitute } from "./type-walk.ts";
 type Block = ExprOf<"block">;
 
 /** Types the bindings one after the other, so that a long block needs no deep stack. */
-export function bindAll(inference: Inference, { bindings }: Block): void {
+export function bindAll(inference: InferenceState, { bindings }: Block): void {
   for (const { value, recursive, local } of bindings) {
     const assume = (type: Type) => inference.locals.set(local.id, type);
     assume(inferDefinition(inference, { value, recursive, name: local.name }, assume));
@@ -25,15 +25,15 @@ export type Definition = Pick<Binding, "value" | "recursive"> & { readonly name:
 
 /** Infers the generalised type of a definition. Polymorphic recursion requires a full annotation. */
 export function inferDefinition(
-  inference: Inference,
+  inference: InferenceState,
   { value, recursive, name }: Definition,
   assume: (type: Type) => void,
 ): Type {
-  const evident = getDeclaredType(inference, value);
-  if (evident !== undefined) {
-    if (recursive) assume(evident);
+  const declaredType = getDeclaredType(inference, value);
+  if (declaredType !== undefined) {
+    if (recursive) assume(declaredType);
     inferSigma(inference, value);
-    return recordExpr(inference, value, evident);
+    return recordExpr(inference, value, declaredType);
   }
   if (!recursive) return inferSigma(inference, value);
   return inferSigma(inference, value, (body, infer) => {
@@ -50,12 +50,12 @@ export function inferDefinition(
  * Returns a def's type as far as its parameters show it, so that errors point at a wrong recursive
  * call.
  */
-function getPartialSignature({ solver, typeVariables }: Inference, value: Expr): Type {
+function getPartialSignature({ solver, typeVariables }: InferenceState, value: Expr): Type {
   if (value.tag !== "lambda") return newMeta(solver);
   const params = value.params.map(({ type }) => {
-    const written = type && substitute(type, typeVariables);
-    const usable = written !== undefined && findKindError(solver, written) === undefined;
-    return usable ? written : newMeta(solver);
+    const annotation = type && substitute(type, typeVariables);
+    const usable = annotation !== undefined && findKindError(solver, annotation) === undefined;
+    return usable ? annotation : newMeta(solver);
   });
   return functionType(params, newMeta(solver));
 }

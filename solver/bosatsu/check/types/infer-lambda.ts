@@ -4,7 +4,7 @@ import type { Type } from "../../tree/type.ts";
 import { asFunction, functionType } from "../../tree/type.ts";
 import { closeScope } from "./generalise.ts";
 import { checkSigmaStep } from "./infer-sigma.ts";
-import type { Expected, Inference } from "./inference.ts";
+import type { ExpectedType, InferenceState } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
 import { chooseWitness } from "./quantifiers.ts";
 import { addProblem, checkAssignable } from "./report.ts";
@@ -18,7 +18,7 @@ type Parameter = Lambda["params"][number];
 
 /** Infers the type of a lambda. Only an annotated parameter may be polymorphic. */
 export function inferLambda(
-  inference: Inference,
+  inference: InferenceState,
   lambda: Lambda,
   then: TypeContinuation,
 ): InferenceStep {
@@ -36,9 +36,9 @@ export function inferLambda(
 }
 
 export function checkLambda(
-  inference: Inference,
+  inference: InferenceState,
   lambda: Lambda,
-  expected: Expected,
+  expected: ExpectedType,
 ): InferenceStep {
   const { solver } = inference;
   const type = chooseWitness(solver, expected.type);
@@ -71,9 +71,9 @@ export function checkLambda(
 
 /** Checks a lambda against a type that is not yet known to be a function. */
 function checkAgainstUnknown(
-  inference: Inference,
+  inference: InferenceState,
   lambda: Lambda,
-  expected: Expected,
+  expected: ExpectedType,
 ): InferenceStep {
   return inferLambda(inference, lambda, (actual) => {
     checkAssignable(inference, { actual, expected, region: lambda.region });
@@ -81,16 +81,19 @@ function checkAgainstUnknown(
   });
 }
 
-/** Binds a parameter. The body sees its annotation, if any, which the `given` type must fit. */
-function bindParameter(inference: Inference, param: Parameter, given: Type): void {
+/** Binds a parameter. If it has an annotation, the body sees that type, and `argumentType` must be assignable to it. */
+function bindParameter(inference: InferenceState, param: Parameter, argumentType: Type): void {
   const { local } = param;
-  const written = readAnnotation(inference, param);
-  inference.locals.set(local.id, written ?? given);
-  if (written === undefined) return;
-  const expected: Expected = { type: written, because: { from: "parameter", name: local.name } };
-  checkAssignable(inference, { actual: given, expected, region: local.region });
+  const annotation = readAnnotation(inference, param);
+  inference.locals.set(local.id, annotation ?? argumentType);
+  if (annotation === undefined) return;
+  const expected: ExpectedType = {
+    type: annotation,
+    because: { from: "parameter", name: local.name },
+  };
+  checkAssignable(inference, { actual: argumentType, expected, region: local.region });
 }
 
-function readAnnotation(inference: Inference, { type, local }: Parameter): Type | undefined {
+function readAnnotation(inference: InferenceState, { type, local }: Parameter): Type | undefined {
   return type && readType(inference, type, local.region);
 }

@@ -5,12 +5,12 @@ import { applyType, constant, prune, unapply } from "../../tree/type.ts";
 import { collectConstants } from "../../tree/type-leaves.ts";
 import { isName, typeOfName } from "./infer-name.ts";
 import { checkSigma } from "./infer-sigma.ts";
-import type { Expected, Inference } from "./inference.ts";
+import type { ExpectedType, InferenceState } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
 import { chooseWitness } from "./quantifiers.ts";
 import { checkAssignable, locateUnknownTypes } from "./report.ts";
 import { sameType } from "./same-type.ts";
-import { newMeta, noteConstant } from "./solver.ts";
+import { newMeta, recordIfUnimported } from "./solver.ts";
 import { hasQuantifier } from "./type-walk.ts";
 
 type List = ExprOf<"list">;
@@ -18,13 +18,13 @@ type List = ExprOf<"list">;
 const listConstant = constant("List");
 
 /** Infers the type of a list literal. The first item that constrains the item type decides it. */
-export function inferList(inference: Inference, list: List): Type {
-  const item = sharedPolymorphicType(inference, list) ?? newMeta(inference.solver);
+export function inferList(inference: InferenceState, list: List): Type {
+  const item = findSharedPolymorphicType(inference, list) ?? newMeta(inference.solver);
   checkItems(inference, list, item);
   return recordExpr(inference, list, applyType(listConstant, item));
 }
 
-export function checkList(inference: Inference, list: List, expected: Expected): void {
+export function checkList(inference: InferenceState, list: List, expected: ExpectedType): void {
   const type = chooseWitness(inference.solver, expected.type);
   const item = getItemType(type);
   if (item === undefined) {
@@ -34,7 +34,7 @@ export function checkList(inference: Inference, list: List, expected: Expected):
   }
   recordExpr(inference, list, type);
   // Lists are built by polymorphic constructors, whose type variable is the item type.
-  for (const constant of collectConstants(item)) noteConstant(inference.solver, constant);
+  for (const constant of collectConstants(item)) recordIfUnimported(inference.solver, constant);
   locateUnknownTypes(inference, list.region);
   const { because } = expected;
   checkItems(inference, list, item, because.from === "form" ? because : undefined);
@@ -45,9 +45,9 @@ function getItemType(type: Type): Type | undefined {
   return sameType(head, listConstant) ? args[0] : undefined;
 }
 
-/** `because` is given when the list itself is not in the source. */
+/** Checks each item against the item type. `because` replaces the usual reason when desugaring generated the list. */
 function checkItems(
-  inference: Inference,
+  inference: InferenceState,
   { items }: List,
   item: Type,
   because?: ExpectationReason,
@@ -62,7 +62,7 @@ function checkItems(
  * Returns the items' common type if they are names with an inner quantifier, such as `Option[forall a.
  * a -> a]`. A meta cannot stand for such a type.
  */
-function sharedPolymorphicType(inference: Inference, { items }: List): Type | undefined {
+function findSharedPolymorphicType(inference: InferenceState, { items }: List): Type | undefined {
   const [first] = items;
   if (first?.tag !== "item" || !isName(first.value)) return undefined;
   const type = prune(typeOfName(inference, first.value));

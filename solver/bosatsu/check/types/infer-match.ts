@@ -5,7 +5,7 @@ import { boolType, prune } from "../../tree/type.ts";
 import { closeScope } from "./generalise.ts";
 import { checkPattern } from "./infer-pattern.ts";
 import { inferSigma } from "./infer-sigma.ts";
-import type { Expected, Inference } from "./inference.ts";
+import type { ExpectedType, InferenceState } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
 import { openExistential } from "./quantifiers.ts";
 import { checkAssignable } from "./report.ts";
@@ -18,7 +18,7 @@ type Match = ExprOf<"match">;
 
 /** Infers the type of a match: the branch type that all other branches can be used as. */
 export function inferMatch(
-  inference: Inference,
+  inference: InferenceState,
   match: Match,
   then: TypeContinuation,
 ): InferenceStep {
@@ -40,7 +40,7 @@ type Branches = {
 };
 
 function inferBranches(
-  inference: Inference,
+  inference: InferenceState,
   branches: Branches,
   then: TypeContinuation,
 ): InferenceStep {
@@ -50,32 +50,36 @@ function inferBranches(
   if (branch === undefined) return then(widest ?? newMeta(solver));
   enterScope(solver);
   enterBranch(inference, branch, scrutinee);
-  return inferThen(branch.body, (of) => {
+  return inferThen(branch.body, (bodyType) => {
     leaveScope(solver);
     const because: ExpectationReason = { from: "other-branch", origin: match.origin, index };
-    const wider = widen(inference, branch, closeScope(solver, of), { type: widest, because });
+    const wider = widen(inference, branch, closeScope(solver, bodyType), { type: widest, because });
     return inferBranches(inference, { ...branches, index: index + 1, widest: wider }, then);
   });
 }
 
 type Widest = { readonly type: Type | undefined; readonly because: ExpectationReason };
 
-function widen(inference: Inference, branch: CoreBranch, type: Type, widest: Widest): Type {
+function widen(inference: InferenceState, branch: CoreBranch, type: Type, widest: Widest): Type {
   const { solver } = inference;
-  const known = widest.type;
-  if (known === undefined) return type;
-  if (attempt(solver, () => subsume(solver, type, known)) === undefined) return known;
-  if (attempt(solver, () => subsume(solver, known, type)) === undefined) return type;
-  const expected: Expected = { type: known, because: widest.because };
+  const widestType = widest.type;
+  if (widestType === undefined) return type;
+  if (attempt(solver, () => subsume(solver, type, widestType)) === undefined) return widestType;
+  if (attempt(solver, () => subsume(solver, widestType, type)) === undefined) return type;
+  const expected: ExpectedType = { type: widestType, because: widest.because };
   checkAssignable(inference, { actual: type, expected, region: branch.body.region });
-  return known;
+  return widestType;
 }
 
 /**
  * Checks a match against a type. Each branch picks its own witness for an `exists`. If the type is
  * still a meta, the match is inferred instead, so that existentials opened by patterns do not escape.
  */
-export function checkMatch(inference: Inference, match: Match, expected: Expected): InferenceStep {
+export function checkMatch(
+  inference: InferenceState,
+  match: Match,
+  expected: ExpectedType,
+): InferenceStep {
   const { solver } = inference;
   if (prune(expected.type).tag === "meta") {
     return inferMatch(inference, match, (actual) => {
@@ -89,9 +93,11 @@ export function checkMatch(inference: Inference, match: Match, expected: Expecte
   return checkBranches(inference, { match, scrutinee, index: 0, expected });
 }
 
-type Checked = Pick<Branches, "match" | "scrutinee" | "index"> & { readonly expected: Expected };
+type BranchesToCheck = Pick<Branches, "match" | "scrutinee" | "index"> & {
+  readonly expected: ExpectedType;
+};
 
-function checkBranches(inference: Inference, branches: Checked): InferenceStep {
+function checkBranches(inference: InferenceState, branches: BranchesToCheck): InferenceStep {
   const { solver } = inference;
   const { match, scrutinee, index, expected } = branches;
   const branch = match.branches[index];
@@ -108,7 +114,7 @@ function checkBranches(inference: Inference, branches: Checked): InferenceStep {
   });
 }
 
-const withBranches: ReadonlySet<MatchOrigin> = new Set([
+const originsWithSourceBranches: ReadonlySet<MatchOrigin> = new Set([
   "match",
   "recur",
   "loop",
@@ -123,12 +129,12 @@ function getBranchReason(
   index: number,
   reason: ExpectationReason,
 ): ExpectationReason {
-  if (!withBranches.has(origin)) return reason;
+  if (!originsWithSourceBranches.has(origin)) return reason;
   return { from: "branch", origin, index, why: reason.from === "branch" ? reason.why : reason };
 }
 
 /** Infers the scrutinee's type, and opens its existentials once for all branches. */
-function inferScrutinee(inference: Inference, match: Match): Type {
+function inferScrutinee(inference: InferenceState, match: Match): Type {
   const { solver, checker } = inference;
   if (match.origin === "if") {
     checker.check(inference, match.scrutinee, { type: boolType, because: { from: "condition" } });
@@ -137,13 +143,13 @@ function inferScrutinee(inference: Inference, match: Match): Type {
   return openExistential(solver, inferSigma(inference, match.scrutinee));
 }
 
-function enterBranch(inference: Inference, branch: CoreBranch, scrutinee: Type): void {
+function enterBranch(inference: InferenceState, branch: CoreBranch, scrutinee: Type): void {
   checkPattern(inference, branch.pattern, scrutinee);
   if (branch.guard !== undefined) checkGuard(inference, branch.guard);
 }
 
-/** The names that a `matches` guard binds stay in scope for the body. */
-function checkGuard(inference: Inference, guard: Guard): void {
+/** Checks a guard. The names that a `matches` guard binds stay in scope for the branch's body. */
+function checkGuard(inference: InferenceState, guard: Guard): void {
   const { solver, checker } = inference;
   if (guard.tag === "condition") {
     checker.check(inference, guard.condition, { type: boolType, because: { from: "guard" } });

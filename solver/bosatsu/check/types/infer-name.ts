@@ -2,8 +2,8 @@ import type { Expr, ExprOf } from "../../tree/core.ts";
 import { withoutTypes } from "../../tree/expr-children.ts";
 import { literalType } from "../../tree/literal-type.ts";
 import type { Type } from "../../tree/type.ts";
-import type { Inference } from "./inference.ts";
-import { localType } from "./inference.ts";
+import type { InferenceState } from "./inference.ts";
+import { getLocalType } from "./inference.ts";
 import { newMeta } from "./solver.ts";
 
 /** Expressions whose type needs no inference, as it is in scope: names and literals. */
@@ -19,10 +19,10 @@ export function isName(expr: Expr): expr is Name {
 }
 
 /** Returns the polymorphic type of a name or literal. */
-export function typeOfName(inference: Inference, name: Name): Type {
+export function typeOfName(inference: InferenceState, name: Name): Type {
   switch (name.tag) {
     case "local":
-      return localType(inference, name.id);
+      return getLocalType(inference, name.id);
     case "constructor":
       return inference.names.constructor(name.ref).type;
     case "literal":

@@ -12,7 +12,7 @@ import {
   unapply,
 } from "../../tree/type.ts";
 import { generaliseEmpty } from "./generalise.ts";
-import type { ConstructorSignature, Expected, Inference } from "./inference.ts";
+import type { ConstructorSignature, ExpectedType, InferenceState } from "./inference.ts";
 import { instantiate, openExistential, pushForall } from "./quantifiers.ts";
 import { addProblem, checkAssignable, makeEqual } from "./report.ts";
 import { newMeta, newSkolem } from "./solver.ts";
@@ -20,8 +20,8 @@ import { readType } from "./type-annotation.ts";
 import { substitute } from "./type-walk.ts";
 
 /** Checks a pattern against values of `type`, which may be polymorphic, and binds its names. */
-export function checkPattern(inference: Inference, pattern: CorePattern, type: Type): void {
-  for (const [id, bound] of patternBindings(inference, pattern, type)) {
+export function checkPattern(inference: InferenceState, pattern: CorePattern, type: Type): void {
+  for (const [id, bound] of inferBindings(inference, pattern, type)) {
     inference.locals.set(id, bound.type);
   }
 }
@@ -29,31 +29,31 @@ export function checkPattern(inference: Inference, pattern: CorePattern, type: T
 type Bindings = ReadonlyMap<LocalId, { readonly name: string; readonly type: Type }>;
 type PatternOf<Tag extends CorePattern["tag"]> = Extract<CorePattern, { readonly tag: Tag }>;
 
-const none: Bindings = new Map();
+const noBindings: Bindings = new Map();
 const because: ExpectationReason = { from: "pattern" };
 
-function patternBindings(inference: Inference, pattern: CorePattern, type: Type): Bindings {
+function inferBindings(inference: InferenceState, pattern: CorePattern, type: Type): Bindings {
   inference.patternTypes.set(pattern, type);
   switch (pattern.tag) {
     case "wildcard":
-      return none;
+      return noBindings;
     case "bind":
       return createBinding(pattern.local, type);
     case "literal":
       checkPatternType(inference, pattern, literalType(pattern.literal), type);
-      return none;
+      return noBindings;
     case "string":
-      return stringBindings(inference, pattern, type);
+      return inferStringBindings(inference, pattern, type);
     case "list":
-      return listBindings(inference, pattern, type);
+      return inferListBindings(inference, pattern, type);
     case "constructor":
-      return constructorBindings(inference, pattern, type);
+      return inferConstructorBindings(inference, pattern, type);
     case "as":
-      return namedBindings(inference, pattern, type);
+      return inferAsBindings(inference, pattern, type);
     case "union":
-      return unionBindings(inference, pattern, type);
+      return inferUnionBindings(inference, pattern, type);
     case "annotated":
-      return annotatedBindings(inference, pattern, type);
+      return inferAnnotatedBindings(inference, pattern, type);
   }
 }
 
@@ -65,37 +65,58 @@ function merge(all: readonly Bindings[]): Bindings {
   return new Map(all.flatMap((bindings) => [...bindings]));
 }
 
-/** Checks that a pattern of type `own` can match a value of `type`. */
-function checkPatternType(inference: Inference, pattern: CorePattern, own: Type, type: Type): void {
-  inference.patternTypes.set(pattern, own);
-  checkAssignable(inference, { actual: own, expected: { type, because }, region: pattern.region });
+/** Checks that a pattern of type `ownType` can match a value of `type`. */
+function checkPatternType(
+  inference: InferenceState,
+  pattern: CorePattern,
+  ownType: Type,
+  type: Type,
+): void {
+  inference.patternTypes.set(pattern, ownType);
+  checkAssignable(inference, {
+    actual: ownType,
+    expected: { type, because },
+    region: pattern.region,
+  });
 }
 
-function stringBindings(inference: Inference, pattern: PatternOf<"string">, type: Type): Bindings {
+function inferStringBindings(
+  inference: InferenceState,
+  pattern: PatternOf<"string">,
+  type: Type,
+): Bindings {
   checkPatternType(inference, pattern, stringType, type);
   return merge(
     pattern.parts.map((part) => {
-      if (part.tag === "text" || part.local === undefined) return none;
+      if (part.tag === "text" || part.local === undefined) return noBindings;
       return createBinding(part.local, part.tag === "char" ? charType : stringType);
     }),
   );
 }
 
-function listBindings(inference: Inference, pattern: PatternOf<"list">, type: Type): Bindings {
-  const item = itemType(inference, pattern, type);
+function inferListBindings(
+  inference: InferenceState,
+  pattern: PatternOf<"list">,
+  type: Type,
+): Bindings {
+  const item = getItemType(inference, pattern, type);
   const list = applyType(constant("List"), item);
   inference.patternTypes.set(pattern, list);
-  return merge(pattern.items.map((it) => itemBindings(inference, it, { item, list })));
+  return merge(pattern.items.map((it) => inferItemBindings(inference, it, { item, list })));
 }
 
 type ListTypes = { readonly item: Type; readonly list: Type };
 
-function itemBindings(inference: Inference, it: CoreListItem, { item, list }: ListTypes): Bindings {
-  if (it.tag === "item") return patternBindings(inference, it.pattern, item);
-  return it.local === undefined ? none : createBinding(it.local, list);
+function inferItemBindings(
+  inference: InferenceState,
+  it: CoreListItem,
+  { item, list }: ListTypes,
+): Bindings {
+  if (it.tag === "item") return inferBindings(inference, it.pattern, item);
+  return it.local === undefined ? noBindings : createBinding(it.local, list);
 }
 
-function itemType(inference: Inference, pattern: CorePattern, type: Type): Type {
+function getItemType(inference: InferenceState, pattern: CorePattern, type: Type): Type {
   return getTypeArguments(inference, pattern, type, listOwner)[0] ?? newMeta(inference.solver);
 }
 
@@ -112,44 +133,45 @@ const listOwner: Owner = {
  * `forall` into them where that is equivalent.
  */
 function getTypeArguments(
-  inference: Inference,
+  inference: InferenceState,
   pattern: CorePattern,
   type: Type,
   { owner, params }: Owner,
 ): readonly Type[] {
   const { solver } = inference;
   const opened = openExistential(solver, instantiate(solver, pushForall(solver, type)));
-  const known = unapply(opened);
-  if (isSameConstant(known.head, owner) && known.args.length === params.length) return known.args;
+  const applied = unapply(opened);
+  if (isSameConstant(applied.head, owner) && applied.args.length === params.length)
+    return applied.args;
   const args = params.map(({ kind }) => newMeta(solver, kind));
-  const own = applyType(owner, ...args);
+  const ownType = applyType(owner, ...args);
   makeEqual(inference, {
-    actual: own,
+    actual: ownType,
     expected: { type: opened, because },
     region: pattern.region,
   });
   return args;
 }
 
-function constructorBindings(
-  inference: Inference,
+function inferConstructorBindings(
+  inference: InferenceState,
   pattern: PatternOf<"constructor">,
   type: Type,
 ): Bindings {
   const signature = inference.names.constructor(pattern.ref);
   const args = getTypeArguments(inference, pattern, type, signature);
   inference.patternTypes.set(pattern, applyType(signature.owner, ...args));
-  const fields = fieldTypes(inference, signature, args);
+  const fields = instantiateFields(inference, signature, args);
   return merge(
     pattern.args.map((arg, index) =>
-      patternBindings(inference, arg, fields[index] ?? newMeta(inference.solver)),
+      inferBindings(inference, arg, fields[index] ?? newMeta(inference.solver)),
     ),
   );
 }
 
 /** Returns the types of a constructor's fields, with fresh skolems for its existentials. */
-function fieldTypes(
-  inference: Inference,
+function instantiateFields(
+  inference: InferenceState,
   { params, existentials, fields }: ConstructorSignature,
   args: readonly Type[],
 ): readonly Type[] {
@@ -163,18 +185,22 @@ function fieldTypes(
   return fields.map((field) => substitute(field, replacements));
 }
 
-function namedBindings(inference: Inference, pattern: PatternOf<"as">, type: Type): Bindings {
-  const inner = patternBindings(inference, pattern.pattern, type);
-  const own = isBare(pattern.pattern) ? generaliseEmpty(inference.solver, type) : type;
-  return merge([inner, createBinding(pattern.local, own)]);
+function inferAsBindings(
+  inference: InferenceState,
+  pattern: PatternOf<"as">,
+  type: Type,
+): Bindings {
+  const inner = inferBindings(inference, pattern.pattern, type);
+  const ownType = isEmptyCase(pattern.pattern) ? generaliseEmpty(inference.solver, type) : type;
+  return merge([inner, createBinding(pattern.local, ownType)]);
 }
 
 /** Recognizes `[]` and constructors without fields, which hold no value of the type's parameters. */
-function isBare(pattern: CorePattern): boolean {
+function isEmptyCase(pattern: CorePattern): boolean {
   switch (pattern.tag) {
     case "as":
     case "annotated":
-      return isBare(pattern.pattern);
+      return isEmptyCase(pattern.pattern);
     case "list":
       return pattern.items.length === 0;
     case "constructor":
@@ -185,15 +211,19 @@ function isBare(pattern: CorePattern): boolean {
 }
 
 /** Checks that all alternatives bind the same names, each at one type. */
-function unionBindings(inference: Inference, pattern: PatternOf<"union">, type: Type): Bindings {
-  const before = inference.problems.length;
+function inferUnionBindings(
+  inference: InferenceState,
+  pattern: PatternOf<"union">,
+  type: Type,
+): Bindings {
+  const problemCount = inference.problems.length;
   const [first, ...rest] = pattern.alternatives.map((it) => ({
     region: it.region,
     // After one alternative fails, the others would only repeat the error.
-    bindings: patternBindings(
+    bindings: inferBindings(
       inference,
       it,
-      inference.problems.length === before ? type : newMeta(inference.solver),
+      inference.problems.length === problemCount ? type : newMeta(inference.solver),
     ),
   }));
   if (first === undefined) throw new Error("a union has alternatives");
@@ -217,7 +247,7 @@ function unionBindings(inference: Inference, pattern: PatternOf<"union">, type: 
 }
 
 function reportUnshared(
-  inference: Inference,
+  inference: InferenceState,
   { region }: CorePattern,
   alternatives: readonly { readonly bindings: Bindings }[],
 ): void {
@@ -236,15 +266,15 @@ function reportUnshared(
  * Checks that the matched type fits the annotation, and binds the pattern's names at the annotated
  * type.
  */
-function annotatedBindings(
-  inference: Inference,
+function inferAnnotatedBindings(
+  inference: InferenceState,
   pattern: PatternOf<"annotated">,
   type: Type,
 ): Bindings {
   const { region } = pattern;
-  const written = readType(inference, pattern.type, region);
-  inference.patternTypes.set(pattern, written);
-  const expected: Expected = { type: written, because: { from: "pattern-annotation" } };
+  const annotation = readType(inference, pattern.type, region);
+  inference.patternTypes.set(pattern, annotation);
+  const expected: ExpectedType = { type: annotation, because: { from: "pattern-annotation" } };
   checkAssignable(inference, { actual: type, expected, region });
-  return patternBindings(inference, pattern.pattern, written);
+  return inferBindings(inference, pattern.pattern, annotation);
 }

@@ -5,7 +5,7 @@ import type { BoundVariable, Type } from "../../tree/type.ts";
 import { functionType, quantify } from "../../tree/type.ts";
 import { freeVariables } from "../../tree/type-leaves.ts";
 import { generalise } from "./generalise.ts";
-import type { Expected, Inference } from "./inference.ts";
+import type { ExpectedType, InferenceState } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
 import { needsSkolems, skolemise } from "./quantifiers.ts";
 import { sameType } from "./same-type.ts";
@@ -16,35 +16,42 @@ import { substitute } from "./type-walk.ts";
 
 // Infers and checks polymorphic types, which the literature calls sigma types.
 
-/** Does something before and after the inference of an expression, in the same scope. */
-export type Around = (body: Expr, infer: () => Type) => Type;
+/** A hook that wraps the inference of an expression and runs in the same scope. */
+export type InferenceWrapper = (body: Expr, infer: () => Type) => Type;
 
-const nothingAround: Around = (_, infer) => infer();
+const noWrapper: InferenceWrapper = (_, infer) => infer();
 
-/** Infers and generalises. `around` sees the expression inside of its quantified variables. */
-export function inferSigma(inference: Inference, expr: Expr, around: Around = nothingAround): Type {
+/** Infers and generalises the type of an expression. `wrap` runs with the expression's quantified variables in scope. */
+export function inferSigma(
+  inference: InferenceState,
+  expr: Expr,
+  wrap: InferenceWrapper = noWrapper,
+): Type {
   const { solver } = inference;
-  const type = inScope(solver, () => inferOpen(inference, expr, around));
+  const type = inScope(solver, () => inferOpen(inference, expr, wrap));
   return recordExpr(inference, expr, generalise(solver, type));
 }
 
-/** The variables of a signature become skolems of the scope around, for it to generalise. */
-function inferOpen(inference: Inference, expr: Expr, around: Around): Type {
-  if (expr.tag !== "generic") return around(expr, () => inference.checker.infer(inference, expr));
+/**
+ * Infers a type without generalising it. The variables of a signature become skolems of the enclosing scope, which
+ * generalises them later.
+ */
+function inferOpen(inference: InferenceState, expr: Expr, wrap: InferenceWrapper): Type {
+  if (expr.tag !== "generic") return wrap(expr, () => inference.checker.infer(inference, expr));
   const outer = inference.typeVariables;
-  const own = expr.vars.map((bound): readonly [string, Type] => [
+  const skolems = expr.vars.map((bound): readonly [string, Type] => [
     bound.name,
     newSkolem(inference.solver, bound, { from: "signature" }),
   ]);
-  inference.typeVariables = new Map([...outer, ...own]);
-  const type = inferOpen(inference, expr.body, around);
+  inference.typeVariables = new Map([...outer, ...skolems]);
+  const type = inferOpen(inference, expr.body, wrap);
   inference.typeVariables = outer;
   return recordExpr(inference, expr, type);
 }
 
 /** Checks against a type that may be polymorphic: the expression has to work for every instance. */
 export function checkSigma(
-  inference: Inference,
+  inference: InferenceState,
   expr: Expr,
   type: Type,
   because: ExpectationReason,
@@ -56,25 +63,25 @@ export function checkSigma(
   }
   inScope(solver, () => {
     const { region } = expr;
-    const open = skolemise(solver, type, { from: "expression", region, type });
-    checker.check(inference, expr, { type: open, because });
+    const skolemised = skolemise(solver, type, { from: "expression", region, type });
+    checker.check(inference, expr, { type: skolemised, because });
   });
   recordExpr(inference, expr, type);
 }
 
 /** Does what `checkSigma` does as an `InferenceStep`, so that long chains need no stack. */
 export function checkSigmaStep(
-  inference: Inference,
+  inference: InferenceState,
   expr: Expr,
-  { type, because }: Expected,
+  { type, because }: ExpectedType,
   then: () => InferenceStep,
 ): InferenceStep {
   const { solver } = inference;
   if (!needsSkolems(solver, type)) return checkThen(expr, { type, because }, then);
   enterScope(solver);
   const { region } = expr;
-  const open = skolemise(solver, type, { from: "expression", region, type });
-  return checkThen(expr, { type: open, because }, () => {
+  const skolemised = skolemise(solver, type, { from: "expression", region, type });
+  return checkThen(expr, { type: skolemised, because }, () => {
     leaveScope(solver);
     recordExpr(inference, expr, type);
     return then();
@@ -82,14 +89,14 @@ export function checkSigmaStep(
 }
 
 /** Returns a definition's type if its annotations state it completely. */
-export function getDeclaredType({ typeVariables }: Inference, expr: Expr): Type | undefined {
-  const written = getAnnotatedType(expr);
-  return written && substitute(written, typeVariables);
+export function getDeclaredType({ typeVariables }: InferenceState, expr: Expr): Type | undefined {
+  const annotation = getAnnotatedType(expr);
+  return annotation && substitute(annotation, typeVariables);
 }
 
 /**
- * Returns the annotated type, on which all branches must agree. Loops over last branches, where chains
- * get deep.
+ * Returns the annotated type, on which all branches must agree. The last branch is handled by a loop instead of
+ * recursion, because long chains nest there.
  */
 function getAnnotatedType(expr: Expr): Type | undefined {
   const annotatedTypes: Type[] = [];
@@ -126,14 +133,14 @@ function getPlainAnnotatedType(expr: Expr): Type | undefined {
       return getAnnotatedLambdaType(expr);
     case "generic": {
       const body = getAnnotatedType(expr.body);
-      return body && quantify("forall", usedVariables(expr.vars, body), body);
+      return body && quantify("forall", filterUsedVariables(expr.vars, body), body);
     }
     default:
       return undefined;
   }
 }
 
-function usedVariables(vars: readonly BoundVariable[], type: Type): readonly BoundVariable[] {
+function filterUsedVariables(vars: readonly BoundVariable[], type: Type): readonly BoundVariable[] {
   const free = freeVariables(type);
   return vars.filter(({ name }) => free.has(name));
 }

@@ -11,7 +11,7 @@ import { checkedPredef } from "./typed.testing.ts";
 /** Terms of the lambda calculus with `let`, pairs and lists. A name may shadow another one. */
 type Term =
   | { readonly tag: "int" }
-  | { readonly tag: "name"; readonly at: number }
+  | { readonly tag: "name"; readonly index: number }
   | { readonly tag: "lambda"; readonly body: Term }
   | { readonly tag: "call"; readonly fn: Term; readonly arg: Term }
   | { readonly tag: "let"; readonly value: Term; readonly body: Term }
@@ -22,7 +22,7 @@ const { term } = fc.letrec<{ term: Term }>((tie) => ({
   term: fc.oneof(
     { depthSize: "small", withCrossShrink: true },
     fc.constant<Term>({ tag: "int" }),
-    fc.nat(3).map((at): Term => ({ tag: "name", at })),
+    fc.nat(3).map((index): Term => ({ tag: "name", index })),
     tie("term").map((body): Term => ({ tag: "lambda", body })),
     fc.record({ tag: fc.constant("call" as const), fn: tie("term"), arg: tie("term") }),
     fc.record({ tag: fc.constant("let" as const), value: tie("term"), body: tie("term") }),
@@ -31,13 +31,16 @@ const { term } = fc.letrec<{ term: Term }>((tie) => ({
   ),
 }));
 
-// As core
+// Conversion to core expressions
 
 const region = { start: 0, end: 0 };
 
-/** `scope` has the ids of the names in scope, the innermost first; without any, names are numbers. */
+/**
+ * Converts a term to a core expression. `scope` lists the ids of the variables in scope, innermost first. If it is
+ * empty, a name becomes an Int literal.
+ */
 function toCore(term: Term, scope: readonly number[], ids: { next: number }): Expr {
-  const inside = (part: Term, names = scope): Expr => toCore(part, names, ids);
+  const convert = (part: Term, names = scope): Expr => toCore(part, names, ids);
   const bind = (): Local => {
     ids.next += 1;
     return { id: ids.next, name: `x${ids.next}`, region };
@@ -46,30 +49,30 @@ function toCore(term: Term, scope: readonly number[], ids: { next: number }): Ex
     case "int":
       return { tag: "literal", literal: { tag: "int", value: 1n }, region };
     case "name": {
-      const id = scope[term.at % Math.max(scope.length, 1)];
-      if (id === undefined) return inside({ tag: "int" });
+      const id = scope[term.index % Math.max(scope.length, 1)];
+      if (id === undefined) return convert({ tag: "int" });
       return { tag: "local", id, name: `x${id}`, region };
     }
     case "lambda": {
       const local = bind();
-      const body = inside(term.body, [local.id, ...scope]);
+      const body = convert(term.body, [local.id, ...scope]);
       return { tag: "lambda", params: [{ local, type: undefined }], body, region };
     }
     case "call":
-      return { tag: "apply", fn: inside(term.fn), args: [inside(term.arg)], region };
+      return { tag: "apply", fn: convert(term.fn), args: [convert(term.arg)], region };
     case "let": {
-      const value = inside(term.value);
+      const value = convert(term.value);
       const local = bind();
-      const body = inside(term.body, [local.id, ...scope]);
+      const body = convert(term.body, [local.id, ...scope]);
       const binding = { local, value, recursive: false, def: false, region };
       return { tag: "block", bindings: [binding], body, region };
     }
     case "pair": {
       const fn: Expr = { tag: "constructor", ref: { package: predef, name: "Tuple2" }, region };
-      return { tag: "apply", fn, args: [inside(term.one), inside(term.other)], region };
+      return { tag: "apply", fn, args: [convert(term.one), convert(term.other)], region };
     }
     case "list": {
-      const items = term.items.map((it) => ({ tag: "item" as const, value: inside(it) }));
+      const items = term.items.map((it) => ({ tag: "item" as const, value: convert(it) }));
       return { tag: "list", items, region };
     }
   }
@@ -102,44 +105,44 @@ function inferType(term: Term): Type | undefined {
   return typed.problems.length > 0 ? undefined : typed.valueTypes.get("x");
 }
 
-// Algorithm W of Damas and Milner, "Principal type-schemes for functional programs", 1982, with one
-// substitution as a map and generalisation by a walk over the environment: slow and plain.
+// The reference implementation: algorithm W from Damas and Milner, "Principal type-schemes for functional programs",
+// 1982. It favours simplicity over speed, with one substitution map and generalisation by walking the environment.
 
-type Mono =
+type Monotype =
   | { readonly tag: "var"; readonly id: number }
   | {
       readonly tag: "con";
       readonly name: "Int" | "Fn" | "Pair" | "List";
-      readonly args: readonly Mono[];
+      readonly args: readonly Monotype[];
     };
-type Scheme = { readonly vars: readonly number[]; readonly body: Mono };
+type Scheme = { readonly vars: readonly number[]; readonly body: Monotype };
 
-/** What is known so far, and how many variables there are. */
-type InferenceState = { readonly substitution: Map<number, Mono>; variables: number };
+/** The substitution so far, and the number of type variables created. */
+type InferenceState = { readonly substitution: Map<number, Monotype>; variables: number };
 
 class IllTyped extends Error {}
 
-function con(name: "Int" | "Fn" | "Pair" | "List", ...args: readonly Mono[]): Mono {
+function con(name: "Int" | "Fn" | "Pair" | "List", ...args: readonly Monotype[]): Monotype {
   return { tag: "con", name, args };
 }
 
-function fresh(state: InferenceState): Mono {
+function fresh(state: InferenceState): Monotype {
   state.variables += 1;
   return { tag: "var", id: state.variables };
 }
 
-function applySubstitution(state: InferenceState, type: Mono): Mono {
+function applySubstitution(state: InferenceState, type: Monotype): Monotype {
   if (type.tag === "con")
     return { ...type, args: type.args.map((it) => applySubstitution(state, it)) };
-  const found = state.substitution.get(type.id);
-  return found === undefined ? type : applySubstitution(state, found);
+  const solution = state.substitution.get(type.id);
+  return solution === undefined ? type : applySubstitution(state, solution);
 }
 
-function freeVariables(type: Mono): readonly number[] {
+function freeVariables(type: Monotype): readonly number[] {
   return type.tag === "var" ? [type.id] : type.args.flatMap(freeVariables);
 }
 
-function makeEqual(state: InferenceState, one: Mono, other: Mono): void {
+function makeEqual(state: InferenceState, one: Monotype, other: Monotype): void {
   const left = applySubstitution(state, one);
   const right = applySubstitution(state, other);
   if (left.tag === "var" && right.tag === "var" && left.id === right.id) return;
@@ -156,48 +159,50 @@ function makeEqual(state: InferenceState, one: Mono, other: Mono): void {
   for (const [index, arg] of left.args.entries()) makeEqual(state, arg, right.args[index] ?? arg);
 }
 
-/** `names` has the innermost name first. */
-function algorithmW(state: InferenceState, term: Term, names: readonly Scheme[]): Mono {
-  const typed = (part: Term, inner = names): Mono => algorithmW(state, part, inner);
+/** Infers the type of a term. `names` lists the schemes of the variables in scope, innermost first. */
+function algorithmW(state: InferenceState, term: Term, names: readonly Scheme[]): Monotype {
+  const infer = (part: Term, inner = names): Monotype => algorithmW(state, part, inner);
   switch (term.tag) {
     case "int":
       return con("Int");
     case "name": {
-      const scheme = names[term.at % Math.max(names.length, 1)];
+      const scheme = names[term.index % Math.max(names.length, 1)];
       return scheme === undefined ? con("Int") : instantiateScheme(state, scheme);
     }
     case "lambda": {
       const param = fresh(state);
-      return con("Fn", param, typed(term.body, [{ vars: [], body: param }, ...names]));
+      return con("Fn", param, infer(term.body, [{ vars: [], body: param }, ...names]));
     }
     case "call": {
-      const fn = typed(term.fn);
+      const fn = infer(term.fn);
       const result = fresh(state);
-      makeEqual(state, fn, con("Fn", typed(term.arg), result));
+      makeEqual(state, fn, con("Fn", infer(term.arg), result));
       return result;
     }
     case "let": {
-      const scheme = generaliseType(state, typed(term.value), names);
-      return typed(term.body, [scheme, ...names]);
+      const scheme = generaliseType(state, infer(term.value), names);
+      return infer(term.body, [scheme, ...names]);
     }
     case "pair":
-      return con("Pair", typed(term.one), typed(term.other));
+      return con("Pair", infer(term.one), infer(term.other));
     case "list": {
       const item = fresh(state);
-      for (const it of term.items) makeEqual(state, item, typed(it));
+      for (const it of term.items) makeEqual(state, item, infer(it));
       return con("List", item);
     }
   }
 }
 
-function instantiateScheme(state: InferenceState, { vars, body }: Scheme): Mono {
-  const choice = new Map(vars.map((id) => [id, fresh(state)]));
-  const inside = (type: Mono): Mono =>
-    type.tag === "var" ? (choice.get(type.id) ?? type) : { ...type, args: type.args.map(inside) };
-  return inside(applySubstitution(state, body));
+function instantiateScheme(state: InferenceState, { vars, body }: Scheme): Monotype {
+  const freshVariables = new Map(vars.map((id) => [id, fresh(state)]));
+  const replace = (type: Monotype): Monotype =>
+    type.tag === "var"
+      ? (freshVariables.get(type.id) ?? type)
+      : { ...type, args: type.args.map(replace) };
+  return replace(applySubstitution(state, body));
 }
 
-function generaliseType(state: InferenceState, type: Mono, names: readonly Scheme[]): Scheme {
+function generaliseType(state: InferenceState, type: Monotype, names: readonly Scheme[]): Scheme {
   const body = applySubstitution(state, type);
   const environmentVariables = new Set(
     names.flatMap((name) =>
@@ -219,7 +224,7 @@ function principalType(term: Term): Type | undefined {
   }
 }
 
-function toType(type: Mono): Type {
+function toType(type: Monotype): Type {
   if (type.tag === "var") return { tag: "variable", name: `t${type.id}` };
   const [first = intType, second = intType] = type.args.map(toType);
   switch (type.name) {
@@ -239,14 +244,14 @@ function toType(type: Mono): Type {
 }
 
 test("property: inference agrees with algorithm W on first-order programs", () => {
-  const seen = { typed: 0, polymorphic: 0, illTyped: 0 };
+  const counts = { typed: 0, polymorphic: 0, illTyped: 0 };
   assertProperty(
     fc.property(term, (random) => {
       const expected = principalType(random);
       const actual = inferType(random);
-      if (expected === undefined) seen.illTyped += 1;
-      else seen.typed += 1;
-      if (expected?.tag === "forall") seen.polymorphic += 1;
+      if (expected === undefined) counts.illTyped += 1;
+      else counts.typed += 1;
+      if (expected?.tag === "forall") counts.polymorphic += 1;
       expect(actual === undefined).toBe(expected === undefined);
       if (actual !== undefined && expected !== undefined) {
         expect(sameType(actual, expected)).toBe(true);
@@ -255,7 +260,7 @@ test("property: inference agrees with algorithm W on first-order programs", () =
     {
       numRuns: 2000,
       reached: () =>
-        expect(Math.min(seen.typed, seen.polymorphic, seen.illTyped)).toBeGreaterThan(100),
+        expect(Math.min(counts.typed, counts.polymorphic, counts.illTyped)).toBeGreaterThan(100),
     },
   );
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { findProblems, typeOfLast } from "./typed.testing.ts";
 
-/** Statements, then the type of the last one. */
+/** A program and the expected type of its last statement, or the expected errors as `Code line:column`. */
 type Row = readonly [source: string, type: string];
 
 function testRows(rows: readonly Row[]): void {
@@ -10,7 +10,7 @@ function testRows(rows: readonly Row[]): void {
   });
 }
 
-describe("names, literals, functions", () => {
+describe("inferred types of names, literals and functions", () => {
   testRows([
     ["x = 1", "Int"],
     ["x = 1.5", "Float64"],
@@ -34,12 +34,12 @@ describe("names, literals, functions", () => {
   ]);
 });
 
-describe("generalisation", () => {
+describe("generalisation of inferred types", () => {
   testRows([
     // A let is polymorphic, a parameter is not.
     ['x = (\n  id = y -> y\n  (id(1), id("a"))\n)', "(Int, String)"],
     ["f = y -> (\n  same = z -> [y, z]\n  same\n)", "forall a. a -> a -> List[a]"],
-    // What an outer parameter decides is not generalised inside.
+    // A type that depends on an outer parameter is not generalised in the inner binding.
     [
       'f = y -> (\n  pair = z -> (y, z)\n  (pair(1), pair("a"))\n)',
       "forall a. a -> ((a, Int), (a, String))",
@@ -53,7 +53,7 @@ describe("generalisation", () => {
   ]);
 });
 
-describe("recursion", () => {
+describe("inferred types of recursive functions", () => {
   testRows([
     [
       "def len(xs):\n  recur xs:\n    case []: 0\n    case [_, *t]: len(t).add(1)",
@@ -79,7 +79,7 @@ describe("recursion", () => {
   ]);
 });
 
-describe("signatures", () => {
+describe("checking values against type signatures", () => {
   testRows([
     ["empty: List[a] = []", "forall a. List[a]"],
     ["external f: a -> a", "forall a. a -> a"],
@@ -96,7 +96,7 @@ describe("signatures", () => {
   ]);
 });
 
-describe("higher rank", () => {
+describe("inference with higher-rank types", () => {
   testRows([
     ['f = (g: forall a. a -> a) -> (g(1), g("a"))', "(forall a. a -> a) -> (Int, String)"],
     ['f = g -> (g(1), g("a"))', "ContextualTypeError 1:19"],
@@ -111,7 +111,7 @@ describe("higher rank", () => {
       "def use(f: Int -> (forall a. List[a])) -> List[String]: f(1)\nx = use(_ -> [])",
       "List[String]",
     ],
-    // A result's `forall` and one in front are the same.
+    // A `forall` on the result type is equivalent to one on the whole function.
     [
       "f: forall a. Int -> List[a] = _ -> []\ng: Int -> (forall a. List[a]) = f",
       "Int -> forall a. List[a]",
@@ -161,7 +161,7 @@ describe("polymorphic types as arguments of types", () => {
   ]);
 });
 
-describe("match and patterns", () => {
+describe("inferred types of matches and patterns", () => {
   testRows([
     ["f = o -> o matches Some(1)", "Option[Int] -> Bool"],
     [
@@ -176,7 +176,7 @@ describe("match and patterns", () => {
       "def f(o):\n  match o:\n    case Some(x) as all: (x, all)\n    case None: (1, o)",
       "Option[Int] -> (Int, Option[Int])",
     ],
-    // An empty case can be one of another type afterwards.
+    // A name bound to a constructor without fields can be used with other type arguments.
     [
       "def f(o: Option[a], b: b) -> Option[b]:\n  match o:\n    case Some(_): Some(b)\n    case None as n: n",
       "forall a, b. (Option[a], b) -> Option[b]",
@@ -202,7 +202,7 @@ describe("match and patterns", () => {
     ],
     ['x = match 1:\n  case "a": 2\n  case _: 3', "ContextualTypeError 2:8"],
     ["def f(x: Int):\n  match x:\n    case Some(_) | None: 1", "ContextualTypeError 3:10"],
-    // A polymorphic value is matched as it is.
+    // A polymorphic value stays polymorphic when it is matched.
     ["x = match []:\n  case [y, *_]: Some(y)\n  case []: None", "forall a. Option[a]"],
     [
       'id: forall a. Option[a -> a] = Some(y -> y)\nx = match id:\n  case Some(f): (f(1), f("a"))\n  case None: (2, "b")',
@@ -211,12 +211,12 @@ describe("match and patterns", () => {
   ]);
 });
 
-describe("the type of branches", () => {
+describe("the common type of branches", () => {
   testRows([
     ['x = 1 if True else "a"', "NotUnifiable 1:20"],
     ['x: Int = 1 if True else "a"', "ContextualTypeError 1:25"],
     ["x = if 1: 2\nelse: 3", "NotUnifiable 1:8"],
-    // The branch that can be used as the others need not come first.
+    // The branch whose type fits all the others need not come first.
     [
       "id: Option[forall a. a -> a] = Some(y -> y)\ninc: Option[Int -> Int] = None\nx = b -> id if b else inc",
       "Bool -> Option[Int -> Int]",
@@ -241,7 +241,7 @@ describe("existential types", () => {
       `${existentialDeclaration}f = s -> match s:\n  case Pack(v, show): show(v)`,
       "forall a. Shown[a] -> a",
     ],
-    // The result may still be hidden, though it cannot be used for anything then.
+    // A value of the hidden type can be returned as an existential, although callers cannot use it.
     [
       `${existentialDeclaration}f = s -> match s:\n  case Pack(v, _): v`,
       "forall a. Shown[a] -> exists b. b",
@@ -250,7 +250,7 @@ describe("existential types", () => {
       `${existentialDeclaration}f = s -> match s:\n  case Pack(v, show): (v, show)`,
       "forall a. Shown[a] -> exists b. (b, b -> a)",
     ],
-    // Two values do not hide the same type, and not even one value does so twice.
+    // Each match on an existential opens a distinct type, even for the same value.
     [
       `${existentialDeclaration}f = (s, t) -> match (s, t):\n  case (Pack(v, _), Pack(_, show)): show(v)`,
       "ContextualTypeError 4:42",
@@ -259,12 +259,12 @@ describe("existential types", () => {
       `${existentialDeclaration}def open(s):\n  match s:\n    case Pack(v, show): (v, show)\ndef f(s, t):\n  (v, _) = open(s)\n  (_, show) = open(t)\n  show(v)`,
       "ContextualTypeError 9:8",
     ],
-    // The type of the items was open when the branch was left, so it is older than what `s` hides.
+    // The item type is created outside the match on `s`, so the type that `s` hides would escape into it.
     [
       `${existentialDeclaration}f = (b, s) -> (match b:\n  case _: xs -> [*xs])(match s:\n  case Pack(v, _): [v])`,
       "HiddenTypeEscapes 5:21",
     ],
-    // What a function hides may depend on its argument, so the `exists` stays behind the arrow.
+    // The hidden type may depend on the argument, so the `exists` cannot move outside the function type.
     [
       `${existentialDeclaration}f = g -> s -> match s:\n  case Pack(v, _): g(v)`,
       "HiddenTypeEscapes 4:22",
@@ -288,7 +288,7 @@ describe("existential types", () => {
   ]);
 });
 
-describe("lists", () => {
+describe("inferred types of lists and dicts", () => {
   testRows([
     ["x = []", "forall a. List[a]"],
     ["x = [1, *[2]]", "List[Int]"],
@@ -331,7 +331,7 @@ describe("type errors", () => {
     ["f = x -> x(x)", "UnexpectedMeta 1:10"],
     ["x = 1(2)", "NotUnifiable 1:5"],
     ["x = [1].map_List((a, b) -> a)", "ArityMismatch 1:18"],
-    // Every argument, branch, binding and value is looked at.
+    // Errors are reported for every argument, branch, binding and value, not only the first.
     ['x = add("a", "b")', "ContextualTypeError 1:9, ContextualTypeError 1:14"],
     ['x: Int = "a"\ny: String = 1', "NotUnifiable 1:10, NotUnifiable 2:13"],
     ['x = (\n  a: Int = "a"\n  b: String = 1\n  (a, b)\n)', "NotUnifiable 2:12, NotUnifiable 3:15"],
@@ -381,8 +381,8 @@ test("a type error message states the actual type, the expected type and the rea
     ["x = add(1)", "`add` takes 2 arguments, but is called with 1."],
     ["external x: List", "`List` is not a value type: it needs 1 type argument."],
   ];
-  for (const [source, piece] of rows) {
+  for (const [source, messagePart] of rows) {
     const [problem] = findProblems(source);
-    expect(problem?.message, source).toContain(piece);
+    expect(problem?.message, source).toContain(messagePart);
   }
 });

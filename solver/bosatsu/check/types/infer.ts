@@ -7,7 +7,7 @@ import { checkList, inferList } from "./infer-list.ts";
 import { checkMatch, inferMatch } from "./infer-match.ts";
 import { typeOfName } from "./infer-name.ts";
 import { checkSigma, inferSigma } from "./infer-sigma.ts";
-import type { Expected, Inference, TypeChecker } from "./inference.ts";
+import type { ExpectedType, InferenceState, TypeChecker } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
 import { instantiate } from "./quantifiers.ts";
 import { checkAssignable } from "./report.ts";
@@ -27,17 +27,17 @@ export const typeChecker: TypeChecker = {
   },
 };
 
-function run(inference: Inference, first: InferenceStep): Type {
-  const open: TypeContinuation[] = [];
+function run(inference: InferenceState, first: InferenceStep): Type {
+  const continuations: TypeContinuation[] = [];
   let step = first;
   while (true) {
     if (step.tag === "ask") {
       const { expr, expected, then } = step;
-      open.push(then);
+      continuations.push(then);
       step =
         expected === undefined ? inferStep(inference, expr) : checkStep(inference, expr, expected);
     } else {
-      const then = open.pop();
+      const then = continuations.pop();
       if (then === undefined) return step.type;
       step = then(step.type);
     }
@@ -45,7 +45,7 @@ function run(inference: Inference, first: InferenceStep): Type {
 }
 
 /** Infers the type of an expression, without outer `forall`. Problems are reported on the way. */
-function inferStep(inference: Inference, expr: Expr): InferenceStep {
+function inferStep(inference: InferenceState, expr: Expr): InferenceStep {
   const { solver } = inference;
   switch (expr.tag) {
     case "local":
@@ -74,7 +74,7 @@ function inferStep(inference: Inference, expr: Expr): InferenceStep {
 }
 
 /** Checks an expression against the expected type, and reports a mismatch. */
-function checkStep(inference: Inference, expr: Expr, expected: Expected): InferenceStep {
+function checkStep(inference: InferenceState, expr: Expr, expected: ExpectedType): InferenceStep {
   const { region } = expr;
   switch (expr.tag) {
     case "local":
@@ -108,7 +108,7 @@ function checkStep(inference: Inference, expr: Expr, expected: Expected): Infere
 }
 
 /** Checks a value against its annotation, and returns the annotated type either way. */
-function checkAnnotated(inference: Inference, expr: ExprOf<"annotate">): Type {
+function checkAnnotated(inference: InferenceState, expr: ExprOf<"annotate">): Type {
   const type = readType(inference, expr.type, expr.typeRegion);
   checkSigma(inference, expr.value, type, { from: "annotation" });
   return type;

@@ -14,21 +14,21 @@ export function joinVariance(one: Variance, other: Variance): Variance {
   return other === "phantom" ? one : "invariant";
 }
 
-/** Returns whether a parameter declared as `wide` may be used as `narrow` says. */
+/** Returns whether a parameter declared with variance `wide` may be used with variance `narrow`. */
 export function varianceAllows(wide: Variance, narrow: Variance): boolean {
   return joinVariance(wide, narrow) === wide;
 }
 
 /**
- * Returns whether a type of kind `given` may stand where one of kind `wanted` is needed: the same arrows,
- * with variances at least as specific, the other way round in arguments of arguments.
+ * Returns whether a type of kind `actual` can be used where kind `expected` is required. The arrows must be the same
+ * and the variances at least as specific. The comparison is reversed for the kinds of arguments.
  */
-export function kindAllows(wanted: Kind, given: Kind): boolean {
-  if (wanted.tag === "star" || given.tag === "star") return wanted.tag === given.tag;
+export function kindAllows(expected: Kind, actual: Kind): boolean {
+  if (expected.tag === "star" || actual.tag === "star") return expected.tag === actual.tag;
   return (
-    varianceAllows(wanted.variance, given.variance) &&
-    kindAllows(given.argument, wanted.argument) &&
-    kindAllows(wanted.result, given.result)
+    varianceAllows(expected.variance, actual.variance) &&
+    kindAllows(actual.argument, expected.argument) &&
+    kindAllows(expected.result, actual.result)
   );
 }
 
@@ -42,7 +42,7 @@ export function kindOfParameters(params: readonly KindedParameter[]): Kind {
   );
 }
 
-/** `Fn2` takes two parameters contravariantly and a covariant result. */
+/** Returns the kind of the function type with this arity: contravariant in each parameter and covariant in the result. */
 export function kindOfFunction(arity: number): Kind {
   const params = Array.from({ length: arity }, (): KindedParameter => contra);
   return kindOfParameters([...params, { variance: "co", kind: star }]);

@@ -28,8 +28,8 @@ export function chooseWitness(solver: TypeSolver, type: Type): Type {
 }
 
 /**
- * Replaces an outer `exists` by skolems of the current scope. What is hidden under a `forall` may
- * differ from instance to instance, so there one instance is taken first.
+ * Replaces an outer `exists` with skolems of the current scope. Under a `forall`, the hidden type may differ between
+ * instances, so the `forall` is instantiated first.
  */
 export function openExistential(solver: TypeSolver, type: Type): Type {
   const pruned = prune(type);
@@ -42,16 +42,16 @@ export function openExistential(solver: TypeSolver, type: Type): Type {
 }
 
 /**
- * Weak prenex form: each `forall` at the root or behind covariant arguments only is opened with
- * skolems of the current scope. (Peyton Jones et al., "Practical type inference for arbitrary-rank
- * types", 2007, where functions are the only constructor.)
+ * Converts a type to weak prenex form: each `forall` at the root, or nested only in covariant arguments, is opened
+ * with skolems of the current scope. See Peyton Jones et al., "Practical type inference for arbitrary-rank types",
+ * 2007, where functions are the only type constructor.
  */
 export function skolemise(solver: TypeSolver, type: Type, origin: SkolemOrigin): Type {
   if (!needsSkolems(solver, type)) return type;
   const { head, args } = unapply(skolemiseRoot(solver, type, origin));
   const variances = getVariances(solver, head);
-  const opened = args.map((argument, at) =>
-    variances[at] === "co" ? skolemise(solver, argument, origin) : argument,
+  const opened = args.map((argument, index) =>
+    variances[index] === "co" ? skolemise(solver, argument, origin) : argument,
   );
   return applyType(head, ...opened);
 }
@@ -71,7 +71,9 @@ export function needsSkolems(solver: TypeSolver, type: Type): boolean {
   if (pruned.tag !== "apply") return pruned.tag === "forall";
   const { head, args } = unapply(pruned);
   const variances = getVariances(solver, head);
-  return args.some((argument, at) => variances[at] === "co" && needsSkolems(solver, argument));
+  return args.some(
+    (argument, index) => variances[index] === "co" && needsSkolems(solver, argument),
+  );
 }
 
 /**
@@ -88,14 +90,14 @@ export function pushForall(solver: TypeSolver, type: Type): Type {
   const moved = new Set<string>();
   const pushed = args.map((argument, index) => {
     if (variances[index] !== "co") return argument;
-    const own = pruned.vars.filter(({ name }) =>
+    const ownVariables = pruned.vars.filter(({ name }) =>
       mentioned.every((names, other) => names.has(name) === (other === index)),
     );
-    for (const { name } of own) moved.add(name);
-    return quantify("forall", own, argument);
+    for (const { name } of ownVariables) moved.add(name);
+    return quantify("forall", ownVariables, argument);
   });
-  const left = pruned.vars.filter(({ name }) => !moved.has(name));
-  return quantify("forall", left, applyType(head, ...pushed));
+  const remaining = pruned.vars.filter(({ name }) => !moved.has(name));
+  return quantify("forall", remaining, applyType(head, ...pushed));
 }
 
 function getVariances(solver: TypeSolver, head: Type): readonly Variance[] {

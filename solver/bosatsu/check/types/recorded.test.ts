@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { CorePattern, Expr, LocalId } from "../../tree/core.ts";
 import { listExpressions } from "../../tree/expr-children.ts";
-import { getBranchPatterns, innerPatterns } from "../../tree/pattern-children.ts";
+import { getBranchPatterns, getInnerPatterns } from "../../tree/pattern-children.ts";
 import type { Type } from "../../tree/type.ts";
-import { freeParts } from "./type-walk.ts";
+import { collectMetasAndSkolems } from "./type-walk.ts";
 import { checkedPredef, inferStatements } from "./typed.testing.ts";
 
 type Recorded = Pick<
@@ -19,21 +19,21 @@ function findUnrecorded({
   localTypes,
 }: Recorded): readonly string[] {
   const missing: string[] = [];
-  const look = (what: string, type: Type | undefined): void => {
-    if (type === undefined || freeParts(type).metas.length > 0) missing.push(what);
+  const checkRecorded = (label: string, type: Type | undefined): void => {
+    if (type === undefined || collectMetasAndSkolems(type).metas.length > 0) missing.push(label);
   };
-  const lookAtLocal = (id: LocalId): void => look(`local ${id}`, localTypes.get(id));
-  const lookAtPattern = (pattern: CorePattern): void => {
-    look(`pattern ${pattern.tag} ${pattern.region.start}`, patternTypes.get(pattern));
-    for (const id of getPatternLocals(pattern)) lookAtLocal(id);
-    for (const part of innerPatterns(pattern)) lookAtPattern(part);
+  const checkLocal = (id: LocalId): void => checkRecorded(`local ${id}`, localTypes.get(id));
+  const checkPattern = (pattern: CorePattern): void => {
+    checkRecorded(`pattern ${pattern.tag} ${pattern.region.start}`, patternTypes.get(pattern));
+    for (const id of getPatternLocals(pattern)) checkLocal(id);
+    for (const part of getInnerPatterns(pattern)) checkPattern(part);
   };
   for (const value of resolved.values) {
     if (value.tag === "external") continue;
     for (const expr of listExpressions(value.value)) {
-      look(`${expr.tag} ${expr.region.start}`, exprTypes.get(expr));
-      for (const id of getBoundLocals(expr)) lookAtLocal(id);
-      if (expr.tag === "match") expr.branches.flatMap(getBranchPatterns).forEach(lookAtPattern);
+      checkRecorded(`${expr.tag} ${expr.region.start}`, exprTypes.get(expr));
+      for (const id of getBoundLocals(expr)) checkLocal(id);
+      if (expr.tag === "match") expr.branches.flatMap(getBranchPatterns).forEach(checkPattern);
     }
   }
   return missing;

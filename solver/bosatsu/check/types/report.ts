@@ -2,7 +2,7 @@ import type { TypeDetail, TypeProblem } from "../../tree/problem-type.ts";
 import type { Region } from "../../tree/source.ts";
 import type { Type } from "../../tree/type.ts";
 import { prune } from "../../tree/type.ts";
-import type { Expected, Inference, LocatedTypeProblem } from "./inference.ts";
+import type { ExpectedType, InferenceState, LocatedTypeProblem } from "./inference.ts";
 import { sameType } from "./same-type.ts";
 import type { TypeSolver } from "./solver.ts";
 import { attempt } from "./solver.ts";
@@ -15,21 +15,25 @@ import type { UnifyError } from "./unify-error.ts";
 /** An expression of type `actual` at `region`, where `expected` is needed. */
 type TypeCheckSite = {
   readonly actual: Type;
-  readonly expected: Expected;
+  readonly expected: ExpectedType;
   readonly region: Region;
 };
 
 /** Checks that `actual` can be used as the expected type, and reports it if not. */
-export function checkAssignable(inference: Inference, site: TypeCheckSite): boolean {
+export function checkAssignable(inference: InferenceState, site: TypeCheckSite): boolean {
   return relateOrReport(inference, site, subsume);
 }
 
 /** Makes two types equal, or reports that they cannot be. */
-export function makeEqual(inference: Inference, site: TypeCheckSite): boolean {
+export function makeEqual(inference: InferenceState, site: TypeCheckSite): boolean {
   return relateOrReport(inference, site, unify);
 }
 
-function relateOrReport(inference: Inference, site: TypeCheckSite, relate: typeof unify): boolean {
+function relateOrReport(
+  inference: InferenceState,
+  site: TypeCheckSite,
+  relate: typeof unify,
+): boolean {
   const { solver } = inference;
   const error = attempt(solver, () => relate(solver, site.actual, site.expected.type));
   if (error !== undefined) addUniqueProblem(inference, toProblem(solver, site, error));
@@ -38,40 +42,40 @@ function relateOrReport(inference: Inference, site: TypeCheckSite, relate: typeo
 }
 
 /** Attributes to `region` the unimported types that the solver has met since the last call. */
-export function locateUnknownTypes({ solver, unknownTypes }: Inference, region: Region): void {
-  for (const { package: owner, name } of solver.unknown.splice(0)) {
+export function locateUnknownTypes({ solver, unknownTypes }: InferenceState, region: Region): void {
+  for (const { package: owner, name } of solver.unimportedTypes.splice(0)) {
     const key = `${owner}::${name}`;
     const problem: TypeProblem = { code: "UnknownDefined", package: owner, name };
     if (!unknownTypes.has(key)) unknownTypes.set(key, { problem, region });
   }
 }
 
-export function addProblem(inference: Inference, problem: TypeProblem, region: Region): void {
+export function addProblem(inference: InferenceState, problem: TypeProblem, region: Region): void {
   addUniqueProblem(inference, { problem, region });
 }
 
-/** One polymorphic expression is reported once, however many of its parts are not general enough. */
-function addUniqueProblem(inference: Inference, located: LocatedTypeProblem): void {
+/** Adds a problem. A polymorphic expression is reported only once, however many of its parts are not general enough. */
+function addUniqueProblem(inference: InferenceState, located: LocatedTypeProblem): void {
   const { problem, region } = located;
-  const known =
+  const isDuplicate =
     problem.code === "NotPolymorphicEnough" &&
     inference.problems.some(
       (it) => it.problem.code === problem.code && it.region.start === region.start,
     );
-  if (!known) inference.problems.push(located);
+  if (!isDuplicate) inference.problems.push(located);
 }
 
 function toProblem(solver: TypeSolver, site: TypeCheckSite, error: UnifyError): LocatedTypeProblem {
   const { region, expected } = site;
   switch (error.reason) {
     case "mismatch":
-      return mismatchProblem(solver, site, error);
+      return createMismatchProblem(solver, site, error);
     case "escape":
-      return rigidProblem(solver, site, { skolem: error.skolem, known: undefined });
+      return createRigidProblem(solver, site, { skolem: error.skolem, known: undefined });
     case "infinite": {
-      const at = expected.because.from === "argument" ? expected.because.call : region;
+      const errorRegion = expected.because.from === "argument" ? expected.because.call : region;
       const problem: TypeProblem = { code: "UnexpectedMeta", part: error.part, whole: error.whole };
-      return { problem, region: at };
+      return { problem, region: errorRegion };
     }
     case "arity":
       return {
@@ -79,7 +83,7 @@ function toProblem(solver: TypeSolver, site: TypeCheckSite, error: UnifyError): 
           code: "ArityMismatch",
           role: "value",
           of: undefined,
-          expected: error.wanted,
+          expected: error.expected,
           actual: error.actual,
         },
         region,
@@ -90,7 +94,7 @@ function toProblem(solver: TypeSolver, site: TypeCheckSite, error: UnifyError): 
           code: "KindMismatch",
           type: error.type,
           actual: error.actual,
-          expected: error.wanted,
+          expected: error.expected,
         },
         region,
       };
@@ -99,19 +103,19 @@ function toProblem(solver: TypeSolver, site: TypeCheckSite, error: UnifyError): 
 
 type Mismatch = Extract<UnifyError, { readonly reason: "mismatch" }>;
 
-function mismatchProblem(
+function createMismatchProblem(
   solver: TypeSolver,
   site: TypeCheckSite,
   error: Mismatch,
 ): LocatedTypeProblem {
   const polymorphic =
-    findRigidMismatch(solver, error.wanted, error.actual) ??
-    findRigidMismatch(solver, error.actual, error.wanted);
-  if (polymorphic !== undefined) return rigidProblem(solver, site, polymorphic);
-  return { problem: plainMismatch(site, error), region: site.region };
+    findRigidMismatch(solver, error.expected, error.actual) ??
+    findRigidMismatch(solver, error.actual, error.expected);
+  if (polymorphic !== undefined) return createRigidProblem(solver, site, polymorphic);
+  return { problem: createPlainMismatch(site, error), region: site.region };
 }
 
-function plainMismatch({ actual, expected }: TypeCheckSite, error: Mismatch): TypeProblem {
+function createPlainMismatch({ actual, expected }: TypeCheckSite, error: Mismatch): TypeProblem {
   const mismatch = {
     actual,
     expected: expected.type,
@@ -135,27 +139,31 @@ function plainMismatch({ actual, expected }: TypeCheckSite, error: Mismatch): Ty
 }
 
 function getMismatchDetail(actual: Type, expected: Type, error: Mismatch): TypeDetail | undefined {
-  if (sameType(error.actual, actual) && sameType(error.wanted, expected)) return undefined;
-  return { actual: error.actual, expected: error.wanted };
+  if (sameType(error.actual, actual) && sameType(error.expected, expected)) return undefined;
+  return { actual: error.actual, expected: error.expected };
 }
 
-type Rigidity = { readonly skolem: Type; readonly known: Type | undefined };
+type RigidMismatch = { readonly skolem: Type; readonly known: Type | undefined };
 
 /** Recognizes a mismatch with a type variable that must stay polymorphic. */
-function findRigidMismatch(solver: TypeSolver, skolem: Type, known: Type): Rigidity | undefined {
+function findRigidMismatch(
+  solver: TypeSolver,
+  skolem: Type,
+  known: Type,
+): RigidMismatch | undefined {
   if (skolem.tag !== "skolem") return undefined;
-  const from = solver.rigid.get(skolem.id)?.origin.from;
+  const from = solver.skolems.get(skolem.id)?.origin.from;
   if (from !== "expression" && from !== "use") return undefined;
   return { skolem, known };
 }
 
-function rigidProblem(
+function createRigidProblem(
   solver: TypeSolver,
   site: TypeCheckSite,
-  { skolem, known }: Rigidity,
+  { skolem, known }: RigidMismatch,
 ): LocatedTypeProblem {
   const { actual, expected, region } = site;
-  const { name, origin } = rigidOrigin(solver, skolem);
+  const { name, origin } = getSkolemOrigin(solver, skolem);
   if (origin?.from === "expression") {
     const problem: TypeProblem = {
       code: "NotPolymorphicEnough",
@@ -185,10 +193,10 @@ function rigidProblem(
   return { problem, region };
 }
 
-function rigidOrigin(solver: TypeSolver, type: Type) {
+function getSkolemOrigin(solver: TypeSolver, type: Type) {
   const skolem = prune(type);
   if (skolem.tag !== "skolem") return { name: "a", origin: undefined };
-  return { name: skolem.name, origin: solver.rigid.get(skolem.id)?.origin };
+  return { name: skolem.name, origin: solver.skolems.get(skolem.id)?.origin };
 }
 
 /** Substitutes solved metas in the types of a problem. */

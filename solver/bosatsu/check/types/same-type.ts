@@ -5,7 +5,7 @@ import { kindsEqual } from "./type-walk.ts";
 
 /** Returns whether two types are equal up to names and order of bound variables. */
 export function sameType(one: Type, other: Type): boolean {
-  return same(one, other, undefined);
+  return isSameInScope(one, other, undefined);
 }
 
 /** The variables bound on the way down, and which of them have been found to correspond. */
@@ -17,7 +17,7 @@ type Scope = {
   readonly outer: Scope | undefined;
 };
 
-function same(one: Type, other: Type, scope: Scope | undefined): boolean {
+function isSameInScope(one: Type, other: Type, scope: Scope | undefined): boolean {
   const left = prune(one);
   const right = prune(other);
   if (left === right && scope === undefined) return true;
@@ -25,8 +25,8 @@ function same(one: Type, other: Type, scope: Scope | undefined): boolean {
     case "apply":
       return (
         right.tag === "apply" &&
-        same(left.fn, right.fn, scope) &&
-        same(left.argument, right.argument, scope)
+        isSameInScope(left.fn, right.fn, scope) &&
+        isSameInScope(left.argument, right.argument, scope)
       );
     case "constant":
       return right.tag === "constant" && left.name === right.name && left.package === right.package;
@@ -43,10 +43,10 @@ function same(one: Type, other: Type, scope: Scope | undefined): boolean {
 }
 
 function sameQuantified(left: Quantified, right: Quantified, outer: Scope | undefined): boolean {
-  const leftUsed = usedVariables(left);
-  const rightUsed = usedVariables(right);
+  const leftUsed = getUsedVariables(left);
+  const rightUsed = getUsedVariables(right);
   if (leftUsed.size !== rightUsed.size) return false;
-  return same(left.body, right.body, {
+  return isSameInScope(left.body, right.body, {
     left: leftUsed,
     right: rightUsed,
     toRight: new Map(),
@@ -55,7 +55,7 @@ function sameQuantified(left: Quantified, right: Quantified, outer: Scope | unde
   });
 }
 
-function usedVariables({ vars, body }: Quantified): ReadonlyMap<string, BoundVariable> {
+function getUsedVariables({ vars, body }: Quantified): ReadonlyMap<string, BoundVariable> {
   const free = freeVariables(body);
   return new Map(vars.filter(({ name }) => free.has(name)).map((it) => [it.name, it]));
 }
@@ -68,8 +68,8 @@ function sameVariable(left: string, right: string, scope: Scope | undefined): bo
     return sameVariable(left, right, scope.outer);
   }
   if (leftBound === undefined || rightBound === undefined) return false;
-  const known = scope.toRight.get(left);
-  if (known !== undefined || scope.toLeft.has(right)) return known === right;
+  const counterpart = scope.toRight.get(left);
+  if (counterpart !== undefined || scope.toLeft.has(right)) return counterpart === right;
   scope.toRight.set(left, right);
   scope.toLeft.set(right, left);
   return kindsEqual(leftBound.kind, rightBound.kind);

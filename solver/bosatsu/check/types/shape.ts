@@ -2,7 +2,7 @@ import type { DeclarationError } from "../../tree/problem-type.ts";
 import type { Kind, Type } from "../../tree/type.ts";
 import { star } from "../../tree/type.ts";
 
-/** Shapes are kinds without variances. They are found first, by unification. */
+/** A shape is a kind without variances. Shapes are inferred first, by unification. */
 
 export type Shape =
   | { readonly tag: "star" }
@@ -15,22 +15,22 @@ export function unknownShape(): Shape {
 
 /** Returns a shape as an invariant kind. Parts that no use has decided become `*`. */
 export function kindOfShape(shape: Shape): Kind {
-  const found = pruneShape(shape);
-  if (found.tag !== "arrow") return star;
-  const [argument, result] = [kindOfShape(found.argument), kindOfShape(found.result)];
+  const pruned = pruneShape(shape);
+  if (pruned.tag !== "arrow") return star;
+  const [argument, result] = [kindOfShape(pruned.argument), kindOfShape(pruned.result)];
   return { tag: "arrow", variance: "invariant", argument, result };
 }
 
-/** What names mean while the shapes of one declaration are found. */
+/** The shapes of the names in scope while one declaration is inferred. */
 export type ShapeScope = {
   readonly constants: (packageName: string, name: string) => Shape;
   readonly variables: ReadonlyMap<string, Shape>;
   /** Collects errors, so that the walk can continue. */
-  readonly faults: DeclarationError[];
+  readonly errors: DeclarationError[];
 };
 
 /** Constrains a field's type to have kind `*`. */
-export function useAsValue(scope: ShapeScope, type: Type): void {
+export function constrainToStar(scope: ShapeScope, type: Type): void {
   expectShape(scope, { type, actual: inferShape(scope, type), expected: star });
 }
 
@@ -46,7 +46,7 @@ export function inferShape(scope: ShapeScope, type: Type): Shape {
     case "exists": {
       const own = type.vars.map(({ name, kind }) => [name, kind] as const);
       const variables = new Map([...scope.variables, ...own]);
-      useAsValue({ ...scope, variables }, type.body);
+      constrainToStar({ ...scope, variables }, type.body);
       return star;
     }
     case "skolem":
@@ -62,7 +62,7 @@ function inferAppliedShape(
   const shape = pruneShape(inferShape(scope, fn));
   const actual = inferShape(scope, argument);
   if (shape.tag === "star") {
-    scope.faults.push({ reason: "argument", type: fn });
+    scope.errors.push({ reason: "argument", type: fn });
     return star;
   }
   if (shape.tag === "arrow") {
@@ -71,7 +71,7 @@ function inferAppliedShape(
   }
   const result = unknownShape();
   const arrow: Shape = { tag: "arrow", argument: actual, result };
-  if (occurs(shape, arrow)) scope.faults.push({ reason: "loop", type: fn });
+  if (occurs(shape, arrow)) scope.errors.push({ reason: "loop", type: fn });
   else shape.solution = arrow;
   return result;
 }
@@ -80,9 +80,9 @@ type Expectation = { readonly type: Type; readonly actual: Shape; readonly expec
 
 function expectShape(scope: ShapeScope, { type, actual, expected }: Expectation): void {
   const outcome = unifyShapes(actual, expected);
-  if (outcome === "loop") scope.faults.push({ reason: "loop", type });
+  if (outcome === "loop") scope.errors.push({ reason: "loop", type });
   if (outcome !== "different") return;
-  scope.faults.push({
+  scope.errors.push({
     reason: "shape",
     type,
     actual: kindOfShape(actual),
@@ -113,15 +113,15 @@ function solveShape(
 }
 
 function occurs(unknown: Shape, shape: Shape): boolean {
-  const found = pruneShape(shape);
-  if (found === unknown) return true;
+  const pruned = pruneShape(shape);
+  if (pruned === unknown) return true;
   return (
-    found.tag === "arrow" && (occurs(unknown, found.argument) || occurs(unknown, found.result))
+    pruned.tag === "arrow" && (occurs(unknown, pruned.argument) || occurs(unknown, pruned.result))
   );
 }
 
 function pruneShape(shape: Shape): Shape {
-  let found = shape;
-  while (found.tag === "unknown" && found.solution !== undefined) found = found.solution;
-  return found;
+  let pruned = shape;
+  while (pruned.tag === "unknown" && pruned.solution !== undefined) pruned = pruned.solution;
+  return pruned;
 }

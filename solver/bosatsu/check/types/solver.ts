@@ -7,23 +7,23 @@ import type { Skolem } from "./type-walk.ts";
 import type { UnifyError } from "./unify-error.ts";
 
 /**
- * The state of the unifier. `level` counts the open generalising scopes. A meta or skolem of a deeper
- * level belongs to a closed scope, so the meta may be generalised and the skolem must not escape.
- * (Rémy's levels, in place of a walk over the environment.)
+ * The state of the unifier. A meta is a unification variable, and a skolem is a rigid type variable. `level` counts
+ * the open generalising scopes. A meta or skolem of a deeper level belongs to a closed scope, so the meta may be
+ * generalised and the skolem must not escape. These are Rémy's levels, which avoid a walk over the environment.
  */
 export type TypeSolver = {
   level: number;
   nextId: number;
   /** The number of attempts in progress. Changes are recorded for undo only during an attempt. */
   attempts: number;
-  /** Undone from the end when an attempt fails. */
+  /** The changes to undo, last first, when an attempt fails. */
   readonly trail: Change[];
-  readonly rigid: Map<number, Rigid>;
+  readonly skolems: Map<number, SkolemInfo>;
   readonly kindOfConstant: (packageName: string, name: string) => Kind;
   /** Whether this package knows the types of another: its own, Predef's, and those that it imports from. */
   readonly isKnown: (packageName: string) => boolean;
   /** Inferred types from packages that are not imported. */
-  readonly unknown: TypeConstant[];
+  readonly unimportedTypes: TypeConstant[];
 };
 
 export type TypeConstant = Extract<Type, { readonly tag: "constant" }>;
@@ -31,7 +31,7 @@ export type TypeConstant = Extract<Type, { readonly tag: "constant" }>;
 type Change = { readonly meta: Meta; readonly level: number; readonly solution: Type | undefined };
 
 /** Where a skolem comes from, and the level of the scope that may see it. */
-type Rigid = { readonly level: number; readonly origin: SkolemOrigin };
+type SkolemInfo = { readonly level: number; readonly origin: SkolemOrigin };
 
 export type SkolemOrigin =
   /** A type variable of a signature. */
@@ -52,10 +52,10 @@ export function createSolver(
     nextId: 0,
     attempts: 0,
     trail: [],
-    rigid: new Map(),
+    skolems: new Map(),
     kindOfConstant,
     isKnown,
-    unknown: [],
+    unimportedTypes: [],
   };
 }
 
@@ -69,7 +69,7 @@ export function newMeta(solver: TypeSolver, kind: Kind = star): Type {
 
 export function newSkolem(solver: TypeSolver, bound: BoundVariable, origin: SkolemOrigin): Skolem {
   const id = freshId(solver);
-  solver.rigid.set(id, { level: solver.level, origin });
+  solver.skolems.set(id, { level: solver.level, origin });
   return {
     tag: "skolem",
     name: stripRenameSuffix(bound.name),
@@ -98,11 +98,11 @@ export function leaveScope(solver: TypeSolver): void {
   solver.level -= 1;
 }
 
-/** Opens a scope for the length of `inside`. */
-export function inScope<Result>(solver: TypeSolver, inside: () => Result): Result {
+/** Runs `body` in a new scope. */
+export function inScope<Result>(solver: TypeSolver, body: () => Result): Result {
   solver.level += 1;
   try {
-    return inside();
+    return body();
   } finally {
     solver.level -= 1;
   }
@@ -114,13 +114,13 @@ export function attempt(
   relate: () => UnifyError | undefined,
 ): UnifyError | undefined {
   const mark = solver.trail.length;
-  const known = solver.unknown.length;
+  const unimportedCount = solver.unimportedTypes.length;
   solver.attempts += 1;
   const error = relate();
   solver.attempts -= 1;
   if (error !== undefined) {
     undo(solver, mark);
-    solver.unknown.length = known;
+    solver.unimportedTypes.length = unimportedCount;
   }
   if (solver.attempts === 0) solver.trail.length = 0;
   return error;
@@ -181,15 +181,15 @@ function kindOfConstant(solver: TypeSolver, constant: TypeConstant): Kind {
 }
 
 /**
- * Solves `meta := type`, unless the type contains the meta, a `forall`, a skolem that the meta may
- * not see, or is of another kind. Metas inside come to live as long as this one.
+ * Solves `meta := type`. Fails if the type has another kind, or contains the meta, a `forall` or a skolem that is out
+ * of the meta's scope. Metas inside the type are lowered to this meta's level.
  */
 export function solve(solver: TypeSolver, meta: Meta, type: Type): UnifyError | undefined {
   const error = checkSolution(solver, meta, type);
   if (error !== undefined) return error.reason === "infinite" ? { ...error, whole: type } : error;
   const actual = getKind(solver, type);
   if (!kindAllows(meta.kind, actual)) {
-    return { reason: "kind", type, actual, wanted: meta.kind };
+    return { reason: "kind", type, actual, expected: meta.kind };
   }
   setSolution(solver, meta, type);
   return undefined;
@@ -203,7 +203,7 @@ function checkSolution(solver: TypeSolver, meta: Meta, type: Type): UnifyError |
     case "exists":
       return checkSolution(solver, meta, pruned.body);
     case "forall":
-      return { reason: "mismatch", actual: pruned, wanted: { tag: "meta", meta } };
+      return { reason: "mismatch", actual: pruned, expected: { tag: "meta", meta } };
     case "skolem":
       return levelOfSkolem(solver, pruned) > meta.level
         ? { reason: "escape", skolem: pruned }
@@ -213,7 +213,7 @@ function checkSolution(solver: TypeSolver, meta: Meta, type: Type): UnifyError |
       lowerLevel(solver, pruned.meta, meta.level);
       return undefined;
     case "constant":
-      noteConstant(solver, pruned);
+      recordIfUnimported(solver, pruned);
       return undefined;
     case "variable":
       return undefined;
@@ -221,12 +221,12 @@ function checkSolution(solver: TypeSolver, meta: Meta, type: Type): UnifyError |
 }
 
 /** Records an inferred type if its package is not imported. */
-export function noteConstant(solver: TypeSolver, constant: TypeConstant): void {
-  if (!solver.isKnown(constant.package)) solver.unknown.push(constant);
+export function recordIfUnimported(solver: TypeSolver, constant: TypeConstant): void {
+  if (!solver.isKnown(constant.package)) solver.unimportedTypes.push(constant);
 }
 
 export function levelOfSkolem(solver: TypeSolver, { id }: Skolem): number {
-  const rigid = solver.rigid.get(id);
+  const rigid = solver.skolems.get(id);
   if (rigid === undefined) throw new Error(`skolem ${id} is unknown`);
   return rigid.level;
 }

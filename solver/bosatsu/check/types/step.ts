@@ -1,6 +1,6 @@
 import type { Expr } from "../../tree/core.ts";
 import type { Type } from "../../tree/type.ts";
-import type { Expected } from "./inference.ts";
+import type { ExpectedType } from "./inference.ts";
 
 /**
  * A step of the type checker's trampoline: a result, or a subexpression to check and a continuation.
@@ -11,9 +11,9 @@ export type InferenceStep =
   | {
       readonly tag: "ask";
       readonly expr: Expr;
-      /** Without it the type is inferred. */
-      readonly expected: Expected | undefined;
-      /** Gets the type that was inferred, or the expected one. */
+      /** The type to check against, or `undefined` to infer one. */
+      readonly expected: ExpectedType | undefined;
+      /** Receives the inferred type, or the expected type after a check. */
       readonly then: TypeContinuation;
     };
 
@@ -27,6 +27,10 @@ export function inferThen(expr: Expr, then: TypeContinuation): InferenceStep {
   return { tag: "ask", expr, expected: undefined, then };
 }
 
-export function checkThen(expr: Expr, expected: Expected, then: TypeContinuation): InferenceStep {
+export function checkThen(
+  expr: Expr,
+  expected: ExpectedType,
+  then: TypeContinuation,
+): InferenceStep {
   return { tag: "ask", expr, expected, then };
 }

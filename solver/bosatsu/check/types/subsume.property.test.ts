@@ -24,10 +24,10 @@ import { createKindLookup } from "./typed.testing.ts";
 const invariant = "struct Inv[a: *](get: a)";
 const kinds = createKindLookup(invariant);
 
-function isSubtype(actual: Type, wanted: Type): boolean {
+function isSubtype(actual: Type, supertype: Type): boolean {
   const solver = createSolver(kinds);
   return (
-    inScope(solver, () => attempt(solver, () => subsume(solver, actual, wanted))) === undefined
+    inScope(solver, () => attempt(solver, () => subsume(solver, actual, supertype))) === undefined
   );
 }
 
@@ -43,15 +43,15 @@ function types(depth: number, scope: readonly string[]): fc.Arbitrary<Type> {
   if (depth === 0) return fc.oneof(...leaves);
   const inner = types(depth - 1, scope);
   const name = `v${scope.length}`;
-  const under = types(depth - 1, [...scope, name]);
+  const quantifiedBody = types(depth - 1, [...scope, name]);
   return fc.oneof(
     ...leaves,
     inner.map(list),
     inner.map(inv),
     fc.tuple(inner, inner).map((items) => tupleType(items)),
     fc.tuple(inner, inner).map(([param, result]) => functionType([param], result)),
-    under.map((body) => quantifyUsed("forall", name, body)),
-    under.map((body) => quantifyUsed("exists", name, body)),
+    quantifiedBody.map((body) => quantifyUsed("forall", name, body)),
+    quantifiedBody.map((body) => quantifyUsed("exists", name, body)),
   );
 }
 
@@ -59,7 +59,7 @@ function quantifyUsed(tag: "forall" | "exists", name: string, body: Type): Type 
   return freeVariables(body).has(name) ? quantify(tag, [bound(name)], body) : body;
 }
 
-/** Every bound variable under another name. */
+/** Renames every bound variable by appending a suffix. */
 function renameBound(type: Type, suffix: string): Type {
   switch (type.tag) {
     case "apply":
@@ -126,7 +126,7 @@ test("property: an instance is a supertype of its forall type and a subtype of i
 });
 
 /** Decides subtyping without inner quantifiers by brute force, trying every choice. */
-function hasInstance(body: Type, wanted: Type, choices: readonly Type[]): boolean {
+function hasInstance(body: Type, supertype: Type, choices: readonly Type[]): boolean {
   return choices.some((one) =>
     choices.some((two) =>
       sameType(
@@ -137,25 +137,27 @@ function hasInstance(body: Type, wanted: Type, choices: readonly Type[]): boolea
             ["b", two],
           ]),
         ),
-        wanted,
+        supertype,
       ),
     ),
   );
 }
 
-/** A type and all its parts: a variable can stand for nothing else. */
-function parts(type: Type): readonly Type[] {
+/** Lists a type and all its subterms, which are the only candidates for a variable. */
+function listSubterms(type: Type): readonly Type[] {
   if (type.tag !== "apply") return [type];
-  return [type, ...parts(type.fn), ...parts(type.argument)];
+  return [type, ...listSubterms(type.fn), ...listSubterms(type.argument)];
 }
 
 test("property: a polymorphic type is a subtype of a monomorphic one if and only if that is an instance of it", () => {
   let instances = 0;
   assertProperty(
-    fc.property(plainTypes(2, ["a", "b"]), plainTypes(3, []), (body, wanted) => {
-      const expected = hasInstance(body, wanted, parts(wanted));
+    fc.property(plainTypes(2, ["a", "b"]), plainTypes(3, []), (body, supertype) => {
+      const expected = hasInstance(body, supertype, listSubterms(supertype));
       if (expected) instances += 1;
-      expect(isSubtype(quantify("forall", [bound("a"), bound("b")], body), wanted)).toBe(expected);
+      expect(isSubtype(quantify("forall", [bound("a"), bound("b")], body), supertype)).toBe(
+        expected,
+      );
     }),
     { numRuns: 500, reached: () => expect(instances).toBeGreaterThan(20) },
   );
@@ -184,30 +186,33 @@ test("property: unification either makes two types equal or leaves them unchange
 function allTypes(size: number, scope: readonly string[]): readonly Type[] {
   if (size === 1) return [intType, ...scope.map(variable)];
   const name = `v${scope.length}`;
-  const found: Type[] = [];
+  const generated: Type[] = [];
   const smaller = allTypes(size - 1, scope);
-  found.push(...smaller.map(list), ...smaller.map(inv));
+  generated.push(...smaller.map(list), ...smaller.map(inv));
   for (let left = 1; left < size - 1; left += 1) {
     for (const param of allTypes(left, scope)) {
       for (const result of allTypes(size - 1 - left, scope)) {
-        found.push(functionType([param], result));
+        generated.push(functionType([param], result));
       }
     }
   }
   if (scope.length < 2) {
     for (const body of allTypes(size - 1, [...scope, name])) {
       if (!freeVariables(body).has(name)) continue;
-      found.push(quantify("forall", [bound(name)], body), quantify("exists", [bound(name)], body));
+      generated.push(
+        quantify("forall", [bound(name)], body),
+        quantify("exists", [bound(name)], body),
+      );
     }
   }
-  return found;
+  return generated;
 }
 
 /**
  * Subtyping is undecidable in general once a variable may stand for a polymorphic type. These cases need a choice that
  * the one-sided match does not find.
  */
-const notFound = [
+const knownIntransitiveTriples = [
   "List[exists a. List[a]] <: List[List[exists a. a]] <: exists a. List[List[a]]",
   "Inv[forall a. List[a]] <: Inv[List[forall a. a]] <: exists a. Inv[List[a]]",
   "forall a. Inv[List[a]] <: Inv[List[forall a. a]] <: Inv[forall a. List[a]]",
@@ -215,22 +220,23 @@ const notFound = [
 
 test("property: subtyping is transitive for all triples of small types", () => {
   const all = [1, 2, 3, 4].flatMap((size) => allTypes(size, []));
-  const above = new Map(all.map((one) => [one, all.filter((other) => isSubtype(one, other))]));
+  const supertypes = new Map(all.map((one) => [one, all.filter((other) => isSubtype(one, other))]));
   const missing: string[] = [];
   let triples = 0;
-  for (const [lower, uppers] of above) {
-    const known = new Set(uppers);
+  for (const [lower, uppers] of supertypes) {
+    const directSupertypes = new Set(uppers);
     for (const middle of uppers) {
-      for (const upper of above.get(middle) ?? []) {
+      for (const upper of supertypes.get(middle) ?? []) {
         triples += 1;
-        if (!known.has(upper)) missing.push([lower, middle, upper].map(shortText).join(" <: "));
+        if (!directSupertypes.has(upper))
+          missing.push([lower, middle, upper].map(formatShort).join(" <: "));
       }
     }
   }
-  expect(missing).toEqual(notFound);
+  expect(missing).toEqual(knownIntransitiveTriples);
   expect(triples).toBeGreaterThan(all.length * 10);
 });
 
-function shortText(type: Type): string {
+function formatShort(type: Type): string {
   return formatType(type).replaceAll("v0", "a");
 }

@@ -12,12 +12,12 @@ struct Ghost[a: 👻*](n: Int)
 
 type Relation = "same" | "below" | "above" | "apart";
 
-function relation(one: string, other: string): Relation {
+function compareTypes(one: string, other: string): Relation {
   const [left, right] = parseTypes(declarations, [one, other]);
   if (left === undefined || right === undefined) throw new Error("two types are needed");
   const solver = createSolver(createKindLookup(declarations));
-  const fits = (actual: typeof left, wanted: typeof left): boolean =>
-    inScope(solver, () => attempt(solver, () => subsume(solver, actual, wanted))) === undefined;
+  const fits = (actual: typeof left, supertype: typeof left): boolean =>
+    inScope(solver, () => attempt(solver, () => subsume(solver, actual, supertype))) === undefined;
   const below = fits(left, right);
   const above = fits(right, left);
   if (below && above) return "same";
@@ -38,7 +38,7 @@ describe("subsumption", () => {
     ["forall a, b. a -> b", "below", "forall a. a -> a"],
     ["forall a, b. (a, b) -> a", "same", "forall y, x. (y, x) -> y"],
     ["forall a, b. (a, b) -> a", "apart", "forall a, b. (a, b) -> b"],
-    // In and out of covariant places.
+    // Quantifiers move in and out of covariant positions.
     ["forall a. List[a]", "same", "List[forall a. a]"],
     ["forall a. Int -> a", "same", "Int -> (forall a. a)"],
     ["exists a. List[a]", "same", "List[exists a. a]"],
@@ -51,7 +51,7 @@ describe("subsumption", () => {
     ["(exists a. a) -> Int", "same", "forall a. a -> Int"],
     ["Sink[exists a. a]", "below", "Sink[Int]"],
     ["Sink[forall a. a]", "above", "Sink[Int]"],
-    // An invariant parameter wants the very same type, a phantom one does not care.
+    // An invariant parameter requires the same type, and a phantom parameter accepts any.
     ["Inv[forall a. a -> a]", "apart", "Inv[Int -> Int]"],
     ["Inv[forall a. a -> a]", "same", "Inv[forall b. b -> b]"],
     ["forall a. Inv[a]", "below", "Inv[forall a. a -> a]"],
@@ -59,11 +59,11 @@ describe("subsumption", () => {
     ["Inv[Int]", "below", "exists a. Inv[a]"],
     ["Inv[Int]", "apart", "Inv[exists a. a]"],
     ["Ghost[Int]", "same", "Ghost[String]"],
-    // What is hidden in each item is not one type for all items.
+    // Each item may hide a different type, so the `exists` cannot move outward.
     ["List[exists a. (a, a -> Int)]", "above", "exists a. List[(a, a -> Int)]"],
     ["(exists a. (a, a -> Int), Int)", "above", "exists a. ((a, a -> Int), Int)"],
     ["Int -> (exists a. (a, a -> Int))", "above", "exists a. (Int -> (a, a -> Int))"],
-    // What is hidden may differ from instance to instance.
+    // The hidden type may differ between instances of the `forall`.
     ["forall a. exists b. (a -> b, b -> a)", "above", "exists b. (forall a. (a -> b, b -> a))"],
     // Variables of higher kind.
     ["forall a, f: * -> *. f[a]", "below", "forall x. List[x]"],
@@ -71,18 +71,18 @@ describe("subsumption", () => {
     ["forall f: -* -> *. f[Int]", "apart", "List[Int]"],
     ["forall f: +* -> *. f[forall a. a]", "same", "forall a, f: +* -> *. f[a]"],
   ];
-  test.each(rows)("%s is %s %s", (one, expected, other) => {
-    expect(relation(one, other)).toBe(expected);
+  test.each(rows)('%s is "%s" in the subtype order relative to %s', (one, expected, other) => {
+    expect(compareTypes(one, other)).toBe(expected);
   });
 });
 
 test("a failed attempt undoes all of its solutions", () => {
   const solver = createSolver(createKindLookup(""));
-  const open = newMeta(solver);
-  const left = tupleType([open, open]);
+  const meta = newMeta(solver);
+  const left = tupleType([meta, meta]);
   const error = attempt(solver, () => unify(solver, left, tupleType([intType, stringType])));
-  expect(error).toMatchObject({ reason: "mismatch", actual: intType, wanted: stringType });
-  expect(prune(open)).toBe(open);
+  expect(error).toMatchObject({ reason: "mismatch", actual: intType, expected: stringType });
+  expect(prune(meta)).toBe(meta);
   expect(attempt(solver, () => unify(solver, left, tupleType([intType, intType])))).toBeUndefined();
-  expect(prune(open)).toBe(intType);
+  expect(prune(meta)).toBe(intType);
 });

@@ -17,34 +17,38 @@ import type { UnifyError } from "./unify-error.ts";
 import { flipError } from "./unify-error.ts";
 
 /**
- * Checks whether a value of type `actual` can be used as a `wanted`: a polymorphic type as any of its instances, a
+ * Checks whether a value of type `actual` can be used as `expected`: a polymorphic type as any of its instances, a
  * type as an `exists` that hides part of it, and recursively by the variance of each parameter. Solves metas along the
  * way, even on failure: see `attempt`.
  */
-export function subsume(solver: TypeSolver, actual: Type, wanted: Type): UnifyError | undefined {
-  if (hidesPolymorphic(wanted)) return subsumeHiding(solver, prune(actual), wanted);
-  if (!needsSkolems(solver, wanted)) return subsumeRho(solver, actual, wanted);
-  if (isInstance(solver, actual, wanted)) return undefined;
+export function subsume(solver: TypeSolver, actual: Type, expected: Type): UnifyError | undefined {
+  if (isExistsForall(expected)) return subsumeExistsForall(solver, prune(actual), expected);
+  if (!needsSkolems(solver, expected)) return subsumeRho(solver, actual, expected);
+  if (isInstance(solver, actual, expected)) return undefined;
   return inScope(solver, () =>
-    subsumeRho(solver, actual, skolemise(solver, wanted, { from: "use" })),
+    subsumeRho(solver, actual, skolemise(solver, expected, { from: "use" })),
   );
 }
 
-/** `exists a. forall b. ...`: the variables inside must be open before an instance is taken of `actual`. */
-function hidesPolymorphic(wanted: Type): boolean {
-  const pruned = prune(wanted);
+/** Recognizes `exists a. forall b. ...`, whose inner variables must be opened before `actual` is instantiated. */
+function isExistsForall(expected: Type): boolean {
+  const pruned = prune(expected);
   return pruned.tag === "exists" && prune(pruned.body).tag === "forall";
 }
 
-function subsumeHiding(solver: TypeSolver, actual: Type, wanted: Type): UnifyError | undefined {
-  if (actual.tag === "exists") return subsume(solver, openExistential(solver, actual), wanted);
-  return subsume(solver, actual, chooseWitness(solver, wanted));
+function subsumeExistsForall(
+  solver: TypeSolver,
+  actual: Type,
+  expected: Type,
+): UnifyError | undefined {
+  if (actual.tag === "exists") return subsume(solver, openExistential(solver, actual), expected);
+  return subsume(solver, actual, chooseWitness(solver, expected));
 }
 
 /** Makes both types equal. */
-export function unify(solver: TypeSolver, actual: Type, wanted: Type): UnifyError | undefined {
+export function unify(solver: TypeSolver, actual: Type, expected: Type): UnifyError | undefined {
   const left = prune(actual);
-  const right = prune(wanted);
+  const right = prune(expected);
   if (left === right) return undefined;
   if (left.tag === "meta" && right.tag === "meta") return joinMetas(solver, left.meta, right.meta);
   if (left.tag === "meta") return flipError(solve(solver, left.meta, right));
@@ -66,7 +70,7 @@ function unifyApplied(solver: TypeSolver, left: Applied, right: Applied): UnifyE
   return unify(solver, left.fn, right.fn) ?? unify(solver, left.argument, right.argument);
 }
 
-/** The older meta stays, unless its kind is the wider one. */
+/** Unifies two metas. The older one is kept, unless its kind is the wider one. */
 function joinMetas(solver: TypeSolver, left: Meta, right: Meta): UnifyError | undefined {
   if (left === right) return undefined;
   const leftStays = kindAllows(right.kind, left.kind);
@@ -77,22 +81,22 @@ function joinMetas(solver: TypeSolver, left: Meta, right: Meta): UnifyError | un
   return flipError(solve(solver, left, { tag: "meta", meta: right }));
 }
 
-/** `wanted` is in weak prenex form. */
-function subsumeRho(solver: TypeSolver, actual: Type, wanted: Type): UnifyError | undefined {
+/** Checks subsumption when `expected` is in weak prenex form. */
+function subsumeRho(solver: TypeSolver, actual: Type, expected: Type): UnifyError | undefined {
   const left = prune(actual);
-  if (left.tag !== "forall") return subsumeMono(solver, left, wanted);
-  if (isInstance(solver, left, wanted)) return undefined;
-  return subsumeMono(solver, instantiate(solver, left), wanted);
+  if (left.tag !== "forall") return subsumeMono(solver, left, expected);
+  if (isInstance(solver, left, expected)) return undefined;
+  return subsumeMono(solver, instantiate(solver, left), expected);
 }
 
-/** `actual` has no outer `forall`. */
-function subsumeMono(solver: TypeSolver, actual: Type, wanted: Type): UnifyError | undefined {
+/** Checks subsumption when `actual` has no outer `forall`. */
+function subsumeMono(solver: TypeSolver, actual: Type, expected: Type): UnifyError | undefined {
   const left = prune(actual);
-  const right = prune(wanted);
+  const right = prune(expected);
   if (left === right) return undefined;
   if (left.tag === "exists") {
-    const keeps = right.tag === "meta" && !hasQuantifier(left, "forall");
-    if (keeps || sameType(left, right)) return unify(solver, left, right);
+    const canSolveMeta = right.tag === "meta" && !hasQuantifier(left, "forall");
+    if (canSolveMeta || sameType(left, right)) return unify(solver, left, right);
     return subsumeRho(solver, openExistential(solver, left), right);
   }
   if (right.tag === "exists") {
@@ -103,14 +107,11 @@ function subsumeMono(solver: TypeSolver, actual: Type, wanted: Type): UnifyError
   return unify(solver, left, right);
 }
 
-/**
- * Returns whether `wanted` is an exact instance of `actual`, allowing polymorphic choices for its
- * variables.
- */
-function isInstance(solver: TypeSolver, actual: Type, wanted: Type): boolean {
+/** Returns whether `expected` is an exact instance of `actual`, allowing polymorphic choices for its variables. */
+function isInstance(solver: TypeSolver, actual: Type, expected: Type): boolean {
   const left = prune(actual);
   if (left.tag !== "forall") return false;
-  return matchTypes(solver, left.vars, [{ pattern: left.body, target: wanted }]) !== undefined;
+  return matchTypes(solver, left.vars, [{ pattern: left.body, target: expected }]) !== undefined;
 }
 
 function subsumeApplied(solver: TypeSolver, left: Type, right: Type): UnifyError | undefined {
@@ -126,8 +127,8 @@ function subsumeApplied(solver: TypeSolver, left: Type, right: Type): UnifyError
 }
 
 /**
- * A meta cannot be a type with a `forall` in it, but it can have the same outline, with a meta for
- * each argument that may be an instance.
+ * Returns the type with a fresh meta for each argument, if it contains a `forall`. A meta cannot be solved to such a
+ * type, but it can be solved to this skeleton, whose arguments may then be instances.
  */
 function createSkeleton(solver: TypeSolver, type: Type): Type {
   if (!hasQuantifier(type, "forall")) return type;
@@ -165,7 +166,10 @@ function subsumeArgument(
   }
 }
 
-/** What an inner `exists` hides may differ from one part of the value to the next: it must stay inside. */
+/**
+ * Checks subsumption of a type argument. An inner `exists` may hide a different type in each part of the value, so it
+ * is opened in its own scope and cannot escape.
+ */
 function subsumeInside(solver: TypeSolver, left: Type, right: Type): UnifyError | undefined {
   if (!hasQuantifier(left, "exists")) return subsume(solver, left, right);
   return inScope(solver, () => subsume(solver, left, right));
@@ -173,14 +177,18 @@ function subsumeInside(solver: TypeSolver, left: Type, right: Type): UnifyError 
 
 /** Returns an error for the two types if their heads are different constants. */
 function checkHeads(left: Type, right: Type): UnifyError | undefined {
-  const { head: one, args: ones } = unapply(left);
-  const { head: other, args: others } = unapply(right);
-  if (one.tag !== "constant" || other.tag !== "constant") return undefined;
-  if (one.package === other.package && one.name === other.name && ones.length === others.length) {
+  const { head: leftHead, args: leftArgs } = unapply(left);
+  const { head: rightHead, args: rightArgs } = unapply(right);
+  if (leftHead.tag !== "constant" || rightHead.tag !== "constant") return undefined;
+  if (
+    leftHead.package === rightHead.package &&
+    leftHead.name === rightHead.name &&
+    leftArgs.length === rightArgs.length
+  ) {
     return undefined;
   }
-  if (functionArity(one) !== undefined && functionArity(other) !== undefined) {
-    return { reason: "arity", actual: ones.length - 1, wanted: others.length - 1 };
+  if (functionArity(leftHead) !== undefined && functionArity(rightHead) !== undefined) {
+    return { reason: "arity", actual: leftArgs.length - 1, expected: rightArgs.length - 1 };
   }
   return mismatch(left, right);
 }
@@ -189,6 +197,6 @@ function isQuantified(type: Type): boolean {
   return type.tag === "forall" || type.tag === "exists";
 }
 
-function mismatch(actual: Type, wanted: Type): UnifyError {
-  return { reason: "mismatch", actual, wanted };
+function mismatch(actual: Type, expected: Type): UnifyError {
+  return { reason: "mismatch", actual, expected };
 }

@@ -2,7 +2,7 @@ import type { KindProblem } from "../../tree/problem-type.ts";
 import type { Region } from "../../tree/source.ts";
 import type { BoundVariable, Kind, Type } from "../../tree/type.ts";
 import { prune, star } from "../../tree/type.ts";
-import type { Inference } from "./inference.ts";
+import type { InferenceState } from "./inference.ts";
 import { kindAllows } from "./kind.ts";
 import { addProblem } from "./report.ts";
 import type { TypeSolver } from "./solver.ts";
@@ -10,21 +10,21 @@ import { getKind, newMeta } from "./solver.ts";
 import { substitute } from "./type-walk.ts";
 
 /** Reads a type annotation in the current scope. After a kind error, returns a fresh meta. */
-export function readType(inference: Inference, type: Type, region: Region): Type {
+export function readType(inference: InferenceState, type: Type, region: Region): Type {
   const { solver, typeVariables } = inference;
-  const read = substitute(type, typeVariables);
-  const error = findKindError(solver, read);
-  if (error === undefined) return read;
+  const substituted = substitute(type, typeVariables);
+  const error = findKindError(solver, substituted);
+  if (error === undefined) return substituted;
   addProblem(inference, error, region);
   return newMeta(solver);
 }
 
 /** Returns the kind error of a type that should have kind `*`, if any. */
 export function findKindError(solver: TypeSolver, type: Type): KindProblem | undefined {
-  const found = kindOfAnnotation(solver, type, new Map());
-  if ("code" in found) return found;
-  if (found.tag === "star") return undefined;
-  return { code: "KindExpectedType", type, kind: found };
+  const kindOrError = kindOfAnnotation(solver, type, new Map());
+  if ("code" in kindOrError) return kindOrError;
+  if (kindOrError.tag === "star") return undefined;
+  return { code: "KindExpectedType", type, kind: kindOrError };
 }
 
 function kindOfAnnotation(

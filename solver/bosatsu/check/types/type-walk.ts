@@ -6,7 +6,7 @@ import { collectLeaves } from "../../tree/type-leaves.ts";
 
 export type Skolem = Extract<Type, { readonly tag: "skolem" }>;
 
-/** Rebuilds a type whose parts `change` maps; the same object when nothing changed. */
+/** Applies `change` to the direct children of a type. Returns the same object if nothing changed. */
 export function mapParts(type: Type, change: (part: Type) => Type): Type {
   switch (type.tag) {
     case "apply": {
@@ -53,9 +53,12 @@ export function substitute(type: Type, replacements: ReadonlyMap<string, Type>):
 }
 
 /** The unsolved metas and the skolems of a type, in order of first appearance. */
-export type FreeParts = { readonly metas: readonly Meta[]; readonly skolems: readonly Skolem[] };
+export type MetasAndSkolems = {
+  readonly metas: readonly Meta[];
+  readonly skolems: readonly Skolem[];
+};
 
-export function freeParts(type: Type): FreeParts {
+export function collectMetasAndSkolems(type: Type): MetasAndSkolems {
   const metas = new Set<Meta>();
   const skolems = new Map<number, Skolem>();
   for (const leaf of collectLeaves(type)) {
@@ -66,8 +69,8 @@ export function freeParts(type: Type): FreeParts {
 }
 
 /**
- * Replaces skolems and unsolved metas by variables. They are given by id, which the solver draws from
- * one counter for both. No quantifier inside may bind one of the new names.
+ * Replaces skolems and unsolved metas with variables. `variables` is keyed by id, which is unique across both because
+ * the solver uses one counter. No inner quantifier may bind one of the new names.
  */
 export function abstractOver(type: Type, variables: ReadonlyMap<number, BoundVariable>): Type {
   if (variables.size === 0) return type;
@@ -84,7 +87,7 @@ export function openWith({ vars, body }: Quantified, fresh: (bound: BoundVariabl
   return substitute(body, new Map(vars.map((bound) => [bound.name, fresh(bound)])));
 }
 
-/** Returns whether the type has a `forall` or `exists` somewhere, `forall` alone when `tag` says so. */
+/** Returns whether a type contains a quantifier. If `tag` is given, only that kind of quantifier counts. */
 export function hasQuantifier(type: Type, tag?: Quantified["tag"]): boolean {
   const pruned = prune(type);
   switch (pruned.tag) {

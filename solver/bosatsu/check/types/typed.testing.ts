@@ -17,7 +17,7 @@ import { kindOfParameters } from "./kind.ts";
 
 /** Runs source text through kind and type inference only. The other checks have their own tests. */
 
-type Typed = { readonly resolved: ResolvedPackage } & {
+type InferredPackage = { readonly resolved: ResolvedPackage } & {
   readonly kinded: KindedDeclarations;
   readonly typed: TypedValues;
 };
@@ -38,7 +38,7 @@ function resolveSource(
 function inferPackage(
   resolvedPackage: ResolvedPackage,
   imports: ReadonlyMap<string, CheckedPackage>,
-): Typed {
+): InferredPackage {
   const kinded = inferDeclarationKinds(resolvedPackage, (packageName, name) => {
     const params = imports.get(packageName)?.types.get(name)?.params;
     return params && kindOfParameters(params);
@@ -49,25 +49,28 @@ function inferPackage(
 
 export const checkedPredef: CheckedPackage = loadLibraryPackage(predef);
 
-/** A package with these statements. `package T` stands on line 0, so that lines count as written. */
-export function inferStatements(statements: string): Typed & { readonly text: string } {
+/**
+ * Infers a package with these statements. The `package T` header counts as line 0, so line numbers match the
+ * statements.
+ */
+export function inferStatements(statements: string): InferredPackage & { readonly text: string } {
   const text = `package T\n${statements}\n`;
   const imports = new Map([[predef, checkedPredef.resolved]]);
   const product = resolveSource({ path: "t.bosatsu", text }, imports);
   return { ...inferPackage(product, new Map([[predef, checkedPredef]])), text };
 }
 
-/** The printed type of the last value, or `Code line:column` of each problem. */
+/** Returns the printed type of the last value, or `Code line:column` for each problem. */
 export function typeOfLast(statements: string): string {
   const result = inferStatements(statements);
   const { typed, resolved: product } = result;
-  const found = describeProblems(result);
-  if (found.length > 0) return found.map(({ at }) => at).join(", ");
+  const problems = describeProblems(result);
+  if (problems.length > 0) return problems.map(({ at }) => at).join(", ");
   const type = typed.valueTypes.get(product.values.at(-1)?.name ?? "");
   return type === undefined ? "no type" : formatType(type);
 }
 
-/** `Code line:column` and the message of each problem, in the order found. */
+/** Returns `Code line:column` and the message of each problem, in the order found. */
 export function findProblems(statements: string): readonly { at: string; message: string }[] {
   return describeProblems(inferStatements(statements));
 }
@@ -83,14 +86,14 @@ export function describeProblems({ kinded, typed, text }: ReturnType<typeof infe
   });
 }
 
-/** Types as written, in which the declarations may be used. */
+/** Parses type expressions, which may refer to the given declarations. */
 export function parseTypes(declarations: string, types: readonly string[]): readonly Type[] {
   const externals = types.map((type, index) => `external written_${index}: ${type}`);
   const { resolved: product } = inferStatements([declarations, ...externals].join("\n"));
   return product.values.flatMap((value) => (value.tag === "external" ? [value.type] : []));
 }
 
-/** The kinds of Predef's types and of the declared ones. */
+/** Returns a lookup of the kinds of Predef's types and of the declared types. */
 export function createKindLookup(
   declarations: string,
 ): (packageName: string, name: string) => Kind {

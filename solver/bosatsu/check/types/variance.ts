@@ -9,7 +9,7 @@ import { composeVariance, joinVariance, kindAllows, varianceAllows } from "./kin
  * rule.
  */
 
-/** The variance of an argument position inside a kind; `fixed` when the source says it. */
+/** The variance of an argument position inside a kind. It is `fixed` if the source declares it. */
 type Slot = { variance: Variance; readonly fixed: boolean };
 
 export type OpenKind =
@@ -40,21 +40,21 @@ export function openKind(kind: Kind, fixed = true): OpenKind {
   };
 }
 
-export function closedKind(kind: OpenKind): Kind {
+export function closeKind(kind: OpenKind): Kind {
   if (kind.tag === "star") return star;
   return {
     tag: "arrow",
     variance: kind.slot.variance,
-    argument: closedKind(kind.argument),
-    result: closedKind(kind.result),
+    argument: closeKind(kind.argument),
+    result: closeKind(kind.result),
   };
 }
 
-/** The declaration as the search sees it. */
+/** The declaration whose variances are inferred. */
 export type VarianceSubject = {
   readonly self: { readonly package: string; readonly name: string };
   readonly params: readonly OpenParameter[];
-  /** One per constructor, with the variables that it hides. */
+  /** One group per constructor, with its existential variables. */
   readonly groups: readonly {
     readonly hidden: ReadonlyMap<string, OpenKind>;
     readonly fields: readonly Type[];
@@ -62,7 +62,7 @@ export type VarianceSubject = {
   readonly kindOfConstant: (packageName: string, name: string) => Kind;
 };
 
-type Violation = { readonly fault: DeclarationError; readonly slots: readonly Slot[] };
+type Violation = { readonly error: DeclarationError; readonly slots: readonly Slot[] };
 
 /** Sets the variances. Returns an error if no choice obeys all rules. */
 export function solveVariances(subject: VarianceSubject): DeclarationError | undefined {
@@ -76,10 +76,10 @@ export function solveVariances(subject: VarianceSubject): DeclarationError | und
     }
     slot.variance = "invariant";
   }
-  return violation.fault;
+  return violation.error;
 }
 
-/** Finds the parameters' variances for the present slots, then the first rule that is broken. */
+/** Infers the parameters' variances for the current slots, and returns the first violated rule. */
 function analyse(subject: VarianceSubject): Violation | undefined {
   for (const param of subject.params) param.variance = param.declared ?? "phantom";
   let walk = walkFields(subject);
@@ -87,7 +87,7 @@ function analyse(subject: VarianceSubject): Violation | undefined {
   return walk.violations[0] ?? findTooNarrowDeclaration(subject.params, walk);
 }
 
-function widen(params: readonly OpenParameter[], { needed }: Walk): boolean {
+function widen(params: readonly OpenParameter[], { needed }: VarianceWalk): boolean {
   let changed = false;
   for (const param of params) {
     const variance = needed.get(param.name) ?? "phantom";
@@ -100,20 +100,20 @@ function widen(params: readonly OpenParameter[], { needed }: Walk): boolean {
 
 function findTooNarrowDeclaration(
   params: readonly OpenParameter[],
-  { needed, slots }: Walk,
+  { needed, slots }: VarianceWalk,
 ): Violation | undefined {
   for (const { name, declared } of params) {
     const variance = needed.get(name) ?? "phantom";
     if (declared === undefined || varianceAllows(declared, variance)) continue;
     return {
-      fault: { reason: "variance", param: name, declared, needed: variance },
+      error: { reason: "variance", param: name, declared, needed: variance },
       slots: [...(slots.get(name) ?? [])],
     };
   }
   return undefined;
 }
 
-type Walk = {
+type VarianceWalk = {
   readonly subject: VarianceSubject;
   readonly needed: Map<string, Variance>;
   /** The slots on the way to uses of a parameter. */
@@ -121,30 +121,30 @@ type Walk = {
   readonly violations: Violation[];
 };
 
-/** Where a part of a field's type stands. */
+/** The position of a subterm within a field's type. */
 type Position = {
   readonly variance: Variance;
   readonly path: readonly Slot[];
   readonly bound: ReadonlyMap<string, OpenKind>;
 };
 
-function walkFields(subject: VarianceSubject): Walk {
-  const walk: Walk = { subject, needed: new Map(), slots: new Map(), violations: [] };
+function walkFields(subject: VarianceSubject): VarianceWalk {
+  const walk: VarianceWalk = { subject, needed: new Map(), slots: new Map(), violations: [] };
   for (const { hidden, fields } of subject.groups) {
     for (const field of fields) walkType(walk, field, { variance: "co", path: [], bound: hidden });
   }
   return walk;
 }
 
-function walkType(walk: Walk, type: Type, position: Position): void {
+function walkType(walk: VarianceWalk, type: Type, position: Position): void {
   if (type.tag === "forall" || type.tag === "exists") {
     const own = type.vars.map(({ name, kind }) => [name, openKind(kind)] as const);
     walkType(walk, type.body, { ...position, bound: new Map([...position.bound, ...own]) });
     return;
   }
   const { head, args } = unapply(type);
-  if (head.tag === "variable") useVariable(walk, head.name, position);
-  if (isSelf(walk.subject, head)) useSelf(walk, position);
+  if (head.tag === "variable") recordVariableUse(walk, head.name, position);
+  if (isSelf(walk.subject, head)) checkSelfUse(walk, position);
   let kind = kindOfHead(walk.subject, head, position);
   for (const argument of args) {
     if (kind.tag === "star") return;
@@ -158,28 +158,37 @@ function walkType(walk: Walk, type: Type, position: Position): void {
   }
 }
 
-function useVariable({ needed, slots }: Walk, name: string, position: Position): void {
+function recordVariableUse(
+  { needed, slots }: VarianceWalk,
+  name: string,
+  position: Position,
+): void {
   if (position.bound.has(name)) return;
   needed.set(name, joinVariance(needed.get(name) ?? "phantom", position.variance));
-  const known = slots.get(name) ?? new Set();
-  for (const slot of position.path) known.add(slot);
-  slots.set(name, known);
+  const paramSlots = slots.get(name) ?? new Set();
+  for (const slot of position.path) paramSlots.add(slot);
+  slots.set(name, paramSlots);
 }
 
 /** Rejects a type that mentions itself in a negative position, which would allow recursion without a `def`. */
-function useSelf({ violations }: Walk, { variance, path }: Position): void {
+function checkSelfUse({ violations }: VarianceWalk, { variance, path }: Position): void {
   if (variance === "co" || variance === "phantom") return;
-  violations.push({ fault: { reason: "self", variance }, slots: path });
+  violations.push({ error: { reason: "self", variance }, slots: path });
 }
 
-function checkKind(walk: Walk, argument: Type, wanted: OpenKind, position: Position): void {
+function checkKind(
+  walk: VarianceWalk,
+  argument: Type,
+  expectedKind: OpenKind,
+  position: Position,
+): void {
   const actualKind = kindOfPart(walk.subject, argument, position);
-  const actual = closedKind(actualKind);
-  const expected = closedKind(wanted);
+  const actual = closeKind(actualKind);
+  const expected = closeKind(expectedKind);
   if (kindAllows(expected, actual)) return;
   walk.violations.push({
-    fault: { reason: "kind", type: argument, actual, expected },
-    slots: [...collectSlots(actualKind), ...collectSlots(wanted)],
+    error: { reason: "kind", type: argument, actual, expected },
+    slots: [...collectSlots(actualKind), ...collectSlots(expectedKind)],
   });
 }
 

@@ -37,9 +37,9 @@ export function asOpaque<Kind extends Opaque>(
   throw new TypeError(`not a value of ${name}: ${String(value)}`);
 }
 
-export function clamp(value: number | bigint, least: number, greatest: number): number {
-  if (value < least) return least;
-  return value > greatest ? greatest : Number(value);
+export function clamp(value: number | bigint, min: number, max: number): number {
+  if (value < min) return min;
+  return value > max ? max : Number(value);
 }
 
 /** Returns an Int as an index, or `undefined` outside `0 .. size - 1`. */

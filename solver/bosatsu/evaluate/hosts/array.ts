@@ -42,10 +42,10 @@ function getItems(value: Value | undefined): readonly Value[] {
 
 /** Zips two arrays, up to the length of the shorter. */
 function zipItems(left: Value | undefined, right: Value | undefined): readonly [Value, Value][] {
-  const others = getItems(right);
+  const rightItems = getItems(right);
   return getItems(left)
-    .slice(0, others.length)
-    .map((item, at) => [item, requireArgument(others[at])]);
+    .slice(0, rightItems.length)
+    .map((item, at) => [item, requireArgument(rightItems[at])]);
 }
 
 /** Adds without an initial zero, so that the sum of a lone `-0.0` is `-0.0`. */
@@ -53,7 +53,7 @@ function sum(values: readonly number[]): number {
   return values.length === 0 ? 0 : values.reduce((total, value) => total + value);
 }
 
-const plain = {
+const plainExternals = {
   empty_Array: createArray([]),
   from_List_Array: (list: Value) => createArray(listToArray(list)),
   to_List_Array: (array: Value) => toList(getItems(array)),
@@ -84,46 +84,46 @@ function getSize({ from, to }: ArrayValue): number {
   return to - from;
 }
 
-const resumable: Readonly<Record<string, Resumable>> = {
+const resumableExternals: Readonly<Record<string, Resumable>> = {
   *tabulate_Array(size, fn) {
     const count = asIntArgument(size) > sizeMax ? 0 : Number(asIntArgument(size));
     const output: Value[] = [];
     for (let at = 0; at < count; at += 1) output.push(yield { fn: asFnArgument(fn), args: [at] });
     return createArray(output);
   },
-  *get_map_Array(array, index, missing, fn) {
+  *get_map_Array(array, index, onMissing, fn) {
     const { data, from, to } = asArray(array);
     const at = toIndex(index, to - from);
     return at === undefined
-      ? yield { fn: asFnArgument(missing), args: [requireArgument(index)] }
+      ? yield { fn: asFnArgument(onMissing), args: [requireArgument(index)] }
       : yield { fn: asFnArgument(fn), args: [requireArgument(data[from + at])] };
   },
-  *get_or_Array(array, index, missing) {
+  *get_or_Array(array, index, onMissing) {
     const { data, from, to } = asArray(array);
     const at = toIndex(index, to - from);
     return at === undefined
-      ? yield { fn: asFnArgument(missing), args: [requireArgument(index)] }
+      ? yield { fn: asFnArgument(onMissing), args: [requireArgument(index)] }
       : requireArgument(data[from + at]);
   },
   *foldl_Array(array, start, fn) {
-    let folded = requireArgument(start);
+    let accumulator = requireArgument(start);
     for (const item of getItems(array))
-      folded = yield { fn: asFnArgument(fn), args: [folded, item] };
-    return folded;
+      accumulator = yield { fn: asFnArgument(fn), args: [accumulator, item] };
+    return accumulator;
   },
   *foldl_with_index_Array(array, start, fn) {
-    let folded = requireArgument(start);
+    let accumulator = requireArgument(start);
     for (const [at, item] of getItems(array).entries()) {
-      folded = yield { fn: asFnArgument(fn), args: [folded, item, at] };
+      accumulator = yield { fn: asFnArgument(fn), args: [accumulator, item, at] };
     }
-    return folded;
+    return accumulator;
   },
   *foldr_Array(array, start, fn) {
-    let folded = requireArgument(start);
+    let accumulator = requireArgument(start);
     for (const item of getItems(array).toReversed()) {
-      folded = yield { fn: asFnArgument(fn), args: [item, folded] };
+      accumulator = yield { fn: asFnArgument(fn), args: [item, accumulator] };
     }
-    return folded;
+    return accumulator;
   },
   *map_Array(array, fn) {
     const output: Value[] = [];
@@ -157,11 +157,11 @@ const resumable: Readonly<Record<string, Resumable>> = {
     return createArray(output);
   },
   *zip_foldl_Array(left, right, start, fn) {
-    let folded = requireArgument(start);
+    let accumulator = requireArgument(start);
     for (const pair of zipItems(left, right)) {
-      folded = yield { fn: asFnArgument(fn), args: [folded, ...pair] };
+      accumulator = yield { fn: asFnArgument(fn), args: [accumulator, ...pair] };
     }
-    return folded;
+    return accumulator;
   },
   *zip_sumf_Array(left, right, fn) {
     const terms: number[] = [];
@@ -203,4 +203,7 @@ function* merge(
 }
 
 /** The native functions of Bosatsu/Collection/Array. Indices are represented as in `int64.ts`. */
-export const arrayExternals: ReadonlyMap<string, External> = defineExternals(plain, resumable);
+export const arrayExternals: ReadonlyMap<string, External> = defineExternals(
+  plainExternals,
+  resumableExternals,
+);

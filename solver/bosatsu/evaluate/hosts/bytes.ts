@@ -54,15 +54,15 @@ function fromInts(ints: readonly Value[]): BytesValue {
   );
 }
 
-function matchesAt(byteArray: Uint8Array, part: Uint8Array, at: number): boolean {
+function matchesAt(byteArray: Uint8Array, needle: Uint8Array, at: number): boolean {
   return (
-    at + part.length <= byteArray.length && part.every((octet, i) => byteArray[at + i] === octet)
+    at + needle.length <= byteArray.length && needle.every((byte, i) => byteArray[at + i] === byte)
   );
 }
 
-function find(byteArray: Uint8Array, part: Uint8Array, start: number): number {
-  for (let at = start; at + part.length <= byteArray.length; at += 1) {
-    if (matchesAt(byteArray, part, at)) return at;
+function find(byteArray: Uint8Array, needle: Uint8Array, start: number): number {
+  for (let at = start; at + needle.length <= byteArray.length; at += 1) {
+    if (matchesAt(byteArray, needle, at)) return at;
   }
   return -1;
 }
@@ -75,7 +75,7 @@ function utf8Length(first: number): number {
   return first >= 0xf0 && first < 0xf5 ? 4 : 0;
 }
 
-const plain = {
+const plainExternals = {
   empty_Bytes: createBytes(new Uint8Array(0)),
   from_List_Int: (ints: Value) => fromInts(listToArray(ints)),
   from_Array_Int: (ints: Value) => fromInts(arrayItems(asArray(ints))),
@@ -91,14 +91,15 @@ const plain = {
   },
   starts_with_Bytes: (bytes: Value, start: Value) => matchesAt(asBytes(bytes), asBytes(start), 0),
   ends_with_Bytes: (bytes: Value, end: Value) => {
-    const [byteArray, part] = [asBytes(bytes), asBytes(end)];
+    const [byteArray, needle] = [asBytes(bytes), asBytes(end)];
     return (
-      part.length <= byteArray.length && matchesAt(byteArray, part, byteArray.length - part.length)
+      needle.length <= byteArray.length &&
+      matchesAt(byteArray, needle, byteArray.length - needle.length)
     );
   },
-  find_Bytes: (bytes: Value, part: Value, start: Value) => {
+  find_Bytes: (bytes: Value, needle: Value, start: Value) => {
     const byteArray = asBytes(bytes);
-    return find(byteArray, asBytes(part), clamp(asIntArgument(start), 0, byteArray.length));
+    return find(byteArray, asBytes(needle), clamp(asIntArgument(start), 0, byteArray.length));
   },
   utf8_bytes_from_String: (text: Value) => createBytes(encodeUtf8(asString(text))),
   utf8_bytes_to_String: (bytes: Value) => {
@@ -115,28 +116,31 @@ const plain = {
   },
 };
 
-const resumable: Readonly<Record<string, Resumable>> = {
-  *get_map_Bytes(bytes, index, missing, fn) {
+const resumableExternals: Readonly<Record<string, Resumable>> = {
+  *get_map_Bytes(bytes, index, onMissing, fn) {
     const byteArray = asBytes(bytes);
     const at = toIndex(index, byteArray.length);
     return at === undefined
-      ? yield { fn: asFnArgument(missing), args: [unit] }
+      ? yield { fn: asFnArgument(onMissing), args: [unit] }
       : yield { fn: asFnArgument(fn), args: [requireArgument(byteArray[at])] };
   },
-  *get_or_Bytes(bytes, index, missing) {
+  *get_or_Bytes(bytes, index, onMissing) {
     const byteArray = asBytes(bytes);
     const at = toIndex(index, byteArray.length);
     return at === undefined
-      ? yield { fn: asFnArgument(missing), args: [unit] }
+      ? yield { fn: asFnArgument(onMissing), args: [unit] }
       : requireArgument(byteArray[at]);
   },
   *foldl_Bytes(bytes, start, fn) {
-    let folded = requireArgument(start);
-    for (const octet of asBytes(bytes))
-      folded = yield { fn: asFnArgument(fn), args: [folded, octet] };
-    return folded;
+    let accumulator = requireArgument(start);
+    for (const byte of asBytes(bytes))
+      accumulator = yield { fn: asFnArgument(fn), args: [accumulator, byte] };
+    return accumulator;
   },
 };
 
 /** The native functions of Bosatsu/IO/Bytes. */
-export const bytesExternals: ReadonlyMap<string, External> = defineExternals(plain, resumable);
+export const bytesExternals: ReadonlyMap<string, External> = defineExternals(
+  plainExternals,
+  resumableExternals,
+);

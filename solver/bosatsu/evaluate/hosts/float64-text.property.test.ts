@@ -29,17 +29,17 @@ test("property: a float is formatted with an exponent only outside the plain ran
 });
 
 test("property: a formatted float has no redundant digit", () => {
-  const digitsOf = (text: string) =>
+  const getSignificantDigits = (text: string) =>
     text
       .replace(/E.*/, "")
       .replace(/[-.]/g, "")
       .replace(/^0+|0+$/g, "");
   fc.assert(
     fc.property(anyFloat.filter(Number.isFinite), (value) => {
-      const shortest = digitsOf(value.toExponential().replace(/e.*/, ""));
-      const written = digitsOf(floatToText(value));
-      // Two digits are used instead of one where they are closer.
-      expect(written.length).toBeLessThanOrEqual(Math.max(shortest.length, 2));
+      const shortest = getSignificantDigits(value.toExponential().replace(/e.*/, ""));
+      const formattedDigits = getSignificantDigits(floatToText(value));
+      // The formatter uses two digits instead of one if they are closer to the exact value.
+      expect(formattedDigits.length).toBeLessThanOrEqual(Math.max(shortest.length, 2));
     }),
     { numRuns: 2000 },
   );

@@ -23,14 +23,14 @@ type Decimal = { readonly digits: string; readonly exponent: number };
  * which happens only for the smallest subnormals.
  */
 function findShortestDigits(value: number): Decimal {
-  const fewest = parseDecimal(value.toExponential());
-  if (fewest.digits.length > 1) return fewest;
-  const two = value.toExponential(1);
-  return Number(two) === value ? parseDecimal(two) : fewest;
+  const shortest = parseDecimal(value.toExponential());
+  if (shortest.digits.length > 1) return shortest;
+  const twoDigits = value.toExponential(1);
+  return Number(twoDigits) === value ? parseDecimal(twoDigits) : shortest;
 }
 
-function parseDecimal(written: string): Decimal {
-  const [mantissa = "", exponent = ""] = written.split("e");
+function parseDecimal(exponential: string): Decimal {
+  const [mantissa = "", exponent = ""] = exponential.split("e");
   return { digits: mantissa.replace(".", ""), exponent: Number(exponent) };
 }
 
@@ -49,7 +49,7 @@ function stripTrailingZeros(digits: string): string {
   return digits.replace(/(?<=.)0+$/, "") || "0";
 }
 
-const special: ReadonlyMap<string, number> = new Map([
+const nonFiniteByName: ReadonlyMap<string, number> = new Map([
   [".nan", Number.NaN],
   ["nan", Number.NaN],
   ...["∞", "inf", "infinity"].flatMap((name): [string, number][] => [
@@ -62,27 +62,27 @@ const special: ReadonlyMap<string, number> = new Map([
 const decimal = /^[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]+)?$/;
 
 /**
- * Reads what `floatToText` writes, decimal numbers as in source text, and the names of what is not
- * finite in either case. `undefined` for anything else.
+ * Parses the output of `floatToText`, decimal literals, and the names of infinities and NaN in upper or lower case.
+ * Returns `undefined` for anything else.
  */
 export function floatFromText(text: string): number | undefined {
   const plainText = text.replaceAll("_", "");
   const lower = plainText.toLowerCase();
-  const named = special.get(lower);
-  if (named !== undefined) return named;
-  // A NaN is a NaN here, whatever its bits.
+  const nonFinite = nonFiniteByName.get(lower);
+  if (nonFinite !== undefined) return nonFinite;
+  // NaN payload bits are accepted, but all NaNs are treated as the same value.
   if (/^nan:0x[0-9a-f]{16}$/.test(lower)) return floatFromBits(BigInt(lower.slice("nan:".length)));
   return decimal.test(plainText) ? Number(plainText) : undefined;
 }
 
-/** Returns the number whose 64 bits, in IEEE 754, are the low ones of `bits`. */
+/** Interprets the low 64 bits of `bits` as an IEEE 754 double. */
 export function floatFromBits(bits: bigint): number {
   const view = new DataView(new ArrayBuffer(8));
   view.setBigUint64(0, BigInt.asUintN(64, bits));
   return view.getFloat64(0);
 }
 
-/** Returns the 64 bits of a number in IEEE 754. Every NaN has the same ones. */
+/** Returns the IEEE 754 bits of a double. Every NaN maps to the same bits. */
 export function floatBits(value: number): bigint {
   if (Number.isNaN(value)) return 0x7ff8_0000_0000_0000n;
   const view = new DataView(new ArrayBuffer(8));

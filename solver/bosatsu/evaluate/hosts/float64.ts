@@ -36,8 +36,8 @@ export const float64Externals: ReadonlyMap<string, External> = defineExternals({
   is_infinite: (value) => Math.abs(asFloat(value)) === Number.POSITIVE_INFINITY,
   float64_to_String: (value) => floatToText(asFloat(value)),
   string_to_Float64: (text) => {
-    const read = floatFromText(asString(text));
-    return read === undefined ? none : some(read);
+    const parsed = floatFromText(asString(text));
+    return parsed === undefined ? none : some(parsed);
   },
   int_to_Float64: (value) => Number(asIntArgument(value)),
   float64_to_Int: (value) => {

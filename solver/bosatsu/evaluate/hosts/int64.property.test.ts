@@ -4,7 +4,7 @@ import type { External, Value } from "../../tree/value.ts";
 import { fromBigInt, toBigInt } from "../int.ts";
 import { int64Externals } from "./int64.ts";
 
-// Against BigInt, whose low 64 bits are taken after each operation.
+// The oracle is BigInt arithmetic, truncated to the low 64 bits after each operation.
 
 const edges = [0n, 1n, 2n ** 31n, 2n ** 53n, 2n ** 62n, 2n ** 63n - 1n].flatMap((n) => [n, -n, ~n]);
 const int64 = fc.oneof(
@@ -37,30 +37,31 @@ test.each(operations)("property: %s agrees with BigInt truncated to 64 bits", (n
     fc.property(int64, int64, (a, b) => {
       const result = call(name, a, b);
       expect(toBigInt(result)).toBe(BigInt.asIntN(64, exact(a, b)));
-      // Each number has one form.
+      // The result must be in canonical form.
       expect(result).toBe(fromBigInt(toBigInt(result)));
     }),
     { numRuns: 500 },
   );
 });
 
-const shifts: readonly (readonly [string, (a: bigint, places: bigint) => bigint])[] = [
-  ["shift_left_Int64", (a, places) => a << places],
-  ["shift_right_Int64", (a, places) => a >> places],
-  ["shift_right_unsigned_Int64", (a, places) => BigInt.asUintN(64, a) >> places],
+const shifts: readonly (readonly [string, (a: bigint, shiftCount: bigint) => bigint])[] = [
+  ["shift_left_Int64", (a, shiftCount) => a << shiftCount],
+  ["shift_right_Int64", (a, shiftCount) => a >> shiftCount],
+  ["shift_right_unsigned_Int64", (a, shiftCount) => BigInt.asUintN(64, a) >> shiftCount],
 ];
 
 test.each(shifts)(
   "property: %s agrees with BigInt, and reverses direction for a negative count",
   (name, exact) => {
     fc.assert(
-      fc.property(int64, fc.bigInt(-70n, 70n), (a, places) => {
-        // To the left all three are the same; to the right a left shift repeats the sign.
-        const isRight = places > 0n === (name !== "shift_left_Int64");
-        const by = places < 0n ? -places : places;
+      fc.property(int64, fc.bigInt(-70n, 70n), (a, shiftCount) => {
+        // All three functions agree when the shift goes left. A left shift by a negative count goes right and extends
+        // the sign.
+        const isRight = shiftCount > 0n === (name !== "shift_left_Int64");
+        const by = shiftCount < 0n ? -shiftCount : shiftCount;
         const fill = name === "shift_left_Int64" ? a >> by : exact(a, by);
         const expected = isRight ? fill : a << by;
-        expect(toBigInt(call(name, a, places))).toBe(BigInt.asIntN(64, expected));
+        expect(toBigInt(call(name, a, shiftCount))).toBe(BigInt.asIntN(64, expected));
       }),
       { numRuns: 500 },
     );

@@ -24,10 +24,11 @@ export const int64Externals: ReadonlyMap<string, External> = defineExternals({
   or_Int64: int.bitOr,
   xor_Int64: int.bitXor,
   not_Int64: int.bitNot,
-  shift_left_Int64: (value, places) => shift(value, asIntArgument(places), int.shiftRight),
-  shift_right_Int64: (value, places) => shift(value, -asIntArgument(places), int.shiftRight),
-  shift_right_unsigned_Int64: (value, places) =>
-    shift(value, -asIntArgument(places), (bits, by) => int.shiftRight(unsigned(bits), by)),
+  shift_left_Int64: (value, shiftCount) => shift(value, asIntArgument(shiftCount), int.shiftRight),
+  shift_right_Int64: (value, shiftCount) =>
+    shift(value, -asIntArgument(shiftCount), int.shiftRight),
+  shift_right_unsigned_Int64: (value, shiftCount) =>
+    shift(value, -asIntArgument(shiftCount), (bits, by) => int.shiftRight(unsigned(bits), by)),
   popcount_Int64: (value) => int.populationCount(unsigned(value)),
   cmp_Int64: int.compare,
   eq_Int64: int.equalInt,
@@ -49,16 +50,18 @@ function unsigned(value: Value): Value {
     : int.fromBigInt(BigInt.asUintN(64, int.toBigInt(value)));
 }
 
-/** Shifts left when `places` is positive, and otherwise right by `toRight`. */
+/** Shifts left when `shiftCount` is positive, and otherwise right using `toRight`. */
 function shift(
   value: Value,
-  places: number | bigint,
+  shiftCount: number | bigint,
   toRight: (value: Value, by: number) => Value,
 ): Value {
-  if (places >= 64) return 0;
-  if (places > 0) return wrap(int.shiftLeft(value, Number(places)));
-  // Beyond 64 places nothing is left but the sign.
-  return places === 0 ? value : wrap(toRight(value, places < -64 ? 64 : -Number(places)));
+  if (shiftCount >= 64) return 0;
+  if (shiftCount > 0) return wrap(int.shiftLeft(value, Number(shiftCount)));
+  // Shifting right by more than 64 bits leaves only the sign.
+  return shiftCount === 0
+    ? value
+    : wrap(toRight(value, shiftCount < -64 ? 64 : -Number(shiftCount)));
 }
 
 /** Rounds half to even, and returns `None` if the result needs more than 64 bits. */
@@ -67,7 +70,7 @@ function roundToInt64(value: number): Value {
   return rounded >= -(2 ** 63) && rounded < 2 ** 63 ? some(integralFloatToInt(rounded)) : none;
 }
 
-/** Halves go to the even neighbour, as IEEE 754 rounds. */
+/** Rounds to the nearest integer, with ties to even, as IEEE 754 does. */
 export function roundToEven(value: number): number {
   const below = Math.floor(value);
   const rest = value - below;

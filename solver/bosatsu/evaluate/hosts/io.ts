@@ -55,7 +55,7 @@ function createReadProg(
   });
 }
 
-/** Reads at most `max` characters. The last one is read to its end. */
+/** Reads up to `max` bytes as UTF-8, and then any further bytes needed to complete the last character. */
 function readText(host: ProgHost, max: number): ProgOutcome {
   let bytes = host.read(max);
   if (bytes.length === 0) return done(none);
@@ -104,11 +104,11 @@ function copy(
 ): ProgOutcome {
   let total: Value = 0;
   for (;;) {
-    const left = limit === undefined ? max : clamp(BigInt(limit) - BigInt(total), 0, max);
-    const chunk = left === 0 ? new Uint8Array(0) : host.read(left);
+    const readSize = limit === undefined ? max : clamp(BigInt(limit) - BigInt(total), 0, max);
+    const chunk = readSize === 0 ? new Uint8Array(0) : host.read(readSize);
     if (chunk.length === 0) return done(total);
-    const written = write(host, target, "copy_bytes", chunk);
-    if (!written.ok) return written;
+    const writeOutcome = write(host, target, "copy_bytes", chunk);
+    if (!writeOutcome.ok) return writeOutcome;
     total = asIntArgument(add(total, chunk.length));
   }
 }
@@ -152,8 +152,8 @@ export const ioCoreExternals: ReadonlyMap<string, External> = defineExternals({
   stderr: createHandle("stderr"),
   read_utf8: (handle: Value, max: Value) => createReadProg(handle, max, "read_utf8", readText),
   read_bytes: (handle: Value, max: Value) =>
-    createReadProg(handle, max, "read_bytes", (host, most) => {
-      const bytes = host.read(most);
+    createReadProg(handle, max, "read_bytes", (host, chunkSize) => {
+      const bytes = host.read(chunkSize);
       return done(bytes.length === 0 ? none : some(createBytes(bytes)));
     }),
   read_all_bytes: (handle: Value, chunk: Value) =>
@@ -163,13 +163,13 @@ export const ioCoreExternals: ReadonlyMap<string, External> = defineExternals({
   write_bytes: (handle: Value, bytes: Value) =>
     createWriteProg(handle, "write_bytes", () => asBytes(bytes)),
   copy_bytes: (source: Value, target: Value, chunk: Value, limit: Value) =>
-    createReadProg(source, chunk, "copy_bytes", (host, most) => {
+    createReadProg(source, chunk, "copy_bytes", (host, chunkSize) => {
       const [tag, max] = asData(limit);
       const total = tag === 0 ? undefined : asIntArgument(requireArgument(max));
       if (total !== undefined && total < 0) {
         return failWith("InvalidArgument", "copy_bytes: the total must not be below 0");
       }
-      return copy(host, target, most, total);
+      return copy(host, target, chunkSize, total);
     }),
   // Nothing is buffered, and the streams stay open.
   flush: () => effect(() => done(unit)),

@@ -21,7 +21,7 @@ export type ProgOutcome = Result<Value, Value>;
 
 /** The standard streams, which are a program's only input and output. */
 export type ProgHost = {
-  readonly write: (stream: "stdout" | "stderr", octets: Uint8Array) => void;
+  readonly write: (stream: "stdout" | "stderr", bytes: Uint8Array) => void;
   /** Reads between 1 and `max` bytes, or none at the end of input. */
   readonly read: (max: number) => Uint8Array;
 };
@@ -34,7 +34,7 @@ function asProg(value: Value | undefined): Prog {
   return asOpaque<Prog>(value, "Prog");
 }
 
-/** What `new_var` makes. It belongs to the run that made it. */
+/** A mutable variable created by `new_var`. It belongs to the run that created it. */
 type Var = Opaque & { readonly opaque: "Var"; value: Value };
 
 function asVar(value: Value | undefined): Var {
@@ -128,17 +128,17 @@ function step(
       return current.first;
     case "apply_fix": {
       const { fn, argument } = current;
-      const again: Fn = (value: Value) => applyFix(value, fn);
-      return asProg(call(asFnArgument(call(fn, again)), argument));
+      const recurse: Fn = (value: Value) => applyFix(value, fn);
+      return asProg(call(asFnArgument(call(fn, recurse)), argument));
     }
     case "effect":
       return current.run(host, call);
   }
 }
 
-function popHandler(wanted: PendingHandler["for"], pending: PendingHandler[]): Fn | undefined {
+function popHandler(kind: PendingHandler["for"], pending: PendingHandler[]): Fn | undefined {
   for (let each = pending.pop(); each !== undefined; each = pending.pop()) {
-    if (each.for === wanted) return each.fn;
+    if (each.for === kind) return each.fn;
   }
   return undefined;
 }

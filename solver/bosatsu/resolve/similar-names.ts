@@ -1,4 +1,4 @@
-/** How many near names a message can use. */
+/** The maximum number of suggestions in a message. */
 const suggestionsMax = 3;
 
 /** The distance between names that differ only in case, which is less than any other edit. */
@@ -11,19 +11,19 @@ const caseOnlyDistance = 0.5;
  */
 export function findSimilarNames(name: string, candidates: Iterable<string>): readonly string[] {
   const limit = name.length === 1 ? caseOnlyDistance : Math.max(1, Math.floor(name.length / 3));
-  const found: { readonly candidate: string; readonly distance: number }[] = [];
+  const matches: { readonly candidate: string; readonly distance: number }[] = [];
   for (const candidate of new Set(candidates)) {
     if (candidate === name) continue;
-    const distance = caseDistance(name, candidate) ?? editDistance(name, candidate, limit);
-    if (distance <= limit) found.push({ candidate, distance });
+    const distance = getCaseDistance(name, candidate) ?? editDistance(name, candidate, limit);
+    if (distance <= limit) matches.push({ candidate, distance });
   }
-  return found
+  return matches
     .sort((left, right) => left.distance - right.distance || compareCodeUnits(left, right))
     .slice(0, suggestionsMax)
     .map(({ candidate }) => candidate);
 }
 
-function caseDistance(left: string, right: string): number | undefined {
+function getCaseDistance(left: string, right: string): number | undefined {
   return left.toLowerCase() === right.toLowerCase() ? caseOnlyDistance : undefined;
 }
 
@@ -43,22 +43,22 @@ function compareCodeUnits(
 export function editDistance(left: string, right: string, limit: number): number {
   if (Math.abs(left.length - right.length) > limit) return Number.POSITIVE_INFINITY;
   let beforeLast: readonly number[] = [];
-  let last = firstRow(right);
+  let last = createFirstRow(right);
   for (let row = 1; row <= left.length; row += 1) {
-    const next = distanceRow(left, right, row, { last, beforeLast });
+    const next = computeRow(left, right, row, { last, beforeLast });
     beforeLast = last;
     last = next;
   }
-  return at(last, right.length);
+  return getCell(last, right.length);
 }
 
-function firstRow(right: string): readonly number[] {
+function createFirstRow(right: string): readonly number[] {
   const row: number[] = [];
   for (let column = 0; column <= right.length; column += 1) row.push(column);
   return row;
 }
 
-function distanceRow(
+function computeRow(
   left: string,
   right: string,
   row: number,
@@ -68,22 +68,22 @@ function distanceRow(
   for (let column = 1; column <= right.length; column += 1) {
     const same = left[row - 1] === right[column - 1];
     let best = Math.min(
-      at(above.last, column) + 1,
-      at(next, column - 1) + 1,
-      at(above.last, column - 1) + (same ? 0 : 1),
+      getCell(above.last, column) + 1,
+      getCell(next, column - 1) + 1,
+      getCell(above.last, column - 1) + (same ? 0 : 1),
     );
     const swapped =
       row > 1 &&
       column > 1 &&
       left[row - 1] === right[column - 2] &&
       left[row - 2] === right[column - 1];
-    if (swapped) best = Math.min(best, at(above.beforeLast, column - 2) + 1);
+    if (swapped) best = Math.min(best, getCell(above.beforeLast, column - 2) + 1);
     next.push(best);
   }
   return next;
 }
 
-function at(row: readonly number[], index: number): number {
+function getCell(row: readonly number[], index: number): number {
   const value = row[index];
   if (value === undefined) throw new Error(`no column ${index} in a row of ${row.length}`);
   return value;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { editDistance } from "./near-names.ts";
+import { editDistance } from "./similar-names.ts";
 
 /** Computes the distance by its recursive definition, trying every last step. */
 function slowDistance(left: string, right: string): number {

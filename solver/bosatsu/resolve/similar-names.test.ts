@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { editDistance, findSimilarNames } from "./near-names.ts";
+import { editDistance, findSimilarNames } from "./similar-names.ts";
 
 const distances = [
   ["fee", "fea", 1],
@@ -7,7 +7,7 @@ const distances = [
   ["fee", "feee", 1],
   ["ab", "ba", 1],
   ["abcd", "badc", 2],
-  // A swap with a letter between: no neighbour swap, so three steps become two and not one.
+  // A swapped pair cannot be edited again, so this takes three edits instead of a swap and an insertion.
   ["ca", "abc", 3],
   ["kitten", "sitting", 3],
   ["same", "same", 0],
