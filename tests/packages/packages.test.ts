@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { getRepositoryFields } from "../../scripts/pack/npm-package.ts";
+import { getRepositoryFields, readPackageJson } from "../../scripts/pack/npm-package.ts";
 import { buildProgramPackage, getProgramPackage } from "../../scripts/pack/program-package.ts";
 
 const programs = ["yichus", "evenly"] as const;
@@ -25,7 +25,9 @@ beforeAll(() => {
   execFileSync("npm", ["run", "--silent", "pack"], { stdio: "ignore" });
   directory = mkdtempSync(path.join(tmpdir(), "installed-"));
   writeFileSync(path.join(directory, "package.json"), "{}\n");
-  const files = readdirSync(packages).filter((name) => name.endsWith(".tgz"));
+  // The directory can still hold the archives of an earlier version.
+  const { version } = readPackageJson("solver");
+  const files = readdirSync(packages).filter((name) => name.endsWith(`-${version}.tgz`));
   const toPackageName = (file: string) => file.replace(/-[\d.]+\.tgz$/, "");
   expect(new Set(files.map(toPackageName))).toEqual(
     new Set([...programs, "receipts", "receipts-astro"]),
